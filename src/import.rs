@@ -56,6 +56,7 @@ mod passes;
 mod phrases;
 mod plantuml;
 mod postgres_log;
+mod preconditions;
 mod promises;
 mod questions;
 mod reader;
@@ -69,11 +70,13 @@ mod written;
 pub use diagram::{Diagram, UnreadLine, UnreadReason};
 pub use document::{FoundDiagram, diagrams};
 pub use outcome::ImportOutcome;
+pub use parties::PartyRole;
 pub use postgres_log::{is_log, log};
 pub use questions::{AnswerKind, QuestionKind};
 pub use tables::tables;
 
 use crate::language;
+use crate::sorting::Sorting;
 use crate::verdict::Verdict;
 use outcome::{EVENTS_OF_ANSWERS_MAX, judged, outcome_within};
 use outline::Outline;
@@ -83,6 +86,8 @@ use outline::Outline;
 pub struct Import {
     /// The scenario text, with one crash.
     pub text: String,
+    /// For the first lines of the text: the line of the diagram that it comes from, or 0.
+    pub sources: Vec<u32>,
     pub outcome: ImportOutcome,
     /// Most decisive first.
     pub questions: Vec<ImportQuestion>,
@@ -130,6 +135,15 @@ pub enum GuessKind {
     NotStored,
     TakenAsWrite,
     OutsideInNote,
+    /// The role of a participant that was not declared with one.
+    Role(PartyRole),
+    /// An arrow that is neither a step nor an answer.
+    ArrowLeftOut,
+    /// A note that speaks of a write or a message, and is no step.
+    NoteLeftOut,
+    /// A branch that does not run; `party` is its title.
+    BranchLeftOut,
+    KnowsRepeats,
 }
 
 /// Answers that were chosen; all other questions have their usual one.
@@ -183,6 +197,7 @@ impl Import {
         Import {
             text,
             outcome,
+            sources: Vec::new(),
             questions: Vec::new(),
             guesses: Vec::new(),
             unread: Vec::new(),
@@ -201,9 +216,10 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
     let (parties, replies) = parties::parties(&dictionary, diagram, &fragments);
     let mut walk = passes::Walk::new(&dictionary, diagram, parties, fragments);
     walk.follow(&replies);
-    let (mut outline, guesses) = (walk.outline, walk.guesses);
+    let (mut outline, mut guesses) = (walk.outline, walk.guesses);
+    guesses.arrange_by_key(|guess| guess.line);
     outline.complete();
-    let (text, asked) = answered(&outline, &diagram.title, answers);
+    let (text, sources, asked) = answered(&outline, &diagram.title, answers);
     let mut events = EVENTS_OF_ANSWERS_MAX;
     let (text, outcome) = judged(text);
     let mut questions: Vec<ImportQuestion> = Vec::new();
@@ -238,7 +254,7 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
     // An answer that was given can be taken back, whatever it changes by now.
     let is_answered = |question: &ImportQuestion| answers.iter().any(|(id, _)| *id == question.id);
     questions.retain(|question| question.difference() > 0 || is_answered(question));
-    questions.sort_by_key(|question| std::cmp::Reverse((is_answered(question), question.difference())));
+    questions.arrange_by_key(|question| std::cmp::Reverse((is_answered(question), question.difference())));
     // Of two that read the same, the more decisive one.
     let mut asked: Vec<(QuestionKind, String)> = Vec::new();
     questions.retain(|question| {
@@ -254,6 +270,7 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
         outcome,
         questions,
         guesses,
+        sources,
         unread: diagram.unread.clone(),
     }
 }
@@ -291,7 +308,7 @@ impl ImportQuestion {
 type Asked = (QuestionId, &'static [AnswerKind], usize);
 
 /// Writes the scenario with these answers, and returns the questions that came up.
-fn answered(outline: &Outline, title: &str, answers: &ImportAnswers) -> (String, Vec<Asked>) {
+fn answered(outline: &Outline, title: &str, answers: &ImportAnswers) -> (String, Vec<u32>, Vec<Asked>) {
     let mut outline = outline.clone();
     let mut asked = Vec::new();
     for kind in questions::RULES {
@@ -307,5 +324,6 @@ fn answered(outline: &Outline, title: &str, answers: &ImportAnswers) -> (String,
             asked.push((id, possible, chosen));
         }
     }
-    (write::Writer::new(&outline).scenario(title), asked)
+    let (text, sources) = write::Writer::new(&outline).scenario(title);
+    (text, sources, asked)
 }

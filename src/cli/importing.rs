@@ -103,7 +103,12 @@ fn imported(file: &str, number: usize, chosen: &[(usize, usize)], keeps_values: 
         let answer = question.and_then(|question| Some((question.id, question.answers.get(answer.wrapping_sub(1))?.0)));
         answers.push(answer.ok_or_else(|| input("there is no such question or answer".into()))?);
     }
-    let import = if answers.is_empty() { first } else { imported(&answers)? };
+    let numbered: Vec<QuestionId> = first.questions.iter().map(|question| question.id).collect();
+    let mut import = if answers.is_empty() { first } else { imported(&answers)? };
+    // The questions keep their sequence, since `--answer` names them by number.
+    import
+        .questions
+        .sort_by_key(|question| numbered.iter().position(|id| *id == question.id).unwrap_or(usize::MAX));
     import.report(Language::En).iter().for_each(|line| print_note(line));
     Ok(import)
 }

@@ -1,8 +1,9 @@
 //! Finds the arrows that answer an earlier one: back to somebody who still waits, whether dotted or not.
 
 use super::branch_states::BranchStates;
-use super::diagram::{Diagram, DiagramItemKind, DrawnMessage};
+use super::diagram::{Diagram, DiagramItem, DiagramItemKind, DrawnMessage};
 use super::fragments::Fragments;
+use super::names;
 use super::parties::PartyRole;
 use super::words::{Dictionary, Meaning};
 use std::collections::BTreeMap;
@@ -67,7 +68,9 @@ pub(super) fn answers(
         let is_possible = match named[from] {
             Some(PartyRole::Broker) => before == Some((to, from)) && (message.dotted || !said.has(Meaning::Receive)),
             // A consumer that sends something on does not answer the broker.
-            _ if named[to] == Some(PartyRole::Broker) => !said.has(Meaning::Publish),
+            _ if named[to] == Some(PartyRole::Broker) => !is_publish(dictionary, message, &diagram.items[index..]),
+            // A web hook is a request of its own, however it is drawn.
+            Some(PartyRole::Outside) => !said.has(Meaning::Hook) || message.dotted && before == Some((to, from)),
             _ => message.dotted || !said.has(Meaning::Hook),
         };
         if is_possible && open.close((to, from)) {
@@ -78,6 +81,16 @@ pub(super) fn answers(
     };
     let items = diagram.items.iter().map(|item| &item.kind).enumerate();
     items.map(&mut is_answer).collect()
+}
+
+/// An arrow to a broker sends a message if it says so, if it names an event, or if the broker delivers the same words later.
+fn is_publish(dictionary: &Dictionary, message: &DrawnMessage, later: &[DiagramItem]) -> bool {
+    let said = names::said_beside_event(dictionary, &message.text);
+    let delivers = |other: &DrawnMessage| other.from == message.to && other.text == message.text;
+    let is_event = names::compound_name(dictionary, &message.text).is_some()
+        || later.iter().filter_map(DiagramItem::message).any(delivers);
+    said.has(Meaning::Publish)
+        || is_event && !said.has_any(&[Meaning::Ack, Meaning::Nack, Meaning::Commit, Meaning::Delete])
 }
 
 /// `Return the user` and `204` answer, even if the call is not drawn.

@@ -10,6 +10,25 @@ pub struct Diagram {
     pub unread: Vec<UnreadLine>,
 }
 
+impl Diagram {
+    pub fn messages(&self) -> impl Iterator<Item = &DrawnMessage> {
+        self.items.iter().filter_map(DiagramItem::message)
+    }
+
+    pub fn message_in_line(&self, line: u32) -> Option<&DrawnMessage> {
+        self.items.iter().find(|item| item.line == line)?.message()
+    }
+}
+
+impl DiagramItem {
+    pub fn message(&self) -> Option<&DrawnMessage> {
+        match &self.kind {
+            DiagramItemKind::Message(message) => Some(message),
+            _ => None,
+        }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Participant {
     /// The short name that arrows use.

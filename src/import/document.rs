@@ -32,6 +32,14 @@ impl FoundDiagram<'_> {
         }
     }
 
+    /// False for arrows alone, without `sequenceDiagram` or `@startuml` above them.
+    pub fn is_declared(&self) -> bool {
+        self.text
+            .lines()
+            .next()
+            .is_some_and(|first| begins_diagram(first.trim()).is_some())
+    }
+
     pub fn read(&self) -> Diagram {
         let mut diagram = match self.notation {
             Notation::Mermaid => mermaid::read(self.text, self.line),

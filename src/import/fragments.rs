@@ -25,6 +25,8 @@ struct FragmentBranch {
     said: Meanings,
     /// Arrows in it.
     size: usize,
+    /// One of its own arrows reports an error.
+    fails: bool,
 }
 
 /// The blocks that a pass is in.
@@ -53,6 +55,7 @@ impl Fragments {
             title: title.replace(['\n', '\''], " "),
             said: dictionary.all(title),
             size: 0,
+            fails: false,
         };
         for (index, item) in diagram.items.iter().enumerate() {
             match &item.kind {
@@ -75,11 +78,16 @@ impl Fragments {
                         .for_each(|fragment| fragment.branches.push(branch(title)));
                 }
                 DiagramItemKind::Close => _ = open.pop(),
-                DiagramItemKind::Message(message) if !message.dotted => {
+                DiagramItemKind::Message(message) => {
+                    if let Some(own) = open.last().and_then(|index| all.get_mut(index)?.branches.last_mut()) {
+                        own.fails |= dictionary.all(&message.text).has(Meaning::Fail);
+                    }
                     let branches = open.iter().rev().take(8).copied().collect::<Vec<_>>();
                     for index in branches {
                         let branch = all.get_mut(&index).and_then(|fragment| fragment.branches.last_mut());
-                        branch.into_iter().for_each(|branch| branch.size += 1);
+                        branch
+                            .into_iter()
+                            .for_each(|branch| branch.size += usize::from(!message.dotted));
                     }
                 }
                 _ => {}
@@ -125,6 +133,16 @@ impl Fragments {
         all.filter_map(|(depth, open)| {
             let fragment = self.all.get(&open.item)?;
             Some((depth, fragment, fragment.branches.get(open.branch)?.said))
+        })
+    }
+
+    /// True if the innermost block is in a branch that never runs.
+    pub fn is_left_out(&self) -> bool {
+        self.open.last().is_some_and(|open| {
+            let is_other = self
+                .alternative(open.item)
+                .is_some_and(|chosen| chosen != Some(open.branch));
+            is_other && !self.all[&open.item].is_lookup()
         })
     }
 
@@ -174,13 +192,7 @@ impl Fragments {
             .zip(&wanted)
             .take_while(|(own, wanted)| own == wanted)
             .count();
-        let mut add = |act| {
-            steps.steps.push(OutlineStep {
-                line,
-                label: String::new(),
-                act,
-            })
-        };
+        let mut add = |act| steps.steps.push(OutlineStep::unnamed(line, act));
         let is_other_branch = path
             .open
             .get(same)
@@ -218,12 +230,10 @@ impl Fragments {
 impl Fragment {
     /// The largest branch happens, unless it is that of a failure or of a duplicate.
     fn choose(&mut self) {
-        let is_usual = |branch: &FragmentBranch| {
-            let is_seen = branch.said.has(Meaning::Seen) && !branch.said.has(Meaning::Not);
-            !branch.said.has(Meaning::Fail) && !is_seen
-        };
+        let is_usual =
+            |branch: &FragmentBranch| !branch.said.affirms(Meaning::Fail) && !branch.said.affirms(Meaning::Seen);
         let usual = self.branches.iter().enumerate().filter(|(_, branch)| is_usual(branch));
-        let largest = usual.max_by_key(|(index, branch)| (branch.size, std::cmp::Reverse(*index)));
+        let largest = usual.max_by_key(|(index, branch)| (!branch.fails, branch.size, std::cmp::Reverse(*index)));
         self.chosen = largest
             .map(|(index, _)| index)
             .filter(|_| self.kind != FragmentKind::Break);
@@ -237,7 +247,7 @@ impl Fragment {
     fn begin(&self, branch: usize) -> Act {
         let own = &self.branches[branch];
         if self.is_lookup() {
-            return Act::IfKnown(own.said.has(Meaning::Seen) && !own.said.has(Meaning::Not));
+            return Act::IfKnown(own.said.affirms(Meaning::Seen));
         }
         let chosen = self.chosen.map_or("otherwise", |chosen| &*self.branches[chosen].title);
         Act::If {

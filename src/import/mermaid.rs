@@ -83,8 +83,10 @@ fn note(reader: &mut Reader, text: &str) {
 
 /// Reads an arrow with its text, and the statement behind a `;`, if there is one.
 fn message(reader: &mut Reader, text: &str) -> bool {
-    let (head, text) = text.split_once(':').unwrap_or((text, ""));
-    let Some((from, arrow, to)) = split_arrow(head) else {
+    let has_colon = text.contains([':', '：']);
+    let (head, text) = text.split_once([':', '：']).unwrap_or((text, ""));
+    // Without the colon, the text would become part of the receiver's name.
+    let Some((from, arrow, to)) = split_arrow(head).filter(|(.., to)| has_colon || !to.contains(' ')) else {
         return false;
     };
     let next = text.split_once(';').filter(|(_, next)| {

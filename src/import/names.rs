@@ -1,7 +1,7 @@
 //! Names for events, handlers and steps, from the text of an arrow, and for everything that a scenario declares.
 
 use super::phrases::{SQL, without_brackets};
-use super::words::{Dictionary, Meaning, Word, is_joined};
+use super::words::{Dictionary, Meaning, Meanings, Word, is_joined};
 use crate::language::is_reserved;
 use std::collections::BTreeSet;
 
@@ -38,8 +38,35 @@ pub(super) fn name(wanted: &str, used: &mut BTreeSet<String>) -> String {
     unique
 }
 
-/// Returns the name of an event or job, as `OrderCreated` in `Publish("OrderCreated" event)`; empty if the text has none.
-pub(super) fn event(dictionary: &Dictionary, text: &str) -> String {
+/// Words that the calls of a broker's client are made of: `ReceiveMessage`, `basic.ack`.
+const CLIENT_WORDS: [Meaning; 12] = {
+    use Meaning::*;
+    [
+        Publish,
+        Receive,
+        Ack,
+        Nack,
+        AutoAck,
+        Begin,
+        Commit,
+        Rollback,
+        Transaction,
+        Ends,
+        Async,
+        Stop,
+    ]
+};
+
+/// Returns what an arrow to a broker says beside the name of its event: `PaymentRejected` rejects no message.
+pub(super) fn said_beside_event(dictionary: &Dictionary, text: &str) -> Meanings {
+    match compound_name(dictionary, text) {
+        Some(name) => dictionary.all(&text.replace(name, " ")),
+        None => dictionary.all(text),
+    }
+}
+
+/// Returns the first name of several words that is no call: `OrderCreated`, `order.created`.
+pub(super) fn compound_name<'t>(dictionary: &Dictionary, text: &'t str) -> Option<&'t str> {
     let text = text.split('{').next().unwrap_or_default();
     let is_part = |c: char| c.is_alphanumeric() || matches!(c, '_' | '-' | '.');
     let mut names: Vec<&str> = Vec::new();
@@ -47,7 +74,8 @@ pub(super) fn event(dictionary: &Dictionary, text: &str) -> String {
     while let Some(start) = rest.find(is_part) {
         let tail = &rest[start..];
         let end = tail.find(|c| !is_part(c)).unwrap_or(tail.len());
-        let is_called = tail[end..].starts_with('(');
+        // `OrderCreated(id)` is an event with its fields.
+        let is_called = tail[end..].starts_with('(') && !tail[..end].ends_with("ed");
         let name = tail[..end].trim_matches(['.', '-', '_']);
         let has_hump = name
             .chars()
@@ -58,9 +86,21 @@ pub(super) fn event(dictionary: &Dictionary, text: &str) -> String {
         }
         rest = &tail[end..];
     }
-    if let Some(name) = names.first() {
-        return (*name).to_owned();
+    let is_call = |name: &str| {
+        dictionary
+            .words(name)
+            .iter()
+            .all(|word| word.meanings.has_any(&CLIENT_WORDS))
+    };
+    names.into_iter().find(|name| !is_call(name))
+}
+
+/// Returns the name of an event or job, as `OrderCreated` in `Publish("OrderCreated" event)`; empty if the text has none.
+pub(super) fn event(dictionary: &Dictionary, text: &str) -> String {
+    if let Some(name) = compound_name(dictionary, text) {
+        return name.to_owned();
     }
+    let text = text.split('{').next().unwrap_or_default();
     let (main, _) = without_brackets(text);
     let words = dictionary.words(if main.contains(' ') { &main } else { text });
     // `read the outbox and send` names no event.

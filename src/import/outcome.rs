@@ -3,6 +3,7 @@
 use crate::language::{self, FixAction};
 use crate::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use crate::search::CrashSweep;
+use crate::sorting::Sorting;
 use crate::verdict::Verdict;
 use std::rc::Rc;
 
@@ -49,7 +50,7 @@ impl ImportOutcome {
         let shown = sweep.points.iter().find(|swept| swept.verdict == Some(verdict));
         let (holding, crash_points) = sweep.holding();
         let mut verdicts: Vec<Verdict> = sweep.points.iter().filter_map(|swept| swept.verdict).collect();
-        verdicts.sort_unstable();
+        verdicts.arrange();
         verdicts.dedup();
         ImportOutcome {
             verdict,

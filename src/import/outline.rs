@@ -51,6 +51,15 @@ pub(super) enum QueueKind {
     Memory,
 }
 
+impl OutlineTable {
+    pub fn note_status(&mut self, said: &SaidTable) {
+        if said.is_working {
+            self.working.clone_from(&said.status);
+        }
+        self.has_status |= said.status.is_some();
+    }
+}
+
 impl Outline {
     /// The database that a step uses.
     pub fn database(&self, act: &Act) -> Option<usize> {
@@ -63,6 +72,7 @@ impl Outline {
             | Act::Update(table, _)
             | Act::Delete(table)
             | Act::LookUp(table)
+            | Act::Require(table)
             | Act::Remember(table) => Some(self.tables[*table].owner),
             _ => None,
         }
@@ -137,6 +147,13 @@ impl Outline {
             self.guard(pass);
         }
         self.look_up();
+        self.require_earlier_rows();
+    }
+
+    /// The pass that a pass goes back to.
+    pub fn root(&self, pass: usize) -> usize {
+        // Bounded, because a service can call itself by way of others.
+        (0..self.passes.len()).fold(pass, |root, _| self.passes[root].parent.unwrap_or(root))
     }
 
     /// A job that reads rows and changes them takes those that are left when it runs again.
@@ -173,11 +190,7 @@ impl Outline {
         let is_used = own.steps.iter().any(|step| matches!(step.act, Act::IfKnown(_)));
         let (line, steps) = (own.steps[read].line, &mut self.passes[pass].steps);
         let acts = [Act::LookUp(table), Act::IfKnown(true), Act::Done, Act::End];
-        let [look_up, known, done, end] = acts.map(|act| OutlineStep {
-            line,
-            label: String::new(),
-            act,
-        });
+        let [look_up, known, done, end] = acts.map(|act| OutlineStep::unnamed(line, act));
         steps[read] = look_up;
         if !is_used {
             steps.splice(read + 1..read + 1, [known, done, end]);
@@ -194,26 +207,22 @@ impl Outline {
             if steps[..branch].iter().any(|step| matches!(step.act, Act::LookUp(_))) {
                 continue;
             }
-            let read = steps[..branch]
-                .iter()
-                .enumerate()
-                .rev()
-                .find_map(|(index, step)| match step.act {
-                    Act::Read(table) => Some((index, table)),
-                    _ => None,
-                });
+            // A read becomes the look-up. An insert that finds the id there has the look-up in front of it.
+            let mut before = steps[..branch].iter().enumerate().rev();
+            let asked = before.find_map(|(index, step)| match step.act {
+                Act::Read(table) => Some((index..index + 1, table)),
+                Act::Remember(table) => Some((index..index, table)),
+                Act::Insert(table, _) if index + 1 == branch => Some((index..index, table)),
+                _ => None,
+            });
             let line = steps[branch].line;
-            let table = match read {
-                Some((_, table)) => table,
-                None => self.inbox(pass),
-            };
-            self.tables[table].is_inserted = true;
-            let act = Act::LookUp(table);
-            let label = String::new();
-            match read {
-                Some((index, _)) => self.passes[pass].steps[index] = OutlineStep { line, label, act },
-                None => self.passes[pass].steps.insert(branch, OutlineStep { line, label, act }),
-            }
+            let (replaced, table) = asked.unwrap_or_else(|| (branch..branch, self.inbox(pass)));
+            let table_is = &mut self.tables[table];
+            table_is.is_keyed |= replaced.is_empty() && table_is.is_inserted;
+            table_is.is_inserted = true;
+            self.passes[pass]
+                .steps
+                .splice(replaced, [OutlineStep::unnamed(line, Act::LookUp(table))]);
         }
     }
 
@@ -221,12 +230,7 @@ impl Outline {
     pub fn inbox(&mut self, pass: usize) -> usize {
         let databases = self.databases(&self.passes[pass]);
         let owner = databases.first().copied().unwrap_or(self.passes[pass].party);
-        let inbox = SaidTable {
-            name: "inbox".to_owned(),
-            is_inbox: true,
-            ..SaidTable::default()
-        };
-        self.table(owner, &inbox, true)
+        self.table(owner, &SaidTable::inbox(), true)
     }
 
     /// The databases that a pass uses, in the order of its steps.
@@ -265,7 +269,12 @@ impl Outline {
                 .iter()
                 .rposition(|table| table.owner == owner && !table.is_inbox && !table.is_outbox)
         };
-        let found = self.find_table(owner, said).or_else(|| last().filter(|_| is_nameless));
+        // `mark invoice paid` changes the rows of `read invoices due`.
+        let noun = |name: &str| stem(name.split('_').next().unwrap_or_default());
+        let is_same_noun = |table: &usize| !is_new_row && noun(&self.tables[*table].name) == noun(&said.name);
+        let found = self
+            .find_table(owner, said)
+            .or_else(|| last().filter(|table| is_nameless || is_same_noun(table)));
         let index = found.unwrap_or_else(|| {
             self.tables.push(OutlineTable {
                 owner,
@@ -282,10 +291,7 @@ impl Outline {
         });
         let table = &mut self.tables[index];
         table.is_keyed |= said.is_keyed && is_new_row;
-        if said.is_working {
-            table.working.clone_from(&said.status);
-        }
-        table.has_status |= said.status.is_some();
+        table.note_status(said);
         table.is_inserted |= is_new_row;
         index
     }
@@ -339,7 +345,9 @@ fn plural(name: &str) -> String {
     let name = name.trim_matches('_');
     match name.strip_suffix('y') {
         _ if name.is_empty() => "records".to_owned(),
-        _ if !name.is_ascii() || name.ends_with('s') || name == "outbox" || name == "inbox" => name.to_owned(),
+        _ if !name.is_ascii() || name.ends_with('s') || name.contains('_') || name == "outbox" || name == "inbox" => {
+            name.to_owned()
+        }
         Some(start) if !start.ends_with(['a', 'e', 'o', 'u']) => format!("{start}ies"),
         _ => format!("{name}s"),
     }

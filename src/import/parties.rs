@@ -4,11 +4,12 @@ use super::answers::answers;
 use super::diagram::{DeclaredKind, Diagram, DiagramItemKind, DrawnMessage, Participant};
 use super::fragments::Fragments;
 use super::names;
+use super::phrases::has_sql;
 use super::words::{Dictionary, Meaning};
 
 /// Role of a participant in the scenario.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum PartyRole {
+pub enum PartyRole {
     /// Somebody whose requests start the run: a user, a browser, a timer.
     Origin,
     Service,
@@ -44,6 +45,10 @@ pub(super) struct DrawnParty {
     pub is_queue: bool,
     /// It recognises a request that is repeated with the same key.
     pub knows_repeats: bool,
+    /// A note says that its writes share a transaction.
+    pub is_atomic: bool,
+    /// Its name or a note says that a message is acknowledged before the work, as in a Redis list, Celery and Sidekiq.
+    pub acks_on_receipt: bool,
 }
 
 impl DrawnParty {
@@ -62,15 +67,9 @@ impl DrawnParty {
             is_timer: false,
             is_queue: false,
             knows_repeats: false,
+            is_atomic: false,
+            acks_on_receipt: false,
         }
-    }
-
-    /// Taking a message from a Redis list deletes it; Celery and Sidekiq acknowledge before the work.
-    pub fn removes_on_receipt(&self) -> bool {
-        let label = self.label.to_lowercase();
-        ["redis", "celery", "sidekiq"]
-            .iter()
-            .any(|product| label.contains(product))
     }
 }
 
@@ -80,11 +79,7 @@ pub(super) fn parties(
     diagram: &Diagram,
     fragments: &Fragments,
 ) -> (Vec<DrawnParty>, Vec<bool>) {
-    let named: Vec<Option<PartyRole>> = diagram
-        .participants
-        .iter()
-        .map(|own| named_role(dictionary, own))
-        .collect();
+    let named = named_roles(dictionary, diagram);
     let answers = answers(dictionary, diagram, fragments, &named);
     let mut talk = vec![Talk::default(); diagram.participants.len()];
     for (item, answers) in diagram.items.iter().zip(&answers) {
@@ -113,6 +108,8 @@ pub(super) fn parties(
             is_user: named[index] == Some(PartyRole::Origin),
             is_timer: meanings.has(Meaning::Timer),
             is_queue: named[index] == Some(PartyRole::Broker),
+            is_atomic: false,
+            acks_on_receipt: meanings.has(Meaning::AutoAck),
             knows_repeats: false,
         }
     };
@@ -129,6 +126,32 @@ pub(super) fn parties(
         }
     }
     (parties, answers)
+}
+
+/// The roles that declarations and names give. An `Online Store` that calls other systems before a service has spoken to it
+/// is no database.
+fn named_roles(dictionary: &Dictionary, diagram: &Diagram) -> Vec<Option<PartyRole>> {
+    use PartyRole::{Database, Origin, Outside, Service};
+    let named: Vec<_> = diagram
+        .participants
+        .iter()
+        .map(|own| named_role(dictionary, own))
+        .collect();
+    let calls = || {
+        diagram
+            .messages()
+            .filter(|message| !message.dotted && message.from != message.to)
+    };
+    let serves = |party: usize| {
+        let mut before_asked = calls().take_while(|call| call.to != party || named[call.from] == Some(Origin));
+        diagram.participants[party].declared == DeclaredKind::Plain
+            && before_asked.any(|call| call.from == party && matches!(named[call.to], Some(Database | Outside)))
+    };
+    let role = |party: usize| match named[party] {
+        Some(Database) if serves(party) => Some(Service),
+        role => role,
+    };
+    (0..named.len()).map(role).collect()
 }
 
 /// The role that the declaration or the name gives.
@@ -248,9 +271,7 @@ impl Talk {
         talk[from].has_database |= named[to] == Some(PartyRole::Database);
         talk[from].delivers |= talk[from].events.contains(&event);
         talk[to].is_asked = true;
-        talk[to].hears_sql |= ["INSERT", "SELECT", "UPDATE", "BEGIN", "COMMIT"]
-            .iter()
-            .any(|word| message.text.contains(word));
+        talk[to].hears_sql |= has_sql(&message.text);
         talk[to].counts |= said.has(Meaning::Amount);
         talk[to].hears_prepare |= said.has(Meaning::Prepare);
         talk[to].hears_commit |= said.has(Meaning::Commit);

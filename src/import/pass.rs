@@ -77,6 +77,18 @@ pub(super) enum Act {
     LookUp(usize),
     /// Stores the id of a message. A known one ends the work.
     Remember(usize),
+    /// Fails if the table lacks the row.
+    Require(usize),
+}
+
+impl OutlineStep {
+    pub fn unnamed(line: u32, act: Act) -> OutlineStep {
+        OutlineStep {
+            line,
+            label: String::new(),
+            act,
+        }
+    }
 }
 
 impl Pass {
@@ -98,6 +110,14 @@ impl Pass {
         self.steps
             .iter()
             .any(|step| matches!(step.act, Act::Update(own, _) | Act::Delete(own) if own == table))
+    }
+
+    /// The table in which it has looked for the id of its message.
+    pub fn looked_up(&self) -> Option<usize> {
+        self.steps.iter().find_map(|step| match step.act {
+            Act::LookUp(table) => Some(table),
+            _ => None,
+        })
     }
 
     pub fn is_in_transaction(&self) -> bool {

@@ -1,16 +1,18 @@
 //! Follows the arrows of a diagram and writes down who does what after which trigger.
 
 use super::branch_states::BranchStates;
-use super::diagram::{Diagram, DiagramItemKind, DrawnMessage};
+use super::diagram::{DeclaredKind, Diagram, DiagramItemKind, DrawnMessage};
 use super::fragments::Fragments;
 use super::names;
 use super::outline::{Outline, QueueKind};
 use super::parties::{DrawnParty, PartyRole};
 use super::pass::{Act, OutlineStep, Pass, PassStart};
-use super::words::{Dictionary, Meaning, Meanings};
+use super::words::{Dictionary, Meanings};
 use super::{GuessKind, ImportGuess};
 
+mod caches;
 mod calls;
+mod notes;
 mod stores;
 
 /// The current pass of each participant, while the arrows are followed.
@@ -82,7 +84,7 @@ impl<'d> Walk<'d> {
             branches.follow(&self.fragments, index, &item.kind, &mut open);
             (self.stacks, self.calls) = open;
             match &item.kind {
-                DiagramItemKind::Message(message) => self.message(message, answers[index]),
+                DiagramItemKind::Message(message) => self.account_for(message, answers[index]),
                 DiagramItemKind::Return(_) => {
                     if let Some((caller, callee)) = self.calls.pop() {
                         self.answer(callee, caller, Meanings::default());
@@ -97,9 +99,51 @@ impl<'d> Walk<'d> {
                 }
                 DiagramItemKind::Divider(_) => {}
             }
+            if let DiagramItemKind::Open(_, title) | DiagramItemKind::Branch(title) = &item.kind
+                && self.fragments.is_left_out()
+            {
+                let party = if title.is_empty() { "else" } else { title }.to_owned();
+                self.guesses.push(ImportGuess {
+                    line: item.line,
+                    kind: GuessKind::BranchLeftOut,
+                    party,
+                });
+            }
         }
+        self.list_roles();
         for pass in 0..self.outline.passes.len() {
             self.fragments.leave(pass, &mut self.outline.passes[pass]);
+        }
+    }
+
+    /// Lists the participants that cannot crash although no declaration says so.
+    fn list_roles(&mut self) {
+        for (party, participant) in self.diagram.participants.iter().enumerate() {
+            let role = self.outline.parties[party].role;
+            if participant.declared == DeclaredKind::Plain && role != PartyRole::Service {
+                self.line = participant.line;
+                self.guess(GuessKind::Role(role), party);
+            }
+        }
+    }
+
+    /// Follows an arrow, and lists it if nothing comes of it.
+    fn account_for(&mut self, message: &DrawnMessage, answers: bool) {
+        let size = |walk: &Walk<'_>| {
+            let steps: usize = walk.outline.passes.iter().map(|pass| 1 + pass.steps.len()).sum();
+            let polled = walk.outline.tables.iter().filter(|table| table.is_polled).count();
+            steps + polled + walk.guesses.len() + walk.stacks.iter().map(Vec::len).sum::<usize>()
+        };
+        let before = size(self);
+        self.message(message, answers);
+        let is_told_again = self.stacks[message.from].last() == Some(&None);
+        let roles = [message.from, message.to].map(|party| self.outline.parties[party].role);
+        let is_passed_on = matches!(
+            roles,
+            [PartyRole::Origin, PartyRole::Origin] | [PartyRole::Broker, PartyRole::Broker]
+        );
+        if size(self) == before && !answers && !is_told_again && !is_passed_on {
+            self.guess(GuessKind::ArrowLeftOut, message.to);
         }
     }
 
@@ -115,15 +159,16 @@ impl<'d> Walk<'d> {
         match (role(from), role(to)) {
             (PartyRole::Database, PartyRole::Broker) if !answers => self.changes_to_broker(message, said),
             (PartyRole::Broker, PartyRole::Broker) => self.brokers[to] = self.brokers[from],
-            (_, PartyRole::Broker) => self.send_to_broker(message, said, answers),
+            (_, PartyRole::Broker) => self.send_to_broker(message, answers),
             (PartyRole::Database, _) if answers => self.answer_of_database(from, to, said),
             _ if answers => self.answer(from, to, said),
             (PartyRole::Service, PartyRole::Database) => self.store_in_database(from, to, text, said),
-            (PartyRole::Service, PartyRole::Cache) if said.has(Meaning::Lock) => self.lock_in_cache(from, to, text),
+            (PartyRole::Service, PartyRole::Cache) => self.use_cache(from, to, text, said),
+            (PartyRole::Service, PartyRole::Origin) => self.tell_user(message, said),
             (PartyRole::Database, PartyRole::Service) => self.arrow_of_database(from, to, text, said),
             (PartyRole::Broker, PartyRole::Service) => self.deliver(from, to, text, QueueKind::Stored),
             (PartyRole::Outside, PartyRole::Service) => {
-                self.guess(GuessKind::HookRepeated, to);
+                self.guess(GuessKind::HookRepeated, from);
                 self.deliver(from, to, text, QueueKind::Requests);
             }
             (PartyRole::Origin, PartyRole::Service) => self.request(from, to, text),

@@ -4,7 +4,7 @@ use super::words::{Dictionary, Meaning, Word, is_joined};
 
 mod sql;
 
-pub(super) use sql::SQL;
+pub(super) use sql::{SQL, has_sql};
 
 /// A statement, as far as a diagram says it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -74,7 +74,9 @@ struct Segment<'t> {
 
 /// Reads ordinary words: `Verify stock & create order rows`, `保存订单`.
 fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
-    let (main, detail) = without_brackets(text);
+    // The sign of `balance += amount` joins no two statements.
+    let (main, detail) = without_brackets(&text.replace("+=", " increase ").replace("-=", " decrease "));
+    let is_question = main.trim_end().ends_with(['?', '？']) && !main.contains('=');
     let clauses = |text: &str| {
         text.split([',', '\n', '→', '，'])
             .map(|clause| segments(dictionary, clause).len())
@@ -99,7 +101,11 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
             if segment.verb.is_none() && verb == Some(Meaning::Read) || segment.words.iter().all(is_filler) {
                 continue;
             }
-            verb = segment.verb.or(verb);
+            verb = if is_question {
+                Some(Meaning::Read)
+            } else {
+                segment.verb.or(verb)
+            };
             let value = last_value(&segment.words);
             let quoted = [&*main, &*detail]
                 .iter()
@@ -205,7 +211,8 @@ fn noun(words: &[Word<'_>]) -> String {
         let is_same = |word: &&Word<'_>| verb(word) == verb(&words[first]) && word.is(Meaning::Update);
         first + words[first + 1..].iter().take_while(is_same).count()
     });
-    let is_noun = |word: &&Word<'_>| !is_filler(word) && !is_status(word.text);
+    let is_noun =
+        |word: &&Word<'_>| !is_filler(word) && !is_status(word.text) && word.text.contains(char::is_alphabetic);
     let run = |words: &[Word<'_>]| -> Vec<String> {
         let run = words.iter().skip_while(|word| !is_noun(word)).take_while(is_noun);
         run.take(2)
@@ -254,6 +261,14 @@ fn table(dictionary: &Dictionary, name: &str, words: &[Word<'_>]) -> SaidTable {
 }
 
 impl SaidTable {
+    pub fn inbox() -> SaidTable {
+        SaidTable {
+            name: "inbox".to_owned(),
+            is_inbox: true,
+            ..SaidTable::default()
+        }
+    }
+
     fn set_status(&mut self, dictionary: &Dictionary, status: Option<String>) {
         self.is_working = status
             .as_deref()

@@ -1,11 +1,12 @@
 //! Reads a PostgreSQL log (`log_statement = all`, as text or CSV): sessions become services, values become variables.
 
-use super::outcome::{judged, readable};
-use super::{AnswerKind, Import, ImportAnswers, ImportQuestion, QuestionId, QuestionKind};
-use crate::verdict::suggestions;
+use super::outcome::{EVENTS_OF_ANSWERS_MAX, judged, outcome_within};
+use super::{AnswerKind, Import, ImportAnswers, ImportQuestion, QUESTIONS_MAX, QuestionId, QuestionKind};
 use std::collections::BTreeMap;
 
 mod records;
+mod relay;
+mod write;
 
 /// Statements of a log that are kept. The rest of a long log mostly repeats them.
 const STATEMENTS_MAX: usize = 400;
@@ -36,76 +37,65 @@ pub fn is_log(text: &str) -> bool {
 /// Writes a scenario for a log. Values are replaced by harmless ones unless `keeps_values`.
 pub fn log(text: &str, answers: &ImportAnswers, keeps_values: bool) -> Import {
     let programs = programs(text, keeps_values);
-    let possible = [
-        AnswerKind::NotSent,
-        AnswerKind::SentAfterCommit,
-        AnswerKind::SentBeforeCommit,
-    ];
-    let id = QuestionId {
-        kind: QuestionKind::Sent,
-        pass: 0,
-    };
-    let given = answers.iter().find(|(own, _)| *own == id).map(|(_, answer)| *answer);
-    let chosen = possible.iter().position(|answer| Some(*answer) == given).unwrap_or(0);
-    let written = possible.map(|answer| judged(promised(scenario(&programs, answer))));
-    let (text, outcome) = written[chosen].clone();
-    let (texts, outcomes): (Vec<_>, Vec<_>) = written.into_iter().unzip();
-    let answers = possible.into_iter().zip(outcomes.into_iter().map(Some)).collect();
-    Import {
-        outcome,
-        questions: vec![ImportQuestion {
+    let asked: Vec<_> = (0..programs.len())
+        .map(|program| question(&programs, program))
+        .collect();
+    let given = |id: QuestionId| answers.iter().find(|(own, _)| *own == id).map(|(_, answer)| *answer);
+    let chosen: Vec<AnswerKind> = asked
+        .iter()
+        .map(|(id, possible)| given(*id).unwrap_or(possible[0]))
+        .collect();
+    let (text, outcome) = judged(write::scenario(&programs, &chosen));
+    let mut events = EVENTS_OF_ANSWERS_MAX;
+    let mut questions = Vec::new();
+    for (id, possible) in asked.into_iter().take(QUESTIONS_MAX) {
+        let tried = possible.iter().map(|answer| {
+            let mut changed = chosen.clone();
+            changed[id.pass] = *answer;
+            let (text, outcome) = outcome_within(write::scenario(&programs, &changed), &mut events);
+            (text, (*answer, outcome))
+        });
+        let (texts, answers) = tried.unzip();
+        let chosen = possible
+            .iter()
+            .position(|answer| *answer == chosen[id.pass])
+            .unwrap_or(0);
+        questions.push(ImportQuestion {
             id,
-            about: String::new(),
+            about: write::service_name(id.pass),
             line: 1,
             answers,
             texts,
             chosen,
-        }],
-        ..Import::plain(text)
+        });
+    }
+    Import {
+        text,
+        outcome,
+        questions,
+        sources: Vec::new(),
+        guesses: Vec::new(),
+        unread: Vec::new(),
+        stores_something: true,
     }
 }
 
-/// Declares the tables that the statements use, and adds the promises that the run suggests.
-fn promised(text: String) -> String {
-    let (mut text, scenario) = readable(text);
-    text.push('\n');
-    for promise in suggestions(&scenario, &[]) {
-        text = text + &promise.text + "\n";
-    }
-    text
+/// A log does not show messages. Returns the question where a program sends its own, with the usual answer first.
+fn question(programs: &[LoggedProgram], pass: usize) -> (QuestionId, &'static [AnswerKind]) {
+    use AnswerKind::{MarkedAfter, MarkedBefore, NotSent, SentAfterCommit, SentBeforeCommit};
+    let (kind, possible): (_, &[AnswerKind]) = match relay::LoggedRelay::of(programs, pass) {
+        Some(_) => (QuestionKind::Marked, &[MarkedAfter, MarkedBefore]),
+        None => (QuestionKind::Sent, &[NotSent, SentAfterCommit, SentBeforeCommit]),
+    };
+    (QuestionId { kind, pass }, possible)
 }
 
-fn scenario(programs: &[LoggedProgram], sent: AnswerKind) -> String {
-    let mut text = "scenario log\n\ndatabase db\n".to_owned();
-    if sent != AnswerKind::NotSent {
-        text.push_str("broker broker_of_messages\n  queue messages\n");
-    }
-    let mut at = 0;
-    for (number, program) in (1..).zip(programs) {
-        text.push_str(&format!("\nservice Session{number} on db\n"));
-        for values in &program.runs {
-            text.push_str(&format!("  at {at}s run({})\n", values.join(", ")));
-            at += 1;
-        }
-        let names: Vec<String> = (1..=program.runs[0].len()).map(|number| format!("v{number}")).collect();
-        text.push_str(&format!("  handle run({})\n", names.join(", ")));
-        let publish = format!(
-            "    publish messages (id = {})\n",
-            names.first().map_or("1", |name| name)
-        );
-        let last = program.statements.iter().rposition(|statement| statement == "commit");
-        for (index, statement) in program.statements.iter().enumerate() {
-            let (before, after) = (
-                sent == AnswerKind::SentBeforeCommit,
-                sent == AnswerKind::SentAfterCommit,
-            );
-            let is_last = last.unwrap_or(program.statements.len() - 1) == index;
-            text.extend((before && is_last).then_some(&*publish));
-            text.push_str(&format!("    {statement}\n"));
-            text.extend((after && is_last).then_some(&*publish));
-        }
-    }
-    text
+/// Length of the sequence that a session repeats: a pooled connection serves one request after the other.
+fn period(statements: &[String]) -> usize {
+    let shape = |statement| with_variables(std::slice::from_ref(statement), &mut Harmless::default(), true).0;
+    let shapes: Vec<Vec<String>> = statements.iter().map(shape).collect();
+    let repeats = |length: &usize| shapes.chunks(*length).all(|chunk| *chunk == shapes[..*length]);
+    (1..shapes.len()).find(repeats).unwrap_or(shapes.len())
 }
 
 fn programs(text: &str, keeps_values: bool) -> Vec<LoggedProgram> {
@@ -118,8 +108,11 @@ fn programs(text: &str, keeps_values: bool) -> Vec<LoggedProgram> {
     }
     let mut harmless = Harmless::default();
     let mut programs: Vec<LoggedProgram> = Vec::new();
-    for (_, statements) in sessions {
-        let (statements, values) = with_variables(&statements, &mut harmless, keeps_values);
+    for statements in sessions
+        .iter()
+        .flat_map(|(_, statements)| statements.chunks(period(statements)))
+    {
+        let (statements, values) = with_variables(statements, &mut harmless, keeps_values);
         let is_written = |statement: &String| {
             ["insert", "update", "delete"]
                 .iter()
@@ -181,7 +174,11 @@ fn with_variables(statements: &[String], harmless: &mut Harmless, keeps_values: 
             rest = behind;
             // `column2` is a name, and `interval '1 h'` one value.
             let is_part = !is_quoted && before.ends_with(|c: char| c.is_alphanumeric() || c == '_');
-            if is_part || before.trim_end().to_lowercase().ends_with("interval") {
+            if is_part
+                || ["interval", " limit"]
+                    .iter()
+                    .any(|word| before.trim_end().to_lowercase().ends_with(word))
+            {
                 text.push_str(value);
                 continue;
             }

@@ -3,6 +3,7 @@
 use super::outline::{Outline, QueueKind};
 use super::pass::{Act, PassStart};
 use super::write::Writer;
+use crate::sorting::{Inserting, Sorting};
 use std::collections::BTreeMap;
 
 /// A row, a message or a call to somebody outside.
@@ -25,7 +26,7 @@ struct DrawnEffect {
 pub(super) fn promises(writer: &Writer<'_>) -> Vec<String> {
     let outline = writer.outline;
     let happens = passes_that_happen(outline);
-    let roots: Vec<usize> = (0..outline.passes.len()).map(|pass| root(outline, pass)).collect();
+    let roots: Vec<usize> = (0..outline.passes.len()).map(|pass| outline.root(pass)).collect();
     let polled: Vec<usize> = (0..outline.tables.len())
         .filter(|table| outline.tables[*table].is_polled)
         .collect();
@@ -37,7 +38,7 @@ pub(super) fn promises(writer: &Writer<'_>) -> Vec<String> {
         let replaced = replaced_statuses(writer, &own);
         let tables: Vec<usize> = replaced.iter().map(|(table, _)| *table).chain(polled.clone()).collect();
         let mut effects: Vec<DrawnEffect> = own.iter().flat_map(|pass| effects(writer, *pass, &tables)).collect();
-        effects.sort_by_key(|effect| effect.place);
+        effects.arrange_by_key(|effect| effect.place);
         // A row that somebody works on is not lost: it waits for ever.
         let in_work = replaced
             .iter()
@@ -55,16 +56,6 @@ pub(super) fn promises(writer: &Writer<'_>) -> Vec<String> {
         lines.extend(statuses);
     }
     lines
-}
-
-/// The pass that a pass goes back to.
-fn root(outline: &Outline, pass: usize) -> usize {
-    let mut root = pass;
-    // A service can call itself by way of others.
-    for _ in 0..outline.passes.len() {
-        root = outline.passes[root].parent.unwrap_or(root);
-    }
-    root
 }
 
 fn chain(writer: &Writer<'_>, root: usize, effects: &[DrawnEffect], in_work: &[String]) -> Vec<String> {
@@ -243,7 +234,7 @@ pub(super) fn parts(outline: &Outline) -> BTreeMap<(usize, usize), usize> {
         }
     }
     let several = places.into_values().filter(|places| places.len() > 1);
-    several.flat_map(|places| places.into_iter().zip(1..)).collect()
+    several.flat_map(|places| places.into_iter().zip(1..)).inserted()
 }
 
 /// By pass: whether the run without a fault gets there.

@@ -106,6 +106,7 @@ impl QuestionKind {
             QuestionKind::Together if !has(|act| matches!(act, Act::Begin(_))) => match writes(outline, pass) {
                 None => &[],
                 Some((_, true)) => &[OneTransaction, EachByItself],
+                Some(_) if outline.parties[own.party].is_atomic => &[OneTransaction, EachByItself],
                 Some((_, false)) => &[EachByItself, OneTransaction],
             },
             QuestionKind::Seen if works && is_stored => {
@@ -128,7 +129,8 @@ impl QuestionKind {
                 }
             }
             QuestionKind::Acknowledged if is_stored && !has(|act| *act == Act::Ack) => {
-                match outline.parties[outline.queue_owner(pass)].removes_on_receipt() {
+                let parties = [own.party, outline.queue_owner(pass)].map(|party| &outline.parties[party]);
+                match parties.iter().any(|party| party.acks_on_receipt) {
                     true => &[AckOnReceipt, AckAfterWork],
                     false => &[AckAfterWork, AckOnReceipt],
                 }
@@ -260,8 +262,7 @@ fn has_new(outline: &Outline, pass: usize) -> bool {
 fn insert(outline: &mut Outline, pass: usize, at: usize, act: Act) {
     let steps = &mut outline.passes[pass].steps;
     let line = steps.get(at.saturating_sub(1)).map_or(0, |step| step.line);
-    let label = String::new();
-    steps.insert(at, OutlineStep { line, label, act });
+    steps.insert(at, OutlineStep::unnamed(line, act));
 }
 
 fn transaction(outline: &mut Outline, pass: usize, range: Range<usize>) {

@@ -1,7 +1,10 @@
 //! Questions, guesses and unread lines in words.
 
-use super::{AnswerKind, GuessKind, Import, ImportGuess, ImportOutcome, ImportQuestion, QuestionKind, UnreadReason};
+use super::{
+    AnswerKind, GuessKind, Import, ImportGuess, ImportOutcome, ImportQuestion, PartyRole, QuestionKind, UnreadReason,
+};
 use crate::texts::{self, Language};
+use crate::verdict::Verdict;
 
 impl ImportQuestion {
     pub fn text(&self, language: Language) -> String {
@@ -14,7 +17,7 @@ impl ImportQuestion {
             QuestionKind::Acknowledged => texts::ask_acknowledged,
             QuestionKind::Marked => texts::ask_marked,
             QuestionKind::Recognised => texts::ask_recognised,
-            QuestionKind::Sent => return texts::ask_sent(language).to_owned(),
+            QuestionKind::Sent => texts::ask_sent,
         };
         ask(language, &self.about)
     }
@@ -64,6 +67,15 @@ impl ImportGuess {
             GuessKind::NotStored => texts::guess_not_stored,
             GuessKind::TakenAsWrite => texts::guess_taken_as_write,
             GuessKind::OutsideInNote => texts::guess_outside_in_note,
+            GuessKind::Role(PartyRole::Origin) => texts::guess_user,
+            GuessKind::Role(PartyRole::Database) => texts::guess_database,
+            GuessKind::Role(PartyRole::Broker) => texts::guess_broker,
+            GuessKind::Role(PartyRole::Outside | PartyRole::Service) => texts::guess_outside,
+            GuessKind::Role(PartyRole::Cache) => texts::guess_cache,
+            GuessKind::ArrowLeftOut => texts::guess_arrow_left_out,
+            GuessKind::NoteLeftOut => texts::guess_note_left_out,
+            GuessKind::BranchLeftOut => texts::guess_branch_left_out,
+            GuessKind::KnowsRepeats => texts::guess_knows_repeats,
         };
         guess(language, &self.party)
     }
@@ -83,11 +95,21 @@ impl UnreadReason {
 }
 
 impl Import {
+    /// The sentence for a diagram without database and queue.
+    pub fn nothing_stored(&self, language: Language) -> &'static str {
+        let answers = self.questions.iter().flat_map(|question| &question.answers);
+        let mut outcomes = answers.flat_map(|(_, outcome)| outcome).chain([&self.outcome]);
+        match outcomes.any(|outcome| matches!(outcome.verdict, Verdict::Broken(_))) {
+            true => texts::import_only_calls(language),
+            false => texts::import_stores_nothing(language),
+        }
+    }
+
     /// Everything that a reader must know beside the text, line by line.
     pub fn report(&self, language: Language) -> Vec<String> {
         let mut lines = vec![match self.stores_something {
             true => self.outcome.text(language),
-            false => texts::import_stores_nothing(language).to_owned(),
+            false => self.nothing_stored(language).to_owned(),
         }];
         for (number, question) in (1..).zip(&self.questions) {
             lines.push(format!("{number}. {}", question.text(language)));

@@ -21,8 +21,8 @@ macro_rules! meanings {
 meanings! {
     Begin Commit Rollback Prepare Together Transaction Starts Ends
     Insert Update Amount Delete Read Keyed Working Lock
-    Publish Receive Ack Nack Answer
-    Seen Resumes Outbox Unsent Hook Fail Not Retry Every Async Effect External Compute
+    Publish Receive Ack AutoAck Nack Answer
+    Seen Processed Resumes Outbox Unsent Hook Fail Not Retry Every Async Effect External Compute
     User Database Layer Broker Outside Agent Acting Cache Follows Relays Timer
     And Stop
 }
@@ -38,6 +38,11 @@ impl Meanings {
 
     pub fn has_any(self, meanings: &[Meaning]) -> bool {
         meanings.iter().any(|meaning| self.has(*meaning))
+    }
+
+    /// The text says this, and does not deny it: `no idempotency key`.
+    pub fn affirms(self, meaning: Meaning) -> bool {
+        self.has(meaning) && !self.has(Meaning::Not)
     }
 
     pub fn is_empty(self) -> bool {

@@ -30,6 +30,9 @@ pub(super) struct Writer<'o> {
     /// Numbers of rows and calls that belong together, by pass and step.
     pub parts: BTreeMap<(usize, usize), usize>,
     text: String,
+    /// By line of the text: the line of the diagram that it comes from, or 0.
+    sources: Vec<u32>,
+    source: u32,
     depth: usize,
 }
 
@@ -92,6 +95,8 @@ impl<'o> Writer<'o> {
             qualified,
             queues,
             text: String::new(),
+            sources: Vec::new(),
+            source: 0,
             depth: 0,
         }
     }
@@ -133,10 +138,11 @@ impl<'o> Writer<'o> {
         self.text.extend(std::iter::repeat_n("  ", self.depth));
         self.text.push_str(text);
         self.text.push('\n');
+        self.sources.extend(text.split('\n').map(|_| self.source));
     }
 
-    /// Writes the whole scenario, without a fault.
-    pub fn scenario(mut self, title: &str) -> String {
+    /// Writes the whole scenario, without a fault. Returns for each of its lines that of the diagram, too.
+    pub fn scenario(mut self, title: &str) -> (String, Vec<u32>) {
         self.line("scenario diagram");
         if !title.is_empty() {
             self.line(&format!("  title en \"{}\"", title.replace(['"', '\n', '{', '}'], " ")));
@@ -155,7 +161,7 @@ impl<'o> Writer<'o> {
         (0..self.outline.parties.len()).for_each(|party| self.service(party));
         self.line("");
         promises(&self).iter().for_each(|promise| self.line(promise));
-        self.text
+        (self.text, self.sources)
     }
 
     /// Writes the database, the broker and the outside party of a participant.
@@ -180,17 +186,16 @@ impl<'o> Writer<'o> {
             .iter()
             .any(|pass| pass.steps.iter().any(|step| step.act == Act::CallOutside(party)))
         {
-            let key = if outline.parties[party].knows_repeats {
-                " unique"
-            } else {
-                ""
+            let columns = match (
+                outline.parties[party].knows_repeats,
+                self.has_parts(&Act::CallOutside(party)),
+            ) {
+                (false, false) => "id int",
+                (true, false) => "id int unique",
+                (false, true) => "id int, part int",
+                (true, true) => "id int, part int, unique (id, part)",
             };
-            let part = if self.has_parts(&Act::CallOutside(party)) {
-                ", part int"
-            } else {
-                ""
-            };
-            self.line(&format!("outside {} (id int{key}{part})", self.names[party]));
+            self.line(&format!("outside {} ({columns})", self.names[party]));
         }
     }
 
@@ -248,18 +253,36 @@ impl<'o> Writer<'o> {
         self.line(&format!("  topic {name} to {}", copies.join(", ")));
     }
 
+    /// Writes a service for each queue of a participant whose messages nobody in the diagram sends.
+    fn senders(&mut self, party: usize) {
+        let outline = self.outline;
+        let is_undrawn =
+            |queue: &usize| outline.queues[*queue].owner == party && outline.queues[*queue].sent_by.is_none();
+        let mut used = BTreeSet::new();
+        for queue in (0..outline.queues.len()).filter(is_undrawn) {
+            let sender = name(&format!("{}Sender", self.names[party]), &mut used);
+            let publish = format!("publish {} (id = {ID})", self.queues[queue]);
+            let receiver = self.receivers(queue).first().copied().unwrap_or(0);
+            let from = self.start_seconds(receiver).max(10);
+            self.line(&match outline.required_by_sender(queue) {
+                Some(table) => format!(
+                    "\nservice {sender} on {} from {from}s\n  start\n    found = select id from {}\n    if found {publish}",
+                    self.databases[outline.tables[table].owner], self.tables[table]
+                ),
+                None => format!("\nservice {sender} from {from}s\n  start {publish}"),
+            });
+        }
+    }
+
+    /// Start of a pass that nothing in the diagram causes. Those above it have time to finish, also after a restart.
+    fn start_seconds(&self, pass: usize) -> usize {
+        let is_start = |other: &&Pass| other.parent.is_none() && !other.steps.is_empty();
+        30 * self.outline.passes[..pass].iter().filter(is_start).count()
+    }
+
     fn service(&mut self, party: usize) {
         let outline = self.outline;
-        // Nobody in the diagram sends these messages.
-        for queue in (0..outline.queues.len())
-            .filter(|queue| outline.queues[*queue].owner == party && outline.queues[*queue].sent_by.is_none())
-        {
-            let text = format!(
-                "\nservice {}Sender from 10s\n  start publish {} (id = {ID})",
-                self.names[party], self.queues[queue]
-            );
-            self.line(&text);
-        }
+        self.senders(party);
         let own = |(_, pass): &(usize, &Pass)| pass.party == party && !self.is_idle(pass);
         let passes: Vec<(usize, &Pass)> = outline.passes.iter().enumerate().filter(own).collect();
         if passes.is_empty() {
@@ -285,8 +308,9 @@ impl<'o> Writer<'o> {
 
     fn pass(&mut self, index: usize, pass: &Pass, is_on_several: bool) {
         let (head, id) = match &pass.start {
-            PassStart::Request(number) => (format!("at {}s\n    id = {ID}", 10 * number), "id"),
-            PassStart::Every => (format!("at 0s\n    id = {ID}"), "id"),
+            PassStart::Request(_) | PassStart::Every => {
+                (format!("at {}s\n    id = {ID}", self.start_seconds(index)), "id")
+            }
             PassStart::Poll(table) => {
                 let tables = if is_on_several { &self.qualified } else { &self.tables };
                 let rows = format!(
@@ -299,15 +323,16 @@ impl<'o> Writer<'o> {
             PassStart::Receive(queue) => (format!("receive {} as m", self.received(*queue, index)), "m.id"),
             PassStart::Handle(_) => (format!("handle {}(id)", self.handlers[index]), "id"),
         };
-        self.depth = 1;
+        (self.depth, self.source) = (1, pass.line);
         self.line(&head);
         self.depth = if pass.polled().is_some() { 3 } else { 2 };
         for (number, step) in pass.steps.iter().enumerate() {
+            self.source = step.line.max(pass.line);
             self.step((index, number), step, id, is_on_several);
         }
         if pass.steps.is_empty() {
             self.line(if pass.is_delivered() { "ack m" } else { "done" });
         }
-        self.depth = 0;
+        (self.depth, self.source) = (0, 0);
     }
 }

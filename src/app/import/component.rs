@@ -4,6 +4,7 @@ use crate::app::import::Message;
 use crate::app::import::view::ImportForm;
 use crate::texts::{self, Language};
 use crate::ui::browser;
+use crate::ui::manual::with_code;
 use crate::ui::send::sends;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -31,7 +32,7 @@ pub fn ImportField(ImportFieldProps { language, form, send }: &ImportFieldProps)
     html! {
         <section class="import">
             <h3>{ texts::from_diagram(language) }</h3>
-            <p class="import-note">{ texts::from_diagram_about(language) }{ " " }{ texts::stays_in_browser(language) }</p>
+            <p class="import-note">{ with_code(texts::from_diagram_about(language)) }{ " " }{ texts::stays_in_browser(language) }</p>
             <textarea class="import-field" rows="8" aria-label={texts::from_diagram(language)} placeholder={PLACEHOLDER} value={form.draft.to_string()}
                 wrap="off" spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
             <p class="import-message" role="status">{ form.message }</p>

@@ -92,7 +92,7 @@ pub fn panel(state: &State, session: &Session) -> Option<DiagramPanel> {
         },
         title: match import.stores_something {
             true => texts::import_questions(language, &questions.len()),
-            false => texts::import_stores_nothing(language).to_owned(),
+            false => import.nothing_stored(language).to_owned(),
         },
         is_edited: imported.is_edited,
         questions,

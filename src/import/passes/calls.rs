@@ -1,8 +1,9 @@
 //! Requests, calls, answers, and what services do by themselves.
 
 use super::{Act, DrawnMessage, GuessKind, Meanings, PartyRole, Pass, PassStart, QueueKind, Walk, names};
-use crate::import::diagram::DiagramItemKind;
+
 use crate::import::parties::WRITES;
+use crate::import::phrases::{self, SaidStatement};
 use crate::import::words::{Meaning, Word};
 
 impl Walk<'_> {
@@ -16,8 +17,9 @@ impl Walk<'_> {
         let said =
             |pass: &&Pass| pass.party == to && matches!(pass.start, PassStart::Request(_)) && !pass.steps.is_empty();
         let is_said = self.outline.passes.iter().filter(said).any(|pass| {
-            let first = self.diagram.items.iter().find(|item| item.line == pass.line);
-            matches!(first.map(|item| &item.kind), Some(DiagramItemKind::Message(first)) if first.text == text && first.from == from)
+            self.diagram
+                .message_in_line(pass.line)
+                .is_some_and(|first| first.text == text && first.from == from)
         });
         if is_said {
             self.guess(GuessKind::ToldAgain, to);
@@ -42,7 +44,10 @@ impl Walk<'_> {
             }
             let party = &mut self.outline.parties[to];
             party.role = PartyRole::Outside;
-            party.knows_repeats |= said.has(Meaning::Seen);
+            if said.affirms(Meaning::Seen) {
+                party.knows_repeats = true;
+                self.guess(GuessKind::KnowsRepeats, to);
+            }
             return self.add(from, Act::CallOutside(to), text);
         }
         let name = names::handler(self.dictionary, text);
@@ -55,7 +60,7 @@ impl Walk<'_> {
             self.begin(to, PassStart::Receive(queue), caller);
             return;
         }
-        let start = PassStart::Handle(name);
+        let start = self.handler(to, name, text);
         let known = self
             .outline
             .passes
@@ -67,14 +72,46 @@ impl Walk<'_> {
         }
     }
 
+    /// The same name with other arguments is a handler of its own: `save(source)` and `save(target)` do different things.
+    fn handler(&self, party: usize, name: String, text: &str) -> PassStart {
+        let start = PassStart::Handle(name.clone());
+        let has_other_text = |pass: &Pass| {
+            self.diagram
+                .message_in_line(pass.line)
+                .is_some_and(|first| first.text != text)
+        };
+        let mut passes = self.outline.passes.iter();
+        match passes.any(|pass| pass.party == party && pass.start == start && has_other_text(pass)) {
+            true => PassStart::Handle(format!("{name}_{}", self.line)),
+            false => start,
+        }
+    }
+
+    /// A mail or a notice that a worker sends to the user is an effect like any other.
+    pub(super) fn tell_user(&mut self, message: &DrawnMessage, said: Meanings) {
+        let pass = self.stacks[message.from].last().copied().flatten();
+        let is_worker = |pass: &usize| !matches!(self.outline.passes[*pass].start, PassStart::Request(_));
+        if let Some(pass) = pass
+            .filter(is_worker)
+            .filter(|_| said.has_any(&[Meaning::Effect, Meaning::Hook]))
+        {
+            self.add_to(pass, Act::CallOutside(message.to), &message.text);
+        }
+    }
+
     /// True for `GET /users` and `check the limit`: nothing changes. The first verb decides; that of `send a query` is the second one.
     /// Without a store in the diagram, unknown words say nothing that a crash could spoil.
     fn is_reading(&self, text: &str) -> bool {
         const READS: [Meaning; 3] = [Meaning::Read, Meaning::Compute, Meaning::Answer];
         let words = self.dictionary.words(text);
         let changes = |word: &Word<'_>| word.meanings.has_any(&WRITES);
-        let verb = words.iter().find(|word| word.meanings.has_any(&READS) || changes(word));
-        match verb {
+        let verbs = || {
+            words
+                .iter()
+                .filter(|word| word.meanings.has_any(&READS) || changes(word))
+        };
+        // `POST /token` and `POST /search` change nothing.
+        match verbs().find(|verb| verb.text != "POST").or_else(|| verbs().next()) {
             Some(verb) => !changes(verb),
             None if words.iter().any(|word| word.is(Meaning::Publish)) => false,
             None => !self
@@ -113,51 +150,51 @@ impl Walk<'_> {
                 }
             }
             PartyRole::Service if !self.outline.parties[party].has_database => {
-                let words = self.dictionary.words(text);
-                let verb = words
-                    .iter()
-                    .find(|word| !word.meanings.is_empty() && !word.is(Meaning::Stop));
-                let stores = verb.is_some_and(|verb| verb.meanings.has_any(&WRITES));
-                match stores || said.has(Meaning::Seen) {
+                let is_transaction = said.has_any(&[Meaning::Begin, Meaning::Commit]);
+                match self.is_writing(text) || said.has(Meaning::Seen) || is_transaction {
                     true => self.store_in_database(party, party, text, said),
                     false => self.guess(GuessKind::NotStored, party),
                 }
             }
-            PartyRole::Service => self.guess(GuessKind::NotStored, party),
+            PartyRole::Service => match self.database_of(party).filter(|_| self.bounds_transaction(text)) {
+                Some(database) => self.store_in_database(party, database, text, said),
+                None => self.guess(GuessKind::NotStored, party),
+            },
             _ => {}
         }
     }
 
-    /// A note can say what no arrow does.
-    pub(super) fn note(&mut self, over: &[usize], text: &str) {
-        let said = self.dictionary.all(text);
-        self.is_async |= said.has(Meaning::Async);
-        if said.has(Meaning::Seen) && !said.has(Meaning::Not) {
-            over.iter().for_each(|party| self.knows_repeats(*party));
-        }
-        if said.has(Meaning::Resumes) && !said.has(Meaning::Not) {
-            let open = over
-                .iter()
-                .filter_map(|party| self.stacks[*party].last().copied().flatten());
-            open.for_each(|pass| self.outline.passes[pass].is_resumed = true);
-        }
-        let [party] = over else { return };
-        let Some(pass) = self.stacks[*party].last().copied().flatten() else {
-            return;
+    /// True if the first verb of a text changes something. `send the mail` does, by its second one.
+    pub(super) fn is_writing(&self, text: &str) -> bool {
+        let is_verb = |word: &&Word<'_>| {
+            word.meanings.has_any(&WRITES) || word.meanings.has_any(&[Meaning::Read, Meaning::Compute])
         };
-        if said.has(Meaning::External) && !said.has_any(&[Meaning::Fail, Meaning::Seen]) {
-            self.guess(GuessKind::OutsideInNote, *party);
-            self.add_to(pass, Act::CallOutside(self.external()), text);
-        }
+        let words = self.dictionary.words(text);
+        let mut known = words
+            .iter()
+            .filter(|word| !word.meanings.is_empty() && !word.is(Meaning::Stop));
+        let has_store = self.outline.parties.iter().any(|party| party.role == PartyRole::Broker);
+        let verb = if has_store { known.find(is_verb) } else { known.next() };
+        verb.is_some_and(|verb| verb.meanings.has_any(&WRITES))
     }
 
-    /// A note says that somebody is idempotent: in its current pass, or in the next one.
-    fn knows_repeats(&mut self, party: usize) {
-        self.outline.parties[party].knows_repeats = true;
-        let pass = self.stacks[party].last().copied().flatten();
-        match pass.filter(|pass| self.outline.passes[*pass].is_delivered()) {
-            Some(pass) => self.outline.passes[pass].is_idempotent = true,
-            None => self.is_idempotent[party] = true,
-        }
+    /// True for a text that only begins or commits a transaction.
+    pub(super) fn bounds_transaction(&self, text: &str) -> bool {
+        let statements = phrases::statements(self.dictionary, text);
+        let said = self.dictionary.all(text);
+        matches!(statements[..], [SaidStatement::Begin | SaidStatement::Commit])
+            && !said.has(Meaning::Ack)
+            && self.dictionary.words(text).len() <= 3
+    }
+
+    /// The database that a service spoke to last, or the first one that it will speak to.
+    pub(super) fn database_of(&self, party: usize) -> Option<usize> {
+        let spoken = self.speakers.iter().rposition(|speaker| *speaker == Some(party));
+        let mut asked = self
+            .diagram
+            .messages()
+            .filter(|message| message.from == party)
+            .map(|message| message.to);
+        spoken.or_else(|| asked.find(|to| self.outline.parties[*to].role == PartyRole::Database))
     }
 }

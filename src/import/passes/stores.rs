@@ -30,13 +30,26 @@ impl Walk<'_> {
                 self.prepare(from, database);
                 continue;
             }
-            if let Some(act) = self.statement(from, database, statement) {
+            let remembered = self
+                .awaited_id(from)
+                .filter(|_| is_write(&statement) && writes == 1 && said.has_any(&[Meaning::Seen, Meaning::Processed]));
+            if let Some(act) = remembered
+                .map(Act::Remember)
+                .or_else(|| self.statement(from, database, statement))
+            {
                 self.add(from, act, text);
             }
         }
         if is_together {
             self.end_transactions(|depth| depth == usize::MAX);
         }
+    }
+
+    /// The inbox in which a service has looked for the id of its message, until it stores the id: `mark as processed`.
+    fn awaited_id(&self, party: usize) -> Option<usize> {
+        let pass = &self.outline.passes[self.stacks[party].last().copied()??];
+        pass.looked_up()
+            .filter(|table| pass.steps.iter().all(|step| step.act != Act::Remember(*table)))
     }
 
     /// Returns the act for a statement; `None` for one that says nothing about a table.
@@ -70,6 +83,7 @@ impl Walk<'_> {
             }
             // `mark the event as sent`: the row that the relay has taken.
             SaidStatement::Update(said) | SaidStatement::Delete(said) if polled.is_some() && !is_known(&said) => {
+                self.outline.tables[polled?].note_status(&said);
                 Act::Update(polled?, said.status)
             }
             SaidStatement::Update(said) => {
@@ -91,7 +105,14 @@ impl Walk<'_> {
         let is_unsent = meanings.has(Meaning::Unsent);
         let is_timer =
             current.is_none_or(|pass| self.outline.passes[pass].start == PassStart::Every) && self.fragments.is_timer();
-        if !said.is_outbox && !is_unsent && !is_timer {
+        // A service that begins by itself with a read is the relay, whatever it calls the rows.
+        let is_relay = self.stacks[from].is_empty()
+            && self
+                .outline
+                .tables
+                .iter()
+                .any(|table| table.is_outbox && !table.is_polled);
+        if !said.is_outbox && !is_unsent && !is_timer && !is_relay {
             return;
         }
         let outbox = || {
@@ -103,7 +124,7 @@ impl Walk<'_> {
         let known = self
             .outline
             .find_table(database, said)
-            .or_else(|| outbox().filter(|_| is_unsent));
+            .or_else(|| outbox().filter(|_| is_unsent || is_relay));
         if known.is_none() && !said.is_outbox && !is_unsent {
             return;
         }
@@ -128,41 +149,18 @@ impl Walk<'_> {
         }
     }
 
-    /// A lock in a cache stays after a crash, unless it expires.
-    pub(super) fn lock_in_cache(&mut self, from: usize, cache: usize, text: &str) {
-        const EXPIRES: [&str; 7] = ["ex", "px", "ttl", "expire", "expiry", "expires", "timeout"];
-        let words = self.dictionary.words(text);
-        let expires = |word: &str| {
-            EXPIRES.contains(&&*word.to_lowercase())
-                || word.starts_with(|c: char| c.is_ascii_digit()) && word.ends_with('s')
-        };
-        if words.iter().any(|word| expires(word.text)) {
-            self.expiring.push(cache);
-        }
-        if self.expiring.contains(&cache) {
-            return;
-        }
-        let said = |status: &str| SaidTable {
-            name: "lock".to_owned(),
-            status: Some(status.to_owned()),
-            is_working: status == "locked",
-            ..SaidTable::default()
-        };
-        let is_held = self.outline.find_table(cache, &said("locked")).is_some();
-        let status = if is_held { "released" } else { "locked" };
-        let table = self.outline.table(cache, &said(status), !is_held);
-        let act = match is_held {
-            true => Act::Update(table, Some(status.to_owned())),
-            false => Act::Insert(table, Some(status.to_owned())),
-        };
-        self.add(from, act, text);
-    }
-
     /// What a transaction of a two-phase commit has changed is often not drawn.
     fn prepare(&mut self, from: usize, database: usize) {
         let begun = |step: &OutlineStep| step.act == Act::Begin(database);
-        let pass = self.current(from).map(|pass| &self.outline.passes[pass]);
-        if pass.is_some_and(|pass| !pass.steps.iter().any(begun)) {
+        let Some(pass) = self.current(from) else { return };
+        let steps = &self.outline.passes[pass].steps;
+        let first = steps
+            .iter()
+            .position(|step| self.outline.database(&step.act) == Some(database));
+        if let Some(first) = first.filter(|_| !steps.iter().any(begun)) {
+            let begin = OutlineStep::unnamed(steps[first].line, Act::Begin(database));
+            self.outline.passes[pass].steps.insert(first, begin);
+        } else if first.is_none() {
             let table = self.outline.table(database, &SaidTable::default(), true);
             self.add(from, Act::Begin(database), "");
             self.add(from, Act::Insert(table, None), "");
@@ -239,7 +237,8 @@ impl Walk<'_> {
         self.add(connector, Act::Publish(queue), &message.text);
     }
 
-    pub(super) fn send_to_broker(&mut self, message: &DrawnMessage, said: Meanings, answers: bool) {
+    pub(super) fn send_to_broker(&mut self, message: &DrawnMessage, answers: bool) {
+        let said = names::said_beside_event(self.dictionary, &message.text);
         let DrawnMessage { from, ref text, .. } = *message;
         let to = self.brokers[message.to];
         if self.outline.parties[from].role != PartyRole::Service {
@@ -294,6 +293,7 @@ impl Walk<'_> {
     }
 
     pub(super) fn deliver(&mut self, from: usize, to: usize, text: &str, kind: QueueKind) {
+        self.outline.parties[to].acks_on_receipt |= self.dictionary.all(text).affirms(Meaning::AutoAck);
         let event = names::event(self.dictionary, text);
         let queue = self.outline.queue(self.brokers[from], &event, kind, true);
         let parent = self.outline.queues[queue].sent_by;

@@ -12,6 +12,13 @@ pub(in crate::import) const SQL: [(&str, &str); 5] = [
     ("merge", "into"),
 ];
 
+/// True for a text with a verb of SQL in capitals.
+pub(in crate::import) fn has_sql(text: &str) -> bool {
+    ["INSERT", "SELECT", "UPDATE", "BEGIN", "COMMIT"]
+        .iter()
+        .any(|word| text.contains(word))
+}
+
 /// Reads `INSERT INTO orders …`, also if words are missing: `INSERT order (status: new)`.
 pub(super) fn read(dictionary: &Dictionary, text: &str) -> Option<Vec<SaidStatement>> {
     let words = dictionary.words(text);
@@ -46,6 +53,12 @@ pub(super) fn read(dictionary: &Dictionary, text: &str) -> Option<Vec<SaidStatem
             .skip(behind.unwrap_or(0) + 1)
             .find(|word| !word.text.eq_ignore_ascii_case("into"));
         let name = name.map_or("", |word| identifier(text, word.at));
+        // `UPDATE status = 'done'` and `SELECT … WHERE` name no table.
+        let name = if ["status", "state", "set", "where"].contains(&&*name.to_lowercase()) {
+            ""
+        } else {
+            name
+        };
         let last = own.last().map_or(text.len(), Word::end);
         let mut table = table(dictionary, name, own);
         table.is_keyed |= *verb == 4;
@@ -77,5 +90,12 @@ fn identifier(text: &str, at: usize) -> &str {
     let end = rest
         .find(|c: char| !c.is_alphanumeric() && c != '_')
         .unwrap_or(rest.len());
-    &rest[..end]
+    // The table stands behind its schema.
+    match rest[end..]
+        .strip_prefix('.')
+        .filter(|_| ["public", "dbo"].contains(&&rest[..end]))
+    {
+        Some(table) => identifier(table, 0),
+        None => &rest[..end],
+    }
 }

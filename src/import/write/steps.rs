@@ -46,6 +46,11 @@ impl Writer<'_> {
             }
             Act::Delete(table) => ("%ldelete from %v where id = :%i", &*tables[*table], ""),
             Act::LookUp(table) => ("known = select id from %v where id = :%i", &*tables[*table], ""),
+            Act::Require(table) => (
+                "found = select id from %v where id = :%i\nif not found fail",
+                &*tables[*table],
+                "",
+            ),
             Act::Remember(table) => ("insert into %v (id) values (:%i)", &*tables[*table], ""),
             Act::Publish(queue) => ("publish %v (id = %i)", &*self.queues[*queue], ""),
             Act::Ack => ("ack m", "", ""),
@@ -111,8 +116,9 @@ impl Writer<'_> {
             let before = own.state_before(number);
             let is_open_message = own.is_delivered() && !before.is_acked;
             self.line("on duplicate");
+            let rollback = format!("  rollback{on}");
             let lines = [
-                ("  rollback", before.in_transaction),
+                (&*rollback, before.in_transaction),
                 ("  ack m", is_open_message),
                 ("  done", true),
             ];

@@ -1,0 +1,54 @@
+//! Notes: they often say what decides the verdict and what no arrow shows.
+
+use super::{Act, GuessKind, Meanings, PartyRole, Walk};
+use crate::import::phrases::has_sql;
+use crate::import::words::Meaning;
+
+impl Walk<'_> {
+    pub(super) fn note(&mut self, over: &[usize], text: &str) {
+        let said = self.dictionary.all(text);
+        self.is_async |= said.has(Meaning::Async);
+        over.iter().for_each(|party| self.describe(*party, said));
+        let [party] = *over else { return };
+        let Some(pass) = self.stacks[party].last().copied().flatten() else {
+            return;
+        };
+        let is_stored = has_sql(text) || said.affirms(Meaning::Database);
+        if said.has(Meaning::External) && !said.has_any(&[Meaning::Fail, Meaning::Seen]) {
+            self.guess(GuessKind::OutsideInNote, party);
+            self.add_to(pass, Act::CallOutside(self.external()), text);
+        } else if self.is_writing(text) && is_stored && !self.outline.parties[party].has_database {
+            self.guess(GuessKind::TakenAsWrite, party);
+            self.store_in_database(party, party, text, said);
+        } else if self.is_writing(text) || said.has(Meaning::Publish) {
+            self.guess(GuessKind::NoteLeftOut, party);
+        }
+    }
+
+    /// Takes over what a note says about the way a participant works. For a service that is the usual answer of a question.
+    fn describe(&mut self, party: usize, said: Meanings) {
+        let worker = self.speakers[party].unwrap_or(party);
+        self.outline.parties[worker].is_atomic |=
+            [Meaning::Together, Meaning::Begin].iter().any(|one| said.affirms(*one));
+        self.outline.parties[party].acks_on_receipt |= said.affirms(Meaning::AutoAck) && !said.has(Meaning::Cache);
+        if said.affirms(Meaning::Seen) {
+            self.knows_repeats(party);
+        }
+        if let Some(pass) = self.stacks[party].last().copied().flatten() {
+            self.outline.passes[pass].is_resumed |= said.affirms(Meaning::Resumes);
+        }
+    }
+
+    /// A note says that somebody is idempotent: in its current pass, or in the next one.
+    fn knows_repeats(&mut self, party: usize) {
+        self.outline.parties[party].knows_repeats = true;
+        if self.outline.parties[party].role == PartyRole::Outside {
+            self.guess(GuessKind::KnowsRepeats, party);
+        }
+        let pass = self.stacks[party].last().copied().flatten();
+        match pass.filter(|pass| self.outline.passes[*pass].is_delivered()) {
+            Some(pass) => self.outline.passes[pass].is_idempotent = true,
+            None => self.is_idempotent[party] = true,
+        }
+    }
+}
