@@ -126,3 +126,46 @@ fn statements_give_the_rows_that_postgresql_gives() {
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
+
+#[test]
+fn clauses_of_pasted_sql_can_begin_in_the_column_of_their_statement() {
+    let statements = |lines: &str| {
+        let text = format!(
+            "scenario s\ndatabase d\n  table jobs (id int, state text)\nservice S on d\n  at 0s\n    {lines}\n"
+        );
+        let scenario = language::parse(&text).unwrap_or_else(|errors| panic!("{text}{errors:?}"));
+        let requests = scenario.program.services[0].requests();
+        requests
+            .map(|(_, _, request)| request.clone())
+            .collect::<Vec<Request>>()
+    };
+    for pasted in [
+        "SELECT id|FROM jobs|WHERE id > 1|AND (id < 9)|ORDER BY id|LIMIT 1|FOR UPDATE SKIP LOCKED",
+        "INSERT INTO jobs|(id)|VALUES (1)|ON CONFLICT DO NOTHING",
+        "WITH a AS (|  SELECT id FROM jobs|),|b AS (SELECT id FROM a)|UPDATE jobs|SET state = 'x'|FROM b|RETURNING jobs.id",
+    ] {
+        assert_eq!(
+            statements(&pasted.replace('|', "\n    ")),
+            statements(&pasted.replace('|', " "))
+        );
+    }
+    assert_eq!(
+        statements("with a as (select id from jobs) select id from a\n    delete from jobs").len(),
+        2
+    );
+    assert_eq!(
+        statements("select id from jobs\n    set-state: update jobs set state = 'x'").len(),
+        2
+    );
+}
+
+#[test]
+fn a_key_that_a_dump_adds_belongs_to_its_table() {
+    let tables = |lines: &str| {
+        let scenario = language::parse(&format!("scenario s\ndatabase d\n  {lines}\n")).expect("a scenario");
+        scenario.program.databases[0].tables.clone()
+    };
+    let dump = "CREATE SCHEMA app;\n  CREATE TABLE app.inbox\n  (\n    id int\n  );\n  COMMENT ON TABLE inbox IS 'seen';\n  \
+                ALTER TABLE ONLY app.inbox ADD CONSTRAINT inbox_pkey PRIMARY KEY (id);";
+    assert_eq!(tables(dump), tables("table inbox (id int primary key)"));
+}

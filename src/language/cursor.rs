@@ -181,6 +181,13 @@ impl<'t> Cursor<'t> {
         }
     }
 
+    /// Consumes the rest of the statement.
+    pub fn skip_rest(&mut self) {
+        while !self.at_end() {
+            self.advance();
+        }
+    }
+
     /// Consumes everything in parentheses, if an opening one comes next.
     pub fn skip_parentheses(&mut self) {
         let mut open = 0;

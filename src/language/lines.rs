@@ -4,7 +4,10 @@
 
 use super::diagnostics::{Diagnostic, Problem, Span};
 use super::lexer::{self, Token, TokenKind};
+use pasted_sql::continues_sql;
 use std::iter::Peekable;
+
+mod pasted_sql;
 
 /// Maximum levels of indentation.
 pub const LEVELS_MAX: usize = 32;
@@ -148,8 +151,7 @@ fn block<'t>(
                 while lines.next_if(|line| line.indentation > own).is_some() {}
             }
         }
-        // The closing parenthesis of an SQL statement can be indented as far as its first line.
-        while let Some(last) = lines.next_if(|next| next.indentation == own && closes(next)) {
+        while let Some(last) = lines.next_if(|next| next.indentation == own && continues_sql(&line, &next.tokens)) {
             line.children.push(SourceLine {
                 number: last.number,
                 tokens: last.tokens,
@@ -166,10 +168,6 @@ fn block<'t>(
         block.push(line);
     }
     block
-}
-
-fn closes(line: &Flat<'_>) -> bool {
-    line.tokens.first().is_some_and(|token| token.is_symbol(")"))
 }
 
 /// Adds the lines that are less deep than `children` but deeper than their parent, as ragged children.

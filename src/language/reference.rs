@@ -35,11 +35,13 @@ fn entry(word: &str, line: &str) -> Option<String> {
         let begins = parts.next() == Some(word);
         let common = parts
             .clone()
-            .take_while(|part| line.split(' ').any(|other| other == *part))
+            .zip(line.split(' ').skip(1))
+            .take_while(|(part, written)| part == written)
             .count();
         match begins {
             true => 2 + common,
-            false => usize::from(parts.any(|part| part == word)),
+            // `update` in the example of `keep` is not explained there.
+            false => usize::from(parts.any(|part| part == word) && !GRAMMAR.contains(&format!("\n{word} "))),
         }
     };
     let mut best = (0, "");
@@ -57,11 +59,14 @@ fn entry(word: &str, line: &str) -> Option<String> {
 
 /// The rule of the grammar that has the word: SQL is explained by its syntax.
 fn rule(word: &str) -> Option<String> {
-    let quoted = format!("\"{word}");
-    let mut rules = GRAMMAR
+    let has_word = |rule: &&str| {
+        let mut quoted = rule.split('"').skip(1).step_by(2);
+        quoted.any(|words| words.split(' ').any(|own| own == word))
+    };
+    let rules = GRAMMAR
         .lines()
         .filter(|line| line.contains(" = ") || line.starts_with("   "));
-    let rule = rules.find(|rule| rule.contains(&quoted))?;
+    let rule = rules.filter(has_word).min_by_key(|rule| !rule.starts_with(word))?;
     let rule = rule.split_once("= ").map_or(rule, |(_, rule)| rule);
     Some(format!("`{}`", rule.replace('"', "").trim_matches([' ', '|'])))
 }

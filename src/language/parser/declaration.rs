@@ -42,6 +42,7 @@ impl Parser {
         enum DeclarationEntry {
             Created(sql::Created),
             Insert(InsertSyntax),
+            WithoutEffect,
         }
         let entries = self.declarations(&line.children, |cursor| {
             if cursor.eat("table") {
@@ -50,14 +51,18 @@ impl Parser {
                 let table = sql::table(cursor, name)?;
                 sql::semicolon(cursor);
                 Ok(DeclarationEntry::Created(sql::Created::Table(table)))
+            } else if sql::skip_statement(cursor) {
+                Ok(DeclarationEntry::WithoutEffect)
+            } else if cursor.at_word("alter") {
+                sql::added_key(cursor).map(DeclarationEntry::Created)
             } else if cursor.eat("create") {
                 sql::create(cursor).map(DeclarationEntry::Created)
             } else if cursor.eat("insert into") {
                 let insert = sql::insert(cursor)?;
                 sql::semicolon(cursor);
                 Ok(DeclarationEntry::Insert(insert))
-            } else if let Some(word) = OTHER_STATEMENTS.iter().find(|word| cursor.at_word(word)) {
-                Err(sql::refused(cursor, word))
+            } else if cursor.at_word("drop") {
+                Err(sql::refused(cursor, "drop"))
             } else {
                 Err(cursor.failure())
             }
@@ -75,6 +80,7 @@ impl Parser {
                 DeclarationEntry::Created(sql::Created::Index(index)) => database.indexes.push(index),
                 DeclarationEntry::Created(sql::Created::Enum(found)) => database.enums.push(found),
                 DeclarationEntry::Insert(insert) => database.initial.push(insert),
+                DeclarationEntry::WithoutEffect => {}
             }
         }
         Ok(database)
@@ -116,9 +122,6 @@ impl Parser {
         Ok(broker)
     }
 }
-
-/// Statements in the scripts of schemas that change nothing here.
-const OTHER_STATEMENTS: [&str; 4] = ["alter", "comment", "drop", "grant"];
 
 /// A line of the scenario header.
 fn head_line(head: &mut ScenarioHeader, cursor: &mut Cursor<'_>) -> Parsed<()> {

@@ -15,7 +15,7 @@ use crate::sql::Isolation;
 
 pub use change::insert;
 pub use select::{order_keys, select};
-pub use table::{Created, create, table};
+pub use table::{Created, added_key, create, skip_statement, table};
 pub use types::type_name;
 
 /// An SQL statement with an optional semicolon; `None` if the next word does not start one.

@@ -20,17 +20,7 @@ pub enum Created {
 }
 
 /// Objects that `create` does not make here.
-const OTHER_OBJECTS: [&str; 9] = [
-    "database",
-    "extension",
-    "function",
-    "procedure",
-    "role",
-    "schema",
-    "sequence",
-    "trigger",
-    "view",
-];
+const OTHER_OBJECTS: [&str; 6] = ["database", "function", "procedure", "role", "trigger", "view"];
 
 /// After `create`.
 pub fn create(cursor: &mut Cursor<'_>) -> Parsed<Created> {
@@ -61,6 +51,48 @@ pub fn create(cursor: &mut Cursor<'_>) -> Parsed<Created> {
     semicolon(cursor);
     cursor.set_sql(before);
     Ok(created)
+}
+
+/// Statements of a migration that change no result.
+const WITHOUT_EFFECT: [&str; 6] = [
+    "create schema",
+    "create extension",
+    "create sequence",
+    "comment on",
+    "grant",
+    "drop table if exists",
+];
+
+/// Consumes a statement that changes no result, if one comes next.
+pub fn skip_statement(cursor: &mut Cursor<'_>) -> bool {
+    let before = cursor.set_sql(true);
+    let is_word = cursor.peek().is_some_and(|token| token.kind == TokenKind::Word);
+    let found = is_word && WITHOUT_EFFECT.iter().any(|words| cursor.sql_words(words));
+    if found {
+        cursor.skip_rest();
+    }
+    cursor.set_sql(before);
+    found
+}
+
+/// `alter table only orders add constraint orders_pkey primary key (id)`, as `pg_dump` writes a key.
+pub fn added_key(cursor: &mut Cursor<'_>) -> Parsed<Created> {
+    let other = refused(cursor, "alter");
+    cursor.set_sql(true);
+    if !cursor.sql_words("alter table") {
+        return Err(other);
+    }
+    cursor.sql_words("only");
+    let table = qualified(cursor)?;
+    let is_added = cursor.sql_words("add");
+    let name = constraint_name(cursor)?;
+    let primary = cursor.eat("primary key");
+    if !is_added || !primary && !cursor.eat("unique") {
+        return Err(other);
+    }
+    let unique = Some(constraint(cursor, primary, name)?);
+    semicolon(cursor);
+    Ok(Created::Index(IndexSyntax { table, unique }))
 }
 
 /// Columns and constraints in parentheses.
