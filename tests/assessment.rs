@@ -307,3 +307,43 @@ fn a_sender_that_waits_for_days_is_not_in_progress() {
         assessment.notes
     );
 }
+
+/// A worker that pays for one message; the run ends after a minute.
+const PAYS: &str = "\
+scenario pays
+  until 1min
+broker b
+  queue jobs lease 90s
+outside bank (job int)
+service Sender
+  at 0s publish jobs (id = 1)
+service Worker
+  receive jobs as m
+    call bank (job = m.id)
+    ack m
+promise one bank for each b.jobs matching effect.job = cause.id
+";
+
+#[test]
+fn a_redelivery_that_is_due_after_until_is_not_healthy() {
+    assert_eq!(verdict(PAYS), Verdict::Healthy);
+    assert_eq!(
+        verdict(&format!("{PAYS}crash after Worker.call-bank\n")),
+        Verdict::Unknown
+    );
+}
+
+#[test]
+fn a_delayed_message_that_is_due_after_until_is_not_lost() {
+    assert_eq!(
+        verdict(&PAYS.replace("(id = 1)", "(id = 1) after 15min")),
+        Verdict::Unknown
+    );
+}
+
+#[test]
+fn the_numbers_of_a_phantom_count_its_effect() {
+    let text = hotel(&[TELLS]).replace("    insert into bookings (id) values (31)\n", "");
+    let numbers = assessed(&text).0.numbers(&support::read(&text), Language::En);
+    assert_eq!(numbers, "0 bookings → 1 call to hotel.");
+}

@@ -188,3 +188,40 @@ promise one b.placed for each shop.orders matching effect.id = cause.id
     assert_eq!(broken.len(), 1);
     assert_eq!(broken[0].correction, None);
 }
+
+/// The worst verdict of a crash, under the promises that are suggested for these services.
+fn worst_with_suggestions(services: &str) -> &'static str {
+    let bare = format!(
+        "scenario s\ndatabase shop\n  table orders (id int primary key, state text)\n  insert into orders (id) values (7)\n\
+         broker b\n  queue jobs\noutside bank (order_id int)\n{services}"
+    );
+    let found = suggestions(&support::read(&bare), &[]);
+    let lines: String = found.into_iter().map(|found| found.text + "\n").collect();
+    let all = verdicts(support::read(&(bare + &lines)));
+    assert_eq!(all[0].1, Verdict::Healthy, "{lines}");
+    all.iter().map(|(_, verdict)| *verdict).min().expect("a verdict").name()
+}
+
+#[test]
+fn a_call_that_follows_an_update_is_owed() {
+    let services =
+        "service Shop on shop\n  at 0s\n    update orders set state = 'paid'\n    call bank (order_id = 7)\n";
+    assert_eq!(worst_with_suggestions(services), "lost");
+}
+
+#[test]
+fn a_suggested_promise_follows_a_message_through_a_buffer_in_memory() {
+    let services = "\
+service Sender
+  at 0s publish jobs (id = 3)
+service Worker
+  memory buffer = []
+  receive jobs as m
+    append m to buffer
+    ack m
+  at 1min
+    for job in buffer
+      call bank (order_id = job.id)
+";
+    assert_eq!(worst_with_suggestions(services), "lost");
+}

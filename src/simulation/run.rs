@@ -16,6 +16,9 @@ pub const EVENTS_MAX: u32 = 1_000_000;
 /// Smallest limit of events in [`beyond_until`].
 const BEYOND_UNTIL_MIN: u32 = 200;
 
+/// [`beyond_until`] continues to at least this time: longer than usual leases and delays, shorter than a `sleep 1h` that means "for ever".
+const HORIZON_MIN: Millis = 50 * 60_000;
+
 /// Events between two checkpoints, more in long runs to save memory. `world_at` re-runs at most this many: 1 to 2 ms in
 /// Wasm for the middle value.
 fn checkpoint_distance(events: u32) -> u32 {
@@ -206,7 +209,8 @@ pub fn end_of(program: &Rc<Program>, faults: &[Fault], events_max: u32) -> (Worl
     (world, ended)
 }
 
-/// Continues a run that `until` ended, to ten times that time. Shows which work was still in progress. Stops after as many events and as much
+/// Continues a run that `until` ended, to ten times that time and at least to 50 minutes.
+/// Shows which work was still in progress. Stops after as many events and as much
 /// work as the run has had, and at least after a minimum of events.
 pub fn beyond_until(program: &Program, world: &World) -> (World, Ended) {
     let mut world = world.clone();
@@ -214,7 +218,7 @@ pub fn beyond_until(program: &Program, world: &World) -> (World, Ended) {
     let budget = Budget {
         events: world.events.saturating_add(more.events),
         work: world.work_done().saturating_add(more.work),
-        times_until: 10,
+        times_until: (HORIZON_MIN / world.now.max(1)).max(10),
     };
     let ended = run_on(program, &mut world, budget);
     (world, ended)

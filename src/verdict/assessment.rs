@@ -4,7 +4,8 @@
 //! 1. Without any promise the verdict is *nothing promised*.
 //! 2. A breach wins over everything else. At a limit only breaches count that no later event can repair.
 //! 3. A run that was stopped at a limit is *unknown*. So is a run that `until` ended while work was in progress that a promise waits for:
-//!    the run is continued to ten times that time, and a finding that disappears was neither stuck nor lost.
+//!    the run is continued (see [`beyond_until`]), and a finding that disappears was neither stuck nor lost. A duplicate that only
+//!    appears then was in progress, too.
 //! 4. A fault that never struck makes it *not hit*, unless another fault struck first and left it nothing to hit (see `strikes`).
 //! 5. It is *nothing promised* if the promises leave open what a fault can break: an outside party without a promise that gets a call,
 //!    here or without faults; one that is only a cause and gets more calls than without faults; or promises that check nothing.
@@ -154,13 +155,18 @@ fn is_final(finding: &Finding) -> bool {
 
 /// Separates breaches from work in progress at `until`: continues the run, and finds out which findings disappear.
 fn without_progress(scenario: &Scenario, world: &World, findings: Vec<Finding>) -> (Vec<Finding>, Vec<Finding>) {
-    if findings.iter().all(is_final) {
+    let may_break = findings.is_empty() && !world.is_quiescent();
+    if findings.iter().all(is_final) && !may_break {
         return (findings, Vec::new());
     }
     let (later, ended) = beyond_until(&scenario.program, world);
     // During an outage nothing can be finished.
     let is_cut = ended == Ended::Bound && later.has_outage();
-    let remaining = judge(scenario, &later, ended);
+    let mut remaining = judge(scenario, &later, ended);
+    if may_break {
+        remaining.retain(is_final);
+        return (findings, remaining);
+    }
     let remains = |finding: &Finding| {
         let same = |other: &Finding| {
             other.promise == finding.promise

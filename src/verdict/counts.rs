@@ -8,7 +8,7 @@ use crate::simulation::World;
 /// Rows, messages or calls that a promise speaks of.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PromiseCount {
-    /// Causes, equal ones counted once, and effects that belong to one.
+    /// Causes, equal ones counted once, and effects.
     Each {
         causes: usize,
         cause: Relation,
@@ -27,13 +27,8 @@ pub enum PromiseCount {
 pub(super) fn counts<'a>(scenario: &'a Scenario, world: &'a World) -> impl Iterator<Item = PromiseCount> + 'a {
     let context = CheckContext::new(scenario, world);
     let count = move |kind: &PromiseKind| match kind {
-        PromiseKind::Each {
-            effect,
-            cause,
-            matching,
-            ..
-        } => {
-            let (causes, effects) = each::count(&context, effect, cause, matching);
+        PromiseKind::Each { effect, cause, .. } => {
+            let (causes, effects) = each::count(&context, effect, cause);
             PromiseCount::Each {
                 causes,
                 cause: cause.relation,

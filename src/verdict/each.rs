@@ -60,12 +60,12 @@ pub(super) fn first_effects(
         .collect()
 }
 
-/// Returns the number of causes, and of effects that belong to one.
-pub(super) fn count(context: &CheckContext<'_>, effect: &RowSet, cause: &RowSet, matching: &Expr) -> (usize, usize) {
-    let effects = items_ever(context, effect);
-    let causes = merge_equal(items_ever(context, cause));
-    let pairs = MatchedPairs::find(context, &causes, &effects, matching);
-    (causes.len(), pairs.causes.len())
+/// Returns the numbers of causes and of effects, phantoms included.
+pub(super) fn count(context: &CheckContext<'_>, effect: &RowSet, cause: &RowSet) -> (usize, usize) {
+    (
+        merge_equal(items_ever(context, cause)).len(),
+        items_ever(context, effect).len(),
+    )
 }
 
 /// Matching causes and effects, by their index.

@@ -61,7 +61,9 @@ impl Assessment {
             return texts::count_nothing_owed(language).to_owned();
         }
         let mut said: Vec<String> = Vec::new();
-        for count in &self.counts {
+        // Those of the broken promise come first.
+        let broken = self.findings.first().and_then(|worst| self.counts.get(worst.promise));
+        for count in broken.into_iter().chain(&self.counts) {
             let text = count.text(&scenario.program, language);
             if !text.is_empty() && !said.contains(&text) {
                 said.push(text);

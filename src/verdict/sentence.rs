@@ -101,7 +101,7 @@ impl SentenceWriter<'_> {
             FindingDetails::Pairing {
                 cause, effects, held, ..
             } => match (finding.kind, held) {
-                (FindingKind::Phantom, _) => self.phantom(about, place, cause.as_ref()),
+                (FindingKind::Phantom, _) => self.phantom(&finding.subject, about, place, cause.as_ref()),
                 (FindingKind::Duplicate, _) => self.duplicate(about, effects),
                 (kind, Some(held)) => {
                     let place = self.relation(held.subject.relation);
@@ -129,15 +129,25 @@ impl SentenceWriter<'_> {
         }
     }
 
-    fn phantom(&self, about: &str, place: &str, late_cause: Option<&Subject>) -> String {
+    fn phantom(&self, effect: &Subject, about: &str, place: &str, late_cause: Option<&Subject>) -> String {
+        let is_call = matches!(self.promise, Some(PromiseKind::Each { effect, .. }) if matches!(effect.relation, Relation::Outside(_)));
         match (late_cause, self.promise) {
             (Some(cause), _) => {
                 let (cause, origin) = (
                     subject_name(cause, self.program, self.language),
                     self.relation(cause.relation),
                 );
-                texts::phantom_early(self.language, &about, &cause, &origin, &place)
+                match is_call {
+                    true => texts::phantom_call_early(self.language, &cause, &origin, &place),
+                    false => texts::phantom_early(self.language, &about, &cause, &origin, &place),
+                }
             }
+            (None, Some(PromiseKind::Each { cause, .. })) if is_call => texts::phantom_call(
+                self.language,
+                &quoted(&effect.key),
+                &self.relation(cause.relation),
+                &place,
+            ),
             (None, Some(PromiseKind::Each { cause, .. })) => {
                 texts::phantom_without_cause(self.language, &about, &self.relation(cause.relation), &place)
             }

@@ -118,7 +118,10 @@ fn each(
     promised: &mut BTreeSet<Relation>,
 ) -> String {
     let name = |relation: Relation| program.relation_name(relation);
+    let is_optional = flow.is_optional(effect, cause);
+    let follows_update = is_optional && flow.follows_update(effect, cause);
     let causes = match cause {
+        _ if follows_update => format!("{}.changes where change = 'update'", name(cause)),
         Relation::Table { .. } if flow.has_only_new_causes(effect, cause, key) => {
             format!("{}.changes where change = 'insert'", name(cause))
         }
@@ -127,7 +130,7 @@ fn each(
             None => name(cause),
         },
     };
-    let count = if flow.is_optional(effect, cause) {
+    let count = if is_optional && !follows_update {
         "at most one"
     } else {
         "one"

@@ -61,6 +61,19 @@ impl Blocks {
                 later.entry(*relation).or_default().extend(&block.writes);
             }
         }
+        // A service can keep in its memory what one trigger reads, and write it in another one.
+        for (number, _) in (0..)
+            .zip(&program.services)
+            .filter(|(_, service)| !service.memory.is_empty())
+        {
+            let own = || blocks.range((number, 0)..=(number, u16::MAX)).map(|(_, block)| block);
+            for read in own().flat_map(|block| &block.reads) {
+                later
+                    .entry(*read)
+                    .or_default()
+                    .extend(own().flat_map(|block| &block.writes));
+            }
+        }
         let written_by = |is_request: bool| {
             let blocks = blocks.values().filter(move |block| block.is_request == is_request);
             blocks

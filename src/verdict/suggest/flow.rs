@@ -24,6 +24,7 @@ pub(super) struct Observed {
     pub name: Name,
     /// In the order of their first versions.
     pub rows: Vec<ObservedRow>,
+    first_update: Option<EventId>,
     keys: BTreeSet<Name>,
     /// Columns whose values say nothing about a cause: sequences.
     numbered: BTreeSet<Name>,
@@ -47,6 +48,12 @@ impl Observed {
 
     pub fn is_numbered(&self, column: &Name) -> bool {
         self.numbered.contains(column)
+    }
+
+    /// True for `order_id` and `order` if these are the `orders`.
+    pub fn is_named_by(&self, column: &str) -> bool {
+        let noun = column.strip_suffix("_id").unwrap_or(column);
+        self.name.starts_with(noun) && noun.len() > 2
     }
 
     pub fn is_key(&self, column: &Name) -> bool {
@@ -114,7 +121,14 @@ impl Flow {
             let Some((quality, key)) = Key::between(effects, causes).into_iter().next() else {
                 continue;
             };
+            let is_of_initial_row = effects.later().next().is_some_and(|effect| {
+                causes
+                    .rows
+                    .iter()
+                    .any(|cause| cause.made.is_none() && key.matches(&effect.row, &cause.row))
+            });
             let is_earlier = match (causes.first(), effects.first()) {
+                _ if is_of_initial_row => true,
                 // In one commit the row that is work for a service belongs to the other one.
                 (Some(first), Some(last)) if first == last => causes.is_key(key.cause()) && !self.is_received(*cause),
                 (Some(cause), Some(effect)) => cause < effect,
@@ -127,7 +141,9 @@ impl Flow {
             let is_dead_end = !matches!(effect, Relation::Outside(_))
                 && matches!(cause, Relation::Queue(_))
                 && !self.is_received(*cause);
-            if !is_possible || is_dead_end || !self.blocks.leads(*cause, effect) {
+            // `order_id` belongs to `orders`, even if no code reads them.
+            let is_linked = self.blocks.leads(*cause, effect) || is_of_initial_row && causes.is_named_by(key.effect());
+            if !is_possible || is_dead_end || !is_linked {
                 continue;
             }
             let rank = CauseRank {
@@ -215,6 +231,13 @@ impl Flow {
         initial.clone().next().is_some() && !initial.any(has_effect) && new.any(has_effect)
     }
 
+    /// Returns true if a row of the causes was updated before the first effect: from then on the effect is owed.
+    pub fn follows_update(&self, effect: Relation, cause: Relation) -> bool {
+        let updated = self.observed(cause).and_then(|causes| causes.first_update);
+        let made = self.observed(effect).and_then(Observed::first);
+        updated.zip(made).is_some_and(|(updated, made)| updated < made)
+    }
+
     /// Returns true if the causes were there from the beginning, and only a request that nobody repeats brings about the effect.
     pub fn is_optional(&self, effect: Relation, cause: Relation) -> bool {
         let is_initial = self
@@ -265,6 +288,11 @@ fn observe(program: &Program, world: &World, relation: Relation) -> Observed {
     Observed {
         name: program.short_relation_name(relation).into(),
         rows: rows.collect(),
+        first_update: world
+            .facts(relation)
+            .iter()
+            .find(|fact| fact.change == Change::Update)
+            .map(|fact| fact.stamp.event),
         keys,
         numbered: numbered
             .filter(|column| matches!(column.default, Default::Serial))

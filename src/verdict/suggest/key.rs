@@ -149,8 +149,7 @@ impl KeyPart {
     /// Rates the columns' names: `order_id` is the `id` of `orders`.
     fn names(&self, effects: &Observed, causes: &Observed) -> u32 {
         let is_same = self.effect == self.cause;
-        let named_after = self.effect.strip_suffix("_id").unwrap_or(&self.effect);
-        let is_named_after = causes.name.starts_with(named_after) && named_after.len() > 2;
+        let is_named_after = causes.is_named_by(&self.effect);
         u32::from(is_same)
             + 2 * u32::from(is_named_after)
             + 2 * u32::from(causes.is_key(&self.cause))

@@ -99,9 +99,10 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
             point(reason, vec![at])
         }),
         // With a lease, the message returns later, and the earlier attempts say why it is still there.
-        PassOutcome::ProcessEnded(_) if !was_released(trace, message, began) && !has_lease(trace, message) => {
+        PassOutcome::ProcessEnded(_) if !was_released(trace, message, began) => {
+            let earlier = attempts(trace, message).filter(|_| has_lease(trace, message));
             let (interruption, at) = trace.interruption(began)?;
-            point(Obstacle::HeldByDead(interruption), vec![at])
+            earlier.or_else(|| point(Obstacle::HeldByDead(interruption), vec![at]))
         }
         _ => attempts(trace, message),
     }

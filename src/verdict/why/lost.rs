@@ -60,14 +60,17 @@ pub(super) fn explain(
         passes: Vec::new(),
     };
     lost.passes = lost.related_passes();
-    lost.taken_for_failed()
+    taken_for_failed(trace, cause)
         .or_else(|| lost.committed_late())
         .or_else(|| lost.attempted())
         .or_else(|| lost.row_closed())
         .or_else(|| lost.message_gone())
         .or_else(|| lost.never_sent())
         .or_else(|| lost.failed_on_the_way())
+        .or_else(|| lost.read_too_early())
+        .or_else(|| lost.buffered())
         .or_else(|| lost.finished_without())
+        .or_else(|| super::wrong_value::unfinished(trace, effect.relation))
 }
 
 struct LostCause<'a, 's> {
@@ -84,25 +87,24 @@ struct LostCause<'a, 's> {
     passes: Vec<&'s Pass>,
 }
 
-impl LostCause<'_, '_> {
-    /// The cause took effect, but its caller got no answer and went on as if it had failed.
-    fn taken_for_failed(&self) -> Option<ReasonWithEvents> {
-        let trace = self.trace;
-        let made = trace.maker(self.cause).or(self.cause.made)?;
-        let (pass, own) = (trace.pass_at(made)?, trace.step_of(made)?);
-        let unanswered = pass.steps.iter().copied().find_map(|id| {
-            let failure = trace.failure(id)?;
-            let is_unanswered = matches!(failure, Interruption::NoAnswer(..) | Interruption::ReplyLost(..));
-            (is_unanswered && trace.step_of(id) == Some(own)).then_some((failure, id))
-        });
-        let (failure, at) = unanswered?;
-        let went_on = pass
-            .steps
-            .iter()
-            .any(|id| *id > at && *id != made && trace.step_of(*id) != Some(own));
-        went_on.then(|| ReasonWithEvents::new(Loss::TakenForFailed(failure), vec![at, made]))
-    }
+/// A request took effect, but its caller got no answer and went on as if it had failed.
+pub(super) fn taken_for_failed(trace: &TraceQuery<'_>, subject: &Subject) -> Option<ReasonWithEvents> {
+    let made = trace.maker(subject).or(subject.made)?;
+    let (pass, own) = (trace.pass_at(made)?, trace.step_of(made)?);
+    let unanswered = pass.steps.iter().copied().find_map(|id| {
+        let failure = trace.failure(id)?;
+        let is_unanswered = matches!(failure, Interruption::NoAnswer(..) | Interruption::ReplyLost(..));
+        (is_unanswered && trace.step_of(id) == Some(own)).then_some((failure, id))
+    });
+    let (failure, at) = unanswered?;
+    let went_on = pass
+        .steps
+        .iter()
+        .any(|id| *id > at && *id != made && trace.step_of(*id) != Some(own));
+    went_on.then(|| ReasonWithEvents::new(Loss::TakenForFailed(failure), vec![at, made]))
+}
 
+impl LostCause<'_, '_> {
     /// A row that was committed after rows with later numbers, when a reader had already read past it.
     fn committed_late(&self) -> Option<ReasonWithEvents> {
         let trace = self.trace;
@@ -128,6 +130,32 @@ impl LostCause<'_, '_> {
         let mut events = vec![committed, earlier.stamp.event];
         events.extend(trace.pass(read.0));
         point(Loss::CommittedLate(reader, relation), events)
+    }
+
+    /// A receiver looked for the cause's row while its transaction was still open.
+    fn read_too_early(&self) -> Option<ReasonWithEvents> {
+        let (trace, place, committed) = (self.trace, self.cause.relation.source(), self.cause.made?);
+        let others = self.passes.iter().filter(|pass| !pass.steps.contains(&committed));
+        let read = others.flat_map(|pass| pass.steps.iter().copied()).find(|id| {
+            *id < committed
+                && trace.touches(*id).is_some_and(|(table, _)| table == place)
+                && matches!(trace.outcome(*id), Some(StepOutcome::Rows(0)))
+        })?;
+        point(
+            Loss::ReadTooEarly((trace.who(read)?, trace.step_of(read)?), place),
+            vec![read, committed],
+        )
+    }
+
+    /// A receiver acknowledged what it had only put into its memory, and then its process ended.
+    fn buffered(&self) -> Option<ReasonWithEvents> {
+        let trace = self.trace;
+        let pass = self.passes.iter().rfind(|pass| pass.message.is_some())?;
+        let ack = pass.steps.iter().copied().find(|id| trace.is_ack(*id))?;
+        let service = trace.service(pass.instance)?;
+        let end = trace.process_end(pass.instance, ack, u32::MAX)?;
+        (!service.memory.is_empty() && trace.makes(service, self.effect.relation))
+            .then(|| ReasonWithEvents::new(Loss::AckedIntoMemory(pass.instance), vec![end, ack]))
     }
 
     /// A pass handled an error and ended without the effect.

@@ -24,7 +24,9 @@ pub(super) fn explain(
     }
     let effect_made = (trace.who(made)?, trace.step_of(made)?);
     if let Some(written) = rolled_back_cause(trace, effect, cause, matching) {
-        let (rollback, failure) = trace.rollback_after(written)?;
+        let Some((rollback, failure)) = trace.rollback_after(written) else {
+            return point(trace.never_committed(written)?, vec![written, made]);
+        };
         // The step of the same pass that led to the effect.
         let made = sent_before(trace, made, written).unwrap_or(made);
         let effect_made = (trace.who(made)?, trace.step_of(made)?);
@@ -47,7 +49,7 @@ pub(super) fn explain(
             .and_then(|message| trace.message(message)?.0);
         sender = sent.filter(|sent| *sent < event);
     }
-    point(Disorder::NoCause(effect_made, cause), vec![made])
+    super::lost::taken_for_failed(trace, effect).or_else(|| point(Disorder::NoCause(effect_made, cause), vec![made]))
 }
 
 /// The step in the pass of `commit` that led to the effect before the commit.

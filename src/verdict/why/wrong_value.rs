@@ -151,7 +151,7 @@ fn changed_nothing(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonW
     steps.find_map(|(id, _)| trace.changed_too_early(id, relation, None))
 }
 
-/// The last change came from a pass that began before the one with the change before it.
+/// The last change came from an older pass or message than the change before it.
 fn overtaken(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
     let changes: Vec<&Fact> = trace
         .evidence
@@ -163,13 +163,17 @@ fn overtaken(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEve
     let same = |fact: &&&Fact| fact.identity == last.identity && fact.stamp != last.stamp;
     let before = changes.iter().rev().find(same)?;
     let (late, early) = (trace.pass_at(last.stamp.event)?, trace.pass_at(before.stamp.event)?);
-    (late.began_at() < early.began_at())
+    let is_older_message = late
+        .message
+        .zip(early.message)
+        .is_some_and(|(late, early)| late.0 == early.0 && late.1 < early.1);
+    (late.began_at() < early.began_at() || is_older_message)
         .then(|| out_of_order(trace, last.stamp.event, before.stamp.event))
         .flatten()
 }
 
 /// A pass of a service that writes the value, and that did not come to its end.
-fn unfinished(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
+pub(super) fn unfinished(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
     let writes = |who| trace.service(who).is_some_and(|service| trace.makes(service, relation));
     let is_repeated = |pass: &Pass| {
         let mut later = trace

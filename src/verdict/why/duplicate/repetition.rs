@@ -8,6 +8,7 @@ use super::redelivery::redelivered;
 use crate::fact::EventId;
 use crate::program::Request;
 use crate::simulation::Pass;
+use crate::simulation::trace::EventKind;
 
 /// Requests between services and messages that an attempt is followed back through.
 const HOPS_MAX: u8 = 8;
@@ -19,6 +20,10 @@ impl DuplicateCause<'_, '_> {
         if one == other || hops > HOPS_MAX {
             return None;
         }
+        let (one, other) = (
+            trace.gave_up_on(one).unwrap_or(one),
+            trace.gave_up_on(other).unwrap_or(other),
+        );
         let (first, second) = (trace.pass_at(one)?, trace.pass_at(other)?);
         // A receiver that is paused at once makes its first step after the one that got the message later.
         let began = |pass: &Pass| match pass.message {
@@ -106,6 +111,19 @@ impl DuplicateCause<'_, '_> {
 }
 
 impl TraceQuery<'_> {
+    /// The event at which the sender of a request stopped waiting. What the request did later belongs to no pass of the sender.
+    fn gave_up_on(&self, id: EventId) -> Option<EventId> {
+        let late = self.event(id)?;
+        let EventKind::Step { step, visit, .. } = late.kind else {
+            return None;
+        };
+        let found = self.since(0).take_while(|(other, _)| *other < id).find(|(_, event)| {
+            event.instance == late.instance
+                && matches!(event.kind, EventKind::GaveUp { step: own, visit: nth, .. } if (own, nth) == (step, visit))
+        });
+        found.map(|(id, _)| id)
+    }
+
     /// The first step that led to an event, by calls and messages.
     fn origin(&self, event: EventId) -> EventId {
         let mut origin = event;

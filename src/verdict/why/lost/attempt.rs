@@ -1,7 +1,7 @@
 //! Attempts without an effect: a send that failed, was discarded or was rolled back, and a row that was rolled back.
 
 use super::super::reason::{Loss, Made, ReasonWithEvents, point};
-use super::super::trace_query::TableAccess;
+use super::super::trace_query::{TableAccess, TraceQuery};
 use super::{LostCause, sends};
 use crate::expression::is_true;
 use crate::fact::{Change, EventId, Fact, INITIAL};
@@ -11,6 +11,19 @@ use crate::simulation::{Pass, PassOutcome};
 use crate::sql::Statement;
 use crate::value::{Row, Value};
 use crate::verdict::evidence::PromiseRows;
+
+impl TraceQuery<'_> {
+    /// The pass of a step came to its end with the transaction still open.
+    pub fn never_committed(&self, step: EventId) -> Option<Loss> {
+        let pass = self.pass_at(step).filter(|pass| pass.end == PassOutcome::Done)?;
+        let ends = |id: &EventId| {
+            matches!(self.request(*id), Some(Request::Transaction { .. }))
+                || matches!(self.request(*id), Some(Request::Sql { .. })) && self.touches(*id).is_none()
+        };
+        let is_open = !pass.steps.iter().filter(|id| **id > step).any(ends);
+        is_open.then_some(Loss::NeverCommitted((pass.instance, self.step_of(step)?)))
+    }
+}
 
 impl LostCause<'_, '_> {
     /// The last attempt to make the effect, or to send something on the way to it.
@@ -161,7 +174,9 @@ impl LostCause<'_, '_> {
     /// Why the transaction of a step was rolled back.
     fn transaction_lost(&self, pass: &Pass, step: EventId) -> Option<(Loss, Vec<EventId>)> {
         let name = self.trace.step_of(step)?;
-        let (event, cause) = self.trace.rollback_after(step)?;
+        let Some((event, cause)) = self.trace.rollback_after(step) else {
+            return self.trace.never_committed(step).map(|reason| (reason, vec![step]));
+        };
         let reason = match cause {
             Some(interruption) if self.is_cause_committed(pass, event) => {
                 Loss::RolledBackAfterCommit(interruption, (pass.instance, name), self.cause.relation)

@@ -27,6 +27,9 @@ pub(in crate::verdict) enum Loss {
     Forgotten(Interruption),
     Unfinished(Interruption),
     LeftInMemory(InstanceId),
+    AckedIntoMemory(InstanceId),
+    NeverCommitted(Made),
+    ReadTooEarly(Made, Relation),
     StillWaits(Made, Option<Interruption>),
     MarkedBefore(Interruption, Made, Relation),
     DeletedBefore(Interruption, Relation),
@@ -108,6 +111,11 @@ impl Loss {
             }
             Loss::Forgotten(cause) => texts::why_forgotten(language, &words.clause(cause)),
             Loss::Unfinished(cause) => texts::why_unfinished(language, &words.clause(cause)),
+            Loss::AckedIntoMemory(who) => texts::why_acked_into_memory(language, &words.name(who)),
+            Loss::NeverCommitted(made) => texts::why_never_committed(language, &words.step(made), &words.name(&made.0)),
+            Loss::ReadTooEarly(made, table) => {
+                texts::why_read_too_early(language, &words.place(table), &words.step(made), &words.name(&made.0))
+            }
             Loss::LeftInMemory(who) => texts::why_left_in_memory(language, &words.name(who)),
             Loss::StillWaits(made, Some(cause)) => {
                 texts::why_still_waits_after(language, &words.clause(cause), &words.step(made), &words.name(&made.0))
