@@ -4,4 +4,4 @@
   description: Reports designs that lose, duplicate or block something if a service crashes
   entry: crashpoint check
   language: rust
-  files: \.(crash|md|markdown)$
+  files: \.(crash|md|markdown|mmd|mermaid|puml|plantuml)$

@@ -2,6 +2,7 @@
 
 mod baseline;
 mod build_servers;
+mod diagrams;
 mod documents;
 mod examine;
 mod report;

@@ -174,7 +174,7 @@ fn what_cannot_be_checked_gives_status_2() {
     folder.write("notes.txt", "").write("empty/readme.md", "# Nothing\n");
     for (arguments, message) in [
         ("missing.crash", "missing.crash: "),
-        ("notes.txt", "expected a `.crash` or Markdown file"),
+        ("notes.txt", "expected a `.crash`, `.mmd`, `.puml` or Markdown file"),
         ("empty", "no scenario in this folder"),
         ("empty/readme.md --baseline notes.txt", "expected the report of"),
     ] {
@@ -269,4 +269,44 @@ fn the_page_for_coding_assistants_leads_to_a_repaired_design() {
     let page = fs::read_to_string(root.join("docs/for-agents.md")).expect("the page");
     let first = fs::read_to_string(flows.join("order.crash")).expect("the first flow");
     assert!(page.contains(&first), "the template of the page is the first flow");
+}
+
+#[test]
+fn a_sequence_diagram_is_reported_at_the_arrow_before_the_crash() {
+    let arrows = "User->>Shop: order\nShop->>Postgres: save order\nShop->>Kafka: publish OrderPlaced\n";
+    let folder = Folder::new("diagrams");
+    folder
+        .write("a.mmd", &format!("sequenceDiagram\n{arrows}"))
+        .write(
+            "b.puml",
+            &format!("@startuml\ntitle Orders\n{}@enduml\n", arrows.replace("->>", " -> ")),
+        )
+        .write(
+            "c.md",
+            &format!("# Orders\n\n```mermaid\nsequenceDiagram\n{arrows}```\n"),
+        )
+        .write("flowchart.mmd", "flowchart LR\n  Shop --> Postgres\n  Shop --> Kafka\n")
+        .write(
+            "login.mmd",
+            "sequenceDiagram\nUser->>Shop: log in\nShop-->>User: token\n",
+        );
+    let (status, out, _) = folder.check(".");
+    let places: Vec<&str> = out
+        .lines()
+        .filter_map(|line| Some(line.split_once(": error: lost")?.0))
+        .collect();
+    assert_eq!(
+        (status, places),
+        (1, vec!["a.mmd:3:1", "b.puml:4:1", "c.md:6:1"]),
+        "{out}"
+    );
+    assert!(
+        out.contains("repeated until it is answered? Assumed: no.") && out.contains("3 new"),
+        "{out}"
+    );
+    folder.write("baseline.json", &folder.check(". --format json").1);
+    assert_eq!(
+        folder.check(". --baseline baseline.json"),
+        (0, String::new(), String::new())
+    );
 }

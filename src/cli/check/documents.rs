@@ -1,5 +1,6 @@
-//! Finds the scenarios in files and folders: `.crash` files, and fenced `crashpoint` or `crash` blocks in Markdown.
+//! Finds the scenarios in files and folders: `.crash` files, sequence diagrams, and fenced `crashpoint` or `crash` blocks in Markdown.
 
+use super::diagrams::{self, DiagramOrigin};
 use crate::cli::CliError;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -14,6 +15,18 @@ pub struct Document {
     /// Columns before each line of the text.
     pub indentation: u32,
     pub text: String,
+    pub origin: Option<DiagramOrigin>,
+}
+
+impl Document {
+    /// Line and column in the file of a place in the text. A line that no arrow of a diagram has caused belongs to its beginning.
+    pub fn place(&self, line: u32, column: u32) -> (u32, u32) {
+        let Some(origin) = &self.origin else {
+            return (self.lines_before + line, self.indentation + column);
+        };
+        let source = origin.sources.get((line as usize).saturating_sub(1)).copied();
+        (source.unwrap_or(0).max(self.lines_before + 1), 1)
+    }
 }
 
 /// Folders with the files of others.
@@ -23,12 +36,14 @@ const FOREIGN: [&str; 3] = ["node_modules", "target", "vendor"];
 enum FileKind {
     Scenario,
     Markdown,
+    Diagram,
 }
 
 impl FileKind {
     fn of(path: &Path) -> Option<FileKind> {
         match path.extension()?.to_str()?.to_ascii_lowercase().as_str() {
             "crash" => Some(FileKind::Scenario),
+            "mmd" | "mermaid" | "puml" | "plantuml" => Some(FileKind::Diagram),
             "md" | "markdown" => Some(FileKind::Markdown),
             _ => None,
         }
@@ -49,13 +64,15 @@ pub fn read(paths: &[String]) -> Result<Vec<Document>, CliError> {
             read_folder(path, &mut documents)?;
             if documents.len() == before {
                 return Err(CliError::Input(format!(
-                    "{name}: no scenario in this folder; expected `.crash` files or Markdown with `crashpoint` blocks"
+                    "{name}: no scenario in this folder; expected `.crash` files, `crashpoint` blocks in Markdown, or sequence diagrams that store something"
                 )));
             }
             continue;
         }
         let Some(kind) = FileKind::of(path) else {
-            return Err(CliError::Input(format!("{name}: expected a `.crash` or Markdown file")));
+            return Err(CliError::Input(format!(
+                "{name}: expected a `.crash`, `.mmd`, `.puml` or Markdown file"
+            )));
         };
         read_file(path, kind, &mut documents)?;
     }
@@ -99,8 +116,10 @@ fn read_file(path: &Path, kind: FileKind, documents: &mut Vec<Document>) -> Resu
             lines_before: 0,
             indentation: 0,
             text: text.into_owned(),
+            origin: None,
         }),
-        FileKind::Markdown => documents.extend(blocks(&file, &text)),
+        FileKind::Markdown => documents.extend([blocks(&file, &text), diagrams::documents(&file, &text)].concat()),
+        FileKind::Diagram => documents.extend(diagrams::documents(&file, &text)),
     }
     Ok(())
 }
@@ -157,6 +176,7 @@ fn blocks(file: &str, text: &str) -> Vec<Document> {
                 lines_before: number,
                 indentation: u32::try_from(fence.indentation).unwrap_or(0),
                 text: block,
+                origin: None,
             });
         }
     }

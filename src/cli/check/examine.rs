@@ -251,9 +251,10 @@ impl Examination<'_> {
         let word = Verdict::Broken(finding.kind).word(LANGUAGE).to_lowercase();
         CheckProblem {
             subject: verdict::subject_label(&finding.subject, &scenario.program),
-            why: verdict::why(finding, scenario, trace).conclusion(&scenario.program, LANGUAGE),
+            why: verdict::why(finding, scenario, trace).conclusion(&scenario.program, LANGUAGE)
+                + self.document.origin.as_ref().map_or("", |origin| &origin.assumptions),
             promise: Some((
-                self.document.lines_before + finding.line,
+                self.document.place(finding.line, 1).0,
                 self.line(finding.line).trim().to_owned(),
             )),
             ..CheckProblem::new(kind, format!("{word} {when}: {sentence}"))
@@ -274,9 +275,10 @@ impl Examination<'_> {
         } else {
             problem.column
         };
+        let (line, column) = self.document.place(line, column);
         self.problems.push(CheckProblem {
-            line: self.document.lines_before + line,
-            column: self.document.indentation + column,
+            line,
+            column,
             ..problem
         });
     }
