@@ -101,7 +101,8 @@ fn execute(command: &Command, out: &mut impl Write) -> Result<u8, CliError> {
             let (scenario, trace) = run_text(&text, source, *events_max)?;
             let assessment = verdict::assess(&scenario, &faults(&scenario), &trace.last, trace.ended);
             let mut report = RunReport::new(&scenario, &trace, &assessment, Language::En);
-            report.suggestions = suggestions(&text, &scenario, &assessment);
+            let broken = verdict::broken_without_fault(&text);
+            report.suggestions = suggestions(&scenario, &assessment, &broken);
             if *json {
                 output::json(out, &report)?
             } else {
@@ -114,6 +115,7 @@ fn execute(command: &Command, out: &mut impl Write) -> Result<u8, CliError> {
                     &scenario,
                     &trace,
                     &assessment,
+                    &broken,
                     &report.suggestions,
                     repair.as_ref(),
                 )?
@@ -216,7 +218,7 @@ fn explained(error: &TextError, text: &str, source: &ScenarioSource) -> String {
 }
 
 /// Returns promises to add or to correct, as text.
-fn suggestions(text: &str, scenario: &Scenario, assessment: &Assessment) -> Vec<String> {
+fn suggestions(scenario: &Scenario, assessment: &Assessment, broken: &[verdict::BrokenPromise]) -> Vec<String> {
     let is_unmentioned = |found: &Suggestion| match scenario.promises.is_empty() {
         true => true,
         false => assessment.notes.iter().any(|note| note.leaves_open(found.about)),
@@ -225,8 +227,9 @@ fn suggestions(text: &str, scenario: &Scenario, assessment: &Assessment) -> Vec<
         .into_iter()
         .filter(is_unmentioned)
         .map(|found| found.text);
-    let broken = verdict::broken_without_fault(text).into_iter();
-    missing.chain(broken.filter_map(|broken| broken.correction)).collect()
+    missing
+        .chain(broken.iter().filter_map(|broken| broken.correction.clone()))
+        .collect()
 }
 
 fn run_source(source: &ScenarioSource, events_max: u32) -> Result<(Scenario, Trace), CliError> {

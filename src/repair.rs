@@ -19,6 +19,7 @@ use crate::search::{FaultFilter, Search, SearchAnswer, SearchQuery, events_with_
 use crate::simulation::{self, Trace};
 use crate::sorting::Sorting;
 use crate::text_error;
+use crate::texts::{self, Language};
 use crate::verdict::{self, PromiseCount, Verdict};
 use draft::Draft;
 use std::collections::BTreeSet;
@@ -71,6 +72,14 @@ pub struct Repair {
     /// Names of the rules that were applied.
     pub rules: Vec<&'static str>,
     pub text: String,
+}
+
+impl Repair {
+    /// "outbox + inbox".
+    pub fn name(&self, language: Language) -> String {
+        let rules = self.rules.iter().map(|rule| texts::repair_rule(language, rule));
+        rules.collect::<Vec<_>>().join(" + ")
+    }
 }
 
 /// A search that can be continued step by step.

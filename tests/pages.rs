@@ -183,6 +183,7 @@ fn with_a_public_address_pages_have_complete_addresses_and_a_sitemap() {
     let address = "https://example.org/play/q/save-then-publish/";
     for tag in [
         format!("<link rel=\"canonical\" href=\"{address}\">"),
+        format!("<meta property=\"og:image\" content=\"{address}picture.png\">"),
         format!("<meta property=\"og:url\" content=\"{address}\">"),
         "hreflang=\"de\" href=\"https://example.org/play/de/erst-speichern-dann-senden/\">".to_owned(),
     ] {

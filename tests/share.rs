@@ -122,3 +122,12 @@ fn texts_of_a_scenario_cannot_break_out() {
         "{picture}"
     );
 }
+
+#[test]
+fn a_comment_on_an_own_scenario_names_its_repair() {
+    let comment = out(&["tests/check/broken.crash", "--as", "markdown"]);
+    assert!(
+        comment.contains("What would hold at every crash point: outbox"),
+        "{comment}"
+    );
+}

@@ -40,6 +40,7 @@ pub(super) fn run(
     scenario: &Scenario,
     trace: &Trace,
     assessment: &Assessment,
+    broken: &[verdict::BrokenPromise],
     suggestions: &[String],
     repair: Option<&Repair>,
 ) -> io::Result<()> {
@@ -73,17 +74,19 @@ pub(super) fn run(
     for note in &assessment.notes {
         writeln!(out, "  note: {}", note.sentence(scenario, &faults, language))?;
     }
+    for broken in broken {
+        writeln!(out, "  note: {}", texts::broken_without_fault(language, &broken.line))?;
+    }
     for promise in suggestions {
         writeln!(out, "  perhaps you mean:")?;
         promise.lines().try_for_each(|line| writeln!(out, "    {line}"))?;
     }
     if let Some(repair) = repair {
-        let rules: Vec<&str> = repair
-            .rules
-            .iter()
-            .map(|rule| texts::repair_rule(language, rule))
-            .collect();
-        writeln!(out, "  repair: {} (then every crash point holds)", rules.join(" + "))?;
+        writeln!(
+            out,
+            "  repair: {} (then every crash point holds)",
+            repair.name(language)
+        )?;
     }
     writeln!(out, "  {} events, {}", trace.events.len(), end(trace))
 }

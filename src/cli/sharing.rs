@@ -156,7 +156,11 @@ impl ShareOptions {
                     }
                 };
                 let diagram = RunDiagram::of(&answer.scenario, self.events_max, self.language);
-                let comment = Comment::new(&answer, holding.as_ref(), diagram, link, self.language);
+                let needs_repair = holding.is_none() && answer.can_break();
+                let repair = needs_repair
+                    .then(|| super::repair(&answer.text, &answer.scenario))
+                    .flatten();
+                let comment = Comment::new(&answer, holding.as_ref(), repair.as_ref(), diagram, link, self.language);
                 write!(out, "{}", comment.markdown(self.language))?;
             }
         }

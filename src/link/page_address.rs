@@ -3,11 +3,9 @@
 use crate::texts::Language;
 
 /// Returns the folder of all pages in a language: `q/`, `de/`.
-pub fn pages_folder(language: Language) -> &'static str {
-    match language {
-        Language::En => "q/",
-        Language::De => "de/",
-    }
+pub fn pages_folder(language: Language) -> String {
+    let name = if language == Language::En { "q" } else { language.code() };
+    format!("{name}/")
 }
 
 /// Returns the address of the page with this title: `q/save-then-publish/`.

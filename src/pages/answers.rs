@@ -6,7 +6,6 @@ use crate::scenarios::{self, Preset};
 use crate::share::Answer;
 use crate::simulation::EVENTS_MAX;
 use crate::texts::Language;
-use crate::verdict;
 
 pub struct PresetAnswer {
     pub preset: &'static Preset,
@@ -53,14 +52,6 @@ impl PresetAnswer {
     pub fn holds(&self) -> bool {
         let (holding, points) = self.holding();
         points > 0 && holding == points && self.answer.assessment.verdict.is_healthy()
-    }
-
-    /// Why a promise is broken, or why the run survives its faults.
-    pub fn why(&self, language: Language) -> String {
-        match self.answer.assessment.verdict.is_healthy() {
-            true => verdict::why_healthy(&self.answer.trace).conclusion(&self.answer.scenario.program, language),
-            false => self.answer.why(language),
-        }
     }
 }
 

@@ -14,6 +14,9 @@ use crate::texts::{self, Language};
 pub const PICTURE: &str = "picture.svg";
 pub const PICTURE_DARK: &str = "picture-dark.svg";
 
+/// [`PICTURE`] as `tools/previews.mjs` converts it: chat programs show no SVG.
+const PREVIEW: &str = "picture.png";
+
 /// Stands for a title inside a message until it is replaced by a link.
 const TITLE: char = '\u{1}';
 
@@ -79,6 +82,12 @@ impl<'a> Article<'a> {
             program_text::html(&answer.text),
             texts::share_open(language)
         );
+        // `open.js` puts the live run here.
+        body += &format!(
+            "<section hidden data-run=\"{}\"><h2>{}</h2></section>\n",
+            self.preset.fragment(),
+            texts::pages_try(language)
+        );
         body += &self.sources();
         body += &self.other_pages(&title);
         let better_title = better.map_or_else(String::new, |better| better.title(language));
@@ -89,6 +98,7 @@ impl<'a> Article<'a> {
             title,
             addresses,
             body,
+            preview: self.preset.address(language) + PREVIEW,
         }
     }
 
@@ -120,7 +130,7 @@ impl<'a> Article<'a> {
             escaped(&answer.sentence(language)),
             escaped(&answer.numbers(language)),
         );
-        let why = self.preset.why(language);
+        let why = answer.why(language);
         let why = if why.is_empty() {
             answer.fault_sentence(language)
         } else {

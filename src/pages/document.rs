@@ -11,6 +11,8 @@ pub struct PlainPage {
     pub description: String,
     /// Address of the page in every language, relative to the front page.
     pub addresses: Vec<(Language, String)>,
+    /// Picture for chat programs, relative to the front page.
+    pub preview: String,
     /// HTML inside `main`.
     pub body: String,
 }
@@ -41,7 +43,7 @@ impl PlainPage {
              <meta property=\"og:locale\" content=\"{code}\">\n\
              <meta property=\"og:title\" content=\"{title}\">\n\
              <meta property=\"og:description\" content=\"{description}\">\n\
-             <meta name=\"twitter:card\" content=\"summary\">\n\
+             <meta name=\"twitter:card\" content=\"summary_large_image\">\n\
              <link rel=\"icon\" type=\"image/svg+xml\" href=\"{assets}icon.svg\">\n\
              <link rel=\"stylesheet\" href=\"{assets}style.css\">\n\
              <script src=\"{assets}open.js\"></script>\n\
@@ -68,6 +70,7 @@ impl PlainPage {
             let code = language.code();
             links += &format!("<link rel=\"alternate\" hreflang=\"{code}\" href=\"{root}{address}\">\n");
         }
+        links += &format!("<meta property=\"og:image\" content=\"{root}{}\">\n", self.preview);
         if site.is_some() {
             links += &format!("<meta property=\"og:url\" content=\"{own}\">\n");
         }

@@ -8,7 +8,7 @@ use crate::share::xml::escaped;
 use crate::texts::{self, Language};
 
 pub fn document(site: &PlainSite, language: Language) -> PlainPage {
-    let root = root(pages_folder(language));
+    let root = root(&pages_folder(language));
     let mut body = format!(
         "<h1>{}</h1>\n<p>{}</p>\n",
         index_title(language),
@@ -48,8 +48,9 @@ pub fn document(site: &PlainSite, language: Language) -> PlainPage {
         title: index_title(language).to_owned(),
         description: texts::pages_about(language).to_owned(),
         addresses: Language::ALL
-            .map(|language| (language, pages_folder(language).to_owned()))
+            .map(|language| (language, pages_folder(language)))
             .to_vec(),
+        preview: "screenshot.png".to_owned(),
         body,
     }
 }

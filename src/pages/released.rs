@@ -15,7 +15,7 @@ pub fn redirects(site: &PlainSite, documents: &[PlainPage]) -> Vec<SiteFile> {
     let moved = moved.filter(|(address, _)| documents.iter().all(|document| document.address() != *address));
     let redirect = |(address, id): (&str, &str)| {
         let mut languages = Language::ALL.into_iter();
-        let language = languages.find(|language| address.starts_with(pages_folder(*language)))?;
+        let language = languages.find(|language| address.starts_with(&pages_folder(*language)))?;
         let preset = site.presets.find(id)?;
         let new = format!("{}{}", root(address), preset.address(language));
         let (code, title, said) = (language.code(), preset.title(language), texts::pages_moved(language));

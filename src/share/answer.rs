@@ -5,6 +5,7 @@ use crate::describe;
 use crate::language::edit;
 use crate::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use crate::search::{CrashSweep, SweptPoint, kept_in_sweeps};
+use crate::simulation::trace::Ended;
 use crate::simulation::{Trace, run};
 use crate::sorting::Sorting;
 use crate::text_error;
@@ -99,6 +100,11 @@ impl Answer {
         }
     }
 
+    /// True if this run, or a crash at one of the crash points, breaks a promise.
+    pub fn can_break(&self) -> bool {
+        matches!(self.assessment.verdict, Verdict::Broken(_)) || self.sweep.as_ref().and_then(worst_point).is_some()
+    }
+
     pub fn faults(&self) -> Vec<Fault> {
         faults(&self.scenario)
     }
@@ -131,8 +137,11 @@ impl Answer {
         said.collect::<Vec<_>>().join(" ")
     }
 
-    /// Why the worst promise is broken; empty if the run does not show it.
+    /// Why the worst promise is broken, or why the run survives its faults; empty if the run does not show it.
     pub fn why(&self, language: Language) -> String {
+        if self.assessment.verdict.is_healthy() {
+            return verdict::why_healthy(&self.trace).conclusion(&self.scenario.program, language);
+        }
         let worst = self.assessment.findings.first();
         worst.map_or_else(String::new, |finding| {
             verdict::why(finding, &self.scenario, &self.trace).conclusion(&self.scenario.program, language)
@@ -189,7 +198,8 @@ fn faults(scenario: &Scenario) -> Vec<Fault> {
 
 fn swept(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> Option<CrashSweep> {
     let mut sweep = CrashSweep::new(scenario, faults, events_max);
-    sweep.advance(WORK_MAX).then_some(sweep)
+    // A run without an end has crash points without an end.
+    (sweep.ended != Ended::Bound && sweep.advance(WORK_MAX)).then_some(sweep)
 }
 
 /// The first of the worst crash points, if any breaks a promise.

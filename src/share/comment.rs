@@ -4,6 +4,7 @@
 use super::markdown::{code, escaped};
 use super::{Answer, HoldingDesign};
 use crate::mermaid::RunDiagram;
+use crate::repair::Repair;
 use crate::texts::{self, Language};
 
 /// How a reader opens the run.
@@ -32,6 +33,7 @@ impl Comment {
     pub fn new(
         answer: &Answer,
         holding: Option<&HoldingDesign>,
+        repair: Option<&Repair>,
         mut diagram: RunDiagram,
         link: CommentLink,
         language: Language,
@@ -51,6 +53,7 @@ impl Comment {
         if let Some(design) = holding {
             tried.push(texts::share_design_holds(language, &design.title, &design.points));
         }
+        tried.extend(repair.map(|repair| texts::share_repair_holds(language, &repair.name(language))));
         // The comment says it.
         diagram.title.clear();
         Comment {

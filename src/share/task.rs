@@ -1,8 +1,11 @@
-//! An answer in slices, for a page that must not wait: first the crash points, then the first other design that holds.
+//! An answer in slices, for a page that must not wait: first the crash points, then the first other design that holds, or a
+//! repair.
 
 use super::{Answer, HoldingDesign};
 use crate::program::Scenario;
+use crate::repair::{Repair, RepairSearch};
 use crate::search::CrashSweep;
+use crate::simulation::trace::Ended;
 use crate::texts::Language;
 use std::rc::Rc;
 
@@ -15,6 +18,7 @@ pub struct AnswerTask {
     tried: Option<Rc<Scenario>>,
     /// `None`: done.
     sweep: Option<CrashSweep>,
+    repair: Option<RepairSearch>,
     work: u64,
     events_max: u32,
     language: Language,
@@ -30,20 +34,26 @@ impl AnswerTask {
             holding: None,
             others,
             tried: None,
+            repair: None,
             work: 0,
             events_max,
             language,
         }
     }
 
+    /// The smallest change of the program that holds, if no other design does.
+    pub fn repair(&self) -> Option<&Repair> {
+        self.repair.as_ref()?.found()
+    }
+
     /// Continues for about this much work. Returns true when everything is known, or not worth more work.
     pub fn advance(&mut self, work: u64) -> bool {
         let Some(mut sweep) = self.sweep.take() else {
-            return true;
+            return self.repair.as_mut().is_none_or(|search| search.advance(work));
         };
         let is_tried = sweep.advance(work);
         self.work += work;
-        if !is_tried && self.work < super::answer::WORK_MAX {
+        if !is_tried && sweep.ended != Ended::Bound && self.work < super::answer::WORK_MAX {
             self.sweep = Some(sweep);
             return false;
         }
@@ -68,6 +78,9 @@ impl AnswerTask {
             let faults: Vec<_> = design.faults.iter().map(|line| line.fault.clone()).collect();
             CrashSweep::new(design, &faults, self.events_max)
         });
-        self.sweep.is_none()
+        if self.sweep.is_none() && self.holding.is_none() && self.answer.can_break() {
+            self.repair = Some(RepairSearch::new(&self.answer.text, &self.answer.scenario));
+        }
+        false
     }
 }

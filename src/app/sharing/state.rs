@@ -108,6 +108,7 @@ impl SharedResult {
         let language = session.language;
         let both = |draw: &dyn Fn(Theme) -> String| [Theme::Light, Theme::Dark].map(|theme| draw(theme).into());
         let pictures = both(&|theme| share::picture(&task.answer, theme, language));
+        let repair = task.repair().cloned();
         let answer = task.answer.with_breaking_crash(EVENTS_AT_ONCE);
         let diagram = RunDiagram::of(&answer.scenario, DIAGRAM_EVENTS_MAX, language);
         let shared = SharedScenario {
@@ -117,7 +118,7 @@ impl SharedResult {
         // A text that is too long for a link has the address of the page.
         let fragment = link::encode(&shared).unwrap_or_default();
         let link = CommentLink::Address(format!("{}#{fragment}", session.page));
-        let comment = Comment::new(&answer, task.holding.as_ref(), diagram, link, language);
+        let comment = Comment::new(&answer, task.holding.as_ref(), repair.as_ref(), diagram, link, language);
         SharedResult {
             markdown: comment.markdown(language),
             diagrams: both(&|theme| share::sequence_picture(&comment.diagram, theme)),

@@ -78,7 +78,7 @@ pub fn title(session: &Session) -> String {
 
 /// The whole link to what is open.
 pub fn address(session: &Session) -> String {
-    format!("{}#{}", session.page, session.link)
+    session.public_link(&session.link)
 }
 
 /// HTML that shows the open run in another page. It has no `style`, which MDX reads differently.
