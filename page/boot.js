@@ -44,6 +44,11 @@
       parent.postMessage({ type: 'crashpoint-height', height: Math.ceil(document.body.getBoundingClientRect().height) }, '*');
     };
     addEventListener('DOMContentLoaded', () => new ResizeObserver(tellHeight).observe(document.body));
+    // A low frame begins at the marker. `scrollIntoView` would scroll the page around it, too.
+    addEventListener('TrunkApplicationStarted', () => requestAnimationFrame(() => {
+      const [marker, player] = ['.marker-handle', '.player'].map((name) => document.querySelector(name)?.getBoundingClientRect());
+      if (marker) scrollBy(0, marker.bottom + 8 - player.top);
+    }));
   }
 
   const element = (name, text, ...children) => {

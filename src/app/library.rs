@@ -2,5 +2,6 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+pub mod filter;
 pub mod search;
 pub mod view;

@@ -6,8 +6,8 @@ mod storage;
 use crate::app::challenge::{self, component::Challenge};
 use crate::app::comparison;
 use crate::app::core::command::{Command, Effect, Opening};
-use crate::app::core::kept;
 use crate::app::core::session::{NoticeKind, Overlay};
+use crate::app::core::{kept, presets};
 use crate::app::fault_search::{self, component::SearchConnection};
 use crate::app::import::{self, component::ImportField};
 use crate::app::library::component::{Header, Notices, Picker};
@@ -113,6 +113,7 @@ impl Component for Page {
     fn create(ctx: &Context<Self>) -> Self {
         let (mut model, effects) = app::open(&storage::start());
         model.session.page = browser::page_address().into();
+        model.session.has_plain_pages = browser::is_published();
         let view = app::view(&model);
         storage::apply(view.language, view.theme);
         browser::set_title(&view.title());
@@ -194,7 +195,8 @@ impl Component for Page {
                     </div>
                     <section class="stage" aria-label={texts::timeline(language)}>
                         <div class="stage-bar">
-                            <FaultTools {language} filter={view.timeline.fault_filter.clone()} hint={view.timeline.hint.is_some()} send={&send.timeline} />
+                            <FaultTools {language} filter={view.timeline.fault_filter.clone()} hint={view.faults.hint.is_some()}
+                                is_front={&*view.header.id == presets::FIRST} send={&send.timeline} />
                             <Faults {language} timeline={view.faults.clone()} send={&send.timeline} {ask} />
                         </div>
                         <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
@@ -310,7 +312,10 @@ impl Page {
             // Back belongs to the page around an embedded one.
             Effect::PushFragment(fragment) => browser::set_fragment(&fragment, !self.is_embedded),
             Effect::Store(_) | Effect::Storage(_) if self.is_embedded => {}
-            Effect::CopyLink(fragment) => browser::copy_link(&fragment, self.send.ask.reform(Command::Copied)),
+            Effect::CopyLink(fragment) => browser::copy_text(
+                self.model.session.public_link(&fragment),
+                self.send.ask.reform(Command::Copied),
+            ),
             Effect::CopyText(text) => {
                 let copied = self.send.comparison.reform(comparison::Message::MatrixCopied);
                 browser::copy_text(text, copied);

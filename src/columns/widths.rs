@@ -12,7 +12,7 @@ const STEP_MIN: i32 = 56;
 /// Longer labels are cut.
 const STEP_MAX: i32 = 132;
 /// Everything that is no step: a sign, maybe with a word.
-const EVENT: i32 = 56;
+const EVENT: i32 = 68;
 const BREAK: i32 = 56;
 const FOLD: i32 = 104;
 /// Usual width of a message's id below its step.

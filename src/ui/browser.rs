@@ -155,13 +155,18 @@ pub fn page_address() -> String {
     let published = page_attribute("data-published").filter(|address| !address.is_empty());
     published.unwrap_or_else(|| {
         let address = window().location().href().unwrap_or_default();
-        address.split(['?', '#']).next().unwrap_or_default().to_owned()
+        address
+            .split(['?', '#'])
+            .next()
+            .unwrap_or_default()
+            .trim_end_matches("index.html")
+            .to_owned()
     })
 }
 
-/// Puts the page's address with this fragment on the clipboard and says whether that went well.
-pub fn copy_link(fragment: &str, done: Callback<bool>) {
-    copy_text(format!("{}#{fragment}", page_address()), done);
+/// True for a page that `make dist` has built.
+pub fn is_published() -> bool {
+    page_attribute("data-published").is_some()
 }
 
 /// An SVG file as the address of an image. The page's policy allows these, and forbids addresses of blobs.

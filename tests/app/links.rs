@@ -113,3 +113,19 @@ fn share_copies_the_link_with_a_notice() {
     update(&mut model, Command::Copied(false));
     assert_eq!(view(&model).notices.len(), 1);
 }
+
+#[test]
+fn the_link_of_a_preset_has_the_address_of_its_plain_page() {
+    let mut model = preset("O1");
+    model.session.page = "https://example.org/play/".into();
+    assert_eq!(model.session.public_link("1/O1"), "https://example.org/play/#1/O1");
+    model.session.has_plain_pages = true;
+    assert_eq!(
+        model.session.public_link("1/O1"),
+        "https://example.org/play/q/save-then-publish/#1/O1"
+    );
+    // The page of the preset would show another program.
+    let edited = model.session.text.replace("1001", "1002");
+    update(&mut model, Command::Edit(edited.into()));
+    assert_eq!(model.session.public_link("1/s/x"), "https://example.org/play/#1/s/x");
+}

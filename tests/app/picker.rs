@@ -111,3 +111,28 @@ fn a_card_shows_the_number_of_its_design() {
     assert_eq!(number("O1"), "4 of 5 crash points hold");
     assert_eq!(number("O3"), number("O5"), "the crash of a story does not count");
 }
+
+#[test]
+fn the_picker_filters_by_pattern_system_and_verdict() {
+    use crashpoint::app::library::filter::PickerFilter;
+    let mut model = preset("O1");
+    update(&mut model, Command::Show(Some(Overlay::Picker)));
+    let groups = view(&model).picker;
+    let ids = |pattern: &str, system: &str, verdict| {
+        let filter = PickerFilter {
+            verdict,
+            pattern: pattern.into(),
+            system: system.into(),
+        };
+        let entries = groups.iter().flat_map(|group| &group.presets);
+        entries
+            .filter(|entry| filter.passes(entry))
+            .map(|entry| &*entry.id)
+            .collect::<Vec<_>>()
+    };
+    let inboxes = ids("inbox", "", None);
+    assert!(inboxes.contains(&"I2") && !inboxes.contains(&"O3"), "{inboxes:?}");
+    let [all, healthy] = [None, Some(Verdict::Healthy)].map(|verdict| ids("", "Oban", verdict).len());
+    assert_eq!((all, healthy), (2, 1));
+    assert_eq!(ids("inbox", "Oban", None), [""; 0]);
+}

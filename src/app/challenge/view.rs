@@ -355,6 +355,7 @@ pub fn picker(state: &State, session: &Session) -> PickerGroup {
             // The task is shown when it is open.
             about: String::new(),
             kind: String::new(),
+            facets: Default::default(),
             search: SearchTexts {
                 names: [challenge.id, title, texts::exercises(session.language)].join(" "),
                 facts: String::new(),

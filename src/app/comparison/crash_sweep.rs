@@ -155,7 +155,9 @@ fn merge<'a>(all: &mut Vec<Point>, own: impl Iterator<Item = (&'a Point, Option<
     for (index, (point, also)) in own.enumerate() {
         let is_start = |known: &Point| index == 0 && [known.side, point.side] == [Side::Before; 2];
         let start = all.first().filter(|first| is_start(first)).map(|_| 0);
-        match start.or_else(|| all.iter().position(|known| known == point || Some(known) == also)) {
+        // The first column is the start of every design, whichever step it is named after.
+        let is_same = |(column, known): (usize, &Point)| known == point || column > 0 && Some(known) == also;
+        match start.or_else(|| all.iter().enumerate().position(is_same)) {
             Some(known) => place = place.max(known + 1),
             None => {
                 all.insert(place, point.clone());

@@ -29,10 +29,19 @@ pub struct PresetSummary {
     pub about: Vec<(Name, Rc<str>)>,
     /// "Debezium · outbox relay", as far as the scenario names them.
     pub kind: String,
+    pub facets: Facets,
     /// The kinds of faults in its text, each once.
     pub faults: Vec<FaultKind>,
     /// As its text expects them; empty: healthy.
     pub findings: Vec<FindingKind>,
+}
+
+/// Values by which the picker filters.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Facets {
+    pub pattern: Option<Rc<str>>,
+    /// The software that the scenario is about, and the products of its brokers.
+    pub systems: Vec<Rc<str>>,
 }
 
 impl PresetListing {
@@ -54,6 +63,10 @@ impl PresetSummary {
         faults.dedup();
         PresetSummary {
             kind: kind(&scenario),
+            facets: Facets {
+                pattern: scenario.pattern.clone(),
+                systems: systems(&scenario),
+            },
             faults,
             findings: scenario.expected.iter().map(|expected| expected.kind).collect(),
             title: scenario.title,
@@ -68,6 +81,16 @@ pub fn all() -> Rc<[PresetListing]> {
         summary: OnceCell::new(),
     };
     scenarios::all().iter().map(entry).collect()
+}
+
+fn systems(scenario: &Scenario) -> Vec<Rc<str>> {
+    let products = scenario.program.brokers.iter().filter_map(|broker| broker.product);
+    scenario
+        .system
+        .iter()
+        .cloned()
+        .chain(products.map(|product| product.title.into()))
+        .collect()
 }
 
 /// The software and the pattern of a scenario.
@@ -104,6 +127,7 @@ pub struct PresetEntry {
     pub about: String,
     /// "Debezium · outbox relay"; empty for the stories.
     pub kind: String,
+    pub facets: Facets,
     /// Symbol and word of the expected verdict: "✗ Lost".
     pub verdict: String,
     /// The expected verdict; exercises have none.

@@ -51,6 +51,8 @@ pub struct Session {
     pub copied: bool,
     /// Public address of the page, without a fragment; empty outside of a browser.
     pub page: Rc<str>,
+    /// Each preset has a plain page beside this one, as after `make dist`.
+    pub has_plain_pages: bool,
     pub presets: Rc<[PresetListing]>,
     /// The address no longer holds what is open; the root writes it at the end of an update.
     pub address: Option<AddressChange>,
@@ -90,6 +92,7 @@ impl Session {
             link: "".into(),
             copied: false,
             page: "".into(),
+            has_plain_pages: false,
             presets: presets::all(),
             address: Some(AddressChange::Replace),
             unannounced: false,
@@ -100,6 +103,16 @@ impl Session {
     /// which marker is not known.
     pub fn is_outdated(&self) -> bool {
         !self.errors.is_empty()
+    }
+
+    /// Returns the address to share. That of a preset is its plain page, whose title and picture chat programs show.
+    pub fn public_link(&self, fragment: &str) -> String {
+        let id = &*self.loaded.scenario.id;
+        let has_page = self.has_plain_pages && self.lockstep.is_none() && !presets::is_edited(&self.text, id);
+        let listing = self.presets.iter().find(|listing| has_page && listing.preset.id == id);
+        let title = listing.and_then(|listing| presets::in_language(&listing.summary().title, self.language));
+        let path = title.map(|title| crate::link::page_address(&title, self.language));
+        format!("{}{}#{fragment}", self.page, path.unwrap_or_default())
     }
 
     pub fn is_dragging(&self) -> bool {

@@ -4,8 +4,10 @@ use crate::app::core::command::Command;
 use crate::app::core::session::{Overlay, Theme};
 use crate::app::library::view::{self, LinkClass};
 use crate::app::run_view::{Button, Place};
+use crate::link;
 use crate::texts;
 use crate::texts::Language;
+use crate::ui::browser;
 use crate::ui::icon::{self, Drawing, Icon, tool};
 use crate::ui::send::sends;
 use preferences::Preferences;
@@ -85,6 +87,13 @@ pub fn About(AboutProps { language, header }: &AboutProps) -> Html {
             <span class="header-checked" title={texts::checked_title(*language)} hidden={header.checked.is_empty()}>{ &header.checked }</span>
             { for header.reports.iter().map(|address| source(address, texts::original_report(*language))) }
         </p>
+    }
+}
+
+/// Only a published page has plain pages beside it.
+fn pages_link(language: Language) -> Html {
+    html! {
+        <p class="help-pages" hidden={!browser::is_published()}><a href={link::pages_folder(language)}>{ texts::pages_link(language) }</a></p>
     }
 }
 

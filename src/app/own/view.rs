@@ -84,6 +84,7 @@ pub fn group(state: &State, session: &Session) -> PickerGroup {
         title: entry.title,
         about: String::new(),
         kind: own.summary.kind.clone(),
+        facets: own.summary.facets.clone(),
         verdict: texts::your_scenarios(session.language).to_owned(),
         expected: None,
         number: String::new(),

@@ -100,7 +100,8 @@ impl Advice {
                 false => Vec::new(),
             },
             broken: match assessment.verdict {
-                Verdict::Broken(_) => verdict::broken_without_fault(&loaded.text),
+                // A fault can hide that a promise is wrong.
+                Verdict::Broken(_) | Verdict::Healthy => verdict::broken_without_fault(&loaded.text),
                 _ => Vec::new(),
             },
             weak_place: match assessment.verdict {

@@ -38,6 +38,13 @@ pub fn Verdict(
         format!("worth-{}", verdict.verdict.slug()),
         verdict.outdated.then_some("verdict-outdated"),
     );
+    // There is room for the numbers of one promise.
+    let numbers = verdict
+        .numbers
+        .trim_end_matches('.')
+        .split(';')
+        .next()
+        .unwrap_or_default();
     html! {
         <section {class} aria-labelledby="verdict-heading">
             <h2 id="verdict-heading" class="off-screen">{ texts::verdict(*language) }</h2>
@@ -45,7 +52,7 @@ pub fn Verdict(
                 <span class="verdict-symbol" aria-hidden="true">{ verdict.symbol }</span>
                 <strong class="verdict-word">{ &verdict.word }<span class="verdict-stop">{ "." }</span></strong>
                 <span class="verdict-text" title={verdict.sentence.clone()}>{ &verdict.sentence }</span>
-                <span class="verdict-numbers">{ for verdict.numbers.trim_end_matches('.').split(' ').map(number) }</span>
+                <span class="verdict-numbers" title={verdict.numbers.clone()}>{ for numbers.split(' ').map(number) }</span>
             </p>
             <Reason language={*language} outdated={verdict.outdated} ended={verdict.ended.clone()} findings={findings.clone()} {ask} />
             <Action language={*language} findings={findings.clone()} {send} {ask} />
@@ -85,7 +92,7 @@ fn Reason(
     let note = || findings.notes.first().map(|note| note.text.clone());
     let text = match (outdated, ended) {
         (true, _) => texts::program_has_errors(*language).to_owned(),
-        (false, Some(ended)) => ended.clone(),
+        (false, Some(ended)) => format!("{} {ended}", findings.conclusion()).trim_start().to_owned(),
         (false, None) => conclusion
             .filter(|text| !text.is_empty())
             .or_else(note)

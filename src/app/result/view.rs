@@ -219,15 +219,13 @@ fn weak_place(advice: &Advice, context: &ViewContext<'_>) -> Option<NoteView> {
 fn repair(state: &State, context: &ViewContext<'_>) -> Option<NoteView> {
     let repair = state.repair.current(context.session)?;
     let language = context.language;
-    let rules = repair.rules.iter().map(|rule| texts::repair_rule(language, rule));
-    let rules: Vec<String> = rules.map(|rule| rule.to_string()).collect();
     let own: Vec<&str> = context.session.text.lines().collect();
     let added = repair.text.lines().filter(|line| !own.contains(line));
     Some(NoteView {
         text: texts::repair_holds(language).to_owned(),
         offers: vec![OfferView {
             offer: Offer::Repair,
-            label: texts::try_repair(language, &rules.join(" + ")),
+            label: texts::try_repair(language, &repair.name(language)),
             text: added.collect::<Vec<_>>().join("\n"),
         }],
     })

@@ -5,7 +5,7 @@ use crate::app::core::presets;
 use crate::app::core::values::Opening;
 use crate::app::run_view::KeyGroup;
 use crate::language::{GRAMMAR, GUIDE};
-use crate::link;
+
 use crate::texts;
 use crate::texts::Language;
 use crate::ui::browser;
@@ -103,7 +103,7 @@ pub fn Help(HelpProps { language, keys, ask }: &HelpProps) -> Html {
                     <Icon drawing={icon::CLOSE} />
                 </button>
             </div>
-            <p class="help-pages"><a href={link::pages_folder(language)}>{ texts::pages_link(language) }</a></p>
+            { super::pages_link(language) }
             <h3 hidden={signs.is_empty()}>{ texts::signs(language) }</h3>
             <dl class="help-signs">
                 { for signs.into_iter().map(|(class, sign, meaning)| html! {

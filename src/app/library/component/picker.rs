@@ -4,6 +4,7 @@
 
 use crate::app::core::presets::{PickerGroup, PresetEntry};
 use crate::app::core::values::Opening;
+use crate::app::library::filter::{PickerFilter, choices};
 use crate::app::library::search::SearchIndex;
 use crate::sorting::Sorting;
 use crate::texts;
@@ -37,9 +38,9 @@ pub fn Picker(
     }: &PickerProps,
 ) -> Html {
     let question = use_state_eq(String::new);
-    let verdict = use_state_eq(|| None::<Verdict>);
+    let filter = use_state_eq(PickerFilter::default);
     let index = use_memo(groups.clone(), |groups| SearchIndex::of(entries(groups)));
-    let found = found(*language, groups, &index, &question, *verdict);
+    let found = found(*language, groups, &index, &question, &filter);
     let is_searched = !question.trim().is_empty();
     let is_empty = found.iter().all(|(_, entries)| entries.is_empty());
     let onkeydown = {
@@ -62,9 +63,9 @@ pub fn Picker(
             <div class="picker-head">
                 <input type="search" class="picker-search" autofocus=true autocomplete="off" aria-label={label} placeholder={label}
                     value={(*question).clone()} {oninput} />
-                { verdicts(*language, groups, &verdict) }
+                <div class="picker-filters">{ facets(*language, groups, &filter) }{ verdicts(*language, groups, &filter) }</div>
             </div>
-            <div hidden={is_searched || verdict.is_some()}>{ children.clone() }</div>
+            <div hidden={is_searched || *filter != PickerFilter::default()}>{ children.clone() }</div>
             { for found.iter().map(|(title, entries)| html! {
                 <section key={*title} class={classes!(is_searched.then_some("picker-found"))} hidden={entries.is_empty()}>
                     <h3>{ *title }</h3>
@@ -72,6 +73,7 @@ pub fn Picker(
                 </section>
             }) }
             <p class="picker-none" role="status" hidden={!is_empty}>{ texts::no_scenario_found(*language) }</p>
+            { super::pages_link(*language) }
         </div>
     }
 }
@@ -86,9 +88,9 @@ fn found<'a>(
     groups: &'a [PickerGroup],
     index: &SearchIndex,
     question: &str,
-    verdict: Option<Verdict>,
+    filter: &PickerFilter,
 ) -> Vec<(&'a str, Vec<&'a PresetEntry>)> {
-    let is_shown = |entry: &&PresetEntry| verdict.is_none() || entry.expected == verdict;
+    let is_shown = |entry: &&PresetEntry| filter.passes(entry);
     if question.trim().is_empty() {
         let shown = |group: &'a PickerGroup| (&*group.title, group.presets.iter().filter(is_shown).collect());
         let browsed = groups.iter().filter(|group| !group.is_search_only);
@@ -99,8 +101,36 @@ fn found<'a>(
     vec![(texts::best_matches(language), ranked.filter(is_shown).collect())]
 }
 
+/// Lists to choose a pattern and a system.
+fn facets(language: Language, groups: &[PickerGroup], filter: &UseStateHandle<PickerFilter>) -> Html {
+    let list = |label: &'static str, all: &str, values: Vec<&str>, field: fn(&mut PickerFilter) -> &mut String| {
+        let filter = filter.clone();
+        let onchange = Callback::from(move |event: Event| {
+            let mut changed = (*filter).clone();
+            *field(&mut changed) = browser::chosen_option(&event);
+            filter.set(changed);
+        });
+        html! {
+            <select class="picker-verdict" aria-label={label} {onchange}>
+                <option value="" selected=true>{ all }</option>
+                { for choices(values).into_iter().map(|value| html! { <option>{ value }</option> }) }
+            </select>
+        }
+    };
+    let patterns = entries(groups).filter_map(|entry| entry.facets.pattern.as_deref());
+    let systems = entries(groups)
+        .flat_map(|entry| &entry.facets.systems)
+        .map(|system| &**system);
+    html! {
+        <>
+            { list(texts::filter_by_pattern(language), texts::all_patterns(language), patterns.collect(), |filter| &mut filter.pattern) }
+            { list(texts::filter_by_system(language), texts::all_systems(language), systems.collect(), |filter| &mut filter.system) }
+        </>
+    }
+}
+
 /// Buttons that show the scenarios with one expected verdict only.
-fn verdicts(language: Language, groups: &[PickerGroup], chosen: &UseStateHandle<Option<Verdict>>) -> Html {
+fn verdicts(language: Language, groups: &[PickerGroup], chosen: &UseStateHandle<PickerFilter>) -> Html {
     let mut offered: Vec<(Verdict, &str)> = Vec::new();
     for entry in entries(groups) {
         if let Some(verdict) = entry.expected
@@ -114,9 +144,9 @@ fn verdicts(language: Language, groups: &[PickerGroup], chosen: &UseStateHandle<
     html! {
         <div class="picker-verdicts" role="group" aria-label={texts::filter_by_verdict(language)}>
             { for offered.iter().map(|(verdict, label)| {
-                let is_chosen = **chosen == Some(*verdict);
+                let is_chosen = chosen.verdict == Some(*verdict);
                 let (chosen, next) = (chosen.clone(), (!is_chosen).then_some(*verdict));
-                let onclick = Callback::from(move |_: MouseEvent| chosen.set(next));
+                let onclick = Callback::from(move |_: MouseEvent| chosen.set(PickerFilter { verdict: next, ..(*chosen).clone() }));
                 html! {
                     <button key={*label} type="button" class="picker-verdict" aria-pressed={is_chosen.to_string()} {onclick}>
                         { *label }

@@ -2,7 +2,7 @@
 
 use super::title;
 use crate::app::core::design_text::scenario_id;
-use crate::app::core::presets::{PickerGroup, PresetEntry, PresetListing, SearchTexts, in_language};
+use crate::app::core::presets::{Facets, PickerGroup, PresetEntry, PresetListing, SearchTexts, in_language};
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::values::Opening;
 use crate::describe;
@@ -72,6 +72,14 @@ fn preset_entry(
         title: title(session, listing),
         about: about.map_or_else(String::new, |about| about.to_string()),
         kind: summary.kind.clone(),
+        facets: Facets {
+            pattern: summary
+                .facets
+                .pattern
+                .clone()
+                .or_else(|| folder_pattern(listing.preset.folder)),
+            ..summary.facets.clone()
+        },
         verdict: format!("{} {}", verdict.symbol(), describe::verdict(worst, language)),
         expected: Some(verdict),
         number: number.map_or_else(String::new, |number| {
@@ -81,6 +89,15 @@ fn preset_entry(
         search: SearchTexts::of(listing.preset.id, summary, keywords(listing.preset.id)),
         open: open.contains(&listing.preset.id),
     }
+}
+
+/// The stories of the three patterns do not name theirs.
+fn folder_pattern(folder: &str) -> Option<Rc<str>> {
+    let patterns = [("outbox", "outbox relay"), ("inbox", "inbox"), ("channel", "queue")];
+    patterns
+        .iter()
+        .find(|(own, _)| *own == folder)
+        .map(|(_, pattern)| (*pattern).into())
 }
 
 /// Lines of `ID KEYWORDS`.

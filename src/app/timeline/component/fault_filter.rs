@@ -26,6 +26,8 @@ pub struct FaultToolsProps {
     pub filter: FaultFilterView,
     /// Nobody has dragged a marker yet.
     pub hint: bool,
+    /// The page shows the scenario that it opens with.
+    pub is_front: bool,
     pub send: Callback<Message>,
 }
 
@@ -35,10 +37,12 @@ pub fn FaultTools(
         language,
         filter,
         hint,
+        is_front,
         send,
     }: &FaultToolsProps,
 ) -> Html {
     let select = use_node_ref();
+    let shows_all = use_state_eq(|| false);
     let dragged = use_mut_ref(|| None::<[EventListener; 3]>);
     let carried = use_node_ref();
     let tools: Vec<&FaultFilterOption> = TOOLS
@@ -51,6 +55,18 @@ pub fn FaultTools(
     // The element keeps the reader's own choice whatever its options say; a selected marker must show there too.
     let shown = select.clone();
     use_effect(move || browser::choose(&shown, &chosen));
+    if *hint && *is_front && !*shows_all {
+        let onclick = Callback::from(move |_: MouseEvent| {
+            shows_all.set(true);
+            browser::after(0, || browser::focus_first(&[".fault-tool".to_owned()])).forget();
+        });
+        return html! {
+            <div key="introduction" class="introduction">
+                <p><b>{ texts::introduction(*language) }</b>{ " " }<span class="fault-tools-hint">{ texts::drag_crash_elsewhere(*language) }</span></p>
+                <button type="button" class="button" {onclick}>{ texts::all_faults(*language) }</button>
+            </div>
+        };
+    }
     let choices = filter.choices.clone();
     let chose = send.clone();
     let onchange = Callback::from(move |event: Event| {
@@ -99,6 +115,7 @@ pub fn FaultTools(
                 { if *hint { texts::drag_crash(*language) } else { texts::drop_on_step(*language) } }
             </span>
             { for tools.iter().copied().map(tool) }
+            { for others.clone().filter(|choice| choice.chosen).map(tool) }
             <select ref={select} class="strikes-select" aria-label={texts::other_faults(*language)} {onchange}>
                 <option key="" value="">{ texts::other_faults(*language) }</option>
                 { for others.map(|choice| html! {

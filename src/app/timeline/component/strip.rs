@@ -50,6 +50,7 @@ pub fn Strip(props: &StripProps) -> Html {
     } = props;
     let seen = seen(strip, folds);
     let places: Vec<i32> = seen.iter().map(|cell| scale.x(cell.position)).collect();
+    let is_tight = places.windows(2).any(|pair| pair[1] - pair[0] < PILL + HANDLE);
     html! {
         <g class={classes!("strip", strip.marker.map(|_| "strip-own"))} role="group"
             aria-label={format!("{}: {}. {}", name, texts::results_by_point(*language), strip.summary)}
@@ -61,7 +62,7 @@ pub fn Strip(props: &StripProps) -> Html {
                 let reachable = if strip.current.is_some() { is_current } else { index == 0 };
                 let (key, covered) = (cell.point, strip.covered.contains(&cell.position));
                 html! {
-                    <StripCell {key} lane={*lane} edges={edges(&places, index)} beside={beside(&places, index)} {cell} current={is_current} {covered} {reachable} {send} {point} />
+                    <StripCell {key} lane={*lane} edges={edges(&places, index)} beside={beside(&places, index)} {cell} current={is_current} {covered} {is_tight} {reachable} {send} {point} />
                 }
             }) }
         </g>
@@ -120,6 +121,8 @@ struct CellProps {
     current: bool,
     /// Another marker stands here.
     covered: bool,
+    /// Not every cell of the strip has room for a word. Then only broken ones get theirs.
+    is_tight: bool,
     reachable: bool,
     send: Callback<Message>,
     point: Callback<Option<AttrValue>>,
@@ -134,6 +137,7 @@ fn StripCell(
         cell,
         current,
         covered,
+        is_tight,
         reachable,
         send,
         point,
@@ -177,7 +181,8 @@ fn StripCell(
         ),
     };
     let room = if *current { beside - HANDLE / 2 } else { right - left };
-    let word = (room >= WORD_MIN && !covered).then(|| format!(" {}", shortened(&cell.word, room - 24)));
+    let is_quiet = *is_tight && cell.verdict.is_none_or(Verdict::is_healthy);
+    let word = (room >= WORD_MIN && !covered && !is_quiet).then(|| format!(" {}", shortened(&cell.word, room - 24)));
     let (said, focused) = (Some(title.clone()), Some(title.clone()));
     html! {
         <g class={classes!("cell", format!("worth-{}", cell.slug), current.then_some("cell-current"))} role="button"
