@@ -27,7 +27,8 @@
 //!
 //! # How it works
 //!
-//! 1. `document` finds the diagrams; `mermaid` and `plantuml` read them into one model (`diagram`).
+//! 1. `document` finds the diagrams; `mermaid` and `plantuml` read them into one model (`diagram`), and `simplify` removes
+//!    layers from it.
 //! 2. `parties` decides what each participant is, and which arrows are answers. `words.txt` has the words of many languages.
 //! 3. `passes` follows the arrows and notes down what each service does after which trigger (`outline`, `pass`).
 //! 4. `questions` has a rule for each thing that diagrams leave open. A rule finds the question and changes the outline for an answer.
@@ -62,6 +63,7 @@ mod questions;
 mod reader;
 mod report;
 mod script;
+mod simplify;
 mod tables;
 mod words;
 mod write;
@@ -144,6 +146,8 @@ pub enum GuessKind {
     /// A branch that does not run; `party` is its title.
     BranchLeftOut,
     KnowsRepeats,
+    /// A repository between a service and its database.
+    Layer,
 }
 
 /// Answers that were chosen; all other questions have their usual one.
@@ -212,12 +216,15 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
         return Import::plain(text);
     }
     let dictionary = words::Dictionary::new();
+    let (diagram, layers) = &simplify::simplified(&dictionary, diagram);
     let fragments = fragments::Fragments::new(&dictionary, diagram);
     let (parties, replies) = parties::parties(&dictionary, diagram, &fragments);
     let mut walk = passes::Walk::new(&dictionary, diagram, parties, fragments);
     walk.follow(&replies);
     let (mut outline, mut guesses) = (walk.outline, walk.guesses);
+    guesses.extend_from_slice(layers);
     guesses.arrange_by_key(|guess| guess.line);
+    guesses.dedup();
     outline.complete();
     let (text, sources, asked) = answered(&outline, &diagram.title, answers);
     let mut events = EVENTS_OF_ANSWERS_MAX;

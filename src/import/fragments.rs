@@ -231,8 +231,8 @@ impl Fragment {
     /// The largest branch happens, unless it is that of a failure or of a duplicate.
     fn choose(&mut self) {
         let is_usual =
-            |branch: &FragmentBranch| !branch.said.affirms(Meaning::Fail) && !branch.said.affirms(Meaning::Seen);
-        let usual = self.branches.iter().enumerate().filter(|(_, branch)| is_usual(branch));
+            |(index, branch): &(usize, &FragmentBranch)| !branch.said.affirms(Meaning::Fail) && !self.is_known(*index);
+        let usual = self.branches.iter().enumerate().filter(is_usual);
         let largest = usual.max_by_key(|(index, branch)| (!branch.fails, branch.size, std::cmp::Reverse(*index)));
         self.chosen = largest
             .map(|(index, _)| index)
@@ -241,13 +241,24 @@ impl Fragment {
 
     /// The id of the message decides which branch happens.
     fn is_lookup(&self) -> bool {
-        self.branches.iter().any(|branch| branch.said.has(Meaning::Seen))
+        self.branches
+            .iter()
+            .any(|branch| branch.said.has_any(&[Meaning::Seen, Meaning::Unseen]))
+    }
+
+    /// True for the branch of a known id: `already processed`, or the one beside `first time`.
+    fn is_known(&self, branch: usize) -> bool {
+        let is_new = |own: &FragmentBranch| {
+            own.said.has(Meaning::Unseen) || own.said.has(Meaning::Seen) && own.said.has(Meaning::Not)
+        };
+        let own = &self.branches[branch];
+        !is_new(own) && (own.said.has(Meaning::Seen) || self.branches.iter().any(is_new))
     }
 
     fn begin(&self, branch: usize) -> Act {
         let own = &self.branches[branch];
         if self.is_lookup() {
-            return Act::IfKnown(own.said.affirms(Meaning::Seen));
+            return Act::IfKnown(self.is_known(branch));
         }
         let chosen = self.chosen.map_or("otherwise", |chosen| &*self.branches[chosen].title);
         Act::If {

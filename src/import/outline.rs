@@ -177,13 +177,15 @@ impl Outline {
     /// A receiver that looks for a row before it writes it does not write it again.
     fn guard(&mut self, pass: usize) {
         let own = &self.passes[pass];
-        if !own.is_delivered() || own.steps.iter().any(|step| matches!(step.act, Act::LookUp(_))) {
-            return;
-        }
+
         let steps = own.steps_that_happen();
         let read = steps.iter().enumerate().find_map(|(at, (number, step))| {
-            let Act::Read(table) = step.act else { return None };
-            let writes = |(_, step): &(usize, &OutlineStep)| matches!(step.act, Act::Insert(own, _) if own == table);
+            let table = match step.act {
+                Act::LookUp(table) => table,
+                Act::Read(table) if own.is_delivered() && own.looked_up().is_none() => table,
+                _ => return None,
+            };
+            let writes = |(_, step): &(usize, &OutlineStep)| matches!(step.act, Act::Insert(own, _) | Act::Remember(own) if own == table);
             steps[at..].iter().any(writes).then_some((*number, table))
         });
         let Some((read, table)) = read else { return };
@@ -219,7 +221,7 @@ impl Outline {
             let (replaced, table) = asked.unwrap_or_else(|| (branch..branch, self.inbox(pass)));
             let table_is = &mut self.tables[table];
             table_is.is_keyed |= replaced.is_empty() && table_is.is_inserted;
-            table_is.is_inserted = true;
+            table_is.is_inserted |= self.passes[pass].status_given(table).is_none();
             self.passes[pass]
                 .steps
                 .splice(replaced, [OutlineStep::unnamed(line, Act::LookUp(table))]);

@@ -96,7 +96,9 @@ pub(super) fn parties(
             },
             role: match role(named[index], &talk[index], meanings.has(Meaning::Timer)) {
                 // A repository without a database behind it is the database.
-                PartyRole::Service if meanings.has(Meaning::Layer) && !talk[index].acts => PartyRole::Database,
+                PartyRole::Service if meanings.has(Meaning::Layer) && talk[index].is_asked && !talk[index].acts => {
+                    PartyRole::Database
+                }
                 role => role,
             },
             is_named: named[index].is_some(),
@@ -130,7 +132,7 @@ pub(super) fn parties(
 
 /// The roles that declarations and names give. An `Online Store` that calls other systems before a service has spoken to it
 /// is no database.
-fn named_roles(dictionary: &Dictionary, diagram: &Diagram) -> Vec<Option<PartyRole>> {
+pub(super) fn named_roles(dictionary: &Dictionary, diagram: &Diagram) -> Vec<Option<PartyRole>> {
     use PartyRole::{Database, Origin, Outside, Service};
     let named: Vec<_> = diagram
         .participants

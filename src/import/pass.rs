@@ -1,5 +1,8 @@
 //! What a service does after one trigger, as a list of steps.
 
+/// Status of a row after an update that names none.
+pub(super) const CHANGED: &str = "changed";
+
 /// One execution of a trigger's block.
 #[derive(Clone, Debug)]
 pub(super) struct Pass {
@@ -118,6 +121,19 @@ impl Pass {
             Act::LookUp(table) => Some(table),
             _ => None,
         })
+    }
+
+    /// The last status that it gives a row which it does not insert. A row with this status has been processed.
+    pub fn status_given(&self, table: usize) -> Option<&str> {
+        let mut given = None;
+        for (_, step) in self.steps_that_happen() {
+            match &step.act {
+                Act::Insert(own, _) | Act::Remember(own) if *own == table => return None,
+                Act::Update(own, status) if *own == table => given = Some(status.as_deref().unwrap_or(CHANGED)),
+                _ => {}
+            }
+        }
+        given
     }
 
     pub fn is_in_transaction(&self) -> bool {

@@ -121,6 +121,10 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
                 .or_else(|| capitals(&segment.words))
                 .or_else(|| last_value(&segment.words).filter(|_| verb == Some(Meaning::Update)));
             table.set_status(dictionary, status);
+            // `bike.status = FREE`, also if the value looks like a verb.
+            let is_assignment =
+                is_single && table.status.is_some() && text.split_once('=').is_some_and(|(name, _)| !says_verb(name));
+            let verb = if is_assignment { Some(Meaning::Update) } else { verb };
             said.push(statement(verb, table, &segment.words));
         }
     }
@@ -136,7 +140,9 @@ fn statement(verb: Option<Meaning>, table: SaidTable, words: &[Word<'_>]) -> Sai
         Some(Meaning::Read) => SaidStatement::Read(table),
         Some(Meaning::Insert) => SaidStatement::Insert(table),
         Some(Meaning::Delete) => SaidStatement::Delete(table),
-        Some(Meaning::Update) if !words.iter().any(|word| word.is(Meaning::Amount)) => SaidStatement::Update(table),
+        Some(Meaning::Update) if table.status.is_some() || !words.iter().any(|word| word.is(Meaning::Amount)) => {
+            SaidStatement::Update(table)
+        }
         Some(_) => SaidStatement::Amount(table),
         None => SaidStatement::Unknown(table),
     }

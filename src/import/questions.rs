@@ -121,7 +121,7 @@ impl QuestionKind {
                 };
                 match (looked_up, has(|act| matches!(act, Act::Remember(_)))) {
                     (Some(_), true) => &[],
-                    (Some(table), false) if stores(table) => &[],
+                    (Some(table), false) if stores(table) || own.status_given(table).is_some() => &[],
                     (None, true) => &[KnownWithWork, WorksAgain],
                     (Some(_), false) => &[KnownWithWork, KnownFirst, KnownLast],
                     (None, false) if own.is_idempotent => &[KnownWithWork, WorksAgain],

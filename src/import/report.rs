@@ -51,9 +51,23 @@ impl AnswerKind {
 }
 
 impl ImportOutcome {
+    /// "Lost / Duplicate": all the ways in which a crash breaks the design, worst first.
+    pub fn words(&self, language: Language) -> String {
+        let others = self
+            .verdicts
+            .iter()
+            .filter(|other| matches!(other, Verdict::Broken(_)) && **other != self.verdict);
+        let words: Vec<&str> = [&self.verdict]
+            .into_iter()
+            .chain(others)
+            .map(|verdict| verdict.word(language))
+            .collect();
+        words.join(" / ")
+    }
+
     /// `Lost, 3 of 5 crash points hold`.
     pub fn text(&self, language: Language) -> String {
-        let verdict = self.verdict.word(language);
+        let verdict = self.words(language);
         texts::import_outcome(language, &self.holding, &self.crash_points, &verdict)
     }
 }
@@ -75,6 +89,7 @@ impl ImportGuess {
             GuessKind::ArrowLeftOut => texts::guess_arrow_left_out,
             GuessKind::NoteLeftOut => texts::guess_note_left_out,
             GuessKind::BranchLeftOut => texts::guess_branch_left_out,
+            GuessKind::Layer => texts::guess_layer,
             GuessKind::KnowsRepeats => texts::guess_knows_repeats,
         };
         guess(language, &self.party)

@@ -22,7 +22,7 @@ meanings! {
     Begin Commit Rollback Prepare Together Transaction Starts Ends
     Insert Update Amount Delete Read Keyed Working Lock
     Publish Receive Ack AutoAck Nack Answer
-    Seen Processed Resumes Outbox Unsent Hook Fail Not Retry Every Async Effect External Compute
+    Seen Unseen Processed Persist Resumes Outbox Unsent Hook Fail Not Retry Every Async Effect External Compute
     User Database Layer Broker Outside Agent Acting Cache Follows Relays Timer
     And Stop
 }

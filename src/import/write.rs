@@ -239,6 +239,8 @@ impl<'o> Writer<'o> {
         let rule = match self.outline.queues[queue].kind {
             QueueKind::Memory => " at most once",
             QueueKind::Requests => " dedupe 1d",
+            // The undrawn sender sends again after a restart.
+            QueueKind::Stored if self.outline.queues[queue].sent_by.is_none() => " dedupe 1d",
             QueueKind::Stored => "",
         };
         let receivers = self.receivers(queue);

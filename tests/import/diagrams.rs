@@ -1,7 +1,8 @@
 //! Diagrams with their questions and verdicts.
 //!
 //! Comments at the beginning of a file state the expectation, one a line: `verdict: lost`; `asks: seen, marked` (questions that must be
-//! among those asked); `answer: seen 2 healthy` (the verdict with another answer, counted from 1); `unread: 8, 9` (lines).
+//! among those asked); `answer: seen 2 healthy` (the verdict with another answer, counted from 1); `unread: 8, 9` (lines);
+//! `guess: is taken for a cache` (words of a listed guess).
 
 use crashpoint::import::{Import, ImportAnswers, diagrams, import};
 use std::path::Path;
@@ -47,6 +48,10 @@ fn difference(text: &str, name: &str, value: &str) -> Option<String> {
             .map(|unread| unread.line.to_string())
             .collect::<Vec<_>>()
             .join(", "),
+        "guess" => {
+            let report = import.report(crashpoint::texts::Language::En).join("\n");
+            return (!report.contains(value)).then(|| format!("does not say: {value}"));
+        }
         "answer" => {
             let words: Vec<&str> = value.splitn(3, ' ').collect();
             let question = import
@@ -64,11 +69,8 @@ fn difference(text: &str, name: &str, value: &str) -> Option<String> {
     (is != value).then(|| format!("{name} {is}, expected {value}"))
 }
 
-/// What the import does not see yet, of 57 diagrams.
-const KNOWN: [&str; 2] = [
-    "webhook.mmd: verdict lost, expected duplicate",
-    "webhook.mmd: asks [\"repeated\", \"recognised\"], not seen",
-];
+/// What the import does not see yet. The inbox is not asked for, because it changes no crash point here.
+const KNOWN: [&str; 1] = ["webhook.mmd: asks [\"recognised\", \"repeated\"], not seen"];
 
 #[test]
 fn diagrams_lead_to_their_questions_and_verdicts() {
@@ -125,5 +127,6 @@ fn a_guess_names_its_line() {
     let text = "sequenceDiagram\n  participant S as Shop\n  participant D as Postgres\n  S->>D: xyzzy\n  D-->>S: ok\n";
     let import = import(&diagrams(text)[0].read(), &ImportAnswers::new());
     let lines: Vec<u32> = import.guesses.iter().map(|guess| guess.line).collect();
-    assert_eq!(lines, [4]);
+    // The role of Postgres, and the unknown word.
+    assert_eq!(lines, [3, 4]);
 }

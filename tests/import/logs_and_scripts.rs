@@ -70,3 +70,33 @@ fn a_script_of_mysql_keeps_its_columns_and_keys() {
     assert!(text.contains("PRIMARY KEY (id), unique (name))"), "{text}");
     assert!(text.contains("-- left out: users: KEY k (name)"), "{text}");
 }
+
+#[test]
+fn the_relay_in_a_log_is_asked_when_it_marks_a_row() {
+    let order = |id: u32| {
+        [
+            "BEGIN",
+            "INSERT INTO orders (id) VALUES (N)",
+            "INSERT INTO outbox (id) VALUES (N)",
+            "COMMIT",
+        ]
+        .map(|statement| {
+            format!(
+                "[11] LOG:  statement: {}\n",
+                statement.replace("(N)", &format!("({id})"))
+            )
+        })
+        .concat()
+    };
+    let relay = "[12] LOG:  statement: SELECT id FROM outbox WHERE sent_at IS NULL LIMIT 100\n\
+                 [12] LOG:  statement: UPDATE outbox SET sent_at = now() WHERE id = 7\n";
+    let import = imported(&(order(7) + &order(8) + relay), false);
+    // The pooled connection 11 runs one program twice.
+    assert_eq!(import.text.matches("INSERT INTO orders").count(), 1, "{}", import.text);
+    assert_eq!(import.text.matches("\ncrash ").count(), 1, "{}", import.text);
+    let outcomes = import.questions[1].answers.iter().flat_map(|(_, outcome)| outcome);
+    assert_eq!(
+        outcomes.map(|outcome| outcome.verdict.name()).collect::<Vec<_>>(),
+        ["duplicate", "lost"]
+    );
+}

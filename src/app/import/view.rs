@@ -141,6 +141,6 @@ fn outcome_text(outcome: &ImportOutcome, language: Language) -> String {
     match failing {
         0 if outcome.verdict.is_healthy() => texts::import_answer_holds(language, &points),
         0 => outcome.verdict.word(language).to_owned(),
-        _ => texts::import_answer_fails(language, &failing, &points, &outcome.verdict.word(language)),
+        _ => texts::import_answer_fails(language, &failing, &points, &outcome.words(language)),
     }
 }

@@ -6,11 +6,7 @@ use crate::import::words::Meaning;
 
 impl Walk<'_> {
     pub(super) fn use_cache(&mut self, from: usize, cache: usize, text: &str, said: Meanings) {
-        let pass = self.stacks[from]
-            .last()
-            .copied()
-            .flatten()
-            .map(|pass| &self.outline.passes[pass]);
+        let pass = self.current(from).map(|pass| &self.outline.passes[pass]);
         let names_lock = self
             .dictionary
             .words(text)
@@ -18,7 +14,7 @@ impl Walk<'_> {
             .any(|word| word.is(Meaning::Lock) && !word.is(Meaning::Keyed));
         let is_about_id =
             said.has_any(&[Meaning::Seen, Meaning::Processed, Meaning::Keyed]) && !said.has(Meaning::Delete);
-        if let Some(pass) = pass.filter(|pass| pass.is_delivered() && is_about_id && !names_lock) {
+        if let Some(pass) = pass.filter(|_| is_about_id && !names_lock) {
             let is_stored = pass.steps.iter().any(|step| matches!(step.act, Act::Remember(_)));
             let inbox = self.outline.table(cache, &SaidTable::inbox(), true);
             match said.has(Meaning::Keyed) || self.is_writing(text) {

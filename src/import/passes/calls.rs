@@ -3,7 +3,7 @@
 use super::{Act, DrawnMessage, GuessKind, Meanings, PartyRole, Pass, PassStart, QueueKind, Walk, names};
 
 use crate::import::parties::WRITES;
-use crate::import::phrases::{self, SaidStatement};
+use crate::import::phrases::{self, SaidStatement, has_sql};
 use crate::import::words::{Meaning, Word};
 
 impl Walk<'_> {
@@ -151,7 +151,11 @@ impl Walk<'_> {
             }
             PartyRole::Service if !self.outline.parties[party].has_database => {
                 let is_transaction = said.has_any(&[Meaning::Begin, Meaning::Commit]);
-                match self.is_writing(text) || said.has(Meaning::Seen) || is_transaction {
+                // Far from any broker, `add a header` and `create the token` are work in memory.
+                let may_store = self.uses_broker(party)
+                    || has_sql(text)
+                    || said.has_any(&[Meaning::Persist, Meaning::Amount, Meaning::Database]);
+                match may_store && (self.is_writing(text) || said.has(Meaning::Seen) || is_transaction) {
                     true => self.store_in_database(party, party, text, said),
                     false => self.guess(GuessKind::NotStored, party),
                 }
@@ -164,18 +168,29 @@ impl Walk<'_> {
         }
     }
 
+    /// True for a service that sends to a broker, or that has a message or a web hook.
+    fn uses_broker(&self, party: usize) -> bool {
+        let sends = |message: &DrawnMessage| {
+            message.from == party && self.outline.parties[message.to].role == PartyRole::Broker
+        };
+        self.diagram.messages().any(sends)
+            || self
+                .outline
+                .passes
+                .iter()
+                .any(|pass| pass.party == party && pass.is_delivered())
+    }
+
     /// True if the first verb of a text changes something. `send the mail` does, by its second one.
     pub(super) fn is_writing(&self, text: &str) -> bool {
         let is_verb = |word: &&Word<'_>| {
             word.meanings.has_any(&WRITES) || word.meanings.has_any(&[Meaning::Read, Meaning::Compute])
         };
         let words = self.dictionary.words(text);
-        let mut known = words
+        words
             .iter()
-            .filter(|word| !word.meanings.is_empty() && !word.is(Meaning::Stop));
-        let has_store = self.outline.parties.iter().any(|party| party.role == PartyRole::Broker);
-        let verb = if has_store { known.find(is_verb) } else { known.next() };
-        verb.is_some_and(|verb| verb.meanings.has_any(&WRITES))
+            .find(is_verb)
+            .is_some_and(|verb| verb.meanings.has_any(&WRITES))
     }
 
     /// True for a text that only begins or commits a transaction.

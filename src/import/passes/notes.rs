@@ -27,6 +27,10 @@ impl Walk<'_> {
 
     /// Takes over what a note says about the way a participant works. For a service that is the usual answer of a question.
     fn describe(&mut self, party: usize, said: Meanings) {
+        if said.affirms(Meaning::Retry) && self.outline.parties[party].role == PartyRole::Origin {
+            let requests = self.outline.passes.iter_mut().filter(|pass| pass.caller == party);
+            requests.for_each(|pass| pass.is_resumed = true);
+        }
         let worker = self.speakers[party].unwrap_or(party);
         self.outline.parties[worker].is_atomic |=
             [Meaning::Together, Meaning::Begin].iter().any(|one| said.affirms(*one));

@@ -55,15 +55,17 @@ impl Walk<'_> {
     /// Returns the act for a statement; `None` for one that says nothing about a table.
     fn statement(&mut self, from: usize, database: usize, statement: SaidStatement) -> Option<Act> {
         let pass = self.current(from).map(|pass| &self.outline.passes[pass]);
-        let is_received = pass.is_some_and(Pass::is_delivered);
+        // A worker that takes the rows of an inbox reads them as work, not as known ids.
+        let is_received = pass.is_some_and(|pass| !matches!(pass.start, PassStart::Every | PassStart::Poll(_)));
         let polled = pass.and_then(Pass::polled);
+        let is_taking = polled.is_some() && pass.is_some_and(|pass| pass.steps.is_empty());
         let is_known = |said: &SaidTable| self.outline.find_table(database, said).is_some();
         Some(match statement {
             SaidStatement::Begin => Act::Begin(database),
             SaidStatement::Prepare => Act::Prepare(database),
             SaidStatement::Commit => Act::Commit(database),
             SaidStatement::Rollback => Act::Rollback(database),
-            SaidStatement::Read(said) if said.name.is_empty() && !is_known(&said) => return None,
+            SaidStatement::Read(said) if !is_known(&said) && (said.name.is_empty() || is_taking) => return None,
             SaidStatement::Read(said) => {
                 let table = self.outline.table(database, &said, false);
                 match said.is_inbox && is_received {
@@ -92,10 +94,29 @@ impl Walk<'_> {
                 Act::Update(table, said.status)
             }
             SaidStatement::Delete(said) => Act::Delete(self.outline.table(database, &said, false)),
+            SaidStatement::Unknown(_) if self.is_answered_with_data(database) => return None,
             SaidStatement::Unknown(said) => {
                 self.guess(GuessKind::TakenAsWrite, from);
                 Act::Insert(self.outline.table(database, &said, true), said.status)
             }
+        })
+    }
+
+    /// True if the next arrow is an answer of the database that says more than "ok" or an id.
+    fn is_answered_with_data(&self, database: usize) -> bool {
+        let mut later = self.diagram.items.iter().filter(|item| item.line > self.line);
+        let answer = later
+            .find_map(|item| item.message())
+            .filter(|next| (next.from, next.to) == (database, self.caller));
+        answer.is_some_and(|answer| {
+            let is_done = self
+                .dictionary
+                .all(&answer.text)
+                .has_any(&[Meaning::Answer, Meaning::Ack, Meaning::Ends]);
+            !is_done
+                && !answer.text.is_empty()
+                && !self.is_writing(&answer.text)
+                && !answer.text.to_lowercase().ends_with("id")
         })
     }
 
@@ -124,7 +145,14 @@ impl Walk<'_> {
         let known = self
             .outline
             .find_table(database, said)
-            .or_else(|| outbox().filter(|_| is_unsent || is_relay));
+            .or_else(|| outbox().filter(|_| is_unsent || is_relay))
+            .or_else(|| {
+                // `fetch pending deliveries` takes what was written last, whatever that was called.
+                let mut tables = self.outline.tables.iter();
+                tables
+                    .rposition(|table| table.owner == database && table.is_inserted)
+                    .filter(|_| is_unsent && is_timer)
+            });
         if known.is_none() && !said.is_outbox && !is_unsent {
             return;
         }

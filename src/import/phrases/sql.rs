@@ -67,7 +67,9 @@ pub(super) fn read(dictionary: &Dictionary, text: &str) -> Option<Vec<SaidStatem
             0 | 4 => SaidStatement::Insert(table),
             1 => SaidStatement::Read(table),
             3 => SaidStatement::Delete(table),
-            _ if own.iter().any(|word| word.is(Meaning::Amount)) || counts_on(&text[own[0].at..last]) => {
+            _ if table.status.is_none() && own.iter().any(|word| word.is(Meaning::Amount))
+                || counts_on(&text[own[0].at..last]) =>
+            {
                 SaidStatement::Amount(table)
             }
             _ => SaidStatement::Update(table),

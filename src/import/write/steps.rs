@@ -1,6 +1,7 @@
 //! Writes the steps of a pass.
 
 use super::{Act, OutlineStep, PartyRole, Writer};
+use crate::import::pass::CHANGED;
 
 impl Writer<'_> {
     /// Writes a step. In a pattern, `%v` is the name of its table, queue or party, `%i` the id, `%s` a status or title, `%l` the label,
@@ -41,11 +42,18 @@ impl Writer<'_> {
                 ("%lupdate %v set sent = true where id = :%i", &*tables[*table], "")
             }
             Act::Update(table, status) => {
-                let status = status.as_deref().unwrap_or("changed");
+                let status = status.as_deref().unwrap_or(CHANGED);
                 ("%lupdate %v set status = '%s' where id = :%i", &*tables[*table], status)
             }
             Act::Delete(table) => ("%ldelete from %v where id = :%i", &*tables[*table], ""),
-            Act::LookUp(table) => ("known = select id from %v where id = :%i", &*tables[*table], ""),
+            Act::LookUp(table) => match own.status_given(*table) {
+                Some(status) => (
+                    "known = select id from %v where id = :%i and status = '%s'",
+                    &*tables[*table],
+                    status,
+                ),
+                None => ("known = select id from %v where id = :%i", &*tables[*table], ""),
+            },
             Act::Require(table) => (
                 "found = select id from %v where id = :%i\nif not found fail",
                 &*tables[*table],

@@ -43,7 +43,7 @@ pub fn Diagram(
     let keep = send.reform(|event: Event| Message::KeepValues(browser::is_checked(&event)));
     html! {
         <div class="diagram">
-            <section class="diagram-source" aria-label={texts::diagram(language)}>
+            <section class="diagram-source">
                 <div class="diagram-head">
                     <h3>{ texts::diagram(language) }</h3>
                     <span class="diagram-note">{ &diagram.source }</span>

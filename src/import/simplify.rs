@@ -1,0 +1,83 @@
+//! Rewrites a diagram into the forms that the other rules know. Items keep their lines.
+
+use super::diagram::{Diagram, DiagramItem, DiagramItemKind, FragmentKind};
+use super::parties::{PartyRole, named_roles};
+use super::words::{Dictionary, Meaning};
+use super::{GuessKind, ImportGuess};
+
+pub(super) fn simplified(dictionary: &Dictionary, diagram: &Diagram) -> (Diagram, Vec<ImportGuess>) {
+    let roles = named_roles(dictionary, diagram);
+    let (mut simple, mut guesses) = (diagram.clone(), Vec::new());
+    for (layer, participant) in diagram.participants.iter().enumerate() {
+        let mut calls = diagram.messages();
+        let database =
+            calls.find(|call| call.from == layer && call.to != layer && roles[call.to] == Some(PartyRole::Database));
+        if let Some(call) = database.filter(|_| dictionary.all(&participant.label).has(Meaning::Layer)) {
+            inline_layer(&mut simple.items, layer, call.to);
+            guesses.push(ImportGuess {
+                line: participant.line,
+                kind: GuessKind::Layer,
+                party: participant.label.clone(),
+            });
+        }
+    }
+    simple.items = with_failures_as_branches(dictionary, simple.items);
+    (simple, guesses)
+}
+
+/// A repository runs in the process and the transaction of its caller, so its statements become those of the caller.
+fn inline_layer(items: &mut Vec<DiagramItem>, layer: usize, database: usize) {
+    let mut caller = layer;
+    let mut called = vec![database];
+    let mut index = 0;
+    while index < items.len() {
+        let mut later = items[index + 1..].iter().filter_map(DiagramItem::message);
+        let is_passed_on = later
+            .find(|next| next.from != next.to)
+            .is_some_and(|next| (next.from, next.to) == (layer, database));
+        if let DiagramItemKind::Message(message) = &mut items[index].kind {
+            let is_call = message.to == layer && message.from != layer && !called.contains(&message.from);
+            if is_call {
+                (caller, message.to) = (message.from, database);
+            }
+            if is_call && is_passed_on || message.from == layer && message.to == caller {
+                items.remove(index);
+                continue;
+            }
+            called.extend((message.from == layer).then_some(message.to));
+            for end in [&mut message.from, &mut message.to]
+                .into_iter()
+                .filter(|end| **end == layer)
+            {
+                *end = caller;
+            }
+        }
+        index += 1;
+    }
+}
+
+/// `== Insufficient funds ==` behind another section tells what happens instead, not what happens next.
+fn with_failures_as_branches(dictionary: &Dictionary, items: Vec<DiagramItem>) -> Vec<DiagramItem> {
+    let close = |line| DiagramItem {
+        line,
+        kind: DiagramItemKind::Close,
+    };
+    let (mut written, mut depth, mut has_section, mut open) = (Vec::new(), 0, false, None);
+    for mut item in items {
+        match &item.kind {
+            DiagramItemKind::Open(..) => depth += 1,
+            DiagramItemKind::Close => depth -= 1,
+            DiagramItemKind::Divider(title) if depth == 0 => {
+                written.extend(open.take().map(close));
+                if std::mem::replace(&mut has_section, true) && dictionary.all(title).affirms(Meaning::Fail) {
+                    open = Some(item.line);
+                    item.kind = DiagramItemKind::Open(FragmentKind::Alternative, title.clone());
+                }
+            }
+            _ => {}
+        }
+        written.push(item);
+    }
+    written.extend(open.map(close));
+    written
+}
