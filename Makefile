@@ -66,6 +66,7 @@ dist: tools-release
 	$(WITH) node tools/first-content.mjs dist
 	$(WITH) node tools/finish.mjs dist $(URL)
 	$(WITH) cargo run -q --locked -- pages dist $(if $(URL),--url $(URL))
+	$(WITH) node tools/previews.mjs dist
 
 # Measures the page beside a minimal Yew page; both are built like `make dist`. The browser driver is a debug build.
 BENCH := target/bench
@@ -76,6 +77,8 @@ bench: tools-browser tools-release
 	$(WITH) trunk --offline=true build --release --dist $(BENCH)
 	$(WITH) trunk --offline=true build --release --dist $(BENCH)/minimal --example minimal benches/minimal/index.html
 	$(WITH) node tools/weigh.mjs $(BENCH) $(BENCH)/minimal
+	$(WITH) node tools/first-content.mjs $(BENCH)
+	$(WITH) node benches/loading.mjs $(BENCH)
 	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked --features browser --bench drag
 
 tools-rust:

@@ -69,7 +69,7 @@
   const offline = page.dataset.published !== undefined && parent === window && navigator.serviceWorker;
   if (offline) {
     const folder = new URL('.', document.currentScript.src).href;
-    const isOutdated = (html) => document.head.innerHTML.match(/[\w-]+-[0-9a-f]{16}\w*\.\w+/g).some((file) => !html.includes(file));
+    const isOutdated = (html) => document.head.innerHTML.match(/[\w-]+-[0-9a-f]{12,16}\w*\.\w+/g).some((file) => !html.includes(file));
     offline.register(`${folder}sw.js`).catch(() => {});
     offline.addEventListener('message', ({ data }) => {
       if (isOutdated(data)) dispatchEvent(new Event('crashpoint-new-version'));

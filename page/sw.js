@@ -2,7 +2,7 @@
 // Files with a hash in their name never change and come from the cache. All others come from the network if there is one.
 // It never reloads a page. The files of the version before stay, because it may still be open.
 const PAGE = registration.scope;
-const HASHED = /[\w-]+-[0-9a-f]{16}(?:_bg)?\.\w+/g;
+const HASHED = /[\w-]+-[0-9a-f]{12,16}(?:_bg)?\.\w+/g;
 const store = caches.open('crashpoint');
 
 const filesOf = (html) => [...new Set(html.match(HASHED))].map((name) => PAGE + name);

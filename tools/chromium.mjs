@@ -1,0 +1,93 @@
+// Opens the files of a built page in Chromium, for the other scripts of this folder.
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { createServer } from 'node:http';
+import { tmpdir } from 'node:os';
+import { extname, join } from 'node:path';
+import { brotliCompressSync } from 'node:zlib';
+
+const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.wasm': 'application/wasm', '.css': 'text/css', '.svg': 'image/svg+xml' };
+const ANSWER_MS_MAX = 120_000;
+
+/** Serves the folder on a free port. */
+async function serve(folder, compresses) {
+  const packed = new Map();
+  const server = createServer((request, response) => {
+    const file = join(folder, new URL(request.url, 'http://localhost').pathname.replace(/\/$/, '/index.html'));
+    if (!existsSync(file)) return response.writeHead(404).end();
+    response.setHeader('content-type', TYPES[extname(file)] ?? 'application/octet-stream');
+    if (!compresses) return response.end(readFileSync(file));
+    if (!packed.has(file)) packed.set(file, brotliCompressSync(readFileSync(file)));
+    response.setHeader('content-encoding', 'br').end(packed.get(file));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  return server;
+}
+
+/** Starts Chromium and returns a function that sends it a command of the DevTools protocol. */
+function start(profile) {
+  const names = [process.env.CHROME, 'chromium', 'chromium-browser', 'google-chrome'];
+  const program = names.find((name) => name && !spawnSync(name, ['--version']).error);
+  if (!program) throw new Error('Chromium was not found. Install it, or set CHROME to its path.');
+  const flags = ['--headless', '--disable-gpu', '--hide-scrollbars', '--disable-background-networking', '--remote-debugging-pipe'];
+  // The sandbox does not start for root, nor on many build servers.
+  if (process.getuid?.() === 0 || process.env.CI) flags.push('--no-sandbox');
+  const browser = spawn(program, [...flags, `--user-data-dir=${profile}`], { stdio: ['ignore', 'ignore', 'ignore', 'pipe', 'pipe'] });
+  let [last, rest] = [0, ''];
+  browser.stdio[4].setEncoding('utf8').on('data', (data) => {
+    const messages = (rest + data).split('\0');
+    rest = messages.pop();
+    for (const message of messages.map((text) => JSON.parse(text))) browser.emit(`devtools ${message.id ?? message.method}`, message);
+  });
+  const next = async (name) => (await once(browser, `devtools ${name}`, { signal: AbortSignal.timeout(ANSWER_MS_MAX) }))[0];
+  const send = async (method, params = {}, sessionId = undefined) => {
+    browser.stdio[3].write(`${JSON.stringify({ id: ++last, method, params, sessionId })}\0`);
+    const { result, error } = await next(last);
+    if (error) throw new Error(`${method}: ${error.message}`);
+    return result;
+  };
+  return { browser, send, next };
+}
+
+/** Opens a tab with an empty cache and storage. */
+async function openTab({ send, next }, origin, width, height) {
+  const context = await send('Target.createBrowserContext');
+  const target = await send('Target.createTarget', { url: 'about:blank', ...context });
+  const { sessionId } = await send('Target.attachToTarget', { ...target, flatten: true });
+  const tab = {
+    send: (method, params) => send(method, params, sessionId),
+    load: (path) => Promise.all([next('Page.loadEventFired'), tab.send('Page.navigate', { url: `${origin}/${path}` })]),
+    /** Calls a function in the page. */
+    async run(code, ...values) {
+      const expression = `(${code})(...${JSON.stringify(values)})`;
+      const { result, exceptionDetails } = await tab.send('Runtime.evaluate', { expression, awaitPromise: true, returnByValue: true });
+      if (exceptionDetails) throw new Error(result.description);
+      return result.value;
+    },
+    /** Waits until the Wasm module has drawn the page. */
+    started: () => tab.run(async () => {
+      const isDrawn = () => 'started' in document.documentElement.dataset && document.querySelector('#app > .page');
+      while (!isDrawn()) await new Promise(requestAnimationFrame);
+    }),
+    close: () => send('Target.disposeBrowserContext', context),
+  };
+  await tab.send('Page.enable');
+  await tab.send('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: false });
+  return tab;
+}
+
+/** Calls `work` with a function that opens a tab of a given width and height. */
+export async function withChromium(folder, work, { compresses = false } = {}) {
+  if (!folder) throw new Error(`usage: node ${process.argv[1]} DIST`);
+  const profile = mkdtempSync(join(tmpdir(), 'crashpoint-'));
+  const chromium = start(profile);
+  const server = await serve(folder, compresses);
+  try {
+    await work((width, height) => openTab(chromium, `http://127.0.0.1:${server.address().port}`, width, height));
+  } finally {
+    if (chromium.browser.kill()) await once(chromium.browser, 'exit');
+    server.close().closeAllConnections();
+    rmSync(profile, { recursive: true, force: true, maxRetries: 10 });
+  }
+}
