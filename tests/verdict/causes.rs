@@ -118,17 +118,7 @@ fn fixed_parts(message: &str) -> Vec<&str> {
 }
 
 /// Reasons that still need a report of their own.
-const WITHOUT_REPORT: &str = "
-    why-gave-up why-returned why-returned-after-failure why-not-acknowledged
-    why-disconnected why-taken-over why-found-in-pause why-never-marked
-    why-checked-too-early why-rolled-back-by why-left-in-memory why-closed-without-effect
-    why-found-record why-no-maker why-exhausted why-expired
-    why-effect-of-rolled-back why-no-cause why-overtaken-in-pause why-sent-later
-    why-behind-other why-own-row-in-the-way why-no-service why-needs-row
-    why-waits why-no-receiver why-not-yet-deleted why-changed-by-both
-    survived-nothing-failed survived-delayed survived-read-again survived-not-needed
-    survived-finished survived-late-ack-refused
-";
+const WITHOUT_REPORT: &str = "why-overtaken-in-pause";
 
 #[test]
 fn every_reason_is_reached() {
