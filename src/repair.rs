@@ -17,7 +17,7 @@ use crate::language::edit;
 use crate::program::{Fault, FaultLocation, Scenario};
 use crate::search::{FaultFilter, Search, SearchAnswer, SearchQuery, events_with_fault, kept_in_sweeps};
 use crate::simulation::{self, Trace};
-use crate::sorting::Sorting;
+use crate::sorting::{Inserting, Sorting};
 use crate::text_error;
 use crate::texts::{self, Language};
 use crate::verdict::{self, PromiseCount, Verdict};
@@ -123,7 +123,7 @@ impl RepairSearch {
             original: text.to_owned(),
             causes: counts.iter().map(causes).collect(),
             open: Vec::new(),
-            seen: BTreeSet::from([text.to_owned()]),
+            seen: std::iter::once(text.to_owned()).inserted(),
             trial: None,
             work_left: WORK_MAX,
             found: None,
@@ -235,7 +235,9 @@ impl RepairSearch {
 fn with_own_faults(text: &str, scenario: &Rc<Scenario>, undisturbed: &Trace, events_max: u32) -> Option<String> {
     let (verdict, missed) = judged(scenario, events_max);
     if is_kept(verdict) {
-        return Some(text.to_owned());
+        return Some(
+            with_crash_after_commit(text, scenario, undisturbed, events_max).unwrap_or_else(|| text.to_owned()),
+        );
     }
     if verdict != Verdict::NotHit {
         return None;
@@ -249,6 +251,25 @@ fn with_own_faults(text: &str, scenario: &Rc<Scenario>, undisturbed: &Trace, eve
     let text = edit::replace(text, line.line, &line.fault.moved(&FaultLocation::Point(point.clone())));
     let (verdict, _) = judged(&read(&text)?, events_max);
     is_kept(verdict).then_some(text)
+}
+
+/// A crash that is now inside a new transaction rolls everything back. Behind the commit it shows the repair at work.
+fn with_crash_after_commit(text: &str, scenario: &Scenario, undisturbed: &Trace, events_max: u32) -> Option<String> {
+    let own = faults(scenario);
+    let [Fault::Crash(crashed, _)] = &*own else { return None };
+    let (world, ended) = simulation::end_of(&scenario.program, &own, events_max);
+    let counts = verdict::assess(scenario, &own, &world, ended).counts;
+    let mut later = undisturbed
+        .gaps
+        .iter()
+        .map(|gap| &gap.point)
+        .skip_while(|point| *point != crashed);
+    let commit = later.find(|point| point.step.service == crashed.step.service && &*point.step.step == "commit")?;
+    let moved = own[0].moved(&FaultLocation::Point(commit.clone()));
+    counts
+        .iter()
+        .all(|count| causes(count) == 0)
+        .then(|| edit::replace(text, scenario.faults[0].line, &moved))
 }
 
 /// The verdict under the text's own faults, and the first fault that did not strike.

@@ -3,6 +3,7 @@
 #[cfg(test)]
 mod collect;
 
+use crate::sorting::Inserting;
 use std::collections::BTreeMap;
 
 /// A scenario that is part of the program.
@@ -52,7 +53,7 @@ pub fn design_numbers() -> BTreeMap<&'static str, DesignNumber> {
         };
         Some((id, number))
     };
-    DESIGNS.lines().filter_map(read).collect()
+    DESIGNS.lines().filter_map(read).inserted()
 }
 
 #[cfg(test)]

@@ -55,7 +55,7 @@ const LAYERS: &[(&str, &[&str])] = &[
         "text_error",
         &["expression", "language", "program", "simulation", "texts", "value"],
     ),
-    ("scenarios", &[]),
+    ("scenarios", &["sorting"]),
     ("conformance", &["scenarios"]),
     ("challenges", &["sorting"]),
     (
@@ -122,6 +122,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "language",
             "mermaid",
             "program",
+            "repair",
             "search",
             "simulation",
             "sql",

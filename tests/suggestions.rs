@@ -51,10 +51,7 @@ const DIFFERENT: &[(&str, &str)] = &[
     ("I8-keep O9-keep", "the size of a table is promised"),
     ("I4", "the value of a counter is promised"),
     ("C02 C61", "an update is the cause or the effect"),
-    (
-        "C04",
-        "the payments are taken for a cause, not for an effect of the invoice",
-    ),
+    ("C55-ok", "the subscription is taken for the cause of its web hooks"),
     ("C06", "the message must be gone, too, although it had its effect"),
     ("C37 C37-ok", "the preset allows dead letters"),
     (

@@ -166,7 +166,7 @@ impl Component for Page {
         if view.title() != self.view.title() {
             browser::set_title(&view.title());
         }
-        if is_changed && update.redraw == Redraw::Everything {
+        if is_changed && update.redraw != Redraw::Drag {
             self.focus = Some(browser::FocusPath::now());
         }
         self.view = view;
@@ -197,7 +197,7 @@ impl Component for Page {
                         <div class="stage-bar">
                             <FaultTools {language} filter={view.timeline.fault_filter.clone()} hint={view.faults.hint.is_some()}
                                 is_front={&*view.header.id == presets::FIRST} send={&send.timeline} />
-                            <Faults {language} timeline={view.faults.clone()} send={&send.timeline} {ask} />
+                            <Faults {language} timeline={view.faults.clone()} is_broken={!view.findings.list.is_empty()} send={&send.timeline} {ask} />
                         </div>
                         <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
                     </section>
@@ -224,7 +224,8 @@ impl Page {
         let (view, send, ask) = (&self.view, &self.send, &self.send.ask);
         let language = view.language;
         html! {
-            <div class="page embedded">
+            <div class="page embedded" role="main">
+                <h1 class="off-screen">{ &view.header.title }</h1>
                 <Verdict {language} verdict={view.verdict.clone()} findings={view.findings.clone()} send={&send.result} {ask} />
                 <Notices {language} notices={view.notices.clone()} {ask} />
                 <section class="stage" aria-label={texts::timeline(language)}>

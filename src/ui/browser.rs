@@ -355,6 +355,22 @@ pub fn focus_menu(menu: &NodeRef) {
     }
 }
 
+/// Handles Tab in a menu: after the last button comes the first one.
+pub fn cycle_focus(menu: &NodeRef, tab: &KeyboardEvent) {
+    let Some(buttons) = menu
+        .cast::<Element>()
+        .and_then(|menu| menu.query_selector_all("button").ok())
+    else {
+        return;
+    };
+    let (first, last) = (elements(&buttons).next(), elements(&buttons).last());
+    let (end, next) = if tab.shift_key() { (first, last) } else { (last, first) };
+    if let Some(next) = next.filter(|_| focused() == end) {
+        tab.prevent_default();
+        focus(&next);
+    }
+}
+
 /// Moves the focus to an element.
 pub fn focus_on(element: &NodeRef) {
     if let Some(element) = element.cast::<Element>() {
@@ -510,6 +526,15 @@ pub fn place_beside(panel: &NodeRef, id: &str) {
     let _ = panel.style().set_property("top", &format!("{top}px"));
 }
 
+/// Scrolls until the lower edge of an element is seen, if it is below the window.
+pub fn scroll_to(selector: &str) {
+    let is_below =
+        |element: &Element| element.get_bounding_client_rect().bottom() > f64::from(document_element().client_height());
+    if let Some(element) = document().query_selector(selector).ok().flatten().filter(is_below) {
+        element.scroll_into_view_with_bool(false);
+    }
+}
+
 /// Scrolls a line of the program into view within its panel.
 pub fn reveal_line(panel: &NodeRef, line: u32) {
     reveal_within(panel, &format!("[data-line='{line}']"));
@@ -562,9 +587,9 @@ pub fn return_focus(element: Option<Element>) {
 /// A marker on the timeline: the first thing to use on this page.
 const MARKER: &str = ".markers [role=slider]";
 
-/// Puts the focus on the first marker or, without one, on the first button of the timeline.
+/// Puts the focus on the first marker or, without one, on the first crash point.
 pub fn focus_main() {
-    focus_first(&[MARKER.to_owned(), ".stage button:enabled".to_owned()]);
+    focus_first(&[MARKER, ".cell[tabindex='0']", ".stage button:enabled"].map(str::to_owned));
 }
 
 /// What takes the focus, but text fields: on a phone they open the keyboard.
@@ -610,7 +635,10 @@ fn first_focusable(inside: &Element, selector: &str) -> Option<Element> {
 const PARTS: [(&str, &str); 5] = [
     (".header", FOCUSABLE),
     (".verdict", FOCUSABLE),
-    (".stage", "[role=slider]"),
+    (
+        ".stage",
+        ".markers [role=slider], .stage:not(:has(.marker)) .cell[tabindex='0']",
+    ),
     (".panel-program", "textarea"),
     (".tabs", "[aria-pressed=true]"),
 ];
@@ -670,7 +698,7 @@ pub fn is_pasted(event: &InputEvent) -> bool {
 }
 
 /// The text of a one-line field after an input.
-pub fn typed_line(event: &InputEvent) -> String {
+pub fn typed_line(event: &Event) -> String {
     event.target_unchecked_into::<HtmlInputElement>().value()
 }
 

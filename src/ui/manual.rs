@@ -107,8 +107,8 @@ pub fn with_code(text: &str) -> Html {
     text.split('`')
         .enumerate()
         .map(|(index, piece)| match index % 2 {
-            0 => html! { <span key={index}>{ with_strong(piece) }</span> },
-            _ => html! { <code key={index}>{ piece.to_owned() }</code> },
+            0 => with_strong(piece),
+            _ => html! { <code>{ piece.to_owned() }</code> },
         })
         .collect()
 }
@@ -118,8 +118,8 @@ fn with_strong(text: &str) -> Html {
     text.split("**")
         .enumerate()
         .map(|(index, piece)| match index % 2 {
-            0 => html! { <span key={index}>{ with_links(piece) }</span> },
-            _ => html! { <strong key={index}>{ piece.to_owned() }</strong> },
+            0 => with_links(piece),
+            _ => html! { <strong>{ piece.to_owned() }</strong> },
         })
         .collect()
 }

@@ -100,9 +100,8 @@ fn unchecked(scenario: &Scenario, world: &World) -> Vec<Relation> {
         PromiseCount::InOrder { items: 0, relation } => Some(relation),
         _ => None,
     });
-    idle.collect::<Option<BTreeSet<Relation>>>()
-        .map(|relations| relations.into_iter().collect())
-        .unwrap_or_default()
+    let idle = idle.collect::<Option<Vec<Relation>>>().unwrap_or_default();
+    idle.into_iter().inserted::<BTreeSet<_>>().into_iter().collect()
 }
 
 /// Returns the relations whose own entries a promise limits or requires: all of its relations except causes.

@@ -177,7 +177,7 @@ fn a_comparison_has_at_most_six_designs() {
         update(&mut model, Comparison::RemoveDesign(design));
     }
     assert_eq!(ids(&model), ["O1"]);
-    assert!(shown(&model).controls.is_none(), "one is no comparison");
+    assert!(model.session.lockstep.is_none(), "one is no comparison");
     assert!(model.session.link.starts_with("1/"), "{}", model.session.link);
     update(&mut model, Comparison::RemoveDesign(0));
     assert_eq!(ids(&model), ["O1"], "what is open stays");
@@ -360,13 +360,9 @@ fn one_play_head_moves_all_designs() {
         let found = shown.states[index].iter().find(|count| count.name.ends_with(name));
         found.unwrap_or_else(|| panic!("no {name} in {id}")).value.clone()
     };
-    let controls = |model: &Model| shown(model).controls.clone().expect("a play head");
+    let controls = |model: &Model| view(model).controls;
     assert!(controls(&model).at_end);
-    assert_eq!(
-        view(&model).controls,
-        controls(&model),
-        "it is the page's one play head"
-    );
+
     update(&mut model, Playback::ToStart);
     assert_eq!(shown(&model).happened, 0);
     assert_eq!(
@@ -416,7 +412,7 @@ fn the_timeline_moves_the_play_head_of_all_designs() {
         .clone();
     update(&mut model, Command::MovePlayHead(PlayHead::after_event(last.event)));
     let shown = shown(&model);
-    let controls = shown.controls.clone().expect("a play head");
+    let controls = view(&model).controls;
     // O1 is done when its shop is up again; the relays of the others have not begun.
     assert!(!controls.at_end);
     assert!(controls.label.starts_with("5."), "{}", controls.label);

@@ -129,3 +129,11 @@ fn the_link_of_a_preset_has_the_address_of_its_plain_page() {
     update(&mut model, Command::Edit(edited.into()));
     assert_eq!(model.session.public_link("1/s/x"), "https://example.org/play/#1/s/x");
 }
+
+#[test]
+fn a_link_with_errors_does_not_show_the_verdict_of_another_program() {
+    let mut model = preset("O3");
+    update(&mut model, Command::EditText("scenario mine\nservice\n".into()));
+    let shown = view(&open_at(&model.session.link)).verdict;
+    assert_eq!((shown.outdated, shown.verdict), (true, Verdict::NothingPromised));
+}

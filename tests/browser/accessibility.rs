@@ -50,6 +50,71 @@ fn focusable_elements_have_an_accessible_role_and_name() {
     });
 }
 
+/// Violations that axe-core finds in the page as it is now, each with its first element.
+async fn axe_violations(page: &Page) -> Value {
+    let folder = std::env::var("CRASHPOINT_AXE").expect("CRASHPOINT_AXE is set by `make browser`");
+    let axe =
+        std::fs::read_to_string(format!("{folder}/node_modules/axe-core/axe.min.js")).expect("axe-core is installed");
+    page.run(&format!("if (!window.axe) {{ {axe}\n }}")).await;
+    page.wait_until("!document.querySelector('.matrix .worth-pending')")
+        .await;
+    page.settle().await;
+    let run = "axe.run({ preload: false }).then(({ violations }) =>
+        arguments[0](violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`)))";
+    page.run_async(run, vec![]).await
+}
+
+#[test]
+fn axe_core_is_silent_in_every_panel_and_dialog() {
+    for (theme, width) in [("light", 1280), ("dark", 390)] {
+        with_page(async |page| {
+            page.resize(width, 844).await;
+            page.media(&[("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")])
+                .await;
+            page.open("").await;
+            assert_eq!(axe_violations(page).await, json!([]), "{theme}");
+            for opener in [
+                ".tab-why",
+                ".tab-designs",
+                ".tab-finder",
+                ".header-scenario",
+                ".header-share",
+            ] {
+                page.click(opener).await;
+                assert_eq!(axe_violations(page).await, json!([]), "{theme}: {opener}");
+                page.keys(&["Escape"]).await;
+                page.wait_until("!document.querySelector('dialog')").await;
+            }
+        });
+    }
+}
+
+#[test]
+fn axe_core_is_silent_while_the_program_has_errors() {
+    with_page(async |page| {
+        page.media(&[("prefers-reduced-motion", "reduce")]).await;
+        page.open("").await;
+        page.paste("service Shop on shop\n  comit\n").await;
+        page.wait_until("document.querySelector('.verdict-outdated')").await;
+        assert_eq!(axe_violations(page).await, json!([]));
+    });
+}
+
+#[test]
+fn the_help_is_searched_by_typing() {
+    with_page(async |page| {
+        page.open("").await;
+        page.press("Help").await;
+        page.focus(".help-search").await;
+        page.type_text("undo").await;
+        page.becomes("document.activeElement.value", "undo").await;
+        page.becomes("document.querySelector('.help-sign-bolt') === null", true)
+            .await;
+        page.wait_until("/undo/i.test(document.querySelector('.help-keys').innerText)")
+            .await;
+    });
+}
+
 #[test]
 fn comparison_has_accessible_names() {
     with_page(async |page| {

@@ -9,7 +9,7 @@ const TWICE: &str = "Duplicate. Payment pay-4711-01 was made more than once: acc
 const ONCE: &str = "Healthy. Every payment was made exactly once.";
 const CHOSEN: &str = "document.querySelector('.broker-select').value";
 /// Last announcement to screen readers.
-const ANNOUNCED: &str = "document.querySelector('.off-screen[role=status]').textContent.trim()";
+const ANNOUNCED: &str = "document.querySelector('.off-screen[aria-live=polite]').textContent.trim()";
 /// Visible notes without their links.
 const NOTES: &str = "[...document.querySelectorAll('.broker-note')].filter((note) => note.getClientRects().length > 0)
     .map((note) => note.innerText.trim())";

@@ -143,7 +143,7 @@ fn comparison_play_head_and_matrix_work_by_keyboard() {
         compare_outboxes(page).await;
         page.press("To the start").await;
         page.becomes(HAPPENED, 0).await;
-        page.focus(".designs .controls-range").await;
+        page.focus(".player .controls-range").await;
         page.keys(&["ArrowRight", "ArrowRight"]).await;
         page.becomes(HAPPENED, 2).await;
         page.click("[data-instant='4'] .instant-time").await;

@@ -99,7 +99,7 @@ fn host() -> String {
         .and_then(|part| part.split("```").next())
         .expect("a script in docs/embed.md");
     format!(
-        "<!doctype html><title>A page</title>{script}<iframe title=\"A run\" width=\"320\" height=\"320\"></iframe>
+        "<!doctype html><title>A page</title><link rel=icon href=data:,>{script}<iframe title=\"A run\" width=\"320\" height=\"320\"></iframe>
          <script>document.querySelector('iframe').src = './' + location.search + location.hash</script>"
     )
 }

@@ -27,7 +27,7 @@ fn a_missing_wasm_module_shows_an_error_page() {
 fn a_panic_shows_an_error_page_with_reload() {
     with_broken_page(async |page| {
         page.open("kept").await;
-        page.run("dispatchEvent(new CustomEvent('crashpoint-panic', { detail: 'index out of bounds' }))")
+        page.run("dispatchEvent(new CustomEvent('crashpoint-panic', { detail: ['index out of bounds'] }))")
             .await;
         page.wait_for_text("[role=alert] h1", "has stopped").await;
         page.screenshot("stopped").await;

@@ -1,6 +1,6 @@
 //! Nothing outside the timeline moves while a marker is dragged, in any preset.
 
-use crate::page::{Page, with_page};
+use crate::page::with_page;
 use crashpoint::scenarios;
 use serde_json::{Value, json};
 
@@ -59,28 +59,33 @@ const drag = async (id, moved) => {
     return [...moved];
 })().then(done, (error) => done([String(error)]));";
 
+/// Presets for one browser session, which has a time limit too.
+const PER_SESSION: usize = 20;
+
 /// Goes through every `step`th preset.
-async fn assert_still(page: &Page, step: usize) {
-    page.open("").await;
+fn assert_still(width: u32, height: u32, step: usize) {
     let presets = scenarios::all().iter().step_by(step);
     let ids: Vec<&str> = presets.map(|preset| preset.id).collect();
-    for ids in ids.chunks(AT_ONCE) {
-        let moved: Value = page.run_async(MOVED, vec![json!(ids)]).await;
-        assert_eq!(moved, json!([]), "{ids:?}");
+    for ids in ids.chunks(PER_SESSION) {
+        with_page(async |page| {
+            page.resize(width, height).await;
+            page.open("").await;
+            for ids in ids.chunks(AT_ONCE) {
+                let moved: Value = page.run_async(MOVED, vec![json!(ids)]).await;
+                assert_eq!(moved, json!([]), "{ids:?}");
+            }
+        });
     }
 }
 
 #[test]
 fn nothing_outside_the_timeline_moves_during_a_drag() {
-    with_page(async |page| assert_still(page, 1).await);
+    assert_still(1280, 900, 1);
 }
 
 #[test]
 fn nothing_outside_the_timeline_moves_during_a_drag_on_a_phone() {
-    with_page(async |page| {
-        page.resize(390, 844).await;
-        assert_still(page, 2).await;
-    });
+    assert_still(390, 844, 2);
 }
 
 #[test]

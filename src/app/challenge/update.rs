@@ -89,6 +89,9 @@ fn advance(state: &mut State, session: &Session) -> Vec<Command> {
         // A text has far fewer than 2^32 lines.
         _ => attempt.is_solved().then_some(attempt.changes as u32),
     };
+    // An exercise opens with the faults that break it, not with a healthy run above its red result.
+    let is_untouched = *session.text == *attempt.challenge.text && !session.is_dragging();
+    let broken = with_breaking_faults(&attempt.grade, &session.text).filter(|_| is_untouched);
     let id = attempt.challenge.id;
     let best = state.bests.get(id).copied();
     let better = changes.filter(|changes| best.is_none_or(|best| *changes < best));
@@ -98,5 +101,6 @@ fn advance(state: &mut State, session: &Session) -> Vec<Command> {
     });
     let said = announcement(state, &ViewContext::of(session));
     let effects = stored.into_iter().chain([Effect::Announce(said)]);
-    effects.map(Command::Do).collect()
+    let edit = broken.map(|text| Command::Edit(text.into()));
+    edit.into_iter().chain(effects.map(Command::Do)).collect()
 }

@@ -1,10 +1,10 @@
 //! The compared designs: their columns with a common play head, the matrix of crash points, effects over time.
 
+use super::state::DESIGNS_MAX;
 use crate::app::comparison::Message;
 use crate::app::comparison::view;
 use crate::app::core::command::Command;
 use crate::app::core::session::Overlay;
-use crate::app::run_view::component::Controls;
 use crate::app::run_view::icons;
 use crate::texts;
 use crate::texts::Language;
@@ -46,10 +46,6 @@ pub fn Comparison(
         ask,
     }: &ComparisonProps,
 ) -> Html {
-    let controls = match &designs.controls {
-        Some(controls) => html! { <Controls key="controls" language={*language} controls={controls.clone()} {ask} /> },
-        None => html! { <span key="alone" hidden=true /> },
-    };
     html! {
         <div class={classes!("designs", designs.pending.then_some("designs-pending"))} aria-busy={designs.pending.to_string()}>
             <div class="designs-bar">
@@ -57,6 +53,7 @@ pub fn Comparison(
                     onclick={sends(ask, Command::Show(Some(Overlay::Adding)))}>
                     { texts::add_design(*language) }
                 </button>
+                <span class="designs-hint" hidden={designs.has_room}>{ texts::designs_full(*language, &DESIGNS_MAX) }</span>
                 <div class="designs-sets" role="group" aria-label={texts::examples(*language)}>
                     <span key="label" class="designs-label">{ texts::examples(*language) }</span>
                     { for designs.variants.iter().map(|set| html! {
@@ -82,7 +79,6 @@ pub fn Comparison(
             </section>
             <h3 class="designs-heading">{ texts::side_by_side(*language) }</h3>
             <p class="designs-hint">{ texts::designs_hint(*language) }</p>
-            <div class="designs-head">{ controls }</div>
             <Lockstep language={*language} designs={designs.clone()} {send} />
             <figure class="designs-chart" hidden={designs.curves.is_empty()}>
                 <figcaption>{ texts::effects_over_time(*language) }</figcaption>

@@ -224,6 +224,7 @@ mod tests {
             &mut all,
             [(&before(&publish), None), (&publish, Some(&before(&commit)))].into_iter(),
         );
-        assert_eq!(all, [before(&commit), commit, publish]);
+        // The second design publishes first, so that column follows the start.
+        assert_eq!(all, [before(&commit), publish, commit]);
     }
 }

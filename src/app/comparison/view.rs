@@ -6,7 +6,6 @@ use crate::app::core::examples::EXAMPLES;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::Session;
 use crate::app::run_view::ViewContext;
-use crate::app::run_view::controls::{Controls, controls};
 use crate::texts::{self, duration};
 use crate::value::{Millis, Name};
 use std::rc::Rc;
@@ -33,8 +32,6 @@ pub struct ComparisonView {
     /// For each design the number of rows, messages and effects at the play head.
     pub states: Rc<[Rc<[StateCount]>]>,
     pub happened: usize,
-    /// The common play head; none if there is only one design.
-    pub controls: Option<Rc<Controls>>,
     pub matrix: Rc<CrashMatrix>,
     pub examples: Rc<[ExampleOption]>,
     /// The open scenario's variants, if it names any.
@@ -90,7 +87,6 @@ pub fn view(state: &State, context: &ViewContext<'_>) -> Rc<ComparisonView> {
         },
         states: counts::counts(session, runs, head),
         happened: runs.lockstep.happened(head),
-        controls: session.lockstep.as_ref().map(|_| Rc::new(controls(context))),
         matrix: Rc::new(matrix::matrix(session, runs)),
         examples: examples(state, session),
         variants: variants(state, session),

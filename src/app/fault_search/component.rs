@@ -26,6 +26,12 @@ pub struct FaultSearchProps {
 
 #[component]
 pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProps) -> Html {
+    // The answer stands below the settings, often out of sight.
+    use_effect_with(search.answer.clone(), |answer| {
+        if !answer.is_empty() {
+            browser::scroll_to(".finder-result");
+        }
+    });
     html! {
         <div class="finder">
             <p class="finder-about">{ texts::search_about(*language) }</p>

@@ -62,11 +62,16 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
     // The caret is at another place: explains the word there, and shows its line.
     let moved = {
         let (field, explained, unfolded) = (field.clone(), explained.setter(), unfolded.setter());
+        let panel = panel.clone();
         move || {
             if let Some((text, selection)) = browser::field_text(&field) {
                 let line = text[..selection.start].matches('\n').count() + 1;
                 if line <= folded as usize {
                     unfolded.set(true);
+                }
+                // The list of errors may have taken the room of this line.
+                if selection.is_empty() {
+                    browser::reveal_line(&panel, u32::try_from(line).unwrap_or(1));
                 }
                 explained.set(language::explain(&text, selection.start));
             }

@@ -4,6 +4,7 @@ use crate::app::core::command::Command;
 use crate::app::result::view::{self, NoteView, OfferView};
 use crate::app::result::{Message, TAB};
 use crate::texts::{self, Language};
+use crate::ui::manual::with_code;
 use crate::ui::send::sends;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -51,7 +52,7 @@ pub fn Verdict(
             <p class="verdict-sentence">
                 <span class="verdict-symbol" aria-hidden="true">{ verdict.symbol }</span>
                 <strong class="verdict-word">{ &verdict.word }<span class="verdict-stop">{ "." }</span></strong>
-                <span class="verdict-text" title={verdict.sentence.clone()}>{ &verdict.sentence }</span>
+                <span class="verdict-text" title={verdict.sentence.clone()}>{ with_code(&verdict.sentence) }</span>
                 <span class="verdict-numbers" title={verdict.numbers.clone()}>{ for numbers.split(' ').map(number) }</span>
             </p>
             <Reason language={*language} outdated={verdict.outdated} ended={verdict.ended.clone()} findings={findings.clone()} {ask} />
@@ -100,7 +101,7 @@ fn Reason(
     };
     html! {
         <p class="verdict-reason">
-            <span class="verdict-note" title={text.clone()}>{ text }</span>
+            <span class="verdict-note" title={text.clone()}>{ with_code(&text) }</span>
             <button type="button" class="verdict-why" onclick={sends(ask, Command::SelectTab(TAB))}>{ texts::why(*language) }</button>
         </p>
     }
@@ -140,7 +141,7 @@ pub fn notes(notes: &[NoteView], send: &Callback<Message>) -> Html {
     html! {
         <ul class="verdict-notes" hidden={notes.is_empty()}>
             { for notes.iter().enumerate().map(|(index, note)| html! {
-                <li key={index}><span>{ &note.text }</span>{ for note.offers.iter().map(|one| offer(one, send)) }</li>
+                <li key={index}><span>{ with_code(&note.text) }</span>{ for note.offers.iter().map(|one| offer(one, send)) }</li>
             }) }
         </ul>
     }
@@ -148,6 +149,6 @@ pub fn notes(notes: &[NoteView], send: &Callback<Message>) -> Html {
 
 fn offer(offer: &OfferView, send: &Callback<Message>) -> Html {
     html! {
-        <button type="button" class="offer" title={offer.text.clone()} onclick={sends(send, Message::Accept(offer.offer))}>{ &offer.label }</button>
+        <button type="button" class="offer" title={offer.text.clone()} onclick={sends(send, Message::Accept(offer.offer))}>{ offer.label.replace('`', "") }</button>
     }
 }

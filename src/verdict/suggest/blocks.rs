@@ -95,7 +95,7 @@ impl Blocks {
 
     /// Returns true if a row of `cause` can bring about one of `effect`, perhaps by way of others.
     pub fn leads(&self, cause: Relation, effect: Relation) -> bool {
-        let (mut known, mut open) = (BTreeSet::from([cause]), vec![cause]);
+        let (mut known, mut open) = (std::iter::once(cause).inserted::<BTreeSet<_>>(), vec![cause]);
         while let Some(next) = open.pop() {
             for later in self.later.get(&next).into_iter().flatten() {
                 if *later == effect {

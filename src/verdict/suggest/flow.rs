@@ -5,7 +5,7 @@ use super::key::{Key, KeyQuality};
 use crate::fact::{Change, EventId, INITIAL};
 use crate::program::{Program, Relation};
 use crate::simulation::World;
-use crate::sorting::Sorting;
+use crate::sorting::{Inserting, Sorting};
 use crate::sql::{Default, TableSchema};
 use crate::value::{Name, Row, Value};
 use std::collections::{BTreeMap, BTreeSet};
@@ -78,8 +78,8 @@ impl Flow {
         let queues = (0..).zip(&program.queues).map(|(queue, _)| queue);
         let dead_letter_queues = queues.filter(|queue| program.sources_of_dead_letters(*queue).next().is_some());
         Flow {
-            dead_letter_queues: dead_letter_queues.map(Relation::Queue).collect(),
-            relations: relations.filter(|(_, observed)| !observed.rows.is_empty()).collect(),
+            dead_letter_queues: dead_letter_queues.map(Relation::Queue).inserted(),
+            relations: relations.filter(|(_, observed)| !observed.rows.is_empty()).inserted(),
             blocks: Blocks::of(program),
         }
     }
@@ -281,8 +281,8 @@ fn observe(program: &Program, world: &World, relation: Relation) -> Observed {
             .uniques
             .iter()
             .flat_map(|unique| columns(&unique.columns, schema))
-            .collect(),
-        None => BTreeSet::from([Name::from("id")]),
+            .inserted(),
+        None => std::iter::once(Name::from("id")).inserted(),
     };
     let numbered = schema.into_iter().flat_map(|schema| &schema.columns);
     Observed {
@@ -297,6 +297,6 @@ fn observe(program: &Program, world: &World, relation: Relation) -> Observed {
         numbered: numbered
             .filter(|column| matches!(column.default, Default::Serial))
             .map(|column| column.name.clone())
-            .collect(),
+            .inserted(),
     }
 }

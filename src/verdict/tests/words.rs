@@ -72,10 +72,7 @@ fn an_effect_before_its_cause_names_the_cause() {
     stage.accept(BANK, 1, 1, transfer(7));
     stage.insert(ORDERS, 2, 1, order(7));
     let (sentence, signature) = texts(&stage, transfer_for_each_order(), En);
-    assert_eq!(
-        sentence,
-        "Bank 7 was in bank before order 7 was committed in shop.orders."
-    );
+    assert_eq!(sentence, "bank was called before order 7 was committed in shop.orders.");
     assert_eq!(
         signature,
         "bank has 7; shop.orders had nothing with id = 7 at that time"

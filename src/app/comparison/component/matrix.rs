@@ -130,7 +130,7 @@ fn inside(
     };
     let onkeydown = Callback::from(go);
     html! {
-        <button key="present" type="button" class={classes!("matrix-button", cell.current.then_some("matrix-current"))} aria-label={title}
+        <button key="present" type="button" class={classes!("matrix-button", cell.current.then_some("matrix-current"))} aria-label={format!("{title} {} {}", cell.numbers, cell.word)}
             aria-pressed={cell.current.to_string()} tabindex={if reachable { "0" } else { "-1" }}
             onclick={sends(send, open)} {onkeydown} onpointerenter={enter} onpointerleave={leave}
             onfocus={point.reform(move |_: FocusEvent| focused.clone())} onblur={point.reform(|_: FocusEvent| None)}>

@@ -99,6 +99,10 @@ impl Session {
     fn begin_document(&mut self) {
         self.document = self.next_document;
         self.next_document += 1;
+        // If the new text has errors, the run of another program must not pass for its last valid one.
+        if let Ok(empty) = LoadedScenario::of("scenario untitled\n".into(), EVENTS_AT_ONCE) {
+            (self.loaded, self.long_run) = (Rc::new(empty), None);
+        }
     }
 
     /// The answer to a question is yes: returns what was asked for.

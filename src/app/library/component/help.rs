@@ -98,7 +98,7 @@ pub fn Help(HelpProps { language, keys, ask }: &HelpProps) -> Html {
             <div class="help-head">
                 <h2 ref={title} tabindex="-1">{ texts::help(language) }</h2>
                 <input type="search" class="help-search" aria-label={texts::search_help(language)}
-                    placeholder={texts::search_help(language)} {oninput} />
+                    placeholder={texts::search_help(language)} value={(*searched).clone()} {oninput} />
                 <button type="button" class="tool" title={close_label} aria-label={close_label} onclick={sends(ask, close)}>
                     <Icon drawing={icon::CLOSE} />
                 </button>

@@ -44,13 +44,23 @@ pub fn Picker(
     let is_searched = !question.trim().is_empty();
     let is_empty = found.iter().all(|(_, entries)| entries.is_empty());
     let onkeydown = {
-        let mut shown = found.iter().flat_map(|(_, entries)| entries);
-        let best = shown.find(|entry| is_searched && !(*adds && entry.open));
-        let best = best.map(|entry| entry.opening.clone());
-        let chosen = chosen.clone();
-        Callback::from(move |event: KeyboardEvent| match (event.key().as_str(), &best) {
-            ("Enter", Some(best)) if browser::is_in(&event, ".picker-search") => chosen.emit(best.clone()),
-            _ => browser::move_in_grid(&event, ".picker", ".picker-search, .preset:enabled"),
+        let (language, adds) = (*language, *adds);
+        let (groups, index, filter, chosen) = (groups.clone(), index.clone(), filter.clone(), chosen.clone());
+        Callback::from(move |event: KeyboardEvent| {
+            if event.key() != "Enter" || !browser::is_in(&event, ".picker-search") {
+                return browser::move_in_grid(&event, ".picker", ".picker-search, .preset:enabled");
+            }
+            // The list may lag behind fast typing, so the question comes from the field.
+            let question = browser::typed_line(&event);
+            let found = self::found(language, &groups, &index, &question, &filter);
+            let best = found
+                .iter()
+                .flat_map(|(_, entries)| entries)
+                .find(|entry| !(adds && entry.open));
+            if let Some(best) = best.filter(|_| !question.trim().is_empty()) {
+                event.prevent_default();
+                chosen.emit(best.opening.clone());
+            }
         })
     };
     let oninput = {

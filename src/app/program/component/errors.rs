@@ -3,6 +3,8 @@
 use crate::app::core::command::Command;
 use crate::app::program::view::{DiagnosticView, FixView, ProgramView};
 use crate::texts::{self, Language};
+use crate::ui::browser;
+use crate::ui::manual::with_code;
 use crate::ui::send::sends;
 use yew::prelude::*;
 
@@ -36,22 +38,28 @@ fn mark(error: &DiagnosticView, line: &str, has_message: bool, ask: &Callback<Co
             <u>{ blank(0, length) }</u>
             if has_message {
                 { blank(0, end + 2 - column - length) }
-                { for error.fix.iter().map(|fix| fix_button(fix, ask, "-1")) }
-                <span class="code-error">{ &error.message }</span>
+                { for error.fix.iter().map(|fix| fix_button(fix, error.line, ask, "-1")) }
+                <span class="code-error">{ error.message.replace('`', "") }</span>
             }
         </>
     }
 }
 
 /// The edit is one step to undo.
-fn fix_button(fix: &FixView, ask: &Callback<Command>, tabindex: &'static str) -> Html {
+fn fix_button(fix: &FixView, line: u32, ask: &Callback<Command>, tabindex: &'static str) -> Html {
     let (ask, text) = (ask.clone(), fix.text.clone());
     let onclick = move |_: MouseEvent| {
         ask.emit(Command::EditDone);
         ask.emit(Command::EditText(text.clone()));
         ask.emit(Command::EditDone);
+        // The button disappears with its error; the work goes on in that line.
+        browser::after(0, move || {
+            browser::focus_first(&[".program-field".to_owned()]);
+            browser::put_caret(line);
+        })
+        .forget();
     };
-    html! { <button type="button" class="button" {tabindex} {onclick}>{ fix.label.clone() }</button> }
+    html! { <button type="button" class="button" {tabindex} {onclick}><span>{ with_code(&fix.label) }</span></button> }
 }
 
 /// All errors. `show` gets the index of one that is to be shown in the text.
@@ -63,8 +71,8 @@ pub fn list(language: Language, program: &ProgramView, ask: &Callback<Command>, 
                     <button type="button" class="diagnostic-place" title={texts::show_error(language)} onclick={sends(show, index)}>
                         { format!("{}:{}", error.line, error.column) }
                     </button>
-                    { format!(" {} ", error.message) }
-                    { for error.fix.as_ref().map(|fix| fix_button(fix, ask, "0")) }
+                    { with_code(&format!(" {} ", error.message)) }
+                    { for error.fix.as_ref().map(|fix| fix_button(fix, error.line, ask, "0")) }
                 </li>
             }) }
         </ul></div>

@@ -16,6 +16,7 @@ use yew::prelude::*;
 pub struct FaultsProps {
     pub language: Language,
     pub timeline: Rc<Timeline>,
+    pub is_broken: bool,
     pub send: Callback<Message>,
     pub ask: Callback<Command>,
 }
@@ -25,6 +26,7 @@ pub fn Faults(
     FaultsProps {
         language,
         timeline,
+        is_broken,
         send,
         ask,
     }: &FaultsProps,
@@ -33,7 +35,7 @@ pub fn Faults(
     let shown = markers.iter().find(|marker| marker.selected).or(markers.first());
     html! {
         <div class="faults" role="group" aria-label={texts::faults(*language)}>
-            <div class="fault-shown">{ shown.map_or_else(|| none(*language, timeline), |marker| steps(*language, marker, send, ask)) }</div>
+            <div class="fault-shown">{ shown.map_or_else(|| none(*language, timeline, *is_broken), |marker| steps(*language, marker, send, ask)) }</div>
             <ul class="not-reached" hidden={timeline.not_reached.is_empty()}>
                 { for timeline.not_reached.iter().map(|fault| not_reached(fault, ask)) }
             </ul>
@@ -41,8 +43,13 @@ pub fn Faults(
     }
 }
 
-fn none(language: Language, timeline: &Timeline) -> Html {
-    html! { <p key="none" class="fault-none" hidden={!timeline.not_reached.is_empty()}>{ texts::no_fault(language) }</p> }
+fn none(language: Language, timeline: &Timeline, is_broken: bool) -> Html {
+    let text = if is_broken {
+        texts::breaks_without_fault
+    } else {
+        texts::no_fault
+    };
+    html! { <p key="none" class="fault-none" hidden={!timeline.not_reached.is_empty()}>{ text(language) }</p> }
 }
 
 fn steps(language: Language, marker: &Marker, send: &Callback<Message>, ask: &Callback<Command>) -> Html {

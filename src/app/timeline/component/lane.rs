@@ -72,7 +72,7 @@ pub fn Lane(props: &LaneProps) -> Html {
             <div class="lane-name" title={lane.title.clone()} onclick={Callback::from(move |_: MouseEvent| toggle.emit(index))}>
                 <span class="lane-title">
                     { for icon.into_iter().map(|icon| html! { <Icon drawing={Drawing(icon)} /> }) }
-                    <span>{ &lane.name }</span>
+                    <span>{ breakable(&lane.name) }</span>
                 </span>
                 <small class="lane-more">{ more }</small>
             </div>
@@ -85,6 +85,18 @@ pub fn Lane(props: &LaneProps) -> Html {
             </svg>
         </div>
     }
+}
+
+/// `RefundRequested` and `refund_requests` break between their words.
+fn breakable(name: &str) -> Html {
+    let mut words = vec![String::new()];
+    for (before, letter) in " ".chars().chain(name.chars()).zip(name.chars()) {
+        match words.last_mut() {
+            Some(word) if before != '_' && !(before.is_lowercase() && letter.is_uppercase()) => word.push(letter),
+            _ => words.push(letter.into()),
+        }
+    }
+    words.into_iter().map(|word| html! { <>{ word }<wbr /></> }).collect()
 }
 
 fn strip(props: &LaneProps) -> Html {

@@ -99,8 +99,13 @@ fn edges(places: &[i32], index: usize) -> (i32, i32) {
     let Some(here) = at(index) else {
         return (0, 0);
     };
-    let reach =
-        |neighbour: Option<i32>| neighbour.map_or(PILL, |there| (there - here).abs()).min(PILL) / 2 - BETWEEN / 2;
+    let reach = |neighbour: Option<i32>| {
+        neighbour
+            .map_or(PILL, |there| (there - here).abs())
+            .clamp(BETWEEN, PILL)
+            / 2
+            - BETWEEN / 2
+    };
     let left = reach(index.checked_sub(1).and_then(at));
     let right = reach(at(index + 1));
     (here - left, here + right)
@@ -109,7 +114,7 @@ fn edges(places: &[i32], index: usize) -> (i32, i32) {
 /// Width right of the middle of a cell up to the sign of the next one.
 fn beside(places: &[i32], index: usize) -> i32 {
     let next = places.get(index + 1).map(|next| next - places[index] - CELL / 2);
-    next.unwrap_or(BESIDE).min(BESIDE)
+    next.unwrap_or(BESIDE).clamp(0, BESIDE)
 }
 
 #[derive(PartialEq, Properties)]
@@ -182,11 +187,14 @@ fn StripCell(
     };
     let room = if *current { beside - HANDLE / 2 } else { right - left };
     let is_quiet = *is_tight && cell.verdict.is_none_or(Verdict::is_healthy);
-    let word = (room >= WORD_MIN && !covered && !is_quiet).then(|| format!(" {}", shortened(&cell.word, room - 24)));
+    let fits = room >= WORD_MIN && shortened(&cell.word, room - 16) == cell.word;
+    let word = (fits && !covered && !is_quiet).then(|| format!(" {}", cell.word));
+    // Voice control needs the visible word in the name.
+    let name = format!("{title}{}", word.as_deref().unwrap_or_default());
     let (said, focused) = (Some(title.clone()), Some(title.clone()));
     html! {
         <g class={classes!("cell", format!("worth-{}", cell.slug), current.then_some("cell-current"))} role="button"
-            tabindex={if *reachable { "0" } else { "-1" }} aria-label={title} aria-pressed={current.to_string()}
+            tabindex={if *reachable { "0" } else { "-1" }} aria-label={name} aria-pressed={current.to_string()}
             data-stop={cell.point.to_string()} {onclick} {onkeydown}
             onpointerenter={point.reform(move |_: PointerEvent| said.clone())} onpointerleave={point.reform(|_: PointerEvent| None)}
             onfocus={point.reform(move |_: FocusEvent| focused.clone())} onblur={point.reform(|_: FocusEvent| None)}>
