@@ -184,12 +184,12 @@ fn pairs_of(preset: &Preset) -> (f64, String) {
         panic!("{}: nothing to search", preset.id)
     };
     let start = now();
-    let mut seeker = SearchWorker::begin(&request).unwrap_or_else(|why| panic!("{}: {why}", preset.id));
+    let mut worker = SearchWorker::begin(&request).unwrap_or_else(|why| panic!("{}: {why}", preset.id));
     loop {
-        let news = seeker.advance(100_000);
+        let updates = worker.advance(100_000);
         let seconds = (now() - start) / 1e3;
-        if news.answer.is_some() || seconds > TIME_MAX {
-            return (seconds, format!("{:?}, {} runs", news.answer, news.progress.runs));
+        if updates.answer.is_some() || seconds > TIME_MAX {
+            return (seconds, format!("{:?}, {} runs", updates.answer, updates.progress.runs));
         }
     }
 }

@@ -141,7 +141,7 @@ pub enum Redraw {
     Search,
 }
 
-/// Of the slices of a long run every eighth is drawn: drawing takes longer than computing.
+/// Every eighth slice of a long run is drawn: drawing takes longer than computing.
 const SLICES_PER_REDRAW: u32 = 8;
 
 pub fn update(model: &mut Model, message: impl Into<Message>) -> Update {

@@ -220,7 +220,7 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
     let fragments = fragments::Fragments::new(&dictionary, diagram);
     let (parties, replies) = parties::parties(&dictionary, diagram, &fragments);
     let mut walk = passes::Walk::new(&dictionary, diagram, parties, fragments);
-    walk.follow(&replies);
+    walk.read_arrows(&replies);
     let (mut outline, mut guesses) = (walk.outline, walk.guesses);
     guesses.extend_from_slice(layers);
     guesses.arrange_by_key(|guess| guess.line);
@@ -262,7 +262,7 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
     let is_answered = |question: &ImportQuestion| answers.iter().any(|(id, _)| *id == question.id);
     questions.retain(|question| question.difference() > 0 || is_answered(question));
     questions.arrange_by_key(|question| std::cmp::Reverse((is_answered(question), question.difference())));
-    // Of two that read the same, the more decisive one.
+    // Keeps the more decisive of two identical questions.
     let mut asked: Vec<(QuestionKind, String)> = Vec::new();
     questions.retain(|question| {
         let own = (question.id.kind, question.about.clone());
@@ -312,10 +312,10 @@ impl ImportQuestion {
     }
 }
 
-type Asked = (QuestionId, &'static [AnswerKind], usize);
+type OpenQuestion = (QuestionId, &'static [AnswerKind], usize);
 
 /// Writes the scenario with these answers, and returns the questions that came up.
-fn answered(outline: &Outline, title: &str, answers: &ImportAnswers) -> (String, Vec<u32>, Vec<Asked>) {
+fn answered(outline: &Outline, title: &str, answers: &ImportAnswers) -> (String, Vec<u32>, Vec<OpenQuestion>) {
     let mut outline = outline.clone();
     let mut asked = Vec::new();
     for kind in questions::RULES {

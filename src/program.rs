@@ -151,7 +151,7 @@ pub struct QueueRules {
     /// At-most-once delivery: a message goes to one receiver that listens at this moment, or to none. It is not stored, and there is
     /// no redelivery.
     pub at_most_once: bool,
-    /// Of the messages with the same `key` one is in flight at a time, the oldest first. Null belongs to no group.
+    /// Among messages with the same `key` one is in flight at a time, the oldest first. Null belongs to no group.
     pub grouped: bool,
     /// A message with a known `id` is confirmed and not stored. Null is never known.
     pub dedupe: Option<Dedupe>,

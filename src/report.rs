@@ -77,7 +77,7 @@ pub struct SearchReport {
     pub smallest: Option<SetReport>,
     /// Number of combinations tried, including the empty one.
     pub sets: u64,
-    /// Of these, combinations whose run was stopped at the limit of events: their outcome is unknown.
+    /// Combinations whose run was stopped at the limit of events: their outcome is unknown.
     pub cut: u64,
     /// Limit of events in one run.
     pub events_max: u32,

@@ -99,9 +99,9 @@ pub struct SearchProgress {
     /// Combinations tried so far, of any size, including the empty one. A combination counts once for each order of simultaneous
     /// events that was run to its end or to a visited state.
     pub sets: u64,
-    /// Of these, runs to their end.
+    /// Runs that were simulated to their end.
     pub runs: u64,
-    /// Of these, runs that reached a visited state, so that their end was known.
+    /// Runs that reached a visited state, so that their end was known.
     pub recognised: u64,
     /// Combinations that break a promise.
     pub broken: u64,

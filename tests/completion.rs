@@ -27,7 +27,7 @@ crash after Shop.publish-events.1 restart 5s
 promise one rabbit.events for each shop.orders matching effect.id = 'evt-' || cause.id
 ";
 
-/// What is offered at `|` when this line is typed below the line before.
+/// Completions at `|` when this line is typed below the line before.
 fn offered(below: &str, typed: &str) -> Vec<String> {
     let at = TEXT.find(below).expect("the line above") + below.len();
     let (typed, rest) = typed.split_once('|').expect("a caret");

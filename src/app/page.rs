@@ -51,7 +51,7 @@ pub struct Page {
     slice: Option<Timeout>,
     trial: Option<Timeout>,
     search: SearchConnection,
-    /// What had the focus before the last change.
+    /// The element that had the focus before the last change.
     focus: Option<browser::FocusPath>,
     /// Part of another page: only the result, the timeline and the play head are shown, and nothing is stored.
     is_embedded: bool,
@@ -219,7 +219,7 @@ impl Component for Page {
 }
 
 impl Page {
-    /// What another page shows. Its address and messages are documented in docs/embed.md and stay compatible.
+    /// The embedded view. Its address and messages are documented in docs/embed.md and stay compatible.
     fn embedded(&self) -> Html {
         let (view, send, ask) = (&self.view, &self.send, &self.send.ask);
         let language = view.language;

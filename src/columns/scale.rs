@@ -14,7 +14,7 @@ const STEP_MAX: i32 = 200;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub struct ColumnWidth {
-    /// What its label needs; 0 for a column that is folded away.
+    /// Width that its label needs; 0 for a column that is folded away.
     pub least: i32,
     /// It gets a part of the room that is left over.
     pub grows: bool,

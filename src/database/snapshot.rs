@@ -13,7 +13,7 @@ use crate::sql::Isolation;
 use crate::value::Row;
 use std::rc::Rc;
 
-/// What other transactions have committed to a row since the snapshot.
+/// Changes that other transactions have committed to a row since the snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum LaterCommit {
     Nothing,

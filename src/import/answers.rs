@@ -46,7 +46,7 @@ pub(super) fn answers(
     let mut branches = BranchStates::default();
     let mut last: Option<(usize, usize)> = None;
     let mut is_answer = |(index, item): (usize, &DiagramItemKind)| {
-        branches.follow(fragments, index, item, &mut open);
+        branches.track(fragments, index, item, &mut open);
         let message = match item {
             DiagramItemKind::Message(message) if message.from != message.to => message,
             DiagramItemKind::Return(_) => {

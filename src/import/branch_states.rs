@@ -1,9 +1,9 @@
-//! What is open in the branches of a block that exclude each other.
+//! Tracks open calls across the branches of a block that exclude each other.
 
 use super::diagram::DiagramItemKind;
 use super::fragments::Fragments;
 
-/// What was open at the beginning of each block. Each of its branches begins with that, and the one that happens decides what is open
+/// The state at the beginning of each block. Each of its branches begins with that, and the one that happens decides what is open
 /// behind it.
 pub(super) struct BranchStates<S>(Vec<BranchState<S>>);
 
@@ -22,7 +22,7 @@ impl<S> Default for BranchStates<S> {
 
 impl<S: Clone> BranchStates<S> {
     /// Changes the state where a block or a branch begins or ends.
-    pub fn follow(&mut self, fragments: &Fragments, item: usize, kind: &DiagramItemKind, state: &mut S) {
+    pub fn track(&mut self, fragments: &Fragments, item: usize, kind: &DiagramItemKind, state: &mut S) {
         match kind {
             DiagramItemKind::Open(..) => self.0.push(BranchState {
                 item,

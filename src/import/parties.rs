@@ -122,7 +122,7 @@ pub(super) fn parties(
         };
         let is_store = matches!(parties[message.to].role, PartyRole::Database | PartyRole::Broker);
         let from = &mut parties[message.from];
-        // Who talks to a store can crash like any other service, unless it is a user.
+        // A participant that calls a store can crash like any other service, unless it is a user.
         if is_store && !answers && from.role == PartyRole::Origin && !from.is_user {
             from.role = PartyRole::Service;
         }
@@ -218,7 +218,7 @@ pub(super) const WRITES: [Meaning; 5] = [
     Meaning::Effect,
 ];
 
-/// What a participant does in the diagram.
+/// Behaviour of a participant in the diagram.
 #[derive(Clone, Debug, Default)]
 struct Talk {
     /// It asks somebody for something, or tells it.

@@ -1,4 +1,4 @@
-//! What a service does after one trigger, as a list of steps.
+//! The work of a service after one trigger, as a list of steps.
 
 /// Status of a row after an update that names none.
 pub(super) const CHANGED: &str = "changed";
@@ -140,7 +140,7 @@ impl Pass {
         self.state_before(self.steps.len()).in_transaction
     }
 
-    /// What earlier steps have begun or ended. A branch that ends the pass does not count behind it.
+    /// Transaction and acknowledgement state before a step. A branch that ends the pass does not count behind it.
     pub fn state_before(&self, step: usize) -> PassState {
         let mut now = PassState::default();
         let mut outer: Vec<PassState> = Vec::new();
@@ -188,7 +188,7 @@ impl Pass {
     }
 }
 
-/// What a pass has open at one of its steps.
+/// State of a pass at one of its steps.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct PassState {
     pub in_transaction: bool,

@@ -75,13 +75,13 @@ impl<'d> Walk<'d> {
         }
     }
 
-    pub fn follow(&mut self, answers: &[bool]) {
+    pub fn read_arrows(&mut self, answers: &[bool]) {
         let diagram = self.diagram;
         let mut branches = BranchStates::default();
         for (index, item) in diagram.items.iter().enumerate() {
             self.line = item.line;
             let mut open = (std::mem::take(&mut self.stacks), std::mem::take(&mut self.calls));
-            branches.follow(&self.fragments, index, &item.kind, &mut open);
+            branches.track(&self.fragments, index, &item.kind, &mut open);
             (self.stacks, self.calls) = open;
             match &item.kind {
                 DiagramItemKind::Message(message) => self.account_for(message, answers[index]),

@@ -1,4 +1,4 @@
-//! What the design must keep: everything that a request brings about happens once for the first thing that was stored.
+//! Derives the promises: each effect of a request happens once for the first row that it stored.
 
 use super::outline::{Outline, QueueKind};
 use super::pass::{Act, PassStart};
@@ -67,7 +67,7 @@ fn chain(writer: &Writer<'_>, root: usize, effects: &[DrawnEffect], in_work: &[S
     let Some(first) = effects.first() else {
         return Vec::new();
     };
-    // Of the rows of one transaction, the outbox is the least telling.
+    // A business row is a clearer cause than the outbox row of its transaction.
     let is_with_first = |effect: &&DrawnEffect| {
         effect.pass == first.pass && effect.transaction.is_some() && effect.transaction == first.transaction
     };

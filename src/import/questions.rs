@@ -1,4 +1,4 @@
-//! What a diagram leaves open: each rule finds one question about a pass, and changes the outline for an answer.
+//! Open questions of a diagram: each rule finds one question about a pass, and changes the outline for an answer.
 
 use super::outline::{Outline, QueueKind};
 use super::parties::PartyRole;

@@ -1,4 +1,4 @@
-//! What Mermaid and PlantUML have in common: participants, notes and blocks.
+//! Reads the parts that Mermaid and PlantUML have in common: participants, notes and blocks.
 
 use super::diagram::{
     DeclaredKind, Diagram, DiagramItem, DiagramItemKind, DrawnMessage, FragmentKind, Participant, UnreadLine,

@@ -73,7 +73,7 @@ fn shortened(statement: &str) -> String {
     }
 }
 
-/// The table and the key of `alter table only orders add constraint orders_pkey primary key (id)`. A foreign key is none.
+/// The table and the key of `alter table only orders add constraint orders_pkey primary key (id)`. `None` for a foreign key.
 fn added_key(statement: &str) -> Option<(String, &str)> {
     let lower = statement.to_ascii_lowercase();
     let rest = lower.strip_prefix("alter table ")?;

@@ -9,7 +9,7 @@ const JOINED_MAX: usize = 12;
 
 macro_rules! meanings {
     ($($name:ident)*) => {
-        /// What a word can say. The names are those of the table.
+        /// Meaning of a word. The names are those of the table.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         #[repr(u8)]
         pub(super) enum Meaning { $($name),* }

@@ -35,7 +35,7 @@ pub fn compile(file: &File, diagnostics: &mut Vec<Diagnostic>) -> Scenario {
 /// A variable of a service.
 pub struct Variable {
     pub name: Name,
-    /// Of its row, or of the rows of its list.
+    /// Columns of its row, or of the rows of its list.
     pub fields: Vec<Name>,
 }
 

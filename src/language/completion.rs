@@ -29,7 +29,7 @@ const BELOW_PROMISE: [&str; 12] = [
     "growth",
 ];
 
-/// What may stand at the caret.
+/// Completions at the caret.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Completions {
     /// Start of the typed part, in bytes.
@@ -120,7 +120,7 @@ fn section(text: &str, end: usize) -> Option<String> {
     Some(format!("{}\0", &before[start..]))
 }
 
-/// What the parser expects at the end of a text.
+/// Tokens that the parser expects at the end of a text.
 struct Place<'t> {
     expected: Vec<Expected>,
     /// First word of the section and the name after it.

@@ -167,7 +167,7 @@ pub enum NameKind {
     Relation,
     /// A line, clause or rule that is allowed once.
     Clause,
-    /// What a broker is like.
+    /// Broker product after `like`.
     Product,
     /// A name shared by databases, brokers, outside parties and services.
     Party,

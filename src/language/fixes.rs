@@ -36,7 +36,7 @@ use trial::FixTrial;
 /// Errors of one text that are explained.
 const EXPLAINED_MAX: usize = 20;
 
-/// What a rule says about an error.
+/// Result of a rule for an error.
 struct Correction {
     /// Replaces the message of the parser or compiler.
     mistake: Option<Mistake>,

@@ -2,7 +2,7 @@
 
 use super::{Instruction, Program, PromiseKind, RowSet, Scenario};
 
-/// What makes two scenarios the same design: their programs without line numbers, and what they promise.
+/// Identity of a design: its program without line numbers, and its promises.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Design {
     program: Program,

@@ -113,7 +113,7 @@ impl Answer {
         title(&self.scenario, language)
     }
 
-    /// What the scenario is about, in one or two sentences; may be empty.
+    /// Description of the scenario, in one or two sentences; may be empty.
     pub fn about(&self, language: Language) -> String {
         in_language(&self.scenario.about, language)
             .unwrap_or_default()

@@ -21,7 +21,7 @@ pub struct Comment {
     /// "✗ Lost: 1 order → 0 events"
     pub verdict: String,
     pub title: String,
-    /// What went wrong and why.
+    /// The failure and its cause.
     pub body: String,
     pub diagram: RunDiagram,
     /// The crash points, and the design that holds.

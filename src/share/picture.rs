@@ -47,7 +47,7 @@ pub fn picture(answer: &Answer, theme: Theme, language: Language) -> String {
     let bottom = HEIGHT - 92;
     let data_height = data::ROW * i32::try_from(rows.len()).unwrap_or(0) + GAP;
     let height = lanes::height(layout.lanes.len(), bottom - top - data_height);
-    // What is left over is above and below.
+    // Centres the content vertically.
     let area = Area {
         x: MARGIN,
         y: top + (bottom - top - height - data_height).max(0) / 2,

@@ -63,7 +63,7 @@ impl Attempts {
 }
 
 impl World {
-    /// What the services still try to process.
+    /// Work that the services still try to process.
     pub fn attempts(&self, program: &Program) -> Attempts {
         let mut recorder = AttemptRecorder::default();
         for task in self.tasks.values().filter(|task| task.is_at_work()) {

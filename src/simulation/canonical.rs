@@ -176,7 +176,7 @@ impl Trace {
 }
 
 impl World {
-    /// What there is: committed rows, prepared transactions, messages, outside effects, a line each.
+    /// Lists the state: committed rows, prepared transactions, messages, outside effects, a line each.
     pub fn canonical(&self, program: &Program) -> String {
         let mut text = String::new();
         for (database, schema) in program.databases.iter().enumerate() {

@@ -116,7 +116,7 @@ fn hash_step_into(print: &mut Fingerprint, step: StepId) {
     print.number(step.visit);
 }
 
-/// What becomes of a request on its way to its party.
+/// Outcome of a request on its way to its party.
 pub(super) enum Arrival {
     Arrived,
     /// No answer comes. `broken`: the party whose connection ends with it.
@@ -220,7 +220,7 @@ impl Kernel<'_> {
         sent_at.saturating_add(TIMEOUT).max(self.world.now + TRAVEL)
     }
 
-    /// What becomes of a request that reaches its party now: the same for steps, asynchronous publishes and lease renewals.
+    /// Outcome of a request that reaches its party now: the same for steps, asynchronous publishes and lease renewals.
     pub(super) fn arrival(
         &mut self,
         step: Option<StepId>,
@@ -411,7 +411,7 @@ impl Kernel<'_> {
         }
     }
 
-    /// What a party loses when it stops, and who learns of it.
+    /// Drops the volatile state of a stopped party and notifies its clients.
     fn cut_off(&mut self, party: Party) {
         let stamp = self.stamp_of_last();
         match party {
@@ -446,7 +446,7 @@ impl Kernel<'_> {
             }
             _ => false,
         };
-        // What an idle receiver has on its way still arrives, and is handled as a copy.
+        // A message in flight to an idle receiver still arrives, and is handled as a copy.
         for id in self.world.tasks_where(|task| task.messages() > 0 && bound(task)) {
             self.drop_fetched(id);
         }

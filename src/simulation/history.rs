@@ -64,7 +64,7 @@ pub enum PassOutcome {
     Running(Option<u16>),
 }
 
-/// What a step sent and found.
+/// Request and result of a step.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct StepDetail {
     pub pc: Pc,

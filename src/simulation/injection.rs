@@ -23,7 +23,7 @@ pub enum InjectionSite {
 pub struct FaultFilter {
     pub kind: FaultKind,
     pub site: InjectionSite,
-    /// Of a down time or a cut: the party, at every crash point. None: the party of each request, right before it.
+    /// For a down time or a cut: the party, at every crash point. None: the party of each request, right before it.
     pub party: Option<Name>,
     /// The process never restarts.
     pub for_good: bool,

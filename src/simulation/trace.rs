@@ -262,7 +262,7 @@ impl CrashPoint {
 pub struct StepOccurrence {
     pub step: StepId,
     pub injectable: Injectable,
-    /// Who is asked, if anybody is.
+    /// Target of the request, if there is one.
     pub party: Option<Party>,
 }
 

@@ -119,7 +119,7 @@ impl Instance {
 pub(super) struct Task {
     pub instance: InstanceId,
     pub trigger: u16,
-    /// Of a `keep` block: the task that started it, and the number of its pass.
+    /// For a `keep` block: the task that started it, and the number of its pass.
     pub parent: Option<(TaskId, u32)>,
     /// The `keep` blocks of the pass.
     pub children: Vec<TaskId>,

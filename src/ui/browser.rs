@@ -592,7 +592,7 @@ pub fn focus_main() {
     focus_first(&[MARKER, ".cell[tabindex='0']", ".stage button:enabled"].map(str::to_owned));
 }
 
-/// What takes the focus, but text fields: on a phone they open the keyboard.
+/// Focusable elements except text fields: on a phone they open the keyboard.
 const FOCUSABLE: &str = "button:enabled, a[href], summary, select:enabled, [role=slider]";
 
 /// The element that has the focus and those around it, from the inside out.

@@ -1,4 +1,4 @@
-//! What the promises of a scenario leave open.
+//! Finds the effects that no promise of a scenario covers.
 
 use super::Note;
 use super::counts::{PromiseCount, counts};
@@ -14,7 +14,7 @@ use std::collections::{BTreeMap, BTreeSet};
 /// Limit of events in the run without faults.
 const EVENTS_MAX: u32 = 20_000;
 
-/// What the run without faults shows.
+/// Findings about the run without faults.
 #[derive(Debug)]
 pub(crate) struct Undisturbed {
     /// Numbers of calls, changes and messages.
@@ -129,7 +129,7 @@ pub(super) fn mentioned(scenario: &Scenario) -> BTreeSet<Relation> {
     });
     let mut found = limited(scenario);
     found.extend(causes);
-    // Who speaks of a queue also speaks of its dead letters.
+    // A promise about a queue also covers its dead letters.
     for (queue, schema) in (0..).zip(&scenario.program.queues) {
         if let (true, Exhausted::Dead(dead)) = (found.contains(&Relation::Queue(queue)), schema.exhausted) {
             found.insert(Relation::Queue(dead));

@@ -17,7 +17,7 @@ mod brokers;
 mod comparison;
 mod drag;
 mod editor;
-mod finder;
+mod fault_search;
 mod import;
 mod layout;
 mod links;

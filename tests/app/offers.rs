@@ -1,4 +1,4 @@
-//! What the page offers for a broken design: its smallest repair, and other designs of the same problem.
+//! Offers of the page for a broken design: its smallest repair, and other designs of the same problem.
 
 use super::*;
 use crashpoint::app::result::{self, view::OfferView};

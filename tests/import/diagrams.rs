@@ -69,7 +69,7 @@ fn difference(text: &str, name: &str, value: &str) -> Option<String> {
     (is != value).then(|| format!("{name} {is}, expected {value}"))
 }
 
-/// What the import does not see yet. The inbox is not asked for, because it changes no crash point here.
+/// A known limit of the import. The inbox is not asked for, because it changes no crash point here.
 const KNOWN: [&str; 1] = ["webhook.mmd: asks [\"recognised\", \"repeated\"], not seen"];
 
 #[test]

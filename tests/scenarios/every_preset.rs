@@ -1,4 +1,4 @@
-//! What holds for every file under `src/scenarios/`.
+//! Rules for every file under `src/scenarios/`.
 
 use crate::finished::{run, scenario};
 use crashpoint::program::{FindingKind, Scenario};

@@ -8,7 +8,7 @@ use crashpoint::simulation::{self, Trace};
 use crashpoint::value::{Row, Value};
 use crashpoint::verdict::{self, Finding};
 
-/// What the page allows.
+/// Limit of the page.
 pub const BUDGET: u32 = 1_000_000;
 
 pub struct Finished {

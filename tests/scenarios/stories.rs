@@ -1,4 +1,4 @@
-//! What a final state does not show: rounds, delays, crash points, the same crash in another design.
+//! Behaviour that a final state does not show: rounds, delays, crash points, the same crash in another design.
 
 use crate::crashes::{breaks_of, strip, under_faults_of};
 use crate::finished::{Finished, faults, field, position, run, run_under, scenario};

@@ -1,4 +1,4 @@
-//! What promises leave open: a run is not healthy if a fault can do damage there.
+//! Gaps in promises: a run is not healthy if a fault can do damage there.
 
 use crate::judged;
 use crashpoint::program::Fault;

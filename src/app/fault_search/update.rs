@@ -78,7 +78,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
         Message::Failed { round, reason } if state.is_running(round) => {
             state.set_stage(SearchStage::Failed(reason));
         }
-        // Of an earlier search.
+        // The update belongs to an earlier search.
         Message::Update { .. } | Message::Failed { .. } => {}
         Message::PlaceResult => {
             let found = state.last.as_ref().and_then(|search| match &search.answer {

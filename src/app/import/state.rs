@@ -21,7 +21,7 @@ const IMPORTS_MAX: usize = 20;
 pub struct State {
     /// The text in the field of the dialog.
     pub draft: Rc<str>,
-    /// What can be imported from it.
+    /// Its importable content.
     pub choices: Rc<[DiagramChoice]>,
     /// A log keeps its values.
     pub keeps_values: bool,

@@ -31,7 +31,7 @@ pub struct DiagramPanel {
     /// An answer replaces what was edited by hand.
     pub is_edited: bool,
     pub questions: Vec<QuestionView>,
-    /// What was decided without asking, each with its line.
+    /// Guesses of the import, each with its line.
     pub guesses: Vec<(u32, String)>,
     /// Whether a log keeps its values; nothing for a diagram.
     pub keeps_values: Option<bool>,

@@ -25,10 +25,10 @@ pub struct SuggestionList {
     pub chosen: usize,
 }
 
-/// What a pressed key does.
+/// Effect of a pressed key.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum KeyEffect {
-    /// What it does in every text field.
+    /// The browser's default action.
     Default,
     Nothing,
     Change(TextChange),

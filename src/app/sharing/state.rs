@@ -46,7 +46,7 @@ pub struct State {
     pub theme: Option<Theme>,
     /// The form that was copied last.
     pub copied: Option<Pane>,
-    /// What is being computed or is done, and for which run and language.
+    /// The running or finished job, with its run and language.
     of: Option<(Rc<LoadedScenario>, Language)>,
     /// Empty once it is done.
     task: Option<Job<Option<AnswerTask>>>,

@@ -18,7 +18,7 @@ const GAP: i32 = 6;
 /// Height of a lane's name where it stands above the lane.
 const NAME: i32 = 22;
 
-/// What the reader's window and choice say about the lanes.
+/// Window size and user settings for the layout of the lanes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct LaneLayout {
     /// A narrow window: names stand above their lanes, and a service without a fault is one line.

@@ -47,7 +47,7 @@ pub enum Message {
         marker: MarkerId,
         restart: Option<Millis>,
     },
-    /// Of a pause, a delay, a down time, a cut.
+    /// Duration of a pause, a delay, a down time or a cut.
     SetDuration {
         marker: MarkerId,
         duration: Millis,

@@ -106,7 +106,7 @@ impl FaultPreviews {
 }
 
 impl Preview {
-    /// Of a run that is not kept.
+    /// For a run that is not kept.
     pub fn new(verdict: Option<Verdict>, worst: Option<Finding>) -> Preview {
         Preview {
             verdict,

@@ -1,4 +1,4 @@
-//! What services say to databases and brokers, and what these send.
+//! Reads the arrows to and from databases and brokers.
 
 use super::{Act, DrawnMessage, GuessKind, Meanings, OutlineStep, PartyRole, Pass, PassStart, QueueKind, Walk, names};
 use crate::import::outline::OutlineTable;
@@ -158,7 +158,7 @@ impl Walk<'_> {
         }
         let table = known.unwrap_or_else(|| self.outline.table(database, said, false));
         let start = PassStart::Poll(table);
-        // Of several instances that skip locked rows, each row has one.
+        // With `skip locked`, only one of several instances gets a row.
         let is_locked = text.to_lowercase().contains("skip locked");
         if is_locked
             && self
@@ -177,7 +177,7 @@ impl Walk<'_> {
         }
     }
 
-    /// What a transaction of a two-phase commit has changed is often not drawn.
+    /// The writes of a two-phase commit are often not drawn.
     fn prepare(&mut self, from: usize, database: usize) {
         let begun = |step: &OutlineStep| step.act == Act::Begin(database);
         let Some(pass) = self.current(from) else { return };

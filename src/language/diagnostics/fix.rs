@@ -12,7 +12,7 @@ pub struct Fix {
     pub text: String,
 }
 
-/// What a fix does, for its label.
+/// Kind of a fix, for its label.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum FixAction {
     Write(String),

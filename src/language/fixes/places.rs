@@ -5,7 +5,7 @@ use super::{Correction, ErrorContext, FixAction, LinedText, among, replace};
 use crate::language::diagnostics::{Fix, Mistake};
 use std::ops::Range;
 
-/// What a line is a part of.
+/// The block that a line belongs to.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LinePlace {
     Text,

@@ -17,7 +17,7 @@ const SECTIONS: [(&str, &str); 6] = [
     ("null", "value"),
 ];
 
-/// What to write instead of a word, as the file has it. `found` can be two words joined with `_`.
+/// Replacement for a word, as the file has it. `found` can be two words joined with `_`.
 pub fn instead(section: &str, found: &str) -> Option<&'static str> {
     let found = found.to_ascii_lowercase();
     let sections = WORDS.split("\n[").filter_map(|part| part.split_once("]\n"));
@@ -55,7 +55,7 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     advice.into_iter().collect()
 }
 
-/// What the section says about the next word, or the next two.
+/// Entry of the section for the next word, or the next two.
 pub fn advice(context: &ErrorContext<'_, '_>, section: &str) -> Option<Correction> {
     let found = context.found().filter(|found| is_name(found))?;
     let pair = context.ahead(1).filter(|next| is_name(next));

@@ -9,7 +9,7 @@ use clause::{CLAUSES, Clause};
 /// Converts the value of a setting to Rust source.
 type Convert = fn(&str) -> Option<String>;
 
-/// What a file can set: fields of `Product`, and behind `queue` fields of `QueueRules`.
+/// Settings of a product file: fields of `Product`, and behind `queue` fields of `QueueRules`.
 const SETTINGS: [(&str, Convert); 19] = [
     ("dedupe instead", dedupe),
     ("drops exhausted", flag),

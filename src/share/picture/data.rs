@@ -1,4 +1,4 @@
-//! What the promise speaks of: a line with the rows, messages or calls of each relation, so that "1 order → 0 events" can be seen.
+//! Draws the promised data: a line with the rows, messages or calls of each relation, so that "1 order → 0 events" can be seen.
 
 use super::drawing::{Align, Area, Drawing, Font};
 use super::{Layout, MARGIN, RIGHT, STEPS};

@@ -37,7 +37,7 @@ pub struct Cell {
     pub state: CellState,
 }
 
-/// What stands in one place of the picture, from left to right.
+/// Content of one place of the picture, from left to right.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Item {
     Cell(Cell),

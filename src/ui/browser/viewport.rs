@@ -66,7 +66,7 @@ impl Viewport {
         })
     }
 
-    /// What the drawing says about its scale.
+    /// Scale of the drawing, from its attributes.
     pub fn edges(&self) -> String {
         self.overlay.get_attribute("data-edges").unwrap_or_default()
     }

@@ -63,7 +63,7 @@ fn address() -> Option<String> {
     Some(format!("./worker.js?module={module}&wasm={wasm}"))
 }
 
-/// What the browser says about what it refused.
+/// Error message of the browser.
 fn words(error: &JsValue) -> String {
     let message = js_sys::Reflect::get(error, &"message".into()).ok();
     message

@@ -163,7 +163,7 @@ pub(super) struct KeyQuality {
     /// Effects that have a cause, in percent.
     pub effects: usize,
     is_plausible: bool,
-    /// Of these, effects with only one cause, in percent.
+    /// Share of these effects with only one cause, in percent.
     pub unique: usize,
     /// Causes that have an effect, in percent.
     pub causes: usize,

@@ -68,7 +68,7 @@ impl<'s> Survivor<'_, 's> {
         [Some(happened), went_on, recognised].into_iter().flatten().collect()
     }
 
-    /// What a fault did, and the pass that it interrupted.
+    /// The effect of a fault, and the pass that it interrupted.
     fn interrupted(&self, strike: EventId) -> Option<(ReasonWithEvents, Option<&'s Pass>)> {
         let trace = self.trace;
         let event = trace.event(strike)?;

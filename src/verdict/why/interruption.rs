@@ -13,13 +13,13 @@ use std::rc::Rc;
 /// An interruption, as a main clause: "Relay crashed after publish-events and before mark".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::verdict) enum Interruption {
-    Crashed(InstanceId, Gap),
+    Crashed(InstanceId, SurroundingSteps),
     /// A clean stop, by `exit` or after a stop signal.
-    Stopped(InstanceId, Gap),
+    Stopped(InstanceId, SurroundingSteps),
     /// Killed at the end of the grace period.
-    Killed(InstanceId, Gap),
+    Killed(InstanceId, SurroundingSteps),
     /// `fail`.
-    GaveUp(InstanceId, Gap),
+    GaveUp(InstanceId, SurroundingSteps),
     Failed(InstanceId, u16, Rc<Failure>),
     RequestLost(InstanceId, u16),
     ReplyLost(InstanceId, u16),
@@ -29,7 +29,7 @@ pub(in crate::verdict) enum Interruption {
 
 /// The steps around an interruption, as far as the pass has them.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub(in crate::verdict) struct Gap {
+pub(in crate::verdict) struct SurroundingSteps {
     pub after: Option<u16>,
     pub before: Option<u16>,
 }
@@ -56,7 +56,7 @@ impl Interruption {
     pub fn clause(&self, program: &Program, language: Language) -> String {
         let who = program.instance_name(self.who());
         let name = |step| step_name(program, self.who(), step);
-        let place = |gap: Gap| match (gap.after.map(name), gap.before.map(name)) {
+        let place = |gap: SurroundingSteps| match (gap.after.map(name), gap.before.map(name)) {
             (Some(after), Some(before)) => texts::place_between(language, &after, &before),
             (Some(after), None) => texts::place_after(language, &after),
             (None, Some(before)) => texts::place_before(language, &before),
@@ -115,7 +115,7 @@ impl TraceQuery<'_> {
         }
     }
 
-    /// What interrupted the pass of a step, at or after this step, and the event. None if the pass went on to its end.
+    /// The interruption of the pass of a step, at or after this step, and the event. None if the pass went on to its end.
     pub fn interruption(&self, step: EventId) -> Option<(Interruption, EventId)> {
         let pass = self.pass_at(step)?;
         let who = pass.instance;
@@ -141,7 +141,7 @@ impl TraceQuery<'_> {
                     None => Some((
                         Interruption::GaveUp(
                             who,
-                            Gap {
+                            SurroundingSteps {
                                 after: last.and_then(|last| self.step_of(last)),
                                 before: None,
                             },
@@ -167,7 +167,7 @@ impl TraceQuery<'_> {
     }
 
     /// The steps around the end of a process, in the pass of `step`.
-    fn gap(&self, step: EventId, end: EventId) -> Gap {
+    fn gap(&self, step: EventId, end: EventId) -> SurroundingSteps {
         let pass = self.pass(step);
         let awaited = |id: &EventId| {
             // The result of an asynchronous publish comes beside the steps of the pass.
@@ -187,7 +187,7 @@ impl TraceQuery<'_> {
             .and_then(|id| self.step_of(id));
         let after = last.and_then(|last| self.step_of(last));
         let before = under_way.or_else(|| self.trace.next_step(last?));
-        Gap {
+        SurroundingSteps {
             after,
             // In a loop, the next item has the same step.
             before: before.filter(|before| Some(*before) != after),

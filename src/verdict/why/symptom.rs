@@ -1,4 +1,4 @@
-//! What an operator sees afterwards in tables, queues and logs, beyond the rows that the promise is about: a row marked as done,
+//! Symptoms that an operator sees afterwards in tables, queues and logs, beyond the rows that the promise is about: a row marked as done,
 //! a redelivery although the receiver was running, two messages that differ only in their ids.
 
 use super::duplicate::{deleted_by, equal_but_for_id, first_two};

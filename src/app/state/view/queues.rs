@@ -190,7 +190,7 @@ fn line(
     };
     QueueMessage {
         id: match found.row.get("id") {
-            // One that is in no line yet has no number.
+            // A message that is not queued yet has no number.
             Some(Value::Null) | None if key.0 => String::from("#?"),
             Some(Value::Null) | None => format!("#{}", key.1),
             Some(id) => id.to_string(),

@@ -18,7 +18,7 @@ const TEXT_MIN: i32 = 24;
 #[derive(PartialEq, Properties)]
 pub struct BarsProps {
     pub bars: Rc<[Bar]>,
-    /// What the queue did by itself: a sign on the row of the message.
+    /// Events of the queue itself: a sign on the row of the message.
     pub signs: Rc<[Block]>,
     pub shape: LaneShape,
     pub scale: Scale,

@@ -1,4 +1,4 @@
-//! What promises speak of: the content of tables and outside parties in the course of the run, effects that are missing or wrong.
+//! Lanes for promised data: the content of tables and outside parties in the course of the run, effects that are missing or wrong.
 
 use super::{Bar, BarEnd};
 use crate::app::core::scenario::JudgedRun;

@@ -105,7 +105,7 @@ pub struct Block {
     pub transaction: TransactionStep,
     /// Its transaction was rolled back.
     pub is_undone: bool,
-    /// Of a queue's event: the row of its message.
+    /// For a queue's event: the row of its message.
     pub row: u32,
 }
 

@@ -48,7 +48,7 @@ fn band(steps: &mut [Block], is_undone: bool) -> Option<TransactionBand> {
     // Columns are bounded.
     let edge = |column: u32| 2 * column as HalfColumns;
     let (first, last) = (steps.first()?.column, steps.last()?.column);
-    // What others received is not taken back.
+    // A rollback does not undo requests to other parties.
     let in_database = steps.iter_mut().filter(|block| block.class == BlockClass::Ok);
     in_database.for_each(|block| block.is_undone = is_undone);
     Some(TransactionBand {

@@ -1,4 +1,4 @@
-//! What prevented a second effect: an inbox, an idempotency key, a duplicate filter, an outdated claim.
+//! Finds the mechanism that prevented a second effect: an inbox, an idempotency key, a duplicate filter, an outdated claim.
 
 use super::super::reason::{ReasonWithEvents, Survival, point};
 use super::super::trace_query::TableAccess;

@@ -1,4 +1,4 @@
-//! What kept a pass from finishing its work: a step that fails, a row that is in the way, or an old snapshot.
+//! Finds the obstacle that kept a pass from finishing its work: a step that fails, a row that is in the way, or an old snapshot.
 
 use super::super::reason::{Made, Obstacle, ReasonWithEvents, point};
 use super::super::trace_query::{TableAccess, TraceQuery};

@@ -50,7 +50,7 @@ pub(in crate::verdict) enum Loss {
     OffsetPassed(InstanceId, Option<Interruption>),
     VolatileQueue(Relation),
     NobodyListened(Relation),
-    /// What kept the only receiver from finishing.
+    /// The interruption that kept the only receiver from finishing.
     OnlyCopyLost(Interruption, Relation),
     CommittedLate(InstanceId, Relation),
     NoMaker(Relation),

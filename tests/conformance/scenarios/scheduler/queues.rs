@@ -153,7 +153,7 @@ impl Scheduler<'_> {
             row,
             count,
         };
-        // What was sent to a frozen process has waited in its socket.
+        // Data sent to a frozen process has waited in its socket.
         let waited = listens && self.instances[instance].paused_until == self.now;
         let travel = if waited { 0 } else { TRAVEL };
         self.agenda

@@ -26,20 +26,20 @@ fn begun(effects: &[Effect]) -> (u32, SearchRequest) {
     order.expect("a search begins")
 }
 
-/// What the one who searches would say to the end, by way of what a worker is sent.
+/// All updates of a search, encoded and decoded as for a web worker.
 fn all_news(ask: &SearchRequest) -> Vec<SearchUpdate> {
     news_in_slices(ask, 20_000)
 }
 
 fn news_in_slices(ask: &SearchRequest, work: u64) -> Vec<SearchUpdate> {
     let ask = SearchRequest::unpack(&ask.pack()).expect("what was packed");
-    let mut seeker = SearchWorker::begin(&ask).expect("a text without errors");
-    let mut news = Vec::new();
+    let mut worker = SearchWorker::begin(&ask).expect("a text without errors");
+    let mut updates = Vec::new();
     loop {
-        let next = seeker.advance(work);
-        news.push(SearchUpdate::unpack(&next.pack()).expect("what was packed"));
+        let next = worker.advance(work);
+        updates.push(SearchUpdate::unpack(&next.pack()).expect("what was packed"));
         if next.answer.is_some() {
-            return news;
+            return updates;
         }
     }
 }
@@ -48,8 +48,8 @@ fn news_in_slices(ask: &SearchRequest, work: u64) -> Vec<SearchUpdate> {
 fn run_to_the_end(model: &mut Model, beginning: SearchMessage) {
     update(model, Command::SelectTab(TAB));
     let (round, ask) = begun(&find(model, beginning));
-    for news in all_news(&ask) {
-        find(model, SearchMessage::Update { round, update: news });
+    for updates in all_news(&ask) {
+        find(model, SearchMessage::Update { round, update: updates });
     }
     assert!(!shown(model).running);
 }
@@ -62,14 +62,14 @@ fn search_updates_change_only_the_search_panel() {
     let all = news_in_slices(&ask, 1_000);
     assert!(all.len() > 1, "it takes several slices");
     let last = all.len() - 1;
-    for (index, news) in all.into_iter().enumerate() {
+    for (index, updates) in all.into_iter().enumerate() {
         let before = view(&model);
         let other = SearchMessage::Update {
             round: round + 1,
-            update: news.clone(),
+            update: updates.clone(),
         };
         assert_eq!(find(&mut model, other), [], "of another search");
-        let effects = find(&mut model, SearchMessage::Update { round, update: news });
+        let effects = find(&mut model, SearchMessage::Update { round, update: updates });
         let told = |order| effects.contains(&Effect::Search(order));
         assert_eq!(
             (told(WorkerCommand::Shown), told(WorkerCommand::End)),
@@ -113,7 +113,7 @@ fn a_found_combination_is_shown_on_the_timeline_as_one_undo_step() {
     assert_eq!(model.session.text, before);
 }
 
-/// What the first process does not get to, a second one makes good: it takes two crashes to lose the order.
+/// A second process finishes the work of the first: it takes two crashes to lose the order.
 const TWO_TRIES: &str = "\
 scenario T
 
@@ -220,11 +220,11 @@ fn cells_are_pending_until_their_result_arrives() {
     let mut model = text(TWO_TRIES);
     update(&mut model, Command::SelectTab(TAB));
     let (round, ask) = begun(&find(&mut model, SearchMessage::Map));
-    let mut seeker = SearchWorker::begin(&ask).expect("a text without errors");
+    let mut worker = SearchWorker::begin(&ask).expect("a text without errors");
     let map = loop {
-        let news = seeker.advance(20);
-        assert!(news.answer.is_none(), "not at the end yet");
-        find(&mut model, SearchMessage::Update { round, update: news });
+        let updates = worker.advance(20);
+        assert!(updates.answer.is_none(), "not at the end yet");
+        find(&mut model, SearchMessage::Update { round, update: updates });
         match shown(&model).map {
             Some(map) if map.size > 1 => break map,
             _ => {}
@@ -242,16 +242,16 @@ fn updates_of_an_earlier_search_are_ignored() {
     let mut model = text(TWO_TRIES);
     update(&mut model, Command::SelectTab(TAB));
     let (old, ask) = begun(&find(&mut model, SearchMessage::Begin));
-    let news = all_news(&ask);
+    let updates = all_news(&ask);
     find(&mut model, SearchMessage::Cancel);
     let (round, _) = begun(&find(&mut model, SearchMessage::Begin));
     assert_ne!(round, old);
-    for news in news {
+    for updates in updates {
         find(
             &mut model,
             SearchMessage::Update {
                 round: old,
-                update: news,
+                update: updates,
             },
         );
     }
