@@ -136,7 +136,7 @@ pub enum GuessKind {
     OnlyReads,
     NotStored,
     TakenAsWrite,
-    OutsideInNote,
+    UndrawnOutside,
     /// The role of a participant that was not declared with one.
     Role(PartyRole),
     /// An arrow that is neither a step nor an answer.
@@ -148,6 +148,10 @@ pub enum GuessKind {
     KnowsRepeats,
     /// A repository between a service and its database.
     Layer,
+    /// An outbox without a relay.
+    OutboxUnread,
+    /// An outbox that is drawn beside its database.
+    Table,
 }
 
 /// Answers that were chosen; all other questions have their usual one.

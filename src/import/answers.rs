@@ -71,6 +71,10 @@ pub(super) fn answers(
             _ if named[to] == Some(PartyRole::Broker) => !is_publish(dictionary, message, &diagram.items[index..]),
             // A web hook is a request of its own, however it is drawn.
             Some(PartyRole::Outside) => !said.has(Meaning::Hook) || message.dotted && before == Some((to, from)),
+            // The sender of a web hook waits for a status, not for `send the mail` or `refund`.
+            _ if named[to] == Some(PartyRole::Outside) && !message.dotted && said.has(Meaning::Effect) => {
+                !said.has_any(&[Meaning::Publish, Meaning::Amount, Meaning::Hook])
+            }
             _ => message.dotted || !said.has(Meaning::Hook),
         };
         if is_possible && open.close((to, from)) {
@@ -99,6 +103,11 @@ fn opens_with_answer(dictionary: &Dictionary, message: &DrawnMessage, named: &[O
     let words = dictionary.words(&message.text);
     let first = words.iter().find(|word| !word.is(Meaning::Stop));
     let is_code = |text: &str| text.len() == 3 && text.parse::<u32>().is_ok_and(|code| (200..600).contains(&code));
+    if is_broker(message.from)
+        && let [only] = &words[..]
+    {
+        return only.meanings.has_any(&[Meaning::Ack, Meaning::Nack]);
+    }
     first.is_some_and(|word| word.is(Meaning::Answer) || is_code(word.text))
         && !is_broker(message.from)
         && !is_broker(message.to)

@@ -3,6 +3,7 @@
 use crate::language::{self, FixAction};
 use crate::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use crate::search::CrashSweep;
+use crate::simulation::trace::Ended;
 use crate::sorting::Sorting;
 use crate::verdict::Verdict;
 use std::rc::Rc;
@@ -23,7 +24,10 @@ pub struct ImportOutcome {
 pub(super) fn judged(text: String) -> (String, ImportOutcome) {
     let (text, scenario) = readable(text);
     let mut sweep = CrashSweep::new(&Rc::new(scenario), &[], EVENTS_MAX);
-    sweep.advance(WORK_MAX);
+    // A run without an end has thousands of crash points, and none of them has a result.
+    if sweep.ended != Ended::Bound {
+        sweep.advance(WORK_MAX);
+    }
     let outcome = ImportOutcome::of(&sweep);
     let Some(point) = &outcome.crash else {
         return (text, outcome);
@@ -69,7 +73,7 @@ const WORK_MAX: u64 = 2_000_000;
 pub(super) const EVENTS_OF_ANSWERS_MAX: usize = 60_000;
 
 /// Limit of events of one run.
-const EVENTS_MAX: u32 = 20_000;
+const EVENTS_MAX: u32 = 3_000;
 
 /// Lines that are corrected or left out until a text can be read.
 const CORRECTIONS_MAX: usize = 20;

@@ -276,7 +276,7 @@ impl Outline {
         let is_same_noun = |table: &usize| !is_new_row && noun(&self.tables[*table].name) == noun(&said.name);
         let found = self
             .find_table(owner, said)
-            .or_else(|| last().filter(|table| is_nameless || is_same_noun(table)));
+            .or_else(|| last().filter(|table| !said.is_outbox && (is_nameless || is_same_noun(table))));
         let index = found.unwrap_or_else(|| {
             self.tables.push(OutlineTable {
                 owner,

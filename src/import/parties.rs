@@ -4,7 +4,7 @@ use super::answers::answers;
 use super::diagram::{DeclaredKind, Diagram, DiagramItemKind, DrawnMessage, Participant};
 use super::fragments::Fragments;
 use super::names;
-use super::phrases::has_sql;
+use super::phrases::{has_sql, without_brackets};
 use super::words::{Dictionary, Meaning};
 
 /// Role of a participant in the scenario.
@@ -104,11 +104,12 @@ pub(super) fn parties(
             is_named: named[index].is_some(),
             is_leaf: !talk[index].acts && !talk[index].writes_itself,
             has_database: talk[index].has_database,
-            has_hooks: talk[index].has_hooks,
+            // A charge moves money at once, also if a web hook follows.
+            has_hooks: talk[index].has_hooks && !talk[index].counts,
             follows: meanings.has(Meaning::Follows),
             relays: meanings.has(Meaning::Relays),
             is_user: named[index] == Some(PartyRole::Origin),
-            is_timer: meanings.has(Meaning::Timer),
+            is_timer: meanings.has(Meaning::Timer) || dictionary.all(&participant.id).has(Meaning::Timer),
             is_queue: named[index] == Some(PartyRole::Broker),
             is_atomic: false,
             acks_on_receipt: meanings.has(Meaning::AutoAck),
@@ -173,6 +174,10 @@ fn named_role(dictionary: &Dictionary, participant: &Participant) -> Option<Part
             .into_iter()
             .filter_map(|name| role_of_name(dictionary, name))
     };
+    // `participant DB as UserProfile`.
+    if participant.id.eq_ignore_ascii_case("db") && roles().next() == Some(PartyRole::Origin) {
+        return Some(PartyRole::Database);
+    }
     roles()
         .find(|role| *role != PartyRole::Cache)
         .or_else(|| roles().next())
@@ -274,7 +279,8 @@ impl Talk {
         talk[from].delivers |= talk[from].events.contains(&event);
         talk[to].is_asked = true;
         talk[to].hears_sql |= has_sql(&message.text);
-        talk[to].counts |= said.has(Meaning::Amount);
+        let (action, _) = without_brackets(&message.text);
+        talk[to].counts |= dictionary.all(&action).has(Meaning::Amount) && named[from] != Some(PartyRole::Origin);
         talk[to].hears_prepare |= said.has(Meaning::Prepare);
         talk[to].hears_commit |= said.has(Meaning::Commit);
         if said.has(Meaning::Publish) && !event.is_empty() && named[from] != Some(PartyRole::Origin) {

@@ -7,7 +7,7 @@ use super::names;
 use super::outline::{Outline, QueueKind};
 use super::parties::{DrawnParty, PartyRole};
 use super::pass::{Act, OutlineStep, Pass, PassStart};
-use super::words::{Dictionary, Meanings};
+use super::words::{Dictionary, Meaning, Meanings};
 use super::{GuessKind, ImportGuess};
 
 mod caches;
@@ -111,6 +111,7 @@ impl<'d> Walk<'d> {
             }
         }
         self.list_roles();
+        self.list_loose_ends();
         for pass in 0..self.outline.passes.len() {
             self.fragments.leave(pass, &mut self.outline.passes[pass]);
         }
@@ -125,6 +126,46 @@ impl<'d> Walk<'d> {
                 self.guess(GuessKind::Role(role), party);
             }
         }
+    }
+
+    /// Lists the calls and deliveries after which nothing is drawn, and the outboxes that nobody reads.
+    fn list_loose_ends(&mut self) {
+        let outline = &self.outline;
+        let is_read = |table: usize| {
+            outline.tables[table].is_polled || outline.passes.iter().any(|pass| pass.start == PassStart::Follow(table))
+        };
+        for pass in &outline.passes {
+            let party = &outline.parties[pass.party].label;
+            let mut list = |line, kind| {
+                self.guesses.push(ImportGuess {
+                    line,
+                    kind,
+                    party: party.clone(),
+                })
+            };
+            if pass.steps.is_empty() && matches!(pass.start, PassStart::Handle(_) | PassStart::Receive(_)) {
+                list(pass.line, GuessKind::NotStored);
+            }
+            for step in &pass.steps {
+                if matches!(step.act, Act::Insert(table, _) if outline.tables[table].is_outbox && !is_read(table)) {
+                    list(step.line, GuessKind::OutboxUnread);
+                }
+            }
+        }
+    }
+
+    /// The first arrow below the current line.
+    fn next_arrow(&self) -> Option<&'d DrawnMessage> {
+        let mut later = self.diagram.items.iter().filter(|item| item.line > self.line);
+        later.find_map(|item| item.message())
+    }
+
+    /// True if the first word of a text has one of these meanings.
+    fn opens_with(&self, text: &str, meanings: &[Meaning]) -> bool {
+        self.dictionary
+            .words(text)
+            .first()
+            .is_some_and(|word| word.meanings.has_any(meanings))
     }
 
     /// Follows an arrow, and lists it if nothing comes of it.

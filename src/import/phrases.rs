@@ -63,6 +63,7 @@ pub(super) fn statements(dictionary: &Dictionary, text: &str) -> Vec<SaidStateme
             None => said.extend(in_words(dictionary, part)),
         }
     }
+    said.dedup_by(|one, other| one == other && matches!(one, SaidStatement::Begin | SaidStatement::Commit));
     said
 }
 
@@ -113,6 +114,10 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
                 .filter(|quoted| is_single && value.as_deref() != Some(&quoted.to_lowercase()));
             let name = quoted.map_or_else(|| noun(&segment.words), str::to_owned);
             let mut table = table(dictionary, &name, &segment.words);
+            // `idempotent update of the payment` is about the payment.
+            table.is_inbox &= verb != Some(Meaning::Update)
+                || !segment.words[0].is(Meaning::Seen)
+                || dictionary.all(&name).has(Meaning::Seen);
             if table.is_inbox && quoted.is_none() {
                 table.name = "inbox".to_owned();
             }
@@ -122,8 +127,10 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
                 .or_else(|| last_value(&segment.words).filter(|_| verb == Some(Meaning::Update)));
             table.set_status(dictionary, status);
             // `bike.status = FREE`, also if the value looks like a verb.
-            let is_assignment =
-                is_single && table.status.is_some() && text.split_once('=').is_some_and(|(name, _)| !says_verb(name));
+            let is_assignment = is_single
+                && text
+                    .split_once('=')
+                    .is_some_and(|(name, _)| !says_verb(name) && (table.status.is_some() || name.contains('.')));
             let verb = if is_assignment { Some(Meaning::Update) } else { verb };
             said.push(statement(verb, table, &segment.words));
         }
@@ -140,10 +147,20 @@ fn statement(verb: Option<Meaning>, table: SaidTable, words: &[Word<'_>]) -> Sai
         Some(Meaning::Read) => SaidStatement::Read(table),
         Some(Meaning::Insert) => SaidStatement::Insert(table),
         Some(Meaning::Delete) => SaidStatement::Delete(table),
+        // `claim` takes rows; it changes them only if the text names a status.
+        Some(Meaning::Update) if table.status.is_none() && words[0].is(Meaning::Read) => SaidStatement::Read(table),
         Some(Meaning::Update) if table.status.is_some() || !words.iter().any(|word| word.is(Meaning::Amount)) => {
             SaidStatement::Update(table)
         }
         Some(_) => SaidStatement::Amount(table),
+        // `poll the outbox`, `tail the WAL`.
+        None if words
+            .iter()
+            .any(|word| word.meanings.has_any(&[Meaning::Every, Meaning::Follows]))
+            || words[0].is(Meaning::Receive) && !words[0].is(Meaning::Processed) && table.is_outbox =>
+        {
+            SaidStatement::Read(table)
+        }
         None => SaidStatement::Unknown(table),
     }
 }
@@ -165,6 +182,7 @@ fn transaction(words: &[Word<'_>]) -> Option<Meaning> {
 fn is_filler(word: &Word<'_>) -> bool {
     word.meanings
         .has_any(&[Meaning::Stop, Meaning::Together, Meaning::Unsent])
+        || word.is(Meaning::Keyed) && verb(word).is_none()
 }
 
 fn segments<'t>(dictionary: &Dictionary, text: &'t str) -> Vec<Segment<'t>> {
@@ -206,7 +224,16 @@ fn quoted_name(text: &str) -> Option<&str> {
         .nth(1)
         .filter(|name| !name.is_empty() && !name.contains(' '));
     let names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
-    quoted.or_else(|| names.into_iter().find(|name| name.trim_matches('_').contains('_')))
+    // A name with a value is a column.
+    let has_value = |name: &str| {
+        text.split_once(name)
+            .is_some_and(|(_, rest)| rest.trim_start().starts_with([':', '=']))
+    };
+    quoted.or_else(|| {
+        names
+            .into_iter()
+            .find(|name| name.trim_matches('_').contains('_') && !has_value(name))
+    })
 }
 
 /// The first noun: the words behind the verb, or before it if it comes last. `update status of order` is about the order.

@@ -119,13 +119,21 @@ impl QuestionKind {
                         .iter()
                         .any(|(_, step)| matches!(step.act, Act::Insert(own, _) if own == table))
                 };
-                match (looked_up, has(|act| matches!(act, Act::Remember(_)))) {
-                    (Some(_), true) => &[],
-                    (Some(table), false) if stores(table) || own.status_given(table).is_some() => &[],
-                    (None, true) => &[KnownWithWork, WorksAgain],
-                    (Some(_), false) => &[KnownWithWork, KnownFirst, KnownLast],
-                    (None, false) if own.is_idempotent => &[KnownWithWork, WorksAgain],
-                    (None, false) => &[WorksAgain, KnownWithWork],
+                let remembered = steps.iter().find(|(_, step)| matches!(step.act, Act::Remember(_)));
+                let is_last = |number: usize| {
+                    own.steps[number + 1..]
+                        .iter()
+                        .all(|step| matches!(step.act, Act::Ack | Act::End))
+                };
+                match (looked_up, remembered.map(|(number, _)| *number)) {
+                    (Some(_), Some(_)) => &[],
+                    (Some(table), None) if stores(table) || own.status_given(table).is_some() => &[],
+                    (None, Some(number)) if own.state_before(number).in_transaction => &[KnownWithWork, WorksAgain],
+                    (None, Some(number)) if is_last(number) => &[KnownLast, WorksAgain],
+                    (None, Some(_)) => &[KnownFirst, WorksAgain],
+                    (Some(_), None) => &[KnownWithWork, KnownFirst, KnownLast],
+                    (None, None) if own.is_idempotent => &[KnownWithWork, WorksAgain],
+                    (None, None) => &[WorksAgain, KnownWithWork],
                 }
             }
             QuestionKind::Acknowledged if is_stored && !has(|act| *act == Act::Ack) => {
@@ -280,6 +288,7 @@ fn writes(outline: &Outline, pass: usize) -> Option<(Range<usize>, bool)> {
     let steps = &outline.passes[pass].steps;
     let written = |step: &OutlineStep| match step.act {
         Act::Insert(table, _) | Act::Update(table, _) | Act::Delete(table) => Some(table),
+        Act::Remember(table) if outline.parties[outline.tables[table].owner].role != PartyRole::Cache => Some(table),
         _ => None,
     };
     // Writes in branches that exclude each other are not together.

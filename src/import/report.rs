@@ -80,7 +80,7 @@ impl ImportGuess {
             GuessKind::OnlyReads => texts::guess_only_reads,
             GuessKind::NotStored => texts::guess_not_stored,
             GuessKind::TakenAsWrite => texts::guess_taken_as_write,
-            GuessKind::OutsideInNote => texts::guess_outside_in_note,
+            GuessKind::UndrawnOutside => texts::guess_undrawn_outside,
             GuessKind::Role(PartyRole::Origin) => texts::guess_user,
             GuessKind::Role(PartyRole::Database) => texts::guess_database,
             GuessKind::Role(PartyRole::Broker) => texts::guess_broker,
@@ -89,6 +89,8 @@ impl ImportGuess {
             GuessKind::ArrowLeftOut => texts::guess_arrow_left_out,
             GuessKind::NoteLeftOut => texts::guess_note_left_out,
             GuessKind::BranchLeftOut => texts::guess_branch_left_out,
+            GuessKind::OutboxUnread => texts::guess_outbox_unread,
+            GuessKind::Table => texts::guess_table,
             GuessKind::Layer => texts::guess_layer,
             GuessKind::KnowsRepeats => texts::guess_knows_repeats,
         };

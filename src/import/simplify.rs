@@ -1,8 +1,8 @@
 //! Rewrites a diagram into the forms that the other rules know. Items keep their lines.
 
-use super::diagram::{Diagram, DiagramItem, DiagramItemKind, FragmentKind};
+use super::diagram::{Diagram, DiagramItem, DiagramItemKind, DrawnMessage, FragmentKind};
 use super::parties::{PartyRole, named_roles};
-use super::words::{Dictionary, Meaning};
+use super::words::{Dictionary, Meaning, Word};
 use super::{GuessKind, ImportGuess};
 
 pub(super) fn simplified(dictionary: &Dictionary, diagram: &Diagram) -> (Diagram, Vec<ImportGuess>) {
@@ -12,17 +12,64 @@ pub(super) fn simplified(dictionary: &Dictionary, diagram: &Diagram) -> (Diagram
         let mut calls = diagram.messages();
         let database =
             calls.find(|call| call.from == layer && call.to != layer && roles[call.to] == Some(PartyRole::Database));
-        if let Some(call) = database.filter(|_| dictionary.all(&participant.label).has(Meaning::Layer)) {
+        let kind = if let Some(call) = database.filter(|_| dictionary.all(&participant.label).has(Meaning::Layer)) {
             inline_layer(&mut simple.items, layer, call.to);
-            guesses.push(ImportGuess {
-                line: participant.line,
-                kind: GuessKind::Layer,
-                party: participant.label.clone(),
-            });
-        }
+            GuessKind::Layer
+        } else if let Some(database) = database_of_outbox(dictionary, diagram, &roles, layer) {
+            inline_outbox(dictionary, &mut simple.items, layer, database);
+            GuessKind::Table
+        } else {
+            continue;
+        };
+        guesses.push(ImportGuess {
+            line: participant.line,
+            kind,
+            party: participant.label.clone(),
+        });
     }
     simple.items = with_failures_as_branches(dictionary, simple.items);
     (simple, guesses)
+}
+
+/// For a participant `Outbox` or `outbox table`: the database that its writer uses. An `Outbox DB` is a database of its own.
+fn database_of_outbox(
+    dictionary: &Dictionary,
+    diagram: &Diagram,
+    roles: &[Option<PartyRole>],
+    outbox: usize,
+) -> Option<usize> {
+    let words = dictionary.words(&diagram.participants[outbox].label);
+    let names_table = |word: &Word<'_>| {
+        word.text.eq_ignore_ascii_case("table") || word.is(Meaning::Stop) && !word.is(Meaning::Database)
+    };
+    let (first, rest) = words.split_first()?;
+    let is_database = |call: &&DrawnMessage| call.to != outbox && roles[call.to] == Some(PartyRole::Database);
+    let writer = diagram.messages().find(|call| call.to == outbox)?.from;
+    let database = diagram
+        .messages()
+        .filter(is_database)
+        .find(|call| call.from == writer)?
+        .to;
+    let is_relay = diagram.messages().filter(is_database).any(|call| call.from == outbox);
+    (first.is(Meaning::Outbox) && rest.iter().all(names_table) && !is_relay).then_some(database)
+}
+
+/// Leads the arrows of an outbox to its database. Their texts name the table instead.
+fn inline_outbox(dictionary: &Dictionary, items: &mut [DiagramItem], outbox: usize, database: usize) {
+    for item in items {
+        let DiagramItemKind::Message(message) = &mut item.kind else {
+            continue;
+        };
+        if message.to == outbox && !dictionary.all(&message.text).has(Meaning::Outbox) {
+            message.text = format!("{} outbox", message.text.replace(['+', ',', '\n'], " "));
+        }
+        for end in [&mut message.from, &mut message.to]
+            .into_iter()
+            .filter(|end| **end == outbox)
+        {
+            *end = database;
+        }
+    }
 }
 
 /// A repository runs in the process and the transaction of its caller, so its statements become those of the caller.

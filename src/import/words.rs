@@ -110,6 +110,12 @@ impl Dictionary {
                 continue;
             }
             let lower = part.to_lowercase();
+            // `if not exists`.
+            let triple = words.last_chunk().and_then(|[first, second]| {
+                let triple = format!("{}_{}_{lower}", first.text, second.text).to_lowercase();
+                let found = self.meanings(&triple, triple.len().saturating_sub(lower.len()));
+                (!found.is_empty()).then_some((first.at, found))
+            });
             let pair = words.last().and_then(|last| {
                 let first = last.text.to_lowercase();
                 let pair = format!("{first}_{lower}");
@@ -120,9 +126,9 @@ impl Dictionary {
                 }
                 (!found.is_empty()).then_some((last.at, found))
             });
-            match pair {
+            match triple.or(pair) {
                 Some((start, meanings)) => {
-                    words.pop();
+                    while words.pop_if(|word| word.at >= start).is_some() {}
                     let text = &text[start..at + part.len()];
                     words.push(Word {
                         text,

@@ -111,6 +111,7 @@ impl<'o> Writer<'o> {
 
     /// A queue as a promise names it. Each receiver of a topic has its own.
     pub fn queue(&self, queue: usize, receiver: Option<usize>) -> String {
+        let receiver = receiver.or_else(|| self.receivers(queue).first().copied());
         let own = receiver.map_or_else(|| self.queues[queue].clone(), |pass| self.received(queue, pass));
         format!("{}.{own}", self.brokers[self.outline.queues[queue].owner])
     }
@@ -230,7 +231,8 @@ impl<'o> Writer<'o> {
         let name = &self.tables[table];
         let declared = format!("  table {name} ({columns})");
         // Nothing in the diagram writes these rows: they are there before.
-        let row = (!own.is_inserted && !own.is_inbox).then(|| format!("  insert into {name} (id) values ({ID})"));
+        let row = (!own.is_inserted && (!own.is_inbox || own.has_status))
+            .then(|| format!("  insert into {name} (id) values ({ID})"));
         self.line(&declared);
         row.into_iter().for_each(|row| self.line(&row));
     }

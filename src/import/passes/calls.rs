@@ -104,6 +104,13 @@ impl Walk<'_> {
     fn is_reading(&self, text: &str) -> bool {
         const READS: [Meaning; 3] = [Meaning::Read, Meaning::Compute, Meaning::Answer];
         let words = self.dictionary.words(text);
+        if words
+            .first()
+            .is_some_and(|poll| poll.is(Meaning::Every) && poll.is(Meaning::Receive))
+        {
+            return true;
+        }
+
         let changes = |word: &Word<'_>| word.meanings.has_any(&WRITES);
         let verbs = || {
             words
@@ -148,6 +155,18 @@ impl Walk<'_> {
                 if let Some(speaker) = self.speakers[party] {
                     self.store_in_database(speaker, party, text, said);
                 }
+            }
+            // `send the confirmation mail`, without a participant for the mail server.
+            PartyRole::Service
+                if self.opens_with(text, &[Meaning::Publish])
+                    && self.is_writing(text)
+                    && self.uses_broker(party)
+                    && self.next_arrow().is_none_or(|next| {
+                        next.from != party || next.dotted || self.dictionary.all(&next.text).has(Meaning::Ack)
+                    }) =>
+            {
+                self.guess(GuessKind::UndrawnOutside, party);
+                self.add(party, Act::CallOutside(self.external()), text);
             }
             PartyRole::Service if !self.outline.parties[party].has_database => {
                 let is_transaction = said.has_any(&[Meaning::Begin, Meaning::Commit]);

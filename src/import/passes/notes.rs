@@ -1,6 +1,6 @@
 //! Notes: they often say what decides the verdict and what no arrow shows.
 
-use super::{Act, GuessKind, Meanings, PartyRole, Walk};
+use super::{Act, GuessKind, Meanings, PartyRole, PassStart, Walk};
 use crate::import::phrases::has_sql;
 use crate::import::words::Meaning;
 
@@ -9,13 +9,27 @@ impl Walk<'_> {
         let said = self.dictionary.all(text);
         self.is_async |= said.has(Meaning::Async);
         over.iter().for_each(|party| self.describe(*party, said));
+        // `scheduled job` above a send: the service is its own relay.
+        if let Some(send) = self
+            .next_arrow()
+            .filter(|next| self.outline.parties[next.to].role == PartyRole::Broker)
+            && said.has_any(&[Meaning::Every, Meaning::Timer, Meaning::Follows])
+            && self.speakers.contains(&Some(send.from))
+            && self
+                .outline
+                .passes
+                .iter()
+                .all(|pass| !matches!(pass.start, PassStart::Poll(_) | PassStart::Follow(_)))
+        {
+            self.begin_relay(send.from);
+        }
         let [party] = *over else { return };
         let Some(pass) = self.stacks[party].last().copied().flatten() else {
             return;
         };
         let is_stored = has_sql(text) || said.affirms(Meaning::Database);
         if said.has(Meaning::External) && !said.has_any(&[Meaning::Fail, Meaning::Seen]) {
-            self.guess(GuessKind::OutsideInNote, party);
+            self.guess(GuessKind::UndrawnOutside, party);
             self.add_to(pass, Act::CallOutside(self.external()), text);
         } else if self.is_writing(text) && is_stored && !self.outline.parties[party].has_database {
             self.guess(GuessKind::TakenAsWrite, party);
@@ -44,7 +58,7 @@ impl Walk<'_> {
     }
 
     /// A note says that somebody is idempotent: in its current pass, or in the next one.
-    fn knows_repeats(&mut self, party: usize) {
+    pub(super) fn knows_repeats(&mut self, party: usize) {
         self.outline.parties[party].knows_repeats = true;
         if self.outline.parties[party].role == PartyRole::Outside {
             self.guess(GuessKind::KnowsRepeats, party);

@@ -8,8 +8,11 @@ use crate::import::words::Meaning;
 impl Walk<'_> {
     pub(super) fn store_in_database(&mut self, from: usize, database: usize, text: &str, said: Meanings) {
         self.speakers[database] = Some(from);
-        let statements = phrases::statements(self.dictionary, text);
+        let committed = self.committed_rows(from, database, text);
+        let is_commit = committed.is_some();
+        let statements = committed.unwrap_or_else(|| phrases::statements(self.dictionary, text));
         match statements.first() {
+            Some(SaidStatement::Amount(_)) if said.affirms(Meaning::Seen) => self.knows_repeats(from),
             Some(SaidStatement::Read(table)) => self.begin_poll(from, database, table, text, said),
             // `update jobs set status = 'running' where status = 'pending'` takes a row, too.
             Some(SaidStatement::Update(table)) if said.has(Meaning::Unsent) && self.stacks[from].is_empty() => {
@@ -18,8 +21,15 @@ impl Walk<'_> {
             _ => {}
         }
         let writes = statements.iter().filter(|statement| is_write(statement)).count();
-        let is_together = said.has(Meaning::Together) || writes > 1 && said.has(Meaning::Transaction);
-        if is_together && writes > 0 {
+        let says_together = is_commit || said.has_any(&[Meaning::Together, Meaning::Transaction]);
+        let unknown = statements
+            .iter()
+            .filter(|statement| matches!(statement, SaidStatement::Unknown(_)))
+            .count();
+        let is_together = says_together && writes + unknown > 1;
+        // `insert the outbox row (same transaction)` is about the writes of other arrows, too.
+        self.outline.parties[from].is_atomic |= said.affirms(Meaning::Together) && !is_together;
+        if is_together {
             self.begin_transaction(from, database, usize::MAX);
         } else if let Some(depth) = self.fragments.transaction().filter(|_| writes > 0) {
             self.begin_transaction(from, database, depth);
@@ -36,6 +46,7 @@ impl Walk<'_> {
             if let Some(act) = remembered
                 .map(Act::Remember)
                 .or_else(|| self.statement(from, database, statement))
+                && !self.feeds_itself(from, &act)
             {
                 self.add(from, act, text);
             }
@@ -43,6 +54,25 @@ impl Walk<'_> {
         if is_together {
             self.end_transactions(|depth| depth == usize::MAX);
         }
+    }
+
+    /// True for an insert into the table whose new rows start this pass: the run would never end.
+    fn feeds_itself(&mut self, party: usize, act: &Act) -> bool {
+        let start = self.current(party).map(|pass| &self.outline.passes[pass].start);
+        matches!((start, act), (Some(PassStart::Poll(read) | PassStart::Follow(read)), Act::Insert(written, _)) if read == written)
+    }
+
+    /// `commit payment + outbox row` names the rows that it writes, unless earlier arrows have written them.
+    fn committed_rows(&self, from: usize, database: usize, text: &str) -> Option<Vec<SaidStatement>> {
+        let words = self.dictionary.words(text);
+        let [commit, noun, ..] = &words[..] else { return None };
+        let passes = self.outline.passes.iter().filter(|pass| pass.party == from);
+        let mut acts = passes.flat_map(|pass| &pass.steps).map(|step| &step.act);
+        let has_written = acts.any(|act| self.outline.database(act) == Some(database) && !matches!(act, Act::Read(_)));
+        let names_rows =
+            commit.is(Meaning::Commit) && !noun.meanings.has_any(&[Meaning::Transaction, Meaning::Prepare]);
+        (names_rows && !has_written)
+            .then(|| phrases::statements(self.dictionary, &format!("save {}", &text[commit.end()..])))
     }
 
     /// The inbox in which a service has looked for the id of its message, until it stores the id: `mark as processed`.
@@ -60,7 +90,17 @@ impl Walk<'_> {
         let polled = pass.and_then(Pass::polled);
         let is_taking = polled.is_some() && pass.is_some_and(|pass| pass.steps.is_empty());
         let is_known = |said: &SaidTable| self.outline.find_table(database, said).is_some();
+        let is_polled = |said: &SaidTable| {
+            polled.is_some_and(|polled| match self.outline.find_table(database, said) {
+                Some(table) => table == polled,
+                None => said.name.is_empty() && self.outline.tables[polled].owner == database,
+            })
+        };
         Some(match statement {
+            // `record the time of sending in the outbox` marks the row that the relay has taken.
+            SaidStatement::Insert(said) | SaidStatement::Unknown(said) if is_polled(&said) && !is_taking => {
+                Act::Update(polled?, None)
+            }
             SaidStatement::Begin => Act::Begin(database),
             SaidStatement::Prepare => Act::Prepare(database),
             SaidStatement::Commit => Act::Commit(database),
@@ -75,7 +115,8 @@ impl Walk<'_> {
                     false => Act::Read(table),
                 }
             }
-            SaidStatement::Insert(said) if said.is_inbox && is_received => {
+            SaidStatement::Unknown(_) if self.is_answered_with_data(database) => return None,
+            SaidStatement::Insert(said) | SaidStatement::Unknown(said) if said.is_inbox && is_received => {
                 Act::Remember(self.outline.table(database, &said, true))
             }
             SaidStatement::Insert(said) => Act::Insert(self.outline.table(database, &said, true), said.status),
@@ -94,7 +135,6 @@ impl Walk<'_> {
                 Act::Update(table, said.status)
             }
             SaidStatement::Delete(said) => Act::Delete(self.outline.table(database, &said, false)),
-            SaidStatement::Unknown(_) if self.is_answered_with_data(database) => return None,
             SaidStatement::Unknown(said) => {
                 self.guess(GuessKind::TakenAsWrite, from);
                 Act::Insert(self.outline.table(database, &said, true), said.status)
@@ -104,9 +144,8 @@ impl Walk<'_> {
 
     /// True if the next arrow is an answer of the database that says more than "ok" or an id.
     fn is_answered_with_data(&self, database: usize) -> bool {
-        let mut later = self.diagram.items.iter().filter(|item| item.line > self.line);
-        let answer = later
-            .find_map(|item| item.message())
+        let answer = self
+            .next_arrow()
             .filter(|next| (next.from, next.to) == (database, self.caller));
         answer.is_some_and(|answer| {
             let is_done = self
@@ -123,7 +162,10 @@ impl Walk<'_> {
     /// A service that reads an outbox, or the new rows of a table that another pass wrote, does so again and again.
     fn begin_poll(&mut self, from: usize, database: usize, said: &SaidTable, text: &str, meanings: Meanings) {
         let current = self.stacks[from].last().copied().flatten();
-        let is_unsent = meanings.has(Meaning::Unsent);
+        // A receiver that looks for a pending row works on its message.
+        let has_message =
+            current.is_some_and(|pass| self.outline.passes[pass].is_delivered()) && !self.fragments.is_timer();
+        let is_unsent = meanings.has(Meaning::Unsent) && !has_message;
         let is_timer =
             current.is_none_or(|pass| self.outline.passes[pass].start == PassStart::Every) && self.fragments.is_timer();
         // A service that begins by itself with a read is the relay, whatever it calls the rows.
@@ -279,9 +321,19 @@ impl Walk<'_> {
         if said.has(Meaning::Nack) || said.has(Meaning::Retry) && receives(self).is_some() {
             return self.add(from, Act::Nack, text);
         }
-        // `sendOffsetsToTransaction` acknowledges.
-        let is_ack = said.has(Meaning::Ack) && (!said.has(Meaning::Publish) || said.has(Meaning::Transaction));
-        if answers || is_ack {
+        // `sendOffsetsToTransaction` and `send ack` acknowledge.
+        let is_short = self.dictionary.words(text).len() <= 2 && receives(self).is_some();
+        let is_ack =
+            said.has(Meaning::Ack) && (!said.has(Meaning::Publish) || said.has(Meaning::Transaction) || is_short);
+        // `mark completed` ends the job, unless it is a command that the broker delivers next.
+        let is_plain = !said.has(Meaning::Publish)
+            && names::compound_name(self.dictionary, text).is_none()
+            && self
+                .next_arrow()
+                .is_none_or(|next| next.from != message.to || next.to == from);
+        let ends_job =
+            is_plain && self.opens_with(text, &[Meaning::Update, Meaning::Delete]) && receives(self).is_some();
+        if answers || is_ack || ends_job {
             if let Some(pass) = receives(self) {
                 self.add_to(pass, Act::Ack, "");
             }
@@ -297,7 +349,11 @@ impl Walk<'_> {
         if let Some(act) = act.filter(|_| !said.has(Meaning::Publish)) {
             return self.add(from, act, "");
         }
-        if said.has(Meaning::Receive) && !said.has(Meaning::Publish) {
+        let fetches = self.opens_with(text, &[Meaning::Read])
+            && self.stacks[from].is_empty()
+            && (is_plain || self.outline.queues.iter().any(|queue| queue.owner == to))
+            && !said.has(Meaning::Outbox);
+        if fetches || said.has(Meaning::Receive) && !said.has(Meaning::Publish) {
             return self.deliver(to, from, text, QueueKind::Stored);
         }
         if said.has(Meaning::Outbox) {
@@ -311,7 +367,7 @@ impl Walk<'_> {
     }
 
     /// `read the outbox and send` says in one arrow what a relay does.
-    fn begin_relay(&mut self, party: usize) {
+    pub(super) fn begin_relay(&mut self, party: usize) {
         let outbox = self.outline.tables.iter().rposition(|table| table.is_outbox);
         if let Some(outbox) = outbox {
             let start = PassStart::Poll(outbox);
