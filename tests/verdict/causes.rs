@@ -1,4 +1,4 @@
-//! Explanations name the true cause, which was written by hand for each failure (`causes.txt`) before its explanation was read.
+//! Explanations name the true cause of each failure (`causes.txt`).
 
 use super::judged;
 use crashpoint::texts::Language;
@@ -7,6 +7,8 @@ use std::path::Path;
 
 /// Share of explanations that must name the cause.
 const NAMED_MIN: f64 = 0.95;
+/// Texts from this one on were written to reach one reason each. They must all pass, and do not count towards the share.
+const FIRST_TARGETED: &str = "W57";
 
 /// A line of `causes.txt`.
 struct Cause {
@@ -83,8 +85,18 @@ fn explain(cause: &Cause) -> Result<Explained, String> {
 #[test]
 fn explanations_name_the_cause() {
     let causes = causes();
+    let first_targeted = causes
+        .iter()
+        .position(|cause| cause.id == FIRST_TARGETED)
+        .expect("a known id");
+    let (independent, targeted) = causes.split_at(first_targeted);
+    assert_named(independent, NAMED_MIN);
+    assert_named(targeted, 1.0);
+}
+
+fn assert_named(causes: &[Cause], share: f64) {
     let mut unnamed = Vec::new();
-    for cause in &causes {
+    for cause in causes {
         let found = explain(cause).map(|found| {
             let named = contains(&found.conclusion, cause.words) && contains(&found.first_event, cause.first_event);
             let found = format!("{}\n    [{}]", found.conclusion, found.first_event);
@@ -99,8 +111,9 @@ fn explanations_name_the_cause() {
         }
     }
     let named = causes.len() - unnamed.len();
+    println!("{named} of {} causes are named", causes.len());
     assert!(
-        named as f64 >= NAMED_MIN * causes.len() as f64,
+        named as f64 >= share * causes.len() as f64,
         "{named} of {} causes are named. Not named:\n{}",
         causes.len(),
         unnamed.join("\n")
@@ -116,9 +129,6 @@ fn fixed_parts(message: &str) -> Vec<&str> {
     let parts = parts.take_while(|part| !part.contains("->"));
     parts.filter(|part| !part.is_empty()).collect()
 }
-
-/// Reasons that still need a report of their own.
-const WITHOUT_REPORT: &str = "why-overtaken-in-pause";
 
 #[test]
 fn every_reason_is_reached() {
@@ -143,6 +153,5 @@ fn every_reason_is_reached() {
         .filter(|(_, message)| !is_reached(message))
         .map(|(id, _)| id)
         .collect();
-    let open: Vec<&str> = WITHOUT_REPORT.split_whitespace().collect();
-    assert_eq!(unreached, open, "a reason needs a preset or a report that has it");
+    assert_eq!(unreached, [""; 0], "a reason needs a preset or a report that has it");
 }

@@ -135,8 +135,9 @@ impl HistoryBuilder<'_> {
     fn end_just_begun(&mut self, crash: EventId, instance: InstanceId, at: Millis) {
         let events = &self.trace.events;
         let just_begun = |pass: &&mut Pass| {
-            let delivery = pass.began_by.filter(|_| pass.message.is_some());
-            let delivered = delivery.and_then(|event| events.get(event as usize));
+            let delivered = pass.began_by.and_then(|event| events.get(event as usize));
+            let delivered =
+                delivered.filter(|event| pass.message.is_some() || matches!(event.kind, EventKind::Followed { .. }));
             pass.instance == instance && pass.steps.is_empty() && delivered.is_some_and(|event| event.at == at)
         };
         for pass in self.history.passes.iter_mut().filter(just_begun) {

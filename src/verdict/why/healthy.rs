@@ -144,11 +144,15 @@ impl<'s> Survivor<'_, 's> {
                 let queue = triggers.iter().find_map(|trigger| match trigger.kind {
                     TriggerKind::Receive { queue, .. } => Some(queue),
                     _ => None,
-                })?;
+                });
                 let mut later = trace.since(strike).filter(|(_, event)| event.at >= until);
-                let delivered = later
-                    .find(|(_, event)| matches!(event.kind, EventKind::Delivery { queue: of, .. } if of == queue))?;
-                point(Survival::Waited(Relation::Queue(queue)), vec![delivered.0])
+                let delivered = later.find(
+                    |(_, event)| matches!(event.kind, EventKind::Delivery { queue: of, .. } if Some(of) == queue),
+                );
+                match queue.zip(delivered) {
+                    Some((queue, (delivery, _))) => point(Survival::Waited(Relation::Queue(queue)), vec![delivery]),
+                    None => point(Survival::IdleWhenDown(Party::Service(service)), vec![strike]),
+                }
             }
             EventKind::Down { party, .. } => point(Survival::NotNeeded(party), vec![strike]),
             _ => None,

@@ -43,7 +43,7 @@ pub(super) fn out_of_order(trace: &TraceQuery<'_>, late: EventId, overtaker: Eve
         .between(began, late)
         .find(|(_, event)| event.instance == Some(who) && matches!(event.kind, EventKind::Pause { .. }));
     if let Some((pause, _)) = paused {
-        return point(Disorder::OvertakenInPause(by, who), vec![pause, overtaker]);
+        return point(Disorder::OvertakenInPause(who, by), vec![pause, overtaker]);
     }
     let longest = slow
         .steps

@@ -21,6 +21,7 @@ pub(in crate::verdict) enum Survival {
     Waited(Relation),
     /// An outage in which nobody asked for the party.
     NotNeeded(Party),
+    IdleWhenDown(Party),
     WaitedForLock(InstanceId, InstanceId, Relation),
     RolledBack,
     Finished(InstanceId),
@@ -52,6 +53,7 @@ impl Survival {
             }
             Survival::Waited(queue) => texts::survived_waited(language, &words.place(queue)),
             Survival::NotNeeded(party) => texts::survived_not_needed(language, words.program.party_name(*party)),
+            Survival::IdleWhenDown(party) => texts::survived_idle_when_down(language, words.program.party_name(*party)),
             Survival::WaitedForLock(who, other, table) => {
                 texts::survived_waited_for_lock(language, &words.name(other), &words.place(table), &words.name(who))
             }
