@@ -22,7 +22,7 @@
 //! mermaid              design or run → sequence diagram
 //! link                 scenario text ⇄ URL fragment
 //! verdict              checks promises against facts and the final state, and explains findings
-//! describe, texts      events and faults in words; the texts of all languages (`locales/`)
+//! describe             events and faults in words
 //! text_error           reads a text and reports all its errors, those of its initial rows included
 //! scenarios, challenges, conformance   presets, designs to repair, results of the conformance tests
 //! language             text → program; fault lines ⇄ values; error messages
@@ -30,6 +30,7 @@
 //! database             transactions, locks, isolation levels, as in PostgreSQL
 //! broker               queues, leases, partitions, dead letters
 //! program, sql         the compiled scenario
+//! texts                the texts of all languages (`locales/`)
 //! expression, fact, fingerprint, copy_on_write, sorting, value   shared by the modules above
 //! ```
 //!
@@ -53,14 +54,15 @@
 //!    (`app/core/session/editing.rs`), which remembers the old one for undo.
 //! 2. `app/core/scenario.rs` loads the text. First [`language::parse`] compiles it: `language/lexer.rs` makes tokens,
 //!    `language/lines.rs` the tree of lines, `language/parser.rs` the syntax tree, `language/compile.rs` the
-//!    [`program::Program`]. If there are errors, the page shows them beside the last valid run.
+//!    [`program::Scenario`]. If there are errors, the page shows them beside the last valid run.
 //! 3. [`simulation::run()`] executes the program. The kernel (`simulation/kernel.rs`) takes the next entry of the agenda
 //!    (`simulation/agenda.rs`); a process executes instructions (`simulation/process/instructions.rs`) up to its next
 //!    request; the request travels to a database, broker or outside party and back (`simulation/step/`). Faults strike on the
 //!    way (`simulation/fault.rs`).
 //! 4. The [`simulation::Trace`] has the events, the crash points and the final state. A long run is continued in slices
 //!    (`app/core/long_run.rs`).
-//! 5. [`verdict::judge`] compares the facts of all parties with the promises; `verdict/why.rs` explains a finding by its events.
+//! 5. [`verdict::judge`] compares the facts of all parties with the promises, and [`verdict::assess`] gives the verdict;
+//!    `verdict/why.rs` explains a finding by its events.
 //! 6. Each feature makes its view from the run, as plain data (`app/result/view.rs`, `app/timeline/view.rs`), and its
 //!    components draw it.
 //!
