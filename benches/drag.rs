@@ -71,14 +71,14 @@ fn main() {
             print(&format!("drag in {id}"), drag, click);
         });
     }
-    with_page(all_presets);
+    all_presets();
     with_page(smoothness);
 }
 
 /// Prints the distribution of a step's cost over all presets with a marker that can be dragged.
-async fn all_presets(page: &Page) {
-    let mut costs: Vec<(f64, &str)> = Vec::new();
-    for preset in scenarios::all() {
+async fn step_costs(page: &Page, presets: &[scenarios::Preset]) -> Vec<(f64, &'static str)> {
+    let mut costs = Vec::new();
+    for preset in presets {
         open(page, preset.id).await;
         if page.value("document.querySelector('.cell-current') !== null").await != true {
             continue;
@@ -104,6 +104,15 @@ async fn all_presets(page: &Page) {
         costs.push((cost.await.sum() / FRAME, preset.id));
         mouse(page, "mouseReleased", stop(0), 0).await;
     }
+    costs
+}
+
+fn all_presets() {
+    // A browser session has a time limit.
+    let sessions = scenarios::all().chunks(20);
+    let mut costs: Vec<_> = sessions
+        .flat_map(|presets| with_page(async |page| step_costs(page, presets).await))
+        .collect();
     costs.sort_by(|one, other| one.0.total_cmp(&other.0));
     let at = |share: usize| {
         costs
@@ -136,14 +145,14 @@ async fn smoothness(page: &Page) {
     let larger = LARGE.replace("times 60", "times 300");
     assert_ne!(larger, LARGE);
     page.open(&encode(&shared(&larger)).expect("a short text")).await;
-    page.click(".tab-finder").await;
+    page.click(".tab-search").await;
     page.settle().await;
     watch(page, "no search").await;
-    page.click(".finder-all").await;
-    page.wait_until("/Sets of two: \\d/.test(document.querySelector('.finder-count').innerText)")
+    page.click(".search-all").await;
+    page.wait_until("/Sets of two: \\d/.test(document.querySelector('.search-count').innerText)")
         .await;
     watch(page, "map of pairs").await;
-    page.click(".finder-cancel").await;
+    page.click(".search-cancel").await;
 }
 
 async fn watch(page: &Page, name: &str) {

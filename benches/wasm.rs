@@ -177,9 +177,9 @@ const TIME_MAX: f64 = 20.0;
 
 /// Time and result of a preset's map of pairs.
 fn pairs_of(preset: &Preset) -> (f64, String) {
-    let mut finder = app::fault_search::State::default();
-    finder.choose(FaultFilter::of_kind(FaultKind::LoseReply), false);
-    let order = finder.begin(&preset.text.into(), true);
+    let mut state = app::fault_search::State::default();
+    state.choose(FaultFilter::of_kind(FaultKind::LoseReply), false);
+    let order = state.begin(&preset.text.into(), true);
     let Some(WorkerCommand::Begin { request, .. }) = order else {
         panic!("{}: nothing to search", preset.id)
     };

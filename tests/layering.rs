@@ -78,6 +78,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "repair",
         &[
+            "texts",
             "language",
             "program",
             "search",
@@ -92,7 +93,18 @@ const LAYERS: &[(&str, &[&str])] = &[
         &["sorting", "verdict", "simulation", "fact", "program", "value"],
     ),
     ("link", &["language", "scenarios", "texts"]),
-    ("import", &["language", "program", "search", "texts", "verdict"]),
+    (
+        "import",
+        &[
+            "language",
+            "program",
+            "search",
+            "simulation",
+            "sorting",
+            "texts",
+            "verdict",
+        ],
+    ),
     (
         "mermaid",
         &["describe", "language", "program", "simulation", "sql", "texts"],

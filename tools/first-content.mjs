@@ -17,7 +17,9 @@ async function content() {
   scrolled.forEach((one) => { one.dataset.scroll = one.scrollLeft; });
   app.querySelectorAll('input').forEach((one) => one.setAttribute('value', one.value));
   app.querySelectorAll('option').forEach((one) => one.toggleAttribute('selected', one.selected));
-  return app.innerHTML;
+  // For a valid document: `wrap="off"` is not standard, and only one element may be `main`.
+  app.querySelectorAll('textarea').forEach((one) => one.removeAttribute('wrap'));
+  return app.innerHTML.replace(/<(\/?)main\b/g, '<$1div');
 }
 
 /** Runs while the browser reads the page, before it paints. A link or an embedded page has another first view. */

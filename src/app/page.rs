@@ -167,7 +167,7 @@ impl Component for Page {
             browser::set_title(&view.title());
         }
         if is_changed && update.redraw != Redraw::Drag {
-            self.focus = Some(browser::FocusPath::now());
+            self.focus.get_or_insert_with(browser::FocusPath::now);
         }
         self.view = view;
         self.undrawn |= is_changed;

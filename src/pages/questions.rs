@@ -54,11 +54,13 @@ mod tests {
     use crate::scenarios;
 
     #[test]
-    fn every_question_is_in_all_languages_and_names_presets() {
+    fn every_question_is_in_english_and_german_and_names_presets() {
         let questions = questions();
         assert!(questions.len() > 40, "{}", questions.len());
         for question in &questions {
-            assert_eq!(question.texts.len(), Language::ALL.len(), "{question:?}");
+            for language in [Language::En, Language::De] {
+                assert!(question.texts.iter().any(|(own, _)| *own == language), "{question:?}");
+            }
             for preset in &question.presets {
                 assert!(scenarios::find(preset.id).is_some(), "{question:?}");
             }

@@ -607,10 +607,14 @@ impl FocusPath {
     pub fn keep(&self) {
         let has_tag = |element: &Element, tag| element.tag_name() == tag;
         let is_disabled = |element: &Element| element.matches(":disabled").unwrap_or(false);
-        // A dialog returns the focus by itself.
-        if self.0.iter().any(|element| has_tag(element, "DIALOG"))
-            || self.0.first().is_none_or(|lost| has_tag(lost, "BODY"))
-        {
+        if let Some(dialog) = self.0.iter().find(|element| has_tag(element, "DIALOG")) {
+            // A dialog returns the focus by itself, but a slow redraw can remove that element afterwards.
+            if !dialog.is_connected() {
+                after(0, || return_focus(None)).forget();
+            }
+            return;
+        }
+        if self.0.first().is_none_or(|lost| has_tag(lost, "BODY")) {
             return;
         }
         if is_focus_lost() || focused().is_some_and(|element| is_disabled(&element)) {

@@ -1,4 +1,4 @@
-//! Dragging: a frozen ruler, finished results, one step to undo.
+//! Dragging: fixed snap points, finished results, one step to undo.
 
 use super::*;
 use crashpoint::app::run_view::blocks::BlockClass;
@@ -98,7 +98,7 @@ fn positions_outside_the_timeline_snap_to_its_first_or_last_snap_point() {
 }
 
 /// The blocks left of a position, lane by lane, without lost requests: what the dragged marker strikes ends earlier than
-/// what the ruler shows in its place, when the party takes long. Numbers of events do not count: a crash during a step is an
+/// what the undisturbed run shows in its place, when the party takes long. Numbers of events do not count: a crash during a step is an
 /// event before what others do at the same time. Nor does a rollback, which comes later.
 fn left_of(view: &View, position: HalfColumns) -> Vec<Vec<Block>> {
     let left = |lane: &Lane| {
@@ -137,7 +137,7 @@ fn each_snap_point_has_the_result_of_its_preview_and_the_same_events_left_of_it(
         };
         let mut without = model.clone();
         update(&mut without, Timeline::RemoveMarker(id));
-        let ruler = view(&without);
+        let undisturbed = view(&without);
         for cell in strip.cells.iter() {
             update(&mut model, Timeline::DragTo(cell.position));
             let shown = view(&model);
@@ -155,7 +155,7 @@ fn each_snap_point_has_the_result_of_its_preview_and_the_same_events_left_of_it(
             assert_eq!(Some(shown.verdict.verdict), cell.verdict, "{place}");
             assert_eq!(
                 left_of(&shown, cell.position),
-                left_of(&ruler, cell.position),
+                left_of(&undisturbed, cell.position),
                 "{place}"
             );
             assert_eq!(shown.timeline.columns, held.timeline.columns, "{place}");

@@ -134,5 +134,5 @@ fn the_picker_filters_by_pattern_system_and_verdict() {
     assert!(inboxes.contains(&"I2") && !inboxes.contains(&"O3"), "{inboxes:?}");
     let [all, healthy] = [None, Some(Verdict::Healthy)].map(|verdict| ids("", "Oban", verdict).len());
     assert_eq!((all, healthy), (2, 1));
-    assert_eq!(ids("inbox", "Oban", None), [""; 0]);
+    assert_eq!(ids("outbox", "Oban", None), [""; 0]);
 }

@@ -76,7 +76,7 @@ fn axe_core_is_silent_in_every_panel_and_dialog() {
             for opener in [
                 ".tab-why",
                 ".tab-designs",
-                ".tab-finder",
+                ".tab-search",
                 ".header-scenario",
                 ".header-share",
             ] {

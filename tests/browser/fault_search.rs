@@ -6,9 +6,9 @@ use crate::selectors::{LOST, MARKERS, SCENARIO, VERDICT, link_of, preset};
 use crate::server::FOLDER;
 use serde_json::json;
 
-const STAGE: &str = "document.querySelector('.finder-stage').innerText";
-const ANSWER: &str = "document.querySelector('.finder-answer').innerText.trim()";
-const COUNT: &str = "document.querySelector('.finder-count').innerText";
+const STAGE: &str = "document.querySelector('.search-stage').innerText";
+const ANSWER: &str = "document.querySelector('.search-answer').innerText.trim()";
+const COUNT: &str = "document.querySelector('.search-count').innerText";
 
 /// Sixty orders: some hundred thousand pairs of faults, too many for a test.
 const LARGE: &str = include_str!("large.crash");
@@ -64,8 +64,8 @@ promise no rabbit.greetings
 
 async fn open_tab(page: &Page, fragment: &str) {
     page.open(fragment).await;
-    page.click(".tab-finder").await;
-    page.wait_until("document.querySelector('.finder')").await;
+    page.click(".tab-search").await;
+    page.wait_until("document.querySelector('.search')").await;
 }
 
 /// Checks that the page responds: opens and closes Help.
@@ -85,14 +85,14 @@ fn a_fault_search_finds_the_smallest_set_and_shows_it_on_the_timeline() {
         page.click(".fault-menu").await;
         page.press("Remove").await;
         page.becomes(MARKERS, json!([])).await;
-        page.click(".finder-begin").await;
-        page.wait_for_text(".finder-answer", "One fault is enough: Shop").await;
-        page.wait_for_text(".finder-count", "run").await;
-        page.click(".finder-show").await;
+        page.click(".search-begin").await;
+        page.wait_for_text(".search-answer", "One fault is enough: Shop").await;
+        page.wait_for_text(".search-count", "run").await;
+        page.click(".search-show").await;
         page.becomes(VERDICT, LOST).await;
-        page.becomes("document.querySelector('.finder-earlier').hidden", true)
+        page.becomes("document.querySelector('.search-earlier').hidden", true)
             .await;
-        page.screenshot("finder").await;
+        page.screenshot("search").await;
         page.press("Undo").await;
         page.becomes(MARKERS, json!([])).await;
     });
@@ -103,9 +103,9 @@ fn a_fault_search_works_if_the_page_is_in_a_folder() {
     with_page(async |page| {
         page.load(FOLDER, "").await;
         page.wait_until("'started' in document.documentElement.dataset").await;
-        page.click(".tab-finder").await;
-        page.click(".finder-begin").await;
-        page.wait_for_text(".finder-answer", "One fault is enough").await;
+        page.click(".tab-search").await;
+        page.click(".search-begin").await;
+        page.wait_for_text(".search-answer", "One fault is enough").await;
     });
 }
 
@@ -113,8 +113,8 @@ fn a_fault_search_works_if_the_page_is_in_a_folder() {
 fn the_map_of_fault_pairs_works_by_mouse_and_keyboard() {
     with_page(async |page| {
         open_tab(page, &preset("O3")).await;
-        page.click(".finder-all").await;
-        page.wait_for_text(".finder-answer", "All combinations").await;
+        page.click(".search-all").await;
+        page.wait_for_text(".search-answer", "All combinations").await;
         page.screenshot("pairs").await;
         page.focus(".pairs-drawing").await;
         page.keys(&["PageDown", "Home", "ArrowUp", "ArrowRight"]).await;
@@ -156,9 +156,9 @@ fn the_map_of_fault_pairs_works_by_mouse_and_keyboard() {
 fn a_long_fault_search_is_paused_resumed_and_cancelled() {
     with_page(async |page| {
         open_tab(page, &link_of(LARGE)).await;
-        page.click(".finder-all").await;
+        page.click(".search-all").await;
         page.wait_until(&format!("/Pairs of faults: \\d/.test({COUNT})")).await;
-        page.click(".finder-hold").await;
+        page.click(".search-hold").await;
         page.becomes(STAGE, "Paused.").await;
         page.settle().await;
         // Progress messages sent before the pause have arrived by now.
@@ -166,7 +166,7 @@ fn a_long_fault_search_is_paused_resumed_and_cancelled() {
         let before = page.value(COUNT).await;
         assert_responsive(page).await;
         assert_eq!(page.value(COUNT).await, before, "nothing is done meanwhile");
-        page.click(".finder-hold").await;
+        page.click(".search-hold").await;
         page.becomes(STAGE, "Searching.").await;
         page.wait_until(&format!("{COUNT} !== {before}")).await;
         assert_responsive(page).await;
@@ -175,9 +175,9 @@ fn a_long_fault_search_is_paused_resumed_and_cancelled() {
         let letters = "document.querySelector('.pairs-drawing').textContent.replace(/\\s/g, '').length";
         let letters = page.value(letters).await.as_u64().expect("a number");
         assert!((1..20).contains(&letters), "{letters} letters in the drawing");
-        page.click(".finder-cancel").await;
+        page.click(".search-cancel").await;
         page.becomes(STAGE, "Cancelled.").await;
-        page.becomes("document.querySelector('.finder-begin').disabled", false)
+        page.becomes("document.querySelector('.search-begin').disabled", false)
             .await;
     });
 }
@@ -186,14 +186,14 @@ fn a_long_fault_search_is_paused_resumed_and_cancelled() {
 fn an_edit_stops_the_fault_search() {
     with_page(async |page| {
         open_tab(page, &link_of(LARGE)).await;
-        page.click(".finder-all").await;
+        page.click(".search-all").await;
         page.wait_until(&format!("/Pairs of faults: \\d/.test({COUNT})")).await;
         page.caret_after("scenario large").await;
         page.type_text("r").await;
         page.becomes(SCENARIO, "larger").await;
         page.becomes(STAGE, "The search was stopped because the program has changed.")
             .await;
-        page.becomes("document.querySelector('.finder-earlier').hidden", false)
+        page.becomes("document.querySelector('.search-earlier').hidden", false)
             .await;
         assert_responsive(page).await;
     });
@@ -202,11 +202,11 @@ fn an_edit_stops_the_fault_search() {
 fn assert_search_stops(text: &str) {
     with_page(async |page| {
         open_tab(page, &link_of(text)).await;
-        page.click(".finder-all").await;
+        page.click(".search-all").await;
         assert_responsive(page).await;
         page.wait_until(&format!("/^The search|^All combinations|^No/.test({ANSWER})"))
             .await;
-        page.wait_for_text(".finder-answer", "unknown").await;
+        page.wait_for_text(".search-answer", "unknown").await;
         assert_responsive(page).await;
     });
 }
@@ -232,13 +232,13 @@ fn a_fault_search_with_a_thousand_instances_can_be_cancelled() {
     let many_instances = MANY_INSTANCES.replace("every 1s", "at 0s");
     with_page(async |page| {
         open_tab(page, &link_of(&many_instances)).await;
-        page.click(".finder-all").await;
-        page.becomes("document.querySelector('.finder-cancel').hidden", false)
+        page.click(".search-all").await;
+        page.becomes("document.querySelector('.search-cancel').hidden", false)
             .await;
-        page.click(".finder-cancel").await;
+        page.click(".search-cancel").await;
         page.becomes(STAGE, "Cancelled.").await;
-        page.click(".finder-all").await;
-        page.becomes("document.querySelector('.finder-cancel').hidden", false)
+        page.click(".search-all").await;
+        page.becomes("document.querySelector('.search-cancel').hidden", false)
             .await;
         page.caret_after("scenario endless-crowd").await;
         page.type_text("s").await;
@@ -254,8 +254,8 @@ fn a_browser_without_web_workers_shows_an_error() {
         open_tab(page, "").await;
         page.run("window.Worker = class { constructor() { throw new Error('no workers in this test'); } }")
             .await;
-        page.click(".finder-begin").await;
-        page.wait_for_text(".finder-stage", "no workers in this test").await;
+        page.click(".search-begin").await;
+        page.wait_for_text(".search-stage", "no workers in this test").await;
     });
 }
 

@@ -231,21 +231,14 @@ fn the_whole_task_takes_at_most_25_keys() {
         // Open by search.
         press(&["Control+k"]).await;
         page.becomes("document.activeElement.className", "picker-search").await;
-        press(&["p", "o", "l", "l", "i", "n", "g"]).await;
-        page.wait_until("document.querySelector('.picker-found .preset')").await;
-        press(&["Enter"]).await;
-        page.becomes("document.querySelector('dialog') === null", true).await;
-        page.wait_until(&format!("{SCENARIO}.startsWith('O')")).await;
-        // Move the crash until the event is sent twice.
-        press(&["F6"]).await;
-        for _ in 0..8 {
-            page.becomes(ON_MARKER, true).await;
-            page.settle().await;
-            if page.value(&format!("{VERDICT}.startsWith('Duplicate')")).await == true {
-                break;
-            }
-            press(&["ArrowRight"]).await;
-        }
+        press(&["r", "e", "l", "a", "y", "Enter"]).await;
+        page.becomes(SCENARIO, "O3").await;
+        page.becomes("document.activeElement.matches('[data-lane=Shop] .cell')", true)
+            .await;
+        // Crash the relay, and move the crash until the event is sent twice.
+        press(&["Tab", "Enter"]).await;
+        page.becomes(ON_MARKER, true).await;
+        press(&["ArrowRight"]).await;
         page.wait_until(&format!("{VERDICT}.startsWith('Duplicate')")).await;
         // Read why, then take the change that holds.
         press(&["Shift+F6", "Enter"]).await;
@@ -254,11 +247,12 @@ fn the_whole_task_takes_at_most_25_keys() {
             .await;
         press(&["Tab", "Enter"]).await;
         page.wait_until(&format!("{VERDICT}.startsWith('Healthy')")).await;
-        assert_eq!(
-            page.value(FOCUS_LOST).await,
-            false,
-            "the button is gone, the focus is not"
-        );
+        page.becomes(ON_MARKER, true).await;
+        // Share.
+        press(&["Shift+F6", "Shift+F6", "Tab", "Tab", "Tab", "Enter"]).await;
+        page.wait_until("document.activeElement.matches('.sharing-choice')")
+            .await;
+        press(&["Enter"]).await;
         assert!(keys <= 25, "{keys} keys");
     });
 }

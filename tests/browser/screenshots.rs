@@ -52,7 +52,7 @@ fn every_panel_fits_its_width() {
             ])
             .await;
             page.open(&preset("O3")).await;
-            for tab in ["state", "program", "why", "events", "designs", "finder"] {
+            for tab in ["state", "program", "why", "events", "designs", "search"] {
                 // On a wide page the program is always visible.
                 if tab == "program" && width > 1000 {
                     continue;
@@ -63,9 +63,9 @@ fn every_panel_fits_its_width() {
                         page.wait_until("document.querySelector('.matrix-cell') && !document.querySelector('.matrix-cell.worth-pending')")
                             .await;
                     }
-                    "finder" => {
-                        page.click(".finder-all").await;
-                        page.wait_until("!document.querySelector('.finder-result').hidden")
+                    "search" => {
+                        page.click(".search-all").await;
+                        page.wait_until("!document.querySelector('.search-result').hidden")
                             .await;
                     }
                     _ => {}

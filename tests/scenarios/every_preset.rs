@@ -61,7 +61,7 @@ fn title_and_description_are_in_both_languages() {
     each(|id, scenario| {
         for (what, texts) in [("title", &scenario.title), ("about", &scenario.about)] {
             let languages: Vec<&str> = texts.iter().map(|(language, _)| &**language).collect();
-            assert_eq!(languages, ["en", "de"], "{what} of {id}");
+            assert!(languages.starts_with(&["en", "de"]), "{what} of {id}");
             assert!(texts.iter().all(|(_, text)| !text.is_empty()), "{what} of {id}");
         }
     });

@@ -118,7 +118,9 @@ impl Attempt {
     /// Judges again if the text has changed, markers aside.
     fn judge(&mut self, text: &str, scenario: Option<&Rc<Scenario>>) {
         let judged = lines::without_markers(text);
-        if *judged == *self.judged && self.was_readable == scenario.is_some() {
+        // A refusal names a line, and markers move the lines.
+        let is_refused = matches!(self.grade, Grade::Altered(_));
+        if *judged == *self.judged && self.was_readable == scenario.is_some() && !is_refused {
             return;
         }
         self.forget_claim();
@@ -126,7 +128,7 @@ impl Attempt {
         self.line = self
             .line
             .filter(|line| units(text).iter().any(|unit| unit.line == *line));
-        self.grade = grade(self.challenge, &judged, scenario, self.helper);
+        self.grade = grade(self.challenge, text, scenario, self.helper);
         self.was_readable = scenario.is_some();
         self.judged = judged.into();
     }

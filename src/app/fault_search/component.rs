@@ -29,28 +29,28 @@ pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProp
     // The answer stands below the settings, often out of sight.
     use_effect_with(search.answer.clone(), |answer| {
         if !answer.is_empty() {
-            browser::scroll_to(".finder-result");
+            browser::scroll_to(".search-result");
         }
     });
     html! {
-        <div class="finder">
-            <p class="finder-about">{ texts::search_about(*language) }</p>
+        <div class="search">
+            <p class="search-about">{ texts::search_about(*language) }</p>
             { settings(*language, search, send) }
             { buttons(*language, search, send) }
-            <div class="finder-progress" hidden={search.stage.is_empty()}>
-                <p class="finder-stage" data-going={search.running.to_string()}>{ &search.stage }</p>
+            <div class="search-progress" hidden={search.stage.is_empty()}>
+                <p class="search-stage" data-going={search.running.to_string()}>{ &search.stage }</p>
                 <progress max={search.share.1.max(1).to_string()} value={search.share.0.to_string()} aria-label={texts::search_progress(*language)} />
-                <p class="finder-count">{ &search.progress }</p>
+                <p class="search-count">{ &search.progress }</p>
             </div>
-            <div class="finder-result" hidden={search.answer.is_empty()}>
-                <p class={classes!("finder-answer", search.verdict.map(|verdict| format!("worth-{}", verdict.slug())))}>
-                    <span class="finder-symbol" aria-hidden="true">{ search.verdict.map(Verdict::symbol) }</span>
+            <div class="search-result" hidden={search.answer.is_empty()}>
+                <p class={classes!("search-answer", search.verdict.map(|verdict| format!("worth-{}", verdict.slug())))}>
+                    <span class="search-symbol" aria-hidden="true">{ search.verdict.map(Verdict::symbol) }</span>
                     <span>{ &search.answer }</span>
                 </p>
-                <button type="button" class="button finder-show" hidden={!search.can_place} onclick={sends(send, Message::PlaceResult)}>{ texts::show_on_timeline(*language) }</button>
+                <button type="button" class="button search-show" hidden={!search.can_place} onclick={sends(send, Message::PlaceResult)}>{ texts::show_on_timeline(*language) }</button>
             </div>
-            <p class="finder-earlier" hidden={!search.is_outdated}>{ texts::search_outdated(*language) }</p>
-            <div class="finder-map">{ map(*language, search, send) }</div>
+            <p class="search-earlier" hidden={!search.is_outdated}>{ texts::search_outdated(*language) }</p>
+            <div class="search-map">{ map(*language, search, send) }</div>
         </div>
     }
 }
@@ -62,17 +62,17 @@ fn settings(language: Language, search: &view::FaultSearchView, send: &Callback<
     let up_to = send.reform(|event: Event| Message::UpTo(browser::chosen_option(&event).parse().unwrap_or(1)));
     let orders = send.reform(|event: Event| Message::Orders(browser::is_checked(&event)));
     html! {
-        <div class="finder-asked">
-            <fieldset class="finder-kinds">
+        <div class="search-asked">
+            <fieldset class="search-kinds">
                 <legend>{ texts::search_kinds(language) }</legend>
                 { for search.kinds.iter().map(|choice| kind(choice, send)) }
             </fieldset>
-            <label class="finder-choice">
+            <label class="search-choice">
                 <span>{ texts::search_up_to(language) }</span>
-                <select class="finder-size" onchange={up_to}>{ for sizes }</select>
+                <select class="search-size" onchange={up_to}>{ for sizes }</select>
             </label>
-            <label class="finder-choice">
-                <input type="checkbox" class="finder-orders" checked={search.orders} onchange={orders} />
+            <label class="search-choice">
+                <input type="checkbox" class="search-orders" checked={search.orders} onchange={orders} />
                 <span>{ texts::search_interleavings(language) }</span>
             </label>
         </div>
@@ -83,7 +83,7 @@ fn kind(choice: &view::KindChoice, send: &Callback<Message>) -> Html {
     let (kind, name) = (choice.kind.clone(), choice.kind.name());
     let onchange = send.reform(move |event: Event| Message::Kind(kind.clone(), browser::is_checked(&event)));
     html! {
-        <label key={name.clone()} class="finder-choice">
+        <label key={name.clone()} class="search-choice">
             <input type="checkbox" data-kind={name} checked={choice.chosen} {onchange} />
             <span>{ &choice.label }</span>
         </label>
@@ -97,11 +97,11 @@ fn buttons(language: Language, search: &view::FaultSearchView, send: &Callback<M
         (Message::Pause, texts::pause(language))
     };
     html! {
-        <div class="finder-buttons">
-            <button type="button" class="button finder-begin" disabled={search.locked || search.running} onclick={sends(send, Message::Begin)}>{ texts::search_begin(language) }</button>
-            <button type="button" class="button finder-all" disabled={search.locked || search.running} onclick={sends(send, Message::Map)}>{ texts::search_map(language) }</button>
-            <button type="button" class="button finder-hold" hidden={!search.running} onclick={sends(send, hold)}>{ held }</button>
-            <button type="button" class="button finder-cancel" hidden={!search.running} onclick={sends(send, Message::Cancel)}>{ texts::search_cancel(language) }</button>
+        <div class="search-buttons">
+            <button type="button" class="button search-begin" disabled={search.locked || search.running} onclick={sends(send, Message::Begin)}>{ texts::search_begin(language) }</button>
+            <button type="button" class="button search-all" disabled={search.locked || search.running} onclick={sends(send, Message::Map)}>{ texts::search_map(language) }</button>
+            <button type="button" class="button search-hold" hidden={!search.running} onclick={sends(send, hold)}>{ held }</button>
+            <button type="button" class="button search-cancel" hidden={!search.running} onclick={sends(send, Message::Cancel)}>{ texts::search_cancel(language) }</button>
         </div>
     }
 }

@@ -16,7 +16,7 @@ use crate::texts;
 use crate::verdict::Finding;
 use std::rc::Rc;
 
-pub const TAB: Tab = Tab("finder");
+pub const TAB: Tab = Tab("search");
 
 #[derive(Clone, Debug)]
 pub struct State {

@@ -46,7 +46,7 @@ fn panel(view: &View, send: &Senders) -> Html {
             <Comparison key="designs" {language} designs={view.comparison.clone()} send={&send.comparison} {ask} />
         },
         fault_search::TAB => html! {
-            <FaultSearch key="finder" {language} search={view.search.clone()} send={&send.fault_search} />
+            <FaultSearch key="search" {language} search={view.search.clone()} send={&send.fault_search} />
         },
         import::TAB => html! {
             <div key="diagram">
