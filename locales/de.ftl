@@ -1356,6 +1356,7 @@ share-design-holds = Was hält: „{ $design }“, { $points ->
    *[other] an allen { $points } Absturzstellen
 }.
 share-repair-holds = Was an jeder Absturzstelle halten würde: { $rules }.
+share-faults-kept = In jedem dieser Läufe: { $faults }.
 share-open = Den Absturz selbst verschieben, im Simulator Crashpoint
 share-command = Selbst ausführen: { $command }
 picture-crash-here = Absturz hier:
@@ -1403,6 +1404,7 @@ guess-database = { $party } gilt als Datenbank
 guess-broker = { $party } gilt als Broker
 guess-outside = { $party } gilt als Fremdsystem: Ein Aufruf lässt sich nicht zurückrollen
 guess-layer = { $party } gilt als Teil des aufrufenden Service
+guess-broken-without-crash = der Ablauf ab { $party } scheitert auch ohne Absturz, ein Pfeil wurde also wohl falsch gelesen; bitte prüfe das Programm
 guess-table = { $party } gilt als Tabelle in der Datenbank des schreibenden Service
 guess-cache = { $party } gilt als Cache: Ein fehlender oder veralteter Eintrag zählt nicht als Verlust
 guess-arrow-left-out = dieser Pfeil zu { $party } ändert wohl nichts und ist deshalb weggelassen

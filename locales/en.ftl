@@ -1391,11 +1391,12 @@ boot-details = Details
 ## Sharing: a comment and a picture
 
 share-crash-tried = Simulated one crash after each step of { $services }: { $result }
-share-design-holds = What holds: “{ $design }”, at { $points ->
+share-design-holds = A design that holds: “{ $design }”, at { $points ->
     [one] its only crash point
    *[other] all { $points } crash points
 }.
-share-repair-holds = What would hold at every crash point: { $rules }.
+share-repair-holds = A repair that holds at every crash point: { $rules }.
+share-faults-kept = In each of these runs: { $faults }.
 share-open = Move the crash yourself in Crashpoint, a simulator
 share-command = Run it yourself: { $command }
 picture-crash-here = crash here:
@@ -1440,6 +1441,7 @@ guess-database = { $party } is taken for a database
 guess-broker = { $party } is taken for a broker
 guess-outside = { $party } is taken for an outside party: a call to it cannot be rolled back
 guess-layer = { $party } is taken for a part of the service that calls it
+guess-broken-without-crash = the flow from { $party } fails even without a crash, so an arrow was probably misread; please check the program
 guess-table = { $party } is taken for a table in the database of the service that writes it
 guess-cache = { $party } is taken for a cache: a missing or stale entry does not count as a loss
 guess-arrow-left-out = this arrow to { $party } is taken to change nothing, so it is left out

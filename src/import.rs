@@ -150,6 +150,8 @@ pub enum GuessKind {
     Layer,
     /// An outbox without a relay.
     OutboxUnread,
+    /// The run without a crash breaks a promise or has no end.
+    BrokenWithoutCrash,
     /// An outbox that is drawn beside its database.
     Table,
 }
@@ -233,6 +235,22 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
     let (text, sources, asked) = answered(&outline, &diagram.title, answers);
     let mut events = EVENTS_OF_ANSWERS_MAX;
     let (text, outcome) = judged(text);
+    // With an answer of the user, a broken run can be what the answer means.
+    if let Some(first) = outline
+        .passes
+        .first()
+        .filter(|_| outcome.fails_without_crash && answers.is_empty())
+    {
+        let (line, party) = (first.line, outline.parties[first.party].label.clone());
+        guesses.insert(
+            0,
+            ImportGuess {
+                line,
+                kind: GuessKind::BrokenWithoutCrash,
+                party,
+            },
+        );
+    }
     let mut questions: Vec<ImportQuestion> = Vec::new();
     for (id, possible, chosen) in asked {
         let mut texts = Vec::new();

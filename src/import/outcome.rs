@@ -18,6 +18,7 @@ pub struct ImportOutcome {
     pub crash: Option<Point>,
     /// All verdicts of the crash points, worst first.
     pub(super) verdicts: Vec<Verdict>,
+    pub(super) fails_without_crash: bool,
 }
 
 /// Tries a crash at every crash point, and adds the one that shows the verdict.
@@ -60,6 +61,7 @@ impl ImportOutcome {
             verdict,
             holding,
             crash_points,
+            fails_without_crash: matches!(sweep.without, Verdict::Broken(_) | Verdict::Unknown),
             crash: shown.or(sweep.points.first()).map(|swept| swept.point.clone()),
             verdicts,
         }

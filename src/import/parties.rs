@@ -239,6 +239,8 @@ struct Talk {
     has_database: bool,
     /// It writes to a database or sends to a broker.
     uses_stores: bool,
+    /// A broker delivers to it.
+    consumes: bool,
     hears_sql: bool,
     /// It sends on what it was sent.
     delivers: bool,
@@ -278,6 +280,7 @@ impl Talk {
         talk[from].has_database |= named[to] == Some(PartyRole::Database);
         talk[from].delivers |= talk[from].events.contains(&event);
         talk[to].is_asked = true;
+        talk[to].consumes |= named[from] == Some(PartyRole::Broker);
         talk[to].hears_sql |= has_sql(&message.text);
         let (action, _) = without_brackets(&message.text);
         talk[to].counts |= dictionary.all(&action).has(Meaning::Amount) && named[from] != Some(PartyRole::Origin);
@@ -295,7 +298,7 @@ fn role(named: Option<PartyRole>, talk: &Talk, is_timer: bool) -> PartyRole {
         Some(PartyRole::Service) if talk.hears_sql && !talk.acts => PartyRole::Database,
         // A client that writes to a queue itself can crash like any other service.
         Some(PartyRole::Origin) if talk.uses_stores => PartyRole::Service,
-        Some(PartyRole::Outside) if talk.uses_stores => PartyRole::Service,
+        Some(PartyRole::Outside) if talk.uses_stores || talk.consumes && talk.writes_itself => PartyRole::Service,
         Some(PartyRole::Broker) if talk.has_database => PartyRole::Service,
         // Redis can be a cache, or a list of jobs.
         Some(PartyRole::Cache) if talk.delivers || !talk.events.is_empty() => PartyRole::Broker,
@@ -305,7 +308,7 @@ fn role(named: Option<PartyRole>, talk: &Talk, is_timer: bool) -> PartyRole {
         Some(role) => role,
         None if talk.hears_sql && !talk.acts => PartyRole::Database,
         None if talk.delivers && !talk.uses_stores => PartyRole::Broker,
-        None if talk.has_hooks && !talk.acts => PartyRole::Outside,
+        None if talk.has_hooks && !talk.acts && !talk.consumes => PartyRole::Outside,
         None if !talk.is_asked && talk.acts && !talk.uses_stores => PartyRole::Origin,
         None => PartyRole::Service,
     }

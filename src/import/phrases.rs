@@ -224,7 +224,8 @@ fn quoted_name(text: &str) -> Option<&str> {
         .nth(1)
         .filter(|name| !name.is_empty() && !name.contains(' '));
     let names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
-    // A name with a value is a column.
+    // `event_id` and a name with a value are columns; `IN_PROGRESS` is a status.
+    let names = names.filter(|name| !name.ends_with("_id") && name.contains(char::is_lowercase));
     let has_value = |name: &str| {
         text.split_once(name)
             .is_some_and(|(_, rest)| rest.trim_start().starts_with([':', '=']))

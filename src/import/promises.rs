@@ -1,7 +1,7 @@
 //! Derives the promises: each effect of a request happens once for the first row that it stored.
 
 use super::outline::{Outline, QueueKind};
-use super::pass::{Act, PassStart};
+use super::pass::{Act, CHANGED, PassStart};
 use super::write::Writer;
 use crate::sorting::{Inserting, Sorting};
 use std::collections::BTreeMap;
@@ -192,10 +192,14 @@ fn effects(writer: &Writer<'_>, pass: usize, replaced: &[usize]) -> Vec<DrawnEff
                 (writer.queue(*queue, None), outline.has_effects_behind(*queue))
             }
             Act::CallOutside(party) => (writer.names[*party].clone(), false),
-            Act::Update(table, _) if !replaced.contains(table) => (
-                format!("{}.changes where change = 'update'", writer.table(*table)),
-                false,
-            ),
+            // The status tells this update from those of other passes.
+            Act::Update(table, status) if !replaced.contains(table) => {
+                let (table, status) = (writer.table(*table), status.as_deref().unwrap_or(CHANGED));
+                (
+                    format!("{table}.changes where change = 'update' and status = '{status}'"),
+                    false,
+                )
+            }
             Act::Delete(table) if !replaced.contains(table) => (
                 format!("{}.changes where change = 'delete'", writer.table(*table)),
                 false,

@@ -91,6 +91,7 @@ impl ImportGuess {
             GuessKind::BranchLeftOut => texts::guess_branch_left_out,
             GuessKind::OutboxUnread => texts::guess_outbox_unread,
             GuessKind::Table => texts::guess_table,
+            GuessKind::BrokenWithoutCrash => texts::guess_broken_without_crash,
             GuessKind::Layer => texts::guess_layer,
             GuessKind::KnowsRepeats => texts::guess_knows_repeats,
         };

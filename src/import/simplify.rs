@@ -42,7 +42,7 @@ fn database_of_outbox(
     let names_table = |word: &Word<'_>| {
         word.text.eq_ignore_ascii_case("table") || word.is(Meaning::Stop) && !word.is(Meaning::Database)
     };
-    let (first, rest) = words.split_first()?;
+    let rest = &words[words.iter().position(|word| word.is(Meaning::Outbox))? + 1..];
     let is_database = |call: &&DrawnMessage| call.to != outbox && roles[call.to] == Some(PartyRole::Database);
     let writer = diagram.messages().find(|call| call.to == outbox)?.from;
     let database = diagram
@@ -51,7 +51,7 @@ fn database_of_outbox(
         .find(|call| call.from == writer)?
         .to;
     let is_relay = diagram.messages().filter(is_database).any(|call| call.from == outbox);
-    (first.is(Meaning::Outbox) && rest.iter().all(names_table) && !is_relay).then_some(database)
+    (rest.iter().all(names_table) && !is_relay).then_some(database)
 }
 
 /// Leads the arrows of an outbox to its database. Their texts name the table instead.

@@ -36,7 +36,12 @@ impl Walk<'_> {
         if let Some(caller) = caller.filter(|_| said.has(Meaning::Retry)) {
             self.outline.passes[caller].is_resumed = true;
         }
-        let is_async = std::mem::take(&mut self.is_async) || message.asynchronous || said.has(Meaning::Async);
+        // `SaveAsync()` of C# is awaited.
+        let is_awaited = text
+            .split_once("Async")
+            .is_some_and(|(name, _)| name.ends_with(char::is_alphabetic));
+        let is_async =
+            std::mem::take(&mut self.is_async) || message.asynchronous || said.has(Meaning::Async) && !is_awaited;
         let party = &self.outline.parties[to];
         if (party.role == PartyRole::Outside || party.is_leaf) && !party.has_hooks {
             if self.is_reading(text) {

@@ -262,6 +262,7 @@ impl Walk<'_> {
     pub(super) fn answer_of_database(&mut self, from: usize, to: usize, said: Meanings) {
         let pass = self.stacks[to].last().copied().flatten();
         let is_open = pass.is_some_and(|pass| self.outline.passes[pass].is_in_transaction());
+        self.outline.parties[to].is_atomic |= said.has(Meaning::Commit) && said.has(Meaning::Transaction);
         if said.has(Meaning::Commit) && is_open {
             self.add(to, Act::Commit(from), "");
         }

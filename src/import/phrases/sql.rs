@@ -52,7 +52,7 @@ pub(super) fn read(dictionary: &Dictionary, text: &str) -> Option<Vec<SaidStatem
             .iter()
             .skip(behind.unwrap_or(0) + 1)
             .find(|word| !word.text.eq_ignore_ascii_case("into"));
-        let name = name.map_or("", |word| identifier(text, word.at));
+        let name = name.map_or("", |word| identifier(text, word.at, behind.is_some()));
         // `UPDATE status = 'done'` and `SELECT … WHERE` name no table.
         let name = if ["status", "state", "set", "where"].contains(&&*name.to_lowercase()) {
             ""
@@ -87,7 +87,7 @@ fn counts_on(update: &str) -> bool {
 }
 
 /// The whole name that a word is part of: `submitted_data`.
-fn identifier(text: &str, at: usize) -> &str {
+fn identifier(text: &str, at: usize, is_table: bool) -> &str {
     let rest = &text[at..];
     let end = rest
         .find(|c: char| !c.is_alphanumeric() && c != '_')
@@ -95,9 +95,9 @@ fn identifier(text: &str, at: usize) -> &str {
     // The table stands behind its schema.
     match rest[end..]
         .strip_prefix('.')
-        .filter(|_| ["public", "dbo"].contains(&&rest[..end]))
+        .filter(|next| is_table && next.starts_with(char::is_alphabetic) || ["public", "dbo"].contains(&&rest[..end]))
     {
-        Some(table) => identifier(table, 0),
+        Some(table) => identifier(table, 0, false),
         None => &rest[..end],
     }
 }
