@@ -21,6 +21,8 @@ pub(in crate::verdict) enum Interruption {
     /// `fail`.
     GaveUp(InstanceId, SurroundingSteps),
     Failed(InstanceId, u16, Rc<Failure>),
+    /// A call failed because the called service crashed while it handled the call.
+    CalleeCrashed(InstanceId, u16, Box<Interruption>),
     RequestLost(InstanceId, u16),
     ReplyLost(InstanceId, u16),
     /// The caller stopped waiting (`within`).
@@ -47,6 +49,7 @@ impl Interruption {
             | Interruption::Killed(who, _)
             | Interruption::GaveUp(who, _)
             | Interruption::Failed(who, ..)
+            | Interruption::CalleeCrashed(who, ..)
             | Interruption::RequestLost(who, _)
             | Interruption::ReplyLost(who, _)
             | Interruption::NoAnswer(who, _) => who,
@@ -74,6 +77,9 @@ impl Interruption {
                     class => describe::error(class, language).to_owned(),
                 };
                 texts::why_step_failed(language, &error, &name(*step), &who)
+            }
+            Interruption::CalleeCrashed(_, step, crash) => {
+                texts::why_step_failed(language, &crash.clause(program, language), &name(*step), &who)
             }
             Interruption::RequestLost(_, step) => texts::why_request_lost(language, &name(*step), &who),
             Interruption::ReplyLost(_, step) => texts::why_reply_lost(language, &name(*step), &who),
@@ -108,10 +114,35 @@ impl TraceQuery<'_> {
             return Some(Interruption::NoAnswer(who, step));
         }
         match self.outcome(id)? {
-            StepOutcome::Failed(failure) => Some(Interruption::Failed(who, step, Rc::clone(failure))),
+            StepOutcome::Failed(failure) => Some(match self.crash_of_callee(id) {
+                Some(crash) => Interruption::CalleeCrashed(who, step, Box::new(crash)),
+                None => Interruption::Failed(who, step, Rc::clone(failure)),
+            }),
             StepOutcome::RequestLost { .. } => Some(Interruption::RequestLost(who, step)),
             StepOutcome::ReplyLost { .. } => Some(Interruption::ReplyLost(who, step)),
             StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held => None,
+        }
+    }
+
+    /// The crash that ended the work on a call, in the called service or in one that it called.
+    fn crash_of_callee(&self, call: EventId) -> Option<Interruption> {
+        let Request::CallService { service, .. } = self.request(call)? else {
+            return None;
+        };
+        let program = &self.trace.program;
+        let callee = &program.services.get(usize::from(*service))?.name;
+        let sent_at = self.event(call)?.sent_at;
+        let last = self.history.passes.iter().rev().find_map(|pass| {
+            let (PassOutcome::ProcessEnded(end) | PassOutcome::Failed(end)) = pass.end else {
+                return None;
+            };
+            let is_during = end < call && self.event(end)?.at >= sent_at;
+            (is_during && program.service_of(pass.instance)?.name == *callee).then_some(*pass.steps.last()?)
+        })?;
+        match self.interruption(last)?.0 {
+            Interruption::CalleeCrashed(.., crash) => Some(*crash),
+            crash @ (Interruption::Crashed(..) | Interruption::Killed(..)) => Some(crash),
+            _ => None,
         }
     }
 
