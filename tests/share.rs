@@ -36,7 +36,7 @@ fn a_comment_names_verdict_reason_crash_points_a_design_that_holds_and_the_link(
         "{tried}"
     );
     assert!(
-        tried.contains("What holds: “Outbox and inbox: sent twice, shipped once”, at all 14 crash points."),
+        tried.contains("A design that holds: “Outbox and inbox: sent twice, shipped once”, at all 14 crash points."),
         "{tried}"
     );
     assert!(
@@ -127,7 +127,7 @@ fn texts_of_a_scenario_cannot_break_out() {
 fn a_comment_on_an_own_scenario_names_its_repair() {
     let comment = out(&["tests/check/broken.crash", "--as", "markdown"]);
     assert!(
-        comment.contains("What would hold at every crash point: outbox"),
+        comment.contains("A repair that holds at every crash point: outbox"),
         "{comment}"
     );
 }

@@ -246,8 +246,13 @@ fn add(lines: &mut Vec<Line>, event: &Event, program: &Program, faults: &[Fault]
                 *text = format!("{text}, {name}");
                 return;
             }
-            let text = match said().rsplit_once(": ").filter(|_| is_failed) {
-                Some((_, reason)) => format!("{name}: {}", reason.split(" (").next().unwrap_or_default()),
+            let text = match said()
+                .split(" (")
+                .next()
+                .and_then(|said| said.rsplit_once(": "))
+                .filter(|_| is_failed)
+            {
+                Some((_, reason)) => format!("{name}: {reason}"),
                 None => name,
             };
             lines.push(Line::Arrow {

@@ -148,7 +148,7 @@ impl<'a> Article<'a> {
         html + "</section>\n"
     }
 
-    /// "What holds: “Outbox and inbox”, at all 14 crash points." with [`TITLE`] for the title.
+    /// "A design that holds: “Outbox and inbox”, at all 14 crash points." with [`TITLE`] for the title.
     fn what_holds(&self, better: Option<&PresetAnswer>) -> String {
         let (_, own_points) = self.preset.holding();
         match better {

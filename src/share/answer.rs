@@ -172,6 +172,16 @@ impl Answer {
         let hold = texts::crash_points_hold(language, &holding, &points);
         format!("{}.", [vec![hold], broken].concat().join(", "))
     }
+
+    /// Names the faults that strike beside each crash of the sweep, if there are any.
+    pub fn kept_faults(&self, language: Language) -> Option<String> {
+        let kept = crate::search::kept_in_sweeps(&self.faults());
+        let said: Vec<String> = kept
+            .iter()
+            .map(|fault| describe::fault(fault, &self.scenario.program, language))
+            .collect();
+        (!said.is_empty()).then(|| texts::share_faults_kept(language, &said.join("; ")))
+    }
 }
 
 impl HoldingDesign {

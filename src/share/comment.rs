@@ -49,6 +49,7 @@ impl Comment {
                 &points,
                 &answer.crashed_services(language),
             ));
+            tried.extend(answer.kept_faults(language));
         }
         if let Some(design) = holding {
             tried.push(texts::share_design_holds(language, &design.title, &design.points));

@@ -411,7 +411,6 @@ fn the_timeline_moves_the_play_head_of_all_designs() {
         .expect("the restart")
         .clone();
     update(&mut model, Command::MovePlayHead(PlayHead::after_event(last.event)));
-    let shown = shown(&model);
     let controls = view(&model).controls;
     // O1 is done when its shop is up again; the relays of the others have not begun.
     assert!(!controls.at_end);
