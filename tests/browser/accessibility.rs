@@ -105,7 +105,8 @@ fn the_help_is_searched_by_typing() {
     with_page(async |page| {
         page.open("").await;
         page.press("Help").await;
-        page.focus(".help-search").await;
+        page.wait_until("document.activeElement.matches('.help h2')").await;
+        page.keys(&["Tab"]).await;
         page.type_text("undo").await;
         page.becomes("document.activeElement.value", "undo").await;
         page.becomes("document.querySelector('.help-sign-bolt') === null", true)

@@ -233,6 +233,8 @@ fn the_whole_task_takes_at_most_25_keys() {
         page.becomes("document.activeElement.className", "picker-search").await;
         press(&["r", "e", "l", "a", "y", "Enter"]).await;
         page.becomes(SCENARIO, "O3").await;
+        page.wait_until("document.querySelector('[data-lane=Relay] .cell') && !document.querySelector('.marker')")
+            .await;
         page.becomes("document.activeElement.matches('[data-lane=Shop] .cell')", true)
             .await;
         // Crash the relay, and move the crash until the event is sent twice.
@@ -247,10 +249,13 @@ fn the_whole_task_takes_at_most_25_keys() {
             .await;
         press(&["Tab", "Enter"]).await;
         page.wait_until(&format!("{VERDICT}.startsWith('Healthy')")).await;
-        page.becomes(ON_MARKER, true).await;
+        // The button is gone, the focus is not.
+        page.becomes("document.activeElement.matches('.verdict *')", true).await;
         // Share.
-        press(&["Shift+F6", "Shift+F6", "Tab", "Tab", "Tab", "Enter"]).await;
-        page.wait_until("document.activeElement.matches('.sharing-choice')")
+        press(&["Shift+F6", "Tab", "Tab", "Tab", "Enter"]).await;
+        page.wait_until("document.activeElement.matches('dialog *')").await;
+        press(&["Tab"]).await;
+        page.becomes("document.activeElement.matches('.sharing-choice')", true)
             .await;
         press(&["Enter"]).await;
         assert!(keys <= 25, "{keys} keys");
