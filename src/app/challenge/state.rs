@@ -118,9 +118,13 @@ impl Attempt {
     /// Judges again if the text has changed, markers aside.
     fn judge(&mut self, text: &str, scenario: Option<&Rc<Scenario>>) {
         let judged = lines::without_markers(text);
-        // A refusal names a line, and markers move the lines.
-        let is_refused = matches!(self.grade, Grade::Altered(_));
-        if *judged == *self.judged && self.was_readable == scenario.is_some() && !is_refused {
+        if *judged == *self.judged && self.was_readable == scenario.is_some() {
+            // A refusal names a line, and markers move the lines.
+            if let Grade::Altered(known) = &mut self.grade
+                && let Some(moved) = altered(self.challenge.text, text, self.helper)
+            {
+                *known = moved;
+            }
             return;
         }
         self.forget_claim();
