@@ -45,16 +45,17 @@ wasm: tools-browser
 page: tools-page
 	$(WITH) trunk --offline=true build
 
+# `--all-features` here and below: each other set of features would compile the library again.
 browser: tools-browser page
-	$(WITH) cargo test -q --locked --features browser --test browser
+	$(WITH) cargo test -q --locked --all-features --test browser
 
 # Mermaid's own parser reads the diagrams that the program writes.
 diagrams: tools-diagrams
-	$(WITH) cargo test -q --locked --features mermaid --test mermaid
+	$(WITH) cargo test -q --locked --all-features --test mermaid
 
 # Starts its own servers on loopback with temporary data folders. Without a server, its tests are skipped with a message.
 conformance: tools-conformance
-	$(WITH) cargo test -q --locked --features conformance --test conformance -- $(CONFORMANCE)
+	$(WITH) cargo test -q --locked --all-features --test conformance -- $(CONFORMANCE)
 
 # Former name of `make conformance`.
 reality: conformance
@@ -79,7 +80,7 @@ bench: tools-browser tools-release
 	$(WITH) node tools/weigh.mjs $(BENCH) $(BENCH)/minimal
 	$(WITH) node tools/first-content.mjs $(BENCH)
 	$(WITH) node benches/loading.mjs $(BENCH)
-	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked --features browser --bench drag
+	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked --all-features --bench drag
 
 tools-rust:
 	@tools/setup rust
