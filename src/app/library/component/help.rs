@@ -110,7 +110,8 @@ pub fn Help(HelpProps { language, keys, ask }: &HelpProps) -> Html {
                     <div key={class}><dt><span class={format!("help-sign help-sign-{class}")}>{ sign }</span></dt><dd>{ meaning }</dd></div>
                 }) }
             </dl>
-            { for groups.map(|(group, keys)| html! {
+            // An element of its own: a changing number of siblings would replace the search field, and it would lose the focus.
+            <div>{ for groups.map(|(group, keys)| html! {
                 <div key={group}>
                     <h3>{ group }</h3>
                     <dl class="help-keys">
@@ -119,7 +120,7 @@ pub fn Help(HelpProps { language, keys, ask }: &HelpProps) -> Html {
                         }) }
                     </dl>
                 </div>
-            }) }
+            }) }</div>
             { manual(GUIDE, &words, &examples) }
             { manual(GRAMMAR, &words, &examples) }
         </dialog>
