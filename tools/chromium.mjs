@@ -1,7 +1,8 @@
 // Opens the files of a built page in Chromium, for the other scripts of this folder.
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
@@ -88,6 +89,7 @@ export async function withChromium(folder, work, { compresses = false } = {}) {
   } finally {
     if (chromium.browser.kill()) await once(chromium.browser, 'exit');
     server.close().closeAllConnections();
-    rmSync(profile, { recursive: true, force: true, maxRetries: 10 });
+    // Chromium's child processes may still write there. A temporary folder that stays must not fail the build.
+    await rm(profile, { recursive: true, force: true, maxRetries: 10 }).catch((error) => console.warn(error.message));
   }
 }
