@@ -97,9 +97,8 @@ fn positions_outside_the_timeline_snap_to_its_first_or_last_snap_point() {
     assert_eq!(marker(&view(&model)).now, 0);
 }
 
-/// The blocks left of a position, lane by lane, without lost requests: what the dragged marker strikes ends earlier than
-/// what the undisturbed run shows in its place, when the party takes long. Numbers of events do not count: a crash during a step is an
-/// event before what others do at the same time. Nor does a rollback, which comes later.
+/// Returns the blocks left of a position, lane by lane. Lost requests are left out, because a fault can end a slow request early.
+/// Event numbers are ignored, because a crash during a step shifts them. Rollbacks are ignored, because they come later.
 fn left_of(view: &View, position: HalfColumns) -> Vec<Vec<Block>> {
     let left = |lane: &Lane| {
         lane.blocks
