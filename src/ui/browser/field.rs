@@ -2,7 +2,7 @@
 //!
 //! The browser counts a text in UTF-16; everything else here counts bytes.
 
-use super::focus;
+use super::focus::focus;
 use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::{document, document_element, window};
 use std::ops::Range;

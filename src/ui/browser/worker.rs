@@ -21,7 +21,7 @@ impl Worker {
         let address = address().ok_or("the page does not know its own program")?;
         let options = WorkerOptions::new();
         options.set_type(WorkerType::Module);
-        let worker = web_sys::Worker::new_with_options(&address, &options).map_err(|error| words(&error))?;
+        let worker = web_sys::Worker::new_with_options(&address, &options).map_err(|error| error_text(&error))?;
         let listeners = [
             EventListener::new(&worker, "message", move |event| told(received(event))),
             EventListener::new(&worker, "error", move |event| {
@@ -64,7 +64,7 @@ fn address() -> Option<String> {
 }
 
 /// Error message of the browser.
-fn words(error: &JsValue) -> String {
+fn error_text(error: &JsValue) -> String {
     let message = js_sys::Reflect::get(error, &"message".into()).ok();
     message
         .and_then(|message| message.as_string())
