@@ -103,7 +103,7 @@ pub(super) enum AgendaEntry {
     },
     Renew(LeaseRenewal),
     /// An asynchronous publish reaches its broker (`result` is none), or its publisher confirm reaches the process.
-    Background {
+    AsyncPublish {
         number: u32,
         result: Option<super::async_publish::PublishResult>,
     },

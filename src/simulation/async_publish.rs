@@ -69,21 +69,21 @@ impl AsyncPublish {
 impl World {
     /// The message of an asynchronous publish, by its handle.
     pub(super) fn buffered_message(&self, number: u32) -> Option<Row> {
-        self.background.get(&number).map(|background| background.row.clone())
+        self.async_publishes.get(&number).map(|publish| publish.row.clone())
     }
 }
 
 impl Kernel<'_> {
     /// Buffers and sends a message. Returns its handle.
     pub(super) fn buffer(&mut self, id: TaskId, sent: &SentRequest, row: Row, delay: Millis) -> u32 {
-        let number = self.world.next_background;
-        self.world.next_background += 1;
+        let number = self.world.next_publish_handle;
+        self.world.next_publish_handle += 1;
         let Some(task) = self.world.tasks.get(&id) else {
             return number;
         };
         let (instance, cause) = (task.instance, task.last_event);
         let broker = self.destination(instance, sent.pc).map(|(to, _)| self.broker_of(to));
-        let background = AsyncPublish {
+        let publish = AsyncPublish {
             task: id,
             instance,
             life: self.world.instance(instance).life,
@@ -97,11 +97,11 @@ impl Kernel<'_> {
             cause,
             stage: PublishStage::InFlight,
         };
-        self.world.background.insert_mut(number, background);
+        self.world.async_publishes.insert_mut(number, publish);
         let arrives = self.world.now.saturating_add(TRAVEL).saturating_add(delay);
         self.world
             .agenda
-            .add(arrives, AgendaEntry::Background { number, result: None });
+            .add(arrives, AgendaEntry::AsyncPublish { number, result: None });
         number
     }
 
@@ -116,8 +116,8 @@ impl Kernel<'_> {
             line: sent.line,
         };
         let event = self.record_for(instance, cause, kind);
-        if let Some(background) = self.world.background.get_mut(&number) {
-            background.cause = Some(event);
+        if let Some(publish) = self.world.async_publishes.get_mut(&number) {
+            publish.cause = Some(event);
         }
         self.set_task_event(id, event);
         if let Some(sent) = self.world.tasks.get_mut(&id).and_then(|task| task.request.as_mut()) {
@@ -127,28 +127,28 @@ impl Kernel<'_> {
     }
 
     /// The request reaches its broker, or the publisher confirm reaches the process.
-    pub(super) fn background(&mut self, number: u32, result: Option<PublishResult>) {
+    pub(super) fn advance_async_publish(&mut self, number: u32, result: Option<PublishResult>) {
         match result {
-            None => self.background_arrives(number),
-            Some(result) => self.background_result(number, result),
+            None => self.async_publish_arrives(number),
+            Some(result) => self.async_publish_result(number, result),
         }
     }
 
-    fn background_arrives(&mut self, number: u32) {
-        let Some(background) = self.world.background.get(&number) else {
+    fn async_publish_arrives(&mut self, number: u32) {
+        let Some(publish) = self.world.async_publishes.get(&number) else {
             return;
         };
-        if background.stage != PublishStage::InFlight {
+        if publish.stage != PublishStage::InFlight {
             return;
         }
-        let (id, instance) = (background.task, background.instance);
-        let (row, transaction, sent_at) = (background.row.clone(), background.transaction, background.sent_at);
+        let (id, instance) = (publish.task, publish.instance);
+        let (row, transaction, sent_at) = (publish.row.clone(), publish.transaction, publish.sent_at);
         let step = StepId {
             instance,
-            step: background.step,
-            visit: background.visit,
+            step: publish.step,
+            visit: publish.visit,
         };
-        let Some((to, after)) = self.destination(instance, background.pc) else {
+        let Some((to, after)) = self.destination(instance, publish.pc) else {
             return;
         };
         let broker = self.broker_of(to);
@@ -156,14 +156,14 @@ impl Kernel<'_> {
         let now = self.world.now;
         match self.arrival(Some(step), instance, party, sent_at) {
             Arrival::Lost { fault, broken } => {
-                return self.background_lost(number, StepOutcome::RequestLost { fault }, None, broken);
+                return self.async_publish_lost(number, StepOutcome::RequestLost { fault }, None, broken);
             }
-            Arrival::Failed { failure, at } => return self.background_failed(number, failure, at),
+            Arrival::Failed { failure, at } => return self.async_publish_failed(number, failure, at),
             Arrival::Arrived => {}
         }
         if transaction != self.world.broker.transaction(broker, id) && transaction.is_some() {
             let failure = Failure::new(ErrorClass::Refused, "its transaction has ended");
-            return self.background_failed(number, failure, now + TRAVEL);
+            return self.async_publish_failed(number, failure, now + TRAVEL);
         }
         let mut events = Vec::new();
         let within = transaction.map(|_| id);
@@ -172,7 +172,7 @@ impl Kernel<'_> {
         let event = match (&answer, lost) {
             (_, Some(fault)) => {
                 self.note_strike(fault, self.world.events);
-                self.background_lost(
+                self.async_publish_lost(
                     number,
                     StepOutcome::ReplyLost { fault },
                     message.filter(|_| !held),
@@ -182,63 +182,63 @@ impl Kernel<'_> {
             }
             (Err(failure), None) => {
                 let outcome = StepOutcome::Failed(Rc::new(failure.clone()));
-                self.background_completed(number, outcome, message, Some((answer.map(|_| ()), now + TRAVEL)))
+                self.async_publish_completed(number, outcome, message, Some((answer.map(|_| ()), now + TRAVEL)))
             }
             (Ok(_), None) => {
                 let outcome = if held { StepOutcome::Held } else { StepOutcome::Ok };
-                self.background_completed(number, outcome, message, Some((Ok(()), now + TRAVEL)))
+                self.async_publish_completed(number, outcome, message, Some((Ok(()), now + TRAVEL)))
             }
         };
         self.process_broker_events(events, Some(event));
     }
 
-    fn background_failed(&mut self, number: u32, failure: Failure, at: Millis) {
+    fn async_publish_failed(&mut self, number: u32, failure: Failure, at: Millis) {
         let outcome = StepOutcome::Failed(Rc::new(failure.clone()));
-        self.background_completed(number, outcome, None, Some((Err(failure), at)));
+        self.async_publish_completed(number, outcome, None, Some((Err(failure), at)));
     }
 
     /// The reply is lost. With `broken` the connection to that party ends as well.
-    fn background_lost(
+    fn async_publish_lost(
         &mut self,
         number: u32,
         outcome: StepOutcome,
         message: Option<(u16, u32)>,
         broken: Option<Party>,
     ) {
-        let Some(background) = self.world.background.get(&number) else {
+        let Some(publish) = self.world.async_publishes.get(&number) else {
             return;
         };
-        let (task, sent_at) = (background.task, background.sent_at);
+        let (task, sent_at) = (publish.task, publish.sent_at);
         let timeout = Failure::new(ErrorClass::Timeout, "no answer");
         let at = self.timeout_at(sent_at);
-        self.background_completed(number, outcome, message, Some((Err(timeout), at)));
+        self.async_publish_completed(number, outcome, message, Some((Err(timeout), at)));
         if self.world.tasks.get(&task).is_some() {
             self.break_connection(task, broken);
         }
     }
 
     /// Records the request's event and schedules the result for the process.
-    fn background_completed(
+    fn async_publish_completed(
         &mut self,
         number: u32,
         outcome: StepOutcome,
         message: Option<(u16, u32)>,
         result: Option<(PublishResult, Millis)>,
     ) -> EventId {
-        let Some(background) = self.world.background.get(&number).cloned() else {
+        let Some(publish) = self.world.async_publishes.get(&number).cloned() else {
             return self.stamp_of_last().event;
         };
-        let orphan = self.world.instance(background.instance).life != background.life;
+        let orphan = self.world.instance(publish.instance).life != publish.life;
         let event = self.record_event(Event {
             at: self.world.now,
-            sent_at: background.sent_at,
+            sent_at: publish.sent_at,
             replied_at: None,
-            cause: background.cause,
-            instance: Some(background.instance),
+            cause: publish.cause,
+            instance: Some(publish.instance),
             kind: EventKind::Step {
-                step: background.step,
-                visit: background.visit,
-                line: background.line,
+                step: publish.step,
+                visit: publish.visit,
+                line: publish.line,
                 outcome,
                 message,
                 orphan,
@@ -246,31 +246,31 @@ impl Kernel<'_> {
         });
         match result.filter(|_| !orphan) {
             Some((result, at)) => {
-                self.set_instance_event(background.instance, event);
-                if let Some(background) = self.world.background.get_mut(&number) {
-                    background.stage = PublishStage::Completed(event);
+                self.set_instance_event(publish.instance, event);
+                if let Some(publish) = self.world.async_publishes.get_mut(&number) {
+                    publish.stage = PublishStage::Completed(event);
                 }
                 let result = Some(result);
-                self.world.agenda.add(at, AgendaEntry::Background { number, result });
+                self.world.agenda.add(at, AgendaEntry::AsyncPublish { number, result });
             }
             None => {
-                self.world.background.remove_mut(&number);
+                self.world.async_publishes.remove_mut(&number);
             }
         }
         event
     }
 
     /// The process receives the result; tasks that wait in `confirm` continue.
-    fn background_result(&mut self, number: u32, result: PublishResult) {
-        let Some(background) = self.world.background.get_mut(&number) else {
+    fn async_publish_result(&mut self, number: u32, result: PublishResult) {
+        let Some(publish) = self.world.async_publishes.get_mut(&number) else {
             return;
         };
-        let PublishStage::Completed(event) = background.stage else {
+        let PublishStage::Completed(event) = publish.stage else {
             return;
         };
         let answered = !matches!(&result, Err(failure) if failure.class == ErrorClass::Timeout);
-        let instance = background.instance;
-        background.stage = PublishStage::ResultKnown(event, result);
+        let instance = publish.instance;
+        publish.stage = PublishStage::ResultKnown(event, result);
         if answered {
             self.recorder.replied(event, self.world.now);
         }
@@ -302,8 +302,8 @@ impl Kernel<'_> {
             }
         };
         let instance = self.world.instance_of(id);
-        match self.world.background.get(&number) {
-            Some(background) if Some(background.instance) == instance => Ok(number),
+        match self.world.async_publishes.get(&number) {
+            Some(publish) if Some(publish.instance) == instance => Ok(number),
             _ => {
                 let detail = format!("publish {number} was sent by another process, or in an earlier life of this one");
                 Err(Failure::new(ErrorClass::Error, detail))
@@ -313,7 +313,7 @@ impl Kernel<'_> {
 
     /// True if `confirm` need not wait. With `within` it waits for the broker, not for the client's usual timeout.
     pub(super) fn has_result(&self, number: u32, within: Option<ReplyTimeout>) -> bool {
-        let stage = self.world.background.get(&number).map(|background| &background.stage);
+        let stage = self.world.async_publishes.get(&number).map(|publish| &publish.stage);
         match stage {
             Some(PublishStage::ResultKnown(_, Err(failure))) => {
                 within.is_none() || failure.class != ErrorClass::Timeout
@@ -327,9 +327,9 @@ impl Kernel<'_> {
     pub(super) fn confirmed(&mut self, id: TaskId, number: u32) {
         let stage = self
             .world
-            .background
+            .async_publishes
             .get(&number)
-            .map(|background| background.stage.clone());
+            .map(|publish| publish.stage.clone());
         let Some(PublishStage::ResultKnown(event, result)) = stage else {
             return;
         };
@@ -341,18 +341,18 @@ impl Kernel<'_> {
 
     /// The process has ended: its requests still arrive, their results are lost.
     pub(super) fn forget_results(&mut self, instance: InstanceId) {
-        let all = self.world.background.iter();
+        let all = self.world.async_publishes.iter();
         let over = all.filter(|(_, b)| b.instance == instance && b.stage != PublishStage::InFlight);
         let over: Vec<u32> = over.map(|(number, _)| *number).collect();
         for number in over {
-            self.world.background.remove_mut(&number);
+            self.world.async_publishes.remove_mut(&number);
         }
     }
 
     /// A party went down: publishes in flight to it time out.
-    pub(super) fn abandon_background(&mut self, party: Party) {
-        let all = self.world.background.iter();
-        let in_flight = all.filter(|(_, background)| background.stage == PublishStage::InFlight);
+    pub(super) fn abandon_async_publishes(&mut self, party: Party) {
+        let all = self.world.async_publishes.iter();
+        let in_flight = all.filter(|(_, publish)| publish.stage == PublishStage::InFlight);
         let in_flight: Vec<(u32, InstanceId, u32, Millis)> = in_flight
             .map(|(number, b)| (*number, b.instance, b.pc, b.sent_at))
             .collect();
@@ -362,7 +362,7 @@ impl Kernel<'_> {
                 .map(|(to, _)| Party::Broker(self.broker_of(to)));
             if to == Some(party) {
                 let at = self.timeout_at(sent_at);
-                self.background_failed(number, Failure::new(ErrorClass::Timeout, "the party went down"), at);
+                self.async_publish_failed(number, Failure::new(ErrorClass::Timeout, "the party went down"), at);
             }
         }
     }

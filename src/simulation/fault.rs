@@ -434,7 +434,7 @@ impl Kernel<'_> {
         for task in self.world.tasks_where(|task| self.is_with(task, party)) {
             self.abandon(task);
         }
-        self.abandon_background(party);
+        self.abandon_async_publishes(party);
     }
 
     /// Connection-bound messages that receivers have fetched and not begun are with the broker again, if it stores them.

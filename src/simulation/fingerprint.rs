@@ -53,7 +53,7 @@ impl World {
             origin: self.coming_at().unwrap_or(self.now),
             sessions,
             deliveries,
-            handles: self.next_background,
+            handles: self.next_publish_handle,
         }
     }
 
@@ -195,7 +195,7 @@ impl World {
                 hash_session_into(print, 18, *receiver);
                 print.number(*queue);
             }
-            AgendaEntry::Background { number, result } => {
+            AgendaEntry::AsyncPublish { number, result } => {
                 print.number(19u8);
                 print.handle(*number);
                 print.shown(result);
@@ -249,9 +249,9 @@ impl World {
             print.text(prefix);
             print.integer(*number);
         }
-        for (number, background) in self.background.iter() {
+        for (number, publish) in self.async_publishes.iter() {
             print.handle(*number);
-            background.hash_into(self.instance(background.instance), print);
+            publish.hash_into(self.instance(publish.instance), print);
         }
     }
 

@@ -45,8 +45,8 @@ pub struct World {
     /// Counters of `fresh(prefix)`.
     pub(super) fresh: RedBlackTreeMap<Rc<str>, i64>,
     /// Asynchronous publishes in flight and their publisher confirms, by handle.
-    pub(super) background: RedBlackTreeMap<u32, AsyncPublish>,
-    pub(super) next_background: u32,
+    pub(super) async_publishes: RedBlackTreeMap<u32, AsyncPublish>,
+    pub(super) next_publish_handle: u32,
     /// Followers that wait for the next commit.
     pub(super) followers: Vector<TaskId>,
     /// Receivers and followers whose party is unreachable. They ask again when one comes back.

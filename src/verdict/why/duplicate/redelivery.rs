@@ -59,7 +59,7 @@ struct EndedDelivery<'a, 's> {
     until: EventId,
 }
 
-type Found = Option<(Repetition, EventId)>;
+type RedeliveryCause = Option<(Repetition, EventId)>;
 
 impl EndedDelivery<'_, '_> {
     fn is_acked(&self) -> bool {
@@ -67,7 +67,7 @@ impl EndedDelivery<'_, '_> {
     }
 
     /// The process crashed or stopped before the acknowledgement, which can be in a later pass.
-    fn process_ended(&self) -> Found {
+    fn process_ended(&self) -> RedeliveryCause {
         let end = self
             .trace
             .process_end(self.who, self.one, self.until.saturating_add(1))?;
@@ -78,7 +78,7 @@ impl EndedDelivery<'_, '_> {
         }
     }
 
-    fn acknowledgement_lost(&self) -> Found {
+    fn acknowledgement_lost(&self) -> RedeliveryCause {
         let lost = |id: &&EventId| {
             self.trace.is_ack(**id)
                 && matches!(
@@ -90,13 +90,13 @@ impl EndedDelivery<'_, '_> {
         Some((Repetition::AckLost(self.who), *ack))
     }
 
-    fn failed(&self) -> Found {
+    fn failed(&self) -> RedeliveryCause {
         let (failure, at) = self.trace.interruption(self.one).filter(|(_, at)| *at <= self.until)?;
         Some((Repetition::Redelivered(failure), at))
     }
 
     /// `nack`, and the failure or look-up before it.
-    fn returned(&self) -> Found {
+    fn returned(&self) -> RedeliveryCause {
         let nack = *self
             .pass
             .iter()
@@ -110,7 +110,7 @@ impl EndedDelivery<'_, '_> {
     }
 
     /// An outage of the broker ends connections, and so deliveries without a lease.
-    fn party_down(&self) -> Found {
+    fn party_down(&self) -> RedeliveryCause {
         let broker = Party::Broker(self.trace.program.queues.get(usize::from(self.message.0))?.broker);
         let until = self.until.saturating_add(1);
         let mut between = self.trace.between(self.one, until);
@@ -119,7 +119,7 @@ impl EndedDelivery<'_, '_> {
     }
 
     /// A frozen process keeps its lease or its partitions only for a time.
-    fn frozen(&self) -> Found {
+    fn frozen(&self) -> RedeliveryCause {
         let mut between = self.trace.between(self.one, self.until);
         let pause = between
             .find(|(_, event)| event.instance == Some(self.who) && matches!(event.kind, EventKind::Pause { .. }))?;
@@ -130,7 +130,7 @@ impl EndedDelivery<'_, '_> {
         Some((reason, pause.0))
     }
 
-    fn disconnected(&self) -> Found {
+    fn disconnected(&self) -> RedeliveryCause {
         let mut between = self.trace.between(self.one, self.until.saturating_add(1));
         let (id, _) = between.find(|(_, event)| {
             event.instance == Some(self.who) && matches!(event.kind, EventKind::Disconnected { .. })
@@ -138,7 +138,7 @@ impl EndedDelivery<'_, '_> {
         Some((Repetition::Disconnected(self.who), id))
     }
 
-    fn lease_expired(&self) -> Found {
+    fn lease_expired(&self) -> RedeliveryCause {
         let expired = self.released?;
         let at = self.trace.event(expired)?.at;
         let next = self.pass.iter().copied().find(|id| *id > expired);
