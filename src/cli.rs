@@ -62,7 +62,7 @@ pub fn main(arguments: impl Iterator<Item = String>) -> ExitCode {
         Err(CliError::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
         Err(CliError::Output(error)) => print_error(&error.to_string()),
         Err(CliError::Input(message)) => print_error(&message),
-        Err(CliError::Usage(message)) => print_error(&format!("{message}\n\n{}", arguments::USAGE)),
+        Err(CliError::Usage(message)) => print_error(&format!("{message}\n\n{}", arguments::usage())),
     }
 }
 
@@ -88,7 +88,7 @@ fn repair(text: &str, scenario: &Scenario) -> Option<Repair> {
 /// Returns the exit status.
 fn execute(command: &Command, out: &mut impl Write) -> Result<u8, CliError> {
     match command {
-        Command::Help => writeln!(out, "{}", arguments::USAGE)
+        Command::Help => writeln!(out, "{}", arguments::usage())
             .map(|()| 0)
             .map_err(CliError::from),
         Command::List => output::list(out).map(|()| 0).map_err(CliError::from),

@@ -7,6 +7,7 @@ mod fault;
 mod lookup;
 mod missing_site;
 pub mod product;
+mod promise;
 
 use crate::expression::{ErrorClass, Expr, Slot};
 use crate::sql::{DatabaseSchema, Select, Statement, TableSchema};
@@ -20,6 +21,9 @@ pub use fault::{
 };
 pub use lookup::{InstanceId, Party, StepId};
 pub use missing_site::MissingSite;
+pub use promise::{
+    CAUSE, EFFECT, EffectCount, OWN, Promise, PromiseKind, PromiseScope, Relation, RowSet, Sentence, SentencePart,
+};
 
 /// A parsed scenario text.
 #[derive(Clone, Debug, PartialEq)]
@@ -483,111 +487,6 @@ pub enum TransactionAction {
 pub enum Destination {
     Queue(u16),
     Topic(u16),
-}
-
-// --- Promises ---------------------------------------------------------------------------------------------------
-
-/// In promises: local with the effect's row.
-pub const EFFECT: Slot = 0;
-/// In promises: local with the cause's row.
-pub const CAUSE: Slot = 1;
-/// In a set's `where`, in `in order of` and `per`: local with the set's own row (bare columns).
-pub const OWN: Slot = 2;
-
-#[derive(Clone, Debug, PartialEq)]
-pub struct Promise {
-    pub line: u32,
-    pub kind: PromiseKind,
-    /// `unless SET`: a cause or row with a partner here at the end is excused. In the conditions, `CAUSE` is that cause or row.
-    pub unless: Vec<RowSet>,
-    /// The scenario's own sentences for kept and broken promises; general ones replace those that are missing.
-    pub sentences: Vec<Sentence>,
-}
-
-/// `lost en "Order {cause.id} is paid, nothing is shipped."` below a promise.
-#[derive(Clone, Debug, PartialEq)]
-pub struct Sentence {
-    /// None: `healthy`.
-    pub kind: Option<FindingKind>,
-    /// Language code.
-    pub language: Name,
-    pub parts: Vec<SentencePart>,
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub enum SentencePart {
-    Text(Rc<str>),
-    /// `{cause.id}`: can use those of [`EFFECT`], [`CAUSE`] and [`OWN`] that the promise has.
-    Value(Expr),
-}
-
-#[derive(Clone, Debug, PartialEq)]
-pub enum PromiseKind {
-    /// `one effects for each causes matching … waiting in …`.
-    Each {
-        count: EffectCount,
-        effect: RowSet,
-        cause: RowSet,
-        matching: Expr,
-        waiting: Vec<RowSet>,
-    },
-    InOrder {
-        set: RowSet,
-        of: Expr,
-        per: Option<Expr>,
-    },
-    No(RowSet),
-    AtMost(i64, RowSet),
-    /// `promise value (select …) = expr`, on committed rows at the end.
-    Value {
-        database: u16,
-        select: Rc<Select>,
-        equals: Expr,
-    },
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum EffectCount {
-    One,
-    AtMostOne,
-    AtLeastOne,
-}
-
-/// A set of rows in a promise.
-#[derive(Clone, Debug, PartialEq)]
-pub struct RowSet {
-    pub relation: Relation,
-    pub filter: Option<Expr>,
-}
-
-/// Source of the rows of a set.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Relation {
-    Table {
-        database: u16,
-        table: u16,
-    },
-    /// Every committed insert, update and delete after the initial rows: the columns (new values; the old ones of a delete), and
-    /// `change` = 'insert' | 'update' | 'delete'.
-    Changes {
-        database: u16,
-        table: u16,
-    },
-    Queue(u16),
-    /// Messages dead-lettered from this queue.
-    Dead(u16),
-    Outside(u16),
-}
-
-impl Relation {
-    /// The relation that has the facts of this one.
-    pub fn source(self) -> Relation {
-        match self {
-            Relation::Changes { database, table } => Relation::Table { database, table },
-            Relation::Dead(queue) => Relation::Queue(queue),
-            Relation::Table { .. } | Relation::Queue(_) | Relation::Outside(_) => self,
-        }
-    }
 }
 
 /// Kinds of findings, worst first.

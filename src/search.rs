@@ -3,7 +3,7 @@
 //! An answer covers every combination of the chosen kinds up to its size, at every place where such a fault can strike in a run with
 //! the others. A search can be paused and continued at any time.
 
-use crate::program::{Fault, FaultLocation, FindingKind, Promise, PromiseKind, Relation, Scenario};
+use crate::program::{Fault, FaultLocation, FindingKind, Promise, PromiseScope, Relation, Scenario};
 use crate::simulation::trace::Ended;
 use crate::simulation::{ExplorationControl, ExplorationPlan, ExploredSet, Explorer, World};
 use crate::verdict::{Finding, OtherRuns, Verdict, conclude};
@@ -322,11 +322,11 @@ fn explorer(scenario: &Scenario, query: &SearchQuery) -> Explorer<JudgedEnd> {
 
 /// Returns the relations whose facts each promise compares, for [`ExplorationPlan::compared`].
 pub fn compared(scenario: &Scenario) -> Vec<Vec<Relation>> {
-    let relations = |promise: &Promise| match &promise.kind {
-        PromiseKind::Each { effect, cause, .. } => vec![effect.relation, cause.relation],
-        PromiseKind::InOrder { set, .. } => vec![set.relation],
+    let relations = |promise: &Promise| match promise.scope() {
+        PromiseScope::Pairs { effect, cause, .. } => vec![effect.relation, cause.relation],
+        PromiseScope::History(set) => vec![set.relation],
         // These depend on the state at the end, not on the order of facts.
-        PromiseKind::No(_) | PromiseKind::AtMost(..) | PromiseKind::Value { .. } => Vec::new(),
+        PromiseScope::End(_) | PromiseScope::Query { .. } => Vec::new(),
     };
     scenario.promises.iter().map(relations).collect()
 }

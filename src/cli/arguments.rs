@@ -7,9 +7,18 @@ use super::publishing::PagesOptions;
 use super::sharing::ShareOptions;
 use crate::search::{FAULTS_MAX, FaultFilter};
 use crate::simulation::EVENTS_MAX;
+use crate::texts::Language;
 use std::fmt;
 
-pub(super) const USAGE: &str = "\
+pub(super) fn usage() -> String {
+    let languages = Language::ALL.map(Language::code).join("|");
+    let kinds: Vec<String> = FaultFilter::all().iter().map(FaultFilter::name).collect();
+    USAGE
+        .replace("{languages}", &languages)
+        .replace("{kinds}", &kinds.join(", "))
+}
+
+const USAGE: &str = "\
 usage: crashpoint COMMAND
 
   list                          list the presets: id, title
@@ -20,7 +29,7 @@ usage: crashpoint COMMAND
   text  FILE|ID|LINK            print the scenario text
   check PATH... [--format text|markdown|json|junit|sarif] [--baseline FILE]
                                 run every crash point of the scenarios in files and folders, and print what is new
-  share FILE|ID|LINK [OTHER]... --as markdown|svg|mermaid|json [--run] [--language en|de] [--theme light|dark] [--url ADDRESS]
+  share FILE|ID|LINK [OTHER]... --as markdown|svg|mermaid|json [--run] [--language {languages}] [--theme light|dark] [--url ADDRESS]
                                 print the result as a comment, a picture, a sequence diagram (of the design, or with
                                 --run of the run) or JSON; OTHER: further designs to recommend
   import FILE [--diagram N] [--answer QUESTION=ANSWER]... [--keep-values]
@@ -29,8 +38,8 @@ usage: crashpoint COMMAND
   pages FOLDER [--url ADDRESS]  write a plain page for every question and preset into the folder of the built page
 
   --json                        print the report as JSON
-  --kinds KIND,KIND...          kinds of faults in a sweep (default crash): crash, crash-during, crash-never, stop, pause,
-                                lose-request, lose-reply, refuse, delay, down, cut; all (without crash-never)
+  --kinds KIND,KIND...          kinds of faults in a sweep (default crash), or all (without crash-never):
+                                {kinds}
   --faults N                    search for the smallest combination of up to N faults (1 to 3) that breaks a promise
   --orders                      also search every order of simultaneous events
   --events N                    stop a run at this limit of events (default 1000000)

@@ -123,8 +123,8 @@ impl<'t> Cursor<'t> {
         let mut at = self.at;
         for word in words.split(' ') {
             debug_assert!(
-                keywords::KEYWORDS.binary_search(&word).is_ok(),
-                "`{word}` is not in the list of keywords"
+                keywords::all().binary_search(&word).is_ok(),
+                "`{word}` is missing in grammar.md"
             );
             if !self.tokens.get(at).is_some_and(|token| token.is_word(word)) {
                 self.expect(Expected::Word(words));

@@ -1,227 +1,31 @@
 //! Keywords of the language. The parser accepts no others, and the reference explains each of them.
 
-/// All keywords, sorted.
-pub const KEYWORDS: [&str; 219] = [
-    "aborted",
-    "about",
-    "accepted",
-    "ack",
-    "after",
-    "all",
-    "always",
-    "and",
-    "any",
-    "append",
-    "array",
-    "as",
-    "asc",
-    "async",
-    "at",
-    "attempts",
-    "before",
-    "begin",
-    "between",
-    "bigint",
-    "bigserial",
-    "blocked",
-    "bool",
-    "boolean",
-    "break",
-    "broker",
-    "by",
-    "call",
-    "capacity",
-    "case",
-    "cast",
-    "check",
-    "closes",
-    "commit",
-    "committed",
-    "confirm",
-    "confirmed",
-    "conflict",
-    "constraint",
-    "crash",
-    "create",
-    "cross",
-    "cut",
-    "database",
-    "dead",
-    "deadlock",
-    "dedupe",
-    "default",
-    "delay",
-    "delete",
-    "desc",
-    "distinct",
-    "do",
-    "done",
-    "down",
-    "drop",
-    "duplicate",
-    "during",
-    "each",
-    "else",
-    "end",
-    "enum",
-    "epoch",
-    "error",
-    "every",
-    "exists",
-    "exit",
-    "expect",
-    "expires",
-    "extend",
-    "extract",
-    "fail",
-    "false",
-    "first",
-    "follow",
-    "for",
-    "forever",
-    "from",
-    "generated",
-    "grace",
-    "group",
-    "grouped",
-    "growth",
-    "handle",
-    "healthy",
-    "identity",
-    "if",
-    "ignored",
-    "ilike",
-    "in",
-    "index",
-    "inner",
-    "insert",
-    "int",
-    "integer",
-    "interval",
-    "into",
-    "is",
-    "isolation",
-    "join",
-    "keep",
-    "key",
-    "last",
-    "lease",
-    "least",
-    "left",
-    "lettered",
-    "level",
-    "like",
-    "limit",
-    "locked",
-    "lose",
-    "lost",
-    "matching",
-    "materialized",
-    "memory",
-    "most",
-    "nack",
-    "never",
-    "no",
-    "not",
-    "nothing",
-    "nowait",
-    "null",
-    "nulls",
-    "of",
-    "offset",
-    "on",
-    "once",
-    "one",
-    "or",
-    "order",
-    "out",
-    "outer",
-    "outside",
-    "over",
-    "partition",
-    "partitions",
-    "pattern",
-    "pause",
-    "per",
-    "phantom",
-    "prefetch",
-    "prepare",
-    "prepared",
-    "primary",
-    "promise",
-    "publish",
-    "queue",
-    "queued",
-    "read",
-    "receive",
-    "redrive",
-    "refuse",
-    "refused",
-    "repeat",
-    "repeatable",
-    "reply",
-    "report",
-    "request",
-    "restart",
-    "return",
-    "returning",
-    "rollback",
-    "row",
-    "savepoint",
-    "scenario",
-    "select",
-    "self",
-    "serial",
-    "serializable",
-    "serialization",
-    "service",
-    "set",
-    "share",
-    "skip",
-    "sleep",
-    "stale",
-    "start",
-    "steals",
-    "stop",
-    "stuck",
-    "system",
-    "table",
-    "takes",
-    "text",
-    "then",
-    "time",
-    "timeout",
-    "times",
-    "timestamp",
-    "timestamptz",
-    "title",
-    "to",
-    "topic",
-    "transaction",
-    "true",
-    "try",
-    "type",
-    "unique",
-    "unless",
-    "unreachable",
-    "unroutable",
-    "until",
-    "update",
-    "using",
-    "value",
-    "values",
-    "variants",
-    "volatile",
-    "waiting",
-    "when",
-    "where",
-    "while",
-    "with",
-    "within",
-    "wrong",
-    "x",
-    "zone",
-];
+use super::GRAMMAR;
+use crate::sorting::Sorting;
+use std::sync::LazyLock;
+
+/// Words of SQL in the grammar that are ordinary names everywhere else.
+const CONTEXTUAL: [&str; 2] = ["recursive", "union"];
+
+/// Returns all keywords, sorted: the quoted words of the grammar in the reference.
+pub fn all() -> &'static [&'static str] {
+    static ALL: LazyLock<Vec<&str>> = LazyLock::new(|| {
+        let is_grammar = |fence: &&str| fence.split_whitespace().take(2).eq(["text", "file"]);
+        let quoted = GRAMMAR
+            .split("```")
+            .find(is_grammar)
+            .unwrap_or_default()
+            .split('"')
+            .skip(1)
+            .step_by(2);
+        let mut words: Vec<&str> = quoted.flat_map(|words| words.split(' ')).collect();
+        words.retain(|word| !CONTEXTUAL.contains(word));
+        words.arrange();
+        words.dedup();
+        words
+    });
+    &ALL
+}
 
 /// Keywords that cannot be names, because they end an expression or a list of names.
 pub const RESERVED: [&str; 28] = [
@@ -231,7 +35,7 @@ pub const RESERVED: [&str; 28] = [
 
 /// True for a keyword, ignoring case.
 pub fn is_keyword(word: &str) -> bool {
-    contains(&KEYWORDS, word)
+    contains(all(), word)
 }
 
 /// True for a word that cannot be a name, ignoring case.
@@ -248,8 +52,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn lists_are_sorted_and_reserved_words_are_keywords() {
-        assert!(KEYWORDS.is_sorted());
+    fn reserved_words_are_sorted_keywords() {
         assert!(RESERVED.is_sorted());
         assert!(RESERVED.iter().all(|word| is_keyword(word)));
     }

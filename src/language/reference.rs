@@ -85,7 +85,7 @@ fn declaration<'t>(text: &'t str, name: &str) -> Option<&'t str> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::language::keywords::KEYWORDS;
+    use crate::language::keywords;
 
     /// The help on `word` in a line.
     fn help(line: &str, word: &str) -> String {
@@ -94,7 +94,7 @@ mod tests {
 
     #[test]
     fn every_keyword_is_explained() {
-        let missing = KEYWORDS
+        let missing = keywords::all()
             .iter()
             .filter(|word| entry(word, word).or_else(|| rule(word)).is_none());
         assert_eq!(missing.collect::<Vec<_>>(), [&""; 0]);

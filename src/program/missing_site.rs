@@ -28,12 +28,7 @@ impl Program {
         if let Some(missing) = processes.find_map(|process| self.missing_process(&process)) {
             return missing;
         }
-        let parties = match fault {
-            Fault::Down(party, ..) => vec![party],
-            Fault::Cut(one, other, ..) => vec![one, other],
-            _ => Vec::new(),
-        };
-        let unknown = parties.into_iter().find(|party| self.party(party).is_none());
+        let unknown = fault.parties().into_iter().find(|party| self.party(party).is_none());
         unknown.map_or(MissingSite::NotReached, |party| MissingSite::NoParty(party.clone()))
     }
 

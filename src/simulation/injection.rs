@@ -88,11 +88,11 @@ impl FaultFilter {
     pub fn of(fault: &Fault) -> Option<FaultFilter> {
         let location = fault.location();
         let step = location.step()?;
-        let party = match fault {
-            Fault::Down(party, ..) => Some(party.clone()),
-            Fault::Cut(one, other, ..) if *one == step.service => Some(other.clone()),
-            Fault::Cut(one, ..) => Some(one.clone()),
-            _ => None,
+        // Of two parties, one is the service of the step.
+        let party = match fault.parties()[..] {
+            [own, other] if *own == step.service => Some(other.clone()),
+            [party, ..] => Some(party.clone()),
+            [] => None,
         };
         let site = match fault.side() {
             Some(Side::During) => InjectionSite::InFlight,

@@ -2,7 +2,7 @@
 
 use super::items::{at_end, in_set, items_ever};
 use super::{CheckContext, each};
-use crate::program::{PromiseKind, Relation, Scenario};
+use crate::program::{PromiseScope, Relation, Scenario};
 use crate::simulation::World;
 
 /// Rows, messages or calls that a promise speaks of.
@@ -26,8 +26,8 @@ pub enum PromiseCount {
 /// Returns the numbers of all promises, in their order.
 pub(super) fn counts<'a>(scenario: &'a Scenario, world: &'a World) -> impl Iterator<Item = PromiseCount> + 'a {
     let context = CheckContext::new(scenario, world);
-    let count = move |kind: &PromiseKind| match kind {
-        PromiseKind::Each { effect, cause, .. } => {
+    let count = move |scope: PromiseScope<'_>| match scope {
+        PromiseScope::Pairs { effect, cause, .. } => {
             let (causes, effects) = each::count(&context, effect, cause);
             PromiseCount::Each {
                 causes,
@@ -36,15 +36,15 @@ pub(super) fn counts<'a>(scenario: &'a Scenario, world: &'a World) -> impl Itera
                 effect: effect.relation,
             }
         }
-        PromiseKind::InOrder { set, .. } => PromiseCount::InOrder {
+        PromiseScope::History(set) => PromiseCount::InOrder {
             items: items_ever(&context, set).len(),
             relation: set.relation,
         },
-        PromiseKind::No(set) | PromiseKind::AtMost(_, set) => PromiseCount::Left {
+        PromiseScope::End(set) => PromiseCount::Left {
             rows: in_set(&context, set, &at_end(&context, set.relation)).count(),
             relation: set.relation,
         },
-        PromiseKind::Value { .. } => PromiseCount::Value,
+        PromiseScope::Query { .. } => PromiseCount::Value,
     };
-    scenario.promises.iter().map(move |promise| count(&promise.kind))
+    scenario.promises.iter().map(move |promise| count(promise.scope()))
 }

@@ -5,7 +5,7 @@ use super::counts::{PromiseCount, counts};
 use super::strikes::OtherRuns;
 use crate::expression::Expr;
 use crate::fact::INITIAL;
-use crate::program::{Exhausted, PromiseKind, Relation, Scenario};
+use crate::program::{Exhausted, PromiseScope, Relation, Scenario};
 use crate::simulation::{World, end_of};
 use crate::sorting::Inserting;
 use crate::sql::Select;
@@ -108,23 +108,23 @@ fn unchecked(scenario: &Scenario, world: &World) -> Vec<Relation> {
 fn limited(scenario: &Scenario) -> BTreeSet<Relation> {
     let mut found = BTreeSet::new();
     for promise in &scenario.promises {
-        match &promise.kind {
-            PromiseKind::Each { effect, waiting, .. } => {
+        match promise.scope() {
+            PromiseScope::Pairs { effect, waiting, .. } => {
                 found.extend([effect].into_iter().chain(waiting).map(|set| set.relation));
             }
-            PromiseKind::InOrder { set, .. } | PromiseKind::No(set) | PromiseKind::AtMost(_, set) => {
+            PromiseScope::History(set) | PromiseScope::End(set) => {
                 found.insert(set.relation);
             }
-            PromiseKind::Value { database, select, .. } => add_tables(*database, select, &mut found),
+            PromiseScope::Query { database, select } => add_tables(database, select, &mut found),
         }
     }
-    found.into_iter().map(whole).inserted()
+    found.into_iter().map(Relation::source).inserted()
 }
 
 /// Returns the relations of all promises: tables, queues and outside parties.
 pub(super) fn mentioned(scenario: &Scenario) -> BTreeSet<Relation> {
-    let causes = scenario.promises.iter().filter_map(|promise| match &promise.kind {
-        PromiseKind::Each { cause, .. } => Some(whole(cause.relation)),
+    let causes = scenario.promises.iter().filter_map(|promise| match promise.scope() {
+        PromiseScope::Pairs { cause, .. } => Some(cause.relation.source()),
         _ => None,
     });
     let mut found = limited(scenario);
@@ -136,15 +136,6 @@ pub(super) fn mentioned(scenario: &Scenario) -> BTreeSet<Relation> {
         }
     }
     found
-}
-
-/// Returns the relation that has the facts of this one.
-pub(super) fn whole(relation: Relation) -> Relation {
-    match relation {
-        Relation::Changes { database, table } => Relation::Table { database, table },
-        Relation::Dead(queue) => Relation::Queue(queue),
-        relation => relation,
-    }
 }
 
 fn add_tables(database: u16, select: &Select, found: &mut BTreeSet<Relation>) {

@@ -37,10 +37,7 @@ fn message() -> impl Strategy<Value = Message> {
         MarkerKey::Delete,
         MarkerKey::Menu,
     ]);
-    let kinds: Vec<FaultKind> = FaultKind::ON_STEPS
-        .into_iter()
-        .chain([FaultKind::Down, FaultKind::Cut])
-        .collect();
+    let kinds = FaultKind::ALL.to_vec();
     let (marker, at) = (0..3_usize, -5..60_i32);
     let markers = prop_oneof![
         (0..6_usize, 0..8_usize)

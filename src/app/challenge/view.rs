@@ -167,7 +167,7 @@ pub fn announcement(state: &State, context: &ViewContext<'_>) -> String {
 }
 
 fn terms(challenge: &challenges::Challenge, language: Language) -> String {
-    let all = FaultKind::ON_STEPS.into_iter();
+    let all = FaultKind::ALL.into_iter();
     let kinds: Vec<&str> = all
         .filter(|kind| challenge.kinds.contains(&kind.name()))
         .map(|kind| describe::fault_kind(kind, language))

@@ -4,7 +4,7 @@
 //! speaks of: messages go down.
 
 use crate::app::core::scenario::LoadedScenario;
-use crate::program::{Destination, Fault, Instruction, Program, PromiseKind, Relation, Request, Scenario, Service};
+use crate::program::{Destination, Instruction, Program, Relation, Request, Scenario, Service};
 use crate::simulation::trace::{InstanceId, Party};
 use crate::sorting::Inserting;
 use crate::sql::Statement;
@@ -80,13 +80,8 @@ pub fn of(loaded: &LoadedScenario) -> Vec<LaneOwner> {
 fn promised_tables(scenario: &Scenario) -> Vec<LaneOwner> {
     let mut tables = Vec::new();
     for promise in &scenario.promises {
-        let sets = match &promise.kind {
-            PromiseKind::Each { effect, cause, .. } => vec![cause, effect],
-            PromiseKind::InOrder { set, .. } | PromiseKind::No(set) | PromiseKind::AtMost(_, set) => vec![set],
-            PromiseKind::Value { .. } => Vec::new(),
-        };
-        for set in sets {
-            if let Relation::Table { database, table } = set.relation.source() {
+        for relation in promise.relations() {
+            if let Relation::Table { database, table } = relation.source() {
                 let lane = LaneOwner::Table { database, table };
                 if !tables.contains(&lane) {
                     tables.push(lane);
@@ -145,11 +140,8 @@ fn changed_tables(database: u16, statement: &Statement, found: &mut Vec<LaneOwne
 /// Databases that a fault takes down or cuts off. Others need no lane.
 fn faulty_databases(loaded: &LoadedScenario) -> Vec<LaneOwner> {
     let named = |name: &str| {
-        loaded.faults.iter().any(|line| match &line.fault {
-            Fault::Down(party, ..) => &**party == name,
-            Fault::Cut(one, other, ..) => &**one == name || &**other == name,
-            _ => false,
-        })
+        let mut parties = loaded.faults.iter().flat_map(|line| line.fault.parties());
+        parties.any(|party| &**party == name)
     };
     let databases = loaded.program().databases.iter().enumerate();
     // Databases have 16-bit numbers.

@@ -219,7 +219,7 @@ fn map(context: &ViewContext<'_>, search: &StartedSearch) -> PairMapView {
     let all = search.pairs.size();
     let size = all.min(POSITIONS_MAX);
     let group = |(cell, stretches): (PairCell, Vec<PairStretch>)| {
-        let (slug, symbol, word) = cell_words(cell, context.language);
+        let (slug, symbol, word) = cell_texts(cell, context.language);
         PairGroup {
             slug,
             symbol,
@@ -271,7 +271,7 @@ fn cell(search: &StartedSearch, row: usize, column: usize) -> PairCell {
     )
 }
 
-fn cell_words(cell: PairCell, language: Language) -> (&'static str, char, String) {
+fn cell_texts(cell: PairCell, language: Language) -> (&'static str, char, String) {
     match cell {
         (Some(Verdict::Unknown), _) => (
             Verdict::Unknown.slug(),
@@ -294,7 +294,7 @@ fn sentence(context: &ViewContext<'_>, search: &StartedSearch) -> String {
         _ => String::new(),
     };
     let result = if finding.is_empty() {
-        format!("{}.", cell_words(cell, context.language).2)
+        format!("{}.", cell_texts(cell, context.language).2)
     } else {
         finding
     };

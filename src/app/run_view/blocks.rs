@@ -112,7 +112,7 @@ fn kind_of(request: &Request) -> StepKind {
     }
 }
 
-pub fn block_words(context: &ViewContext<'_>, kinds: &StepKinds, event: &Event) -> (String, String, BlockClass) {
+pub fn block_texts(context: &ViewContext<'_>, kinds: &StepKinds, event: &Event) -> (String, String, BlockClass) {
     let say = |label: &str, detail: String, class| (label.to_owned(), detail, class);
     match &event.kind {
         EventKind::Step {

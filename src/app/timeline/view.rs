@@ -300,12 +300,10 @@ fn lane_of(context: &TimelineContext<'_>, fault: &Fault) -> Option<usize> {
         let instance = context.program.instance(&process.service, process.instance)?;
         return context.lane(LaneOwner::Instance(instance));
     }
-    let parties = match fault {
-        Fault::Down(party, ..) => vec![party],
-        Fault::Cut(one, other, ..) => vec![one, other],
-        _ => Vec::new(),
-    };
-    let known = parties.into_iter().filter_map(|name| context.program.party(name));
+    let known = fault
+        .parties()
+        .into_iter()
+        .filter_map(|name| context.program.party(name));
     known
         .flat_map(|party| lanes::of_party(context.program, &context.lanes, party))
         .next()

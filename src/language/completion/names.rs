@@ -7,6 +7,7 @@ use crate::language::fault::FAULT_WORDS;
 use crate::language::lexer::{self, Token, TokenKind};
 use crate::language::lines;
 use crate::language::parser::Parser;
+use crate::program::FaultKind;
 use crate::program::{Scenario, Service, TriggerKind, product};
 use crate::sql::TableSchema;
 use crate::texts::Language;
@@ -150,7 +151,10 @@ pub fn fitting(place: &Place<'_>, names: &Names, after: &str) -> Vec<Name> {
         return Vec::new();
     }
     match section.to_ascii_lowercase().as_str() {
-        _ if is_fault && ["down", "cut"].contains(&&*section.to_ascii_lowercase()) => {
+        word if FaultKind::ALL
+            .iter()
+            .any(|kind| kind.names_party() && kind.name() == word) =>
+        {
             [names.databases(), names.brokers(), names.outsides(), names.services()].concat()
         }
         _ if is_fault => names.services(),

@@ -2,7 +2,7 @@
 //! example in the reference and the guide must parse.
 
 use super::good;
-use crate::language::keywords::KEYWORDS;
+use crate::language::keywords;
 use crate::language::{GRAMMAR, GUIDE};
 use std::collections::BTreeSet;
 
@@ -19,34 +19,7 @@ fn fences_of(page: &'static str) -> Vec<&'static str> {
         .collect()
 }
 
-/// Quoted words of the grammar.
-fn words_of_the_page() -> BTreeSet<&'static str> {
-    let grammar = fences()
-        .into_iter()
-        .find(|fence| fence.starts_with("file "))
-        .expect("the grammar");
-    let quoted = grammar.split('"').skip(1).step_by(2);
-    quoted.flat_map(|words| words.split(' ')).collect()
-}
-
-#[test]
-fn reference_and_parser_have_the_same_keywords() {
-    // The cursor asserts that the parser uses no other words than those in the list.
-    let known: BTreeSet<&str> = KEYWORDS.into_iter().collect();
-    let page = words_of_the_page();
-    // SQL words that can still be names elsewhere.
-    assert_eq!(
-        page.difference(&known).collect::<Vec<_>>(),
-        [&"recursive", &"union"],
-        "in the reference only"
-    );
-    assert_eq!(
-        known.difference(&page).collect::<Vec<_>>(),
-        [&""; 0],
-        "missing in the reference"
-    );
-}
-
+/// The cursor asserts the reverse: the parser uses no word that the grammar lacks.
 #[test]
 fn the_parser_uses_every_keyword() {
     let sources = [
@@ -67,7 +40,11 @@ fn the_parser_uses_every_keyword() {
     ];
     let quoted = sources.iter().flat_map(|source| source.split('"').skip(1).step_by(2));
     let used: BTreeSet<&str> = quoted.flat_map(|words| words.split(' ')).collect();
-    let unused: Vec<&str> = KEYWORDS.into_iter().filter(|word| !used.contains(word)).collect();
+    let unused: Vec<&str> = keywords::all()
+        .iter()
+        .copied()
+        .filter(|word| !used.contains(word))
+        .collect();
     assert_eq!(unused, [""; 0]);
 }
 
@@ -109,7 +86,11 @@ fn words_in(text: &str) -> BTreeSet<&str> {
 fn every_keyword_is_used_in_an_example() {
     let examples = fences().into_iter().filter(|fence| fence.starts_with("scenario "));
     let used: BTreeSet<&str> = examples.flat_map(words_in).collect();
-    let unused: Vec<&str> = KEYWORDS.into_iter().filter(|word| !used.contains(word)).collect();
+    let unused: Vec<&str> = keywords::all()
+        .iter()
+        .copied()
+        .filter(|word| !used.contains(word))
+        .collect();
     assert_eq!(unused, [""; 0]);
 }
 
@@ -235,8 +216,9 @@ fn every_keyword_outside_sql_is_explained() {
         .flat_map(|(fragments, _)| fragments)
         .flat_map(|text| words_in(text))
         .collect();
-    let unexplained: Vec<&str> = KEYWORDS
-        .into_iter()
+    let unexplained: Vec<&str> = keywords::all()
+        .iter()
+        .copied()
         .filter(|word| !SQL.contains(word) && !explained.contains(word))
         .collect();
     assert_eq!(unexplained, [""; 0]);
@@ -250,11 +232,11 @@ fn the_word_list_is_sorted_and_has_only_keywords() {
     let heads: Vec<&str> = word_list().iter().map(|(fragments, _)| fragments[0]).collect();
     assert!(heads.is_sorted(), "{heads:?}");
     for head in heads {
-        let known = words_in(head).into_iter().any(|word| KEYWORDS.contains(&word));
+        let known = words_in(head).into_iter().any(|word| keywords::all().contains(&word));
         assert!(known, "{head}");
     }
     assert!(SQL.is_sorted());
-    assert!(SQL.iter().all(|word| KEYWORDS.contains(word)));
+    assert!(SQL.iter().all(|word| keywords::all().contains(word)));
 }
 
 /// The page's help does not support tables, numbered lists, quotations or links in square brackets.

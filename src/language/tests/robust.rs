@@ -44,7 +44,7 @@ fn sample() -> impl Strategy<Value = String> {
 
 /// A keyword or symbol.
 fn fragment() -> impl Strategy<Value = String> {
-    let words: Vec<String> = crate::language::keywords::KEYWORDS
+    let words: Vec<String> = crate::language::keywords::all()
         .iter()
         .map(|word| word.to_string())
         .collect();

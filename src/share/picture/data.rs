@@ -34,12 +34,7 @@ pub fn rows(answer: &Answer, rows_max: usize, language: Language) -> Vec<DataRow
     let order = worst.into_iter().chain(0..promises.len());
     let mut relations: Vec<Relation> = Vec::new();
     for promise in order.filter_map(|index| promises.get(index)) {
-        let own = match &promise.kind {
-            PromiseKind::Each { cause, effect, .. } => vec![cause.relation, effect.relation],
-            PromiseKind::InOrder { set, .. } | PromiseKind::No(set) | PromiseKind::AtMost(_, set) => vec![set.relation],
-            PromiseKind::Value { .. } => Vec::new(),
-        };
-        for relation in own.into_iter().filter_map(stored) {
+        for relation in promise.relations().into_iter().filter_map(stored) {
             if !relations.contains(&relation) {
                 relations.push(relation);
             }

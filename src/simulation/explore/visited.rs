@@ -7,7 +7,7 @@
 use super::super::fingerprint::FactsFingerprint;
 use super::super::world::World;
 use super::ExploredSet;
-use crate::program::{Fault, FaultTime, Program, StepName};
+use crate::program::{Fault, Program};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -180,7 +180,7 @@ impl World {
 /// Adapts the visit in a fault's name to the visit counts of another run.
 fn renumbered(program: &Program, fault: &Fault, then: &VisitCounts, now: &VisitCounts) -> Fault {
     let mut fault = fault.clone();
-    if let Some(step) = step_of(&mut fault)
+    if let Some(step) = fault.step_mut()
         && let Some(at) = program.step_id(step)
     {
         let count = |visits: &VisitCounts| visits[usize::from(at.instance)][usize::from(at.step)];
@@ -188,17 +188,4 @@ fn renumbered(program: &Program, fault: &Fault, then: &VisitCounts, now: &VisitC
         step.visit = step.visit - count(then) + count(now);
     }
     fault
-}
-
-fn step_of(fault: &mut Fault) -> Option<&mut StepName> {
-    match fault {
-        Fault::Crash(point, _) | Fault::Pause(point, _) => Some(&mut point.step),
-        Fault::LoseRequest(visits) | Fault::LoseReply(visits) | Fault::Refuse(visits) | Fault::Delay(visits, _) => {
-            Some(&mut visits.first)
-        }
-        Fault::Down(_, moment, _) | Fault::Cut(_, _, moment, _) | Fault::Stop(_, moment, ..) => match moment {
-            FaultTime::At(_) => None,
-            FaultTime::Point(point) => Some(&mut point.step),
-        },
-    }
 }

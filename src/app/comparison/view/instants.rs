@@ -5,7 +5,7 @@ use crate::app::core::lockstep::is_shown;
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::Session;
 use crate::app::run_view::ViewContext;
-use crate::app::run_view::blocks::{BlockClass, StepKinds, block_words, event_class};
+use crate::app::run_view::blocks::{BlockClass, StepKinds, block_texts, event_class};
 use crate::columns::BREAK_MIN;
 use crate::describe;
 use crate::program::FaultKind;
@@ -105,8 +105,8 @@ impl<'a> EventReader<'a> {
     fn entry(&self, event: &Event) -> InstantEntry {
         let context = &self.context;
         let title = context.explain(event);
-        let (label, detail, class) = block_words(context, &self.kinds, event);
-        let (actor, text, class) = match fault_words(context, event) {
+        let (label, detail, class) = block_texts(context, &self.kinds, event);
+        let (actor, text, class) = match fault_text(context, event) {
             Some(text) => (who(context, event), text, event_class(event)),
             // An event without words on the timeline is shown as its sentence, which names the parties.
             None if label.is_empty() => (String::new(), title.clone(), event_class(event)),
@@ -126,7 +126,7 @@ impl<'a> EventReader<'a> {
 }
 
 /// "⚡ crash": on the timeline these are a marker or a sign.
-fn fault_words(context: &ViewContext<'_>, event: &Event) -> Option<String> {
+fn fault_text(context: &ViewContext<'_>, event: &Event) -> Option<String> {
     let kind = match event.kind {
         EventKind::Restart => return Some(format!("↻ {}", texts::restart(context.language))),
         EventKind::Crash { .. } => FaultKind::Crash,

@@ -4,7 +4,7 @@ use super::bars::MessageRows;
 use super::{Arrow, ArrowKind, Block, TransactionStep, arrow, transactions};
 use crate::app::core::lanes::LaneOwner;
 use crate::app::run_view::ViewContext;
-use crate::app::run_view::blocks::{BlockClass, StepKind, StepKinds, block_words};
+use crate::app::run_view::blocks::{BlockClass, StepKind, StepKinds, block_texts};
 use crate::columns::HalfColumns;
 use crate::describe;
 use crate::fact::EventId;
@@ -29,7 +29,7 @@ pub(super) fn blocks(
             connect(context, kinds, (id, event), (lane, row), arrows);
         }
         let Some(column) = columns.column(id) else { continue };
-        let (label, detail, class) = block_words(context, kinds, event);
+        let (label, detail, class) = block_texts(context, kinds, event);
         let Some(blocks) = lanes.get_mut(lane) else { continue };
         blocks.push(Block {
             event: id,

@@ -70,11 +70,11 @@ pub fn menu(state: &State, view: &ViewContext<'_>) -> Option<MarkerMenu> {
 
 fn kinds(context: &TimelineContext<'_>, marker: MarkerId, fault: &Fault) -> Option<MenuGroup> {
     let present = fault.kind();
-    let all = FaultKind::ON_STEPS.into_iter().chain([FaultKind::Down, FaultKind::Cut]);
+
     let location = fault.location();
     let party = location.step().and_then(|step| context.program.party_of_step(step));
     let party = party.map(|party| context.program.party_name(party).clone());
-    let possible = all.filter(|kind| {
+    let possible = FaultKind::ALL.into_iter().filter(|kind| {
         let other = || fault.with_kind(*kind, party.clone());
         *kind == present || other().is_some_and(|other| can_strike(context, marker, &other))
     });
