@@ -120,5 +120,6 @@ impl Table {
 
 pub(super) fn hash_pending_into(print: &mut Fingerprint, pending: &Pending) {
     print.session(pending.session);
+    print.number(pending.key_change as u64);
     print.optional(pending.row.as_ref(), |print, row: &Row| print.values(row));
 }

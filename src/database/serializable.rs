@@ -43,6 +43,8 @@ pub(super) enum Read {
     },
     /// An index entry of a version that this concurrent transaction has made.
     Unseen(TransactionNumber),
+    /// An index entry of a version that the transaction itself has deleted, or given another key.
+    Replaced,
 }
 
 /// SIREAD locks of a transaction.
@@ -178,6 +180,7 @@ impl Serializable {
                 self.concurrent(me, |other| other.writes.iter().any(|(write, _)| write.table == table))
             }
             Read::Unseen(writer) => vec![writer],
+            Read::Replaced => Vec::new(),
             Read::Row {
                 table,
                 identity,

@@ -39,6 +39,15 @@ pub(super) struct Pending {
     pub session: SessionId,
     /// `None`: deleted.
     pub row: Option<Row>,
+    pub key_change: KeyChange,
+}
+
+/// The first change of a row that a transaction made under the strongest lock. PostgreSQL counts it as a change of the keys.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum KeyChange {
+    None,
+    FirstVersion,
+    LaterVersion,
 }
 
 impl Table {

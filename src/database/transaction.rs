@@ -7,7 +7,7 @@
 use super::fingerprint::hash_pending_into;
 use super::index::KeyClaim;
 use super::serializable::TransactionNumber;
-use super::table::{Pending, Table};
+use super::table::{KeyChange, Pending, Table};
 use super::{Database, Effects, SessionId};
 use crate::expression::{ErrorClass, Failure};
 use crate::fact::{INITIAL, Stamp};
@@ -188,7 +188,20 @@ impl Database {
     pub(super) fn change(&mut self, session: SessionId, table: u16, identity: u64, after: Option<Row>) {
         let Some(found) = self.table_mut(table) else { return };
         let row = after.clone();
-        let before = found.pending.insert(identity, Pending { session, row });
+        let is_strongest = found.lock_of(session, identity) == Some(LockStrength::Update);
+        let key_change = match found.pending.get(&identity).map(|pending| pending.key_change) {
+            None if is_strongest => KeyChange::FirstVersion,
+            Some(KeyChange::None) if is_strongest => KeyChange::LaterVersion,
+            before => before.unwrap_or(KeyChange::None),
+        };
+        let before = found.pending.insert(
+            identity,
+            Pending {
+                session,
+                row,
+                key_change,
+            },
+        );
         let undo = Undo::Change {
             table,
             identity,
@@ -269,11 +282,12 @@ impl Database {
                 table, identity, after, ..
             } => {
                 if let Some(table) = self.table_mut(*table) {
-                    table.pending.remove(identity);
-                    match table.lock_of(session, *identity) {
+                    match table.pending.remove(identity).map(|pending| pending.key_change) {
                         _ if after.is_none() => drop(table.key_changes.remove(identity)),
-                        Some(LockStrength::Update) => drop(table.key_changes.insert(*identity, commit)),
-                        _ => {}
+                        Some(KeyChange::FirstVersion | KeyChange::LaterVersion) => {
+                            table.key_changes.insert(*identity, commit);
+                        }
+                        Some(KeyChange::None) | None => {}
                     }
                     table.commit(*identity, after.clone(), stamp, commit);
                     if let Some(id) = id {

@@ -76,7 +76,7 @@ pub(super) struct IndexReads<'s> {
     outer: &'s dyn Scope,
     one_by_one: bool,
     /// Versions that concurrent transactions have made, in the order of the scan.
-    unseen: VecDeque<(IndexEntry, TransactionNumber)>,
+    unseen: VecDeque<(IndexEntry, Read)>,
 }
 
 impl SnapshotReader<'_> {
@@ -138,7 +138,20 @@ impl IndexReads<'_> {
             let visible = self.table.visible(self.reader.session, write.identity);
             let has_entry = visible.is_none_or(|visible| self.table.has_new_entries(visible, row));
             if has_entry && self.is_in_range(row)? {
-                unseen.push((self.index.entry(row), *writer));
+                unseen.push((self.index.entry(row), Read::Unseen(*writer)));
+            }
+        }
+        for (identity, own) in self
+            .table
+            .pending
+            .iter()
+            .filter(|(_, own)| Some(own.session) == self.reader.session)
+        {
+            if let Some(old) = self.table.heap.get(identity)
+                && own.row.as_ref().is_none_or(|new| self.table.has_new_entries(old, new))
+                && self.is_in_range(old)?
+            {
+                unseen.push((self.index.entry(old), Read::Replaced));
             }
         }
         unseen.arrange_by(|(a, _), (b, _)| self.compare(a, b));
@@ -169,10 +182,10 @@ impl IndexReads<'_> {
             return Ok(());
         }
         let reached = self.index.entry(row);
-        while let Some((entry, writer)) = self.unseen.front()
+        while let Some((entry, read)) = self.unseen.front()
             && self.compare(entry, &reached).is_le()
         {
-            self.recorder.add(Read::Unseen(*writer));
+            self.recorder.add(read.clone());
             self.unseen.pop_front();
         }
         let pending = self.table.pending.get(&identity);
@@ -195,7 +208,7 @@ impl IndexReads<'_> {
     /// `exhausted`: the scan has reached the end of the index.
     pub(super) fn finish(self, exhausted: bool) {
         let unseen = self.unseen.into_iter().filter(|_| exhausted);
-        unseen.for_each(|(_, writer)| self.recorder.add(Read::Unseen(writer)));
+        unseen.for_each(|(_, read)| self.recorder.add(read));
         if self.one_by_one {
             self.recorder.returned.set(0);
         }

@@ -3,6 +3,7 @@
 use super::{Executor, Interruption};
 use crate::database::locks::{LockQueue, LockTarget};
 use crate::database::snapshot::{LaterCommit, serialization_failure};
+use crate::database::table::KeyChange;
 use crate::expression::{ErrorClass, Expr, Failure};
 use crate::sql::{LockStrength, LockWait, RowLock};
 use crate::value::Row;
@@ -84,9 +85,18 @@ impl Executor<'_> {
                 (LaterCommit::Changed | LaterCommit::Deleted, _) => return Err(serialization_failure("update").into()),
             }
         }
-        match (found.lock_holder(self.session, identity, strength), purpose.wait()) {
+        // `for key share` gets its own version at once, and then locks the later ones. There PostgreSQL always waits
+        // (`heap_lock_updated_tuple`), also with `nowait` and `skip locked`.
+        let locks_later_version =
+            keeps_version && (moved || pending.is_some_and(|pending| pending.key_change != KeyChange::FirstVersion));
+        let wait = if locks_later_version {
+            LockWait::Wait
+        } else {
+            purpose.wait()
+        };
+        match (found.lock_holder(self.session, identity, strength), wait) {
             (Some(holder), LockWait::Wait) => {
-                let follows = moved && pending.is_some();
+                let follows = moved && pending.is_some() || locks_later_version;
                 let queues = !follows && found.lock_of(self.session, identity).is_none();
                 let version = committed.filter(|_| queues).cloned();
                 let target = LockTarget::Row {
