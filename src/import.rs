@@ -32,17 +32,19 @@
 //! 2. `parties` decides what each participant is, and which arrows are answers. `words.txt` has the words of many languages.
 //! 3. `passes` follows the arrows and notes down what each service does after which trigger (`outline`, `pass`).
 //! 4. `questions` has a rule for each thing that diagrams leave open. A rule finds the question and changes the outline for an answer.
-//! 5. `write` and `promises` write the scenario. A sweep gives the verdict of each answer.
+//! 5. `write` and `promises` write the scenario. `asking` finds the verdict of each answer and chooses the questions.
+//! 6. `readings` says how each line was read.
 //!
 //! # Rules that a change must not break
 //!
 //! - Work is linear in the length of the text, and bounded: further lines are reported as unread.
 //! - Nothing is refused as a whole: what cannot be read is reported with its line, and the rest is imported.
-//! - No rule knows a certain diagram. What was decided without asking is a guess in the list.
+//! - No rule knows a certain diagram. What was decided without asking is a guess in the list, and every arrow has a reading.
 //!
 //! Must not depend on the page or the command line.
 
 mod answers;
+mod asking;
 mod branch_states;
 mod diagram;
 mod document;
@@ -61,10 +63,12 @@ mod preconditions;
 mod promises;
 mod questions;
 mod reader;
+mod readings;
 mod report;
 mod script;
 mod simplify;
 mod tables;
+mod transactions;
 mod words;
 mod write;
 mod written;
@@ -75,13 +79,12 @@ pub use outcome::ImportOutcome;
 pub use parties::PartyRole;
 pub use postgres_log::{is_log, log};
 pub use questions::{AnswerKind, QuestionKind};
+pub use readings::LineReading;
 pub use tables::tables;
 
 use crate::language;
 use crate::sorting::Sorting;
-use crate::verdict::Verdict;
-use outcome::{EVENTS_OF_ANSWERS_MAX, judged, outcome_within};
-use outline::Outline;
+use outcome::judged;
 
 /// A scenario from a diagram.
 #[derive(Clone, Debug)]
@@ -94,6 +97,7 @@ pub struct Import {
     /// Most decisive first.
     pub questions: Vec<ImportQuestion>,
     pub guesses: Vec<ImportGuess>,
+    pub readings: Vec<LineReading>,
     pub unread: Vec<UnreadLine>,
     /// Something is stored, sent or done outside: a crash can lose or repeat it.
     pub stores_something: bool,
@@ -132,6 +136,8 @@ pub struct ImportGuess {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum GuessKind {
     HookRepeated,
+    /// A call to an outside party that reports the result by a web hook.
+    AwaitsHook,
     ToldAgain,
     OnlyReads,
     NotStored,
@@ -154,13 +160,17 @@ pub enum GuessKind {
     BrokenWithoutCrash,
     /// An outbox that is drawn beside its database.
     Table,
+    /// A question that is not among those asked, with its usual answer.
+    Assumed(QuestionKind, AnswerKind),
+    /// A user is told that the request is accepted before anything is stored.
+    AnsweredFirst,
+    /// A participant writes in the transaction of its caller.
+    SameTransaction,
+    HalfMessage,
 }
 
 /// Answers that were chosen; all other questions have their usual one.
 pub type ImportAnswers = Vec<(QuestionId, AnswerKind)>;
-
-/// Questions of one diagram.
-const QUESTIONS_MAX: usize = 5;
 
 /// Bytes of a text. A diagram is far smaller; a document with diagrams can be large.
 pub const TEXT_MAX: usize = 8 * 1024 * 1024;
@@ -210,6 +220,7 @@ impl Import {
             sources: Vec::new(),
             questions: Vec::new(),
             guesses: Vec::new(),
+            readings: Vec::new(),
             unread: Vec::new(),
             stores_something: true,
         }
@@ -222,79 +233,32 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
         return Import::plain(text);
     }
     let dictionary = words::Dictionary::new();
-    let (diagram, layers) = &simplify::simplified(&dictionary, diagram);
-    let fragments = fragments::Fragments::new(&dictionary, diagram);
-    let (parties, replies) = parties::parties(&dictionary, diagram, &fragments);
-    let mut walk = passes::Walk::new(&dictionary, diagram, parties, fragments);
+    let (simple, layers) = &simplify::simplified(&dictionary, diagram);
+    let fragments = fragments::Fragments::new(&dictionary, simple);
+    let (parties, replies) = parties::parties(&dictionary, simple, &fragments);
+    let mut walk = passes::Walk::new(&dictionary, simple, parties, fragments);
     walk.read_arrows(&replies);
     let (mut outline, mut guesses) = (walk.outline, walk.guesses);
     guesses.extend_from_slice(layers);
-    guesses.arrange_by_key(|guess| guess.line);
-    guesses.dedup();
-    outline.complete();
-    let (text, sources, asked) = answered(&outline, &diagram.title, answers);
-    let mut events = EVENTS_OF_ANSWERS_MAX;
+    guesses.extend(outline.complete());
+    let answered = asking::Answered {
+        outline: &outline,
+        title: &diagram.title,
+        answers,
+    };
+    let (text, sources, open) = answered.write();
     let (text, outcome) = judged(text);
+    let (questions, assumed) = answered.select(answered.try_answers(open, &text, &outcome));
+    guesses.extend(assumed.into_iter().map(ImportQuestion::into_guess));
     // With an answer of the user, a broken run can be what the answer means.
-    if let Some(first) = outline
-        .passes
-        .first()
-        .filter(|_| outcome.fails_without_crash && answers.is_empty())
-    {
-        let (line, party) = (first.line, outline.parties[first.party].label.clone());
-        guesses.insert(
-            0,
-            ImportGuess {
-                line,
-                kind: GuessKind::BrokenWithoutCrash,
-                party,
-            },
-        );
+    if outcome.fails_without_crash && answers.is_empty() && !outline.passes.is_empty() {
+        guesses.push(outline.guess(GuessKind::BrokenWithoutCrash, 0));
     }
-    let mut questions: Vec<ImportQuestion> = Vec::new();
-    for (id, possible, chosen) in asked {
-        let mut texts = Vec::new();
-        let outcomes = possible.iter().enumerate().map(|(index, answer)| {
-            if index == chosen {
-                texts.push(text.clone());
-                return (*answer, Some(outcome.clone()));
-            }
-            let mut changed = answers.clone();
-            changed.retain(|(other, _)| *other != id);
-            changed.push((id, *answer));
-            let (text, outcome) = outcome_within(answered(&outline, &diagram.title, &changed).0, &mut events);
-            texts.push(text);
-            (*answer, outcome)
-        });
-        let outcomes = outcomes.collect();
-        let pass = &outline.passes[id.pass];
-        let outside = outline
-            .unprotected(id.pass)
-            .filter(|_| id.kind == QuestionKind::Recognised);
-        questions.push(ImportQuestion {
-            id,
-            about: outline.parties[outside.unwrap_or(pass.party)].label.clone(),
-            line: pass.line,
-            answers: outcomes,
-            texts,
-            chosen,
-        });
-    }
-    // An answer that was given can be taken back, whatever it changes by now.
-    let is_answered = |question: &ImportQuestion| answers.iter().any(|(id, _)| *id == question.id);
-    questions.retain(|question| question.difference() > 0 || is_answered(question));
-    questions.arrange_by_key(|question| std::cmp::Reverse((is_answered(question), question.difference())));
-    // Keeps the more decisive of two identical questions.
-    let mut asked: Vec<(QuestionKind, String)> = Vec::new();
-    questions.retain(|question| {
-        let own = (question.id.kind, question.about.clone());
-        let is_new = !asked.contains(&own);
-        asked.extend(is_new.then_some(own));
-        is_new
-    });
-    questions.truncate(QUESTIONS_MAX);
+    guesses.arrange_by_key(|guess| (guess.kind != GuessKind::BrokenWithoutCrash, guess.line));
+    guesses.dedup();
     Import {
         stores_something: outline.stores_something(),
+        readings: readings::readings(diagram, &outline, &walk.answer_lines, &walk.hint_lines),
         text,
         outcome,
         questions,
@@ -302,57 +266,4 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
         sources,
         unread: diagram.unread.clone(),
     }
-}
-
-impl ImportQuestion {
-    /// How much the answers differ: another verdict counts more than other numbers. Whether somebody outside repeats a request says less
-    /// about a design than what it does itself.
-    fn difference(&self) -> usize {
-        let weight = match self.id.kind {
-            QuestionKind::Repeated | QuestionKind::Restarted => 1,
-            QuestionKind::Recognised => 2,
-            _ => 20,
-        };
-        let broken = |outcome: &ImportOutcome| match outcome.verdict {
-            Verdict::Broken(_) => outcome.crash_points - outcome.holding,
-            _ => 0,
-        };
-        let chosen = self.answers[self.chosen].1.as_ref();
-        let differences = self
-            .answers
-            .iter()
-            .filter(|(_, outcome)| outcome.as_ref() != chosen)
-            .map(|(_, outcome)| {
-                let Some((one, other)) = outcome.as_ref().zip(chosen) else {
-                    return 1;
-                };
-                100 * usize::from(one.verdict != other.verdict)
-                    + usize::from(one.verdicts != other.verdicts)
-                    + broken(one).abs_diff(broken(other))
-            });
-        weight * differences.max().unwrap_or(0)
-    }
-}
-
-type OpenQuestion = (QuestionId, &'static [AnswerKind], usize);
-
-/// Writes the scenario with these answers, and returns the questions that came up.
-fn answered(outline: &Outline, title: &str, answers: &ImportAnswers) -> (String, Vec<u32>, Vec<OpenQuestion>) {
-    let mut outline = outline.clone();
-    let mut asked = Vec::new();
-    for kind in questions::RULES {
-        for pass in 0..outline.passes.len() {
-            let possible = kind.answers(&outline, pass);
-            if possible.is_empty() {
-                continue;
-            }
-            let id = QuestionId { kind, pass };
-            let given = answers.iter().find(|(own, _)| *own == id).map(|(_, answer)| *answer);
-            let chosen = possible.iter().position(|answer| Some(*answer) == given).unwrap_or(0);
-            possible[chosen].apply(&mut outline, pass);
-            asked.push((id, possible, chosen));
-        }
-    }
-    let (text, sources) = write::Writer::new(&outline).scenario(title);
-    (text, sources, asked)
 }

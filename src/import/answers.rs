@@ -75,9 +75,24 @@ pub(super) fn answers(
             _ if named[to] == Some(PartyRole::Outside) && !message.dotted && said.has(Meaning::Effect) => {
                 !said.has_any(&[Meaning::Publish, Meaning::Amount, Meaning::Hook])
             }
+            // A user who was told something long ago makes a new request.
+            Some(PartyRole::Origin) if !message.dotted => before == Some((to, from)) && !said.has(Meaning::Effect),
             _ => message.dotted || !said.has(Meaning::Hook),
         };
-        if is_possible && open.close((to, from)) {
+        // A stream has many answers to one call.
+        let only_answers = |own: &DrawnMessage| own.from != from || own.dotted && own.to == to;
+        let is_called = |call: &DrawnMessage| (call.from, call.to) == (to, from);
+        let is_streamed = || {
+            matches!(named[from], None | Some(PartyRole::Service))
+                && !said.has(Meaning::Hook)
+                && diagram.messages().all(only_answers)
+                && diagram.items[..index]
+                    .iter()
+                    .filter_map(DiagramItem::message)
+                    .any(is_called)
+                && named[to] != Some(PartyRole::Broker)
+        };
+        if is_possible && (open.close((to, from)) || is_streamed()) {
             return true;
         }
         open.add((from, to));
@@ -109,6 +124,6 @@ fn opens_with_answer(dictionary: &Dictionary, message: &DrawnMessage, named: &[O
         return only.meanings.has_any(&[Meaning::Ack, Meaning::Nack]);
     }
     first.is_some_and(|word| word.is(Meaning::Answer) || is_code(word.text))
-        && !is_broker(message.from)
+        && (!is_broker(message.from) || message.text.starts_with('2'))
         && !is_broker(message.to)
 }

@@ -29,6 +29,13 @@ struct FragmentBranch {
     fails: bool,
 }
 
+impl FragmentBranch {
+    /// `success or known duplicate` is the usual branch.
+    fn is_duplicate(&self) -> bool {
+        self.said.has(Meaning::Seen) && !(self.said.has(Meaning::Accepted) && self.title.contains(" or "))
+    }
+}
+
 /// The blocks that a pass is in.
 #[derive(Default)]
 struct PassPath {
@@ -243,7 +250,7 @@ impl Fragment {
     fn is_lookup(&self) -> bool {
         self.branches
             .iter()
-            .any(|branch| branch.said.has_any(&[Meaning::Seen, Meaning::Unseen]))
+            .any(|branch| branch.is_duplicate() || branch.said.has(Meaning::Unseen))
     }
 
     /// True for the branch of a known id: `already processed`, or the one beside `first time`.
@@ -252,7 +259,7 @@ impl Fragment {
             own.said.has(Meaning::Unseen) || own.said.has(Meaning::Seen) && own.said.has(Meaning::Not)
         };
         let own = &self.branches[branch];
-        !is_new(own) && (own.said.has(Meaning::Seen) || self.branches.iter().any(is_new))
+        !is_new(own) && (own.is_duplicate() || self.branches.iter().any(is_new))
     }
 
     fn begin(&self, branch: usize) -> Act {

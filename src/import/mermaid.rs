@@ -46,6 +46,8 @@ fn line(reader: &mut Reader, text: &str) {
         return;
     }
     match &*word {
+        // A participant can be called `Actor` or `Note`.
+        _ if rest.starts_with('-') && message(reader, text) => {}
         "participant" => participant(reader, rest, DeclaredKind::Plain),
         "actor" => participant(reader, rest, DeclaredKind::Actor),
         "create" => line(reader, rest),

@@ -86,11 +86,10 @@ pub(super) fn compound_name<'t>(dictionary: &Dictionary, text: &'t str) -> Optio
         }
         rest = &tail[end..];
     }
-    let is_call = |name: &str| {
-        dictionary
-            .words(name)
-            .iter()
-            .all(|word| word.meanings.has_any(&CLIENT_WORDS))
+    let is_call = |name: &str| match &dictionary.words(name)[..] {
+        // `dequeueJob`.
+        [verb, job] if verb.meanings.has_any(&[Meaning::Publish, Meaning::Receive]) && job.is(Meaning::Agent) => true,
+        words => words.iter().all(|word| word.meanings.has_any(&CLIENT_WORDS)),
     };
     names.into_iter().find(|name| !is_call(name))
 }

@@ -3,6 +3,7 @@
 use super::parties::{DrawnParty, PartyRole};
 use super::pass::{Act, OutlineStep, Pass, PassStart};
 use super::phrases::SaidTable;
+use super::{GuessKind, ImportGuess};
 
 /// Databases, queues and passes that a diagram speaks of.
 #[derive(Clone, Debug, Default)]
@@ -28,6 +29,8 @@ pub(super) struct OutlineTable {
     pub is_inserted: bool,
     /// A row that is there already is not written again.
     pub is_keyed: bool,
+    /// A conditional update takes a row. A second attempt finds it taken, and does nothing.
+    pub is_claimed: bool,
     /// The status of a row while somebody works on it.
     pub working: Option<String>,
 }
@@ -140,14 +143,27 @@ impl Outline {
         own.polled().is_some() && self.passes[..pass].iter().any(|other| other.start == own.start)
     }
 
-    /// Adds what follows from each pass as a whole.
-    pub fn complete(&mut self) {
+    /// Adds what follows from each pass as a whole. Returns what it has guessed.
+    pub fn complete(&mut self) -> Vec<ImportGuess> {
+        let guesses = self.inline_callees();
         for pass in 0..self.passes.len() {
             self.take_rows(pass);
             self.guard(pass);
+            self.begin_before_commit(pass);
         }
         self.look_up();
         self.require_earlier_rows();
+        guesses
+    }
+
+    /// A guess about the service of a pass, at its first line.
+    pub fn guess(&self, kind: GuessKind, pass: usize) -> ImportGuess {
+        let Pass { line, party, .. } = self.passes[pass];
+        ImportGuess {
+            line,
+            kind,
+            party: self.parties[party].label.clone(),
+        }
     }
 
     /// The pass that a pass goes back to.
@@ -274,9 +290,23 @@ impl Outline {
         // `mark invoice paid` changes the rows of `read invoices due`.
         let noun = |name: &str| stem(name.split('_').next().unwrap_or_default());
         let is_same_noun = |table: &usize| !is_new_row && noun(&self.tables[*table].name) == noun(&said.name);
+        // `set the status to DONE` is about the row that has had a status before.
+        let with_status = || {
+            let has_status =
+                |table: &OutlineTable| table.owner == owner && table.has_status && !table.is_outbox && !table.is_inbox;
+            self.tables
+                .iter()
+                .rposition(has_status)
+                .filter(|_| !is_new_row && said.name.is_empty())
+        };
         let found = self
             .find_table(owner, said)
+            .or_else(with_status)
             .or_else(|| last().filter(|table| !said.is_outbox && (is_nameless || is_same_noun(table))));
+        // A row that was changed above existed before the run. A new row is another thing, whatever its name.
+        let has_existed =
+            |table: &OutlineTable| table.has_status && !table.is_inserted && !table.is_polled && !table.is_inbox;
+        let found = found.filter(|table| !is_new_row || !has_existed(&self.tables[*table]));
         let index = found.unwrap_or_else(|| {
             self.tables.push(OutlineTable {
                 owner,
@@ -287,6 +317,7 @@ impl Outline {
                 has_status: false,
                 is_inserted: false,
                 is_keyed: false,
+                is_claimed: false,
                 working: None,
             });
             self.tables.len() - 1
@@ -306,7 +337,7 @@ impl Outline {
         let same = self
             .queues
             .iter()
-            .position(|queue| own(queue) && stem(&queue.name) == key);
+            .rposition(|queue| own(queue) && stem(&queue.name) == key);
         let waiting = || {
             (0..self.queues.len())
                 .rev()
@@ -316,16 +347,33 @@ impl Outline {
         let found = same
             .or_else(|| waiting().filter(|_| is_delivery))
             .or_else(|| last().filter(|_| is_delivery));
-        found.unwrap_or_else(|| {
-            let name = if event.is_empty() { "messages" } else { event }.to_owned();
-            self.queues.push(OutlineQueue {
-                owner,
-                name,
-                kind,
-                sent_by: None,
-            });
-            self.queues.len() - 1
-        })
+        found.unwrap_or_else(|| self.add_queue(owner, event, kind))
+    }
+
+    /// Returns the queue that a pass sends to. An event with the name of one that caused the pass has a queue of its own, or
+    /// the run would never end.
+    pub fn queue_of_sender(&mut self, pass: Option<usize>, broker: usize, event: &str) -> usize {
+        let queue = self.queue(broker, event, QueueKind::Stored, false);
+        let mut causes = std::iter::successors(pass, |pass| self.passes[*pass].parent).take(self.passes.len());
+        let is_echo = causes.any(|cause| self.passes[cause].start == PassStart::Receive(queue));
+        let queue = if is_echo {
+            self.add_queue(broker, event, QueueKind::Stored)
+        } else {
+            queue
+        };
+        self.queues[queue].sent_by = pass.or(self.queues[queue].sent_by);
+        queue
+    }
+
+    fn add_queue(&mut self, owner: usize, event: &str, kind: QueueKind) -> usize {
+        let name = if event.is_empty() { "messages" } else { event }.to_owned();
+        self.queues.push(OutlineQueue {
+            owner,
+            name,
+            kind,
+            sent_by: None,
+        });
+        self.queues.len() - 1
     }
 }
 

@@ -150,8 +150,16 @@ pub(super) fn named_roles(dictionary: &Dictionary, diagram: &Diagram) -> Vec<Opt
         diagram.participants[party].declared == DeclaredKind::Plain
             && before_asked.any(|call| call.from == party && matches!(named[call.to], Some(Database | Outside)))
     };
+    // An `Outbox` that reads a database is a relay.
+    let is_outbox_table = |party: usize| {
+        let words = dictionary.words(&diagram.participants[party].label);
+        words.last().is_some_and(|word| word.is(Meaning::Outbox))
+            && calls().any(|call| call.to == party)
+            && !calls().any(|call| call.from == party && named[call.to] == Some(Database))
+    };
     let role = |party: usize| match named[party] {
         Some(Database) if serves(party) => Some(Service),
+        None if is_outbox_table(party) => Some(Database),
         role => role,
     };
     (0..named.len()).map(role).collect()

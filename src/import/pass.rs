@@ -125,11 +125,16 @@ impl Pass {
 
     /// The last status that it gives a row which it does not insert. A row with this status has been processed.
     pub fn status_given(&self, table: usize) -> Option<&str> {
-        let mut given = None;
+        self.statuses_given(table).pop()
+    }
+
+    /// All statuses that it gives such a row, in their order.
+    pub fn statuses_given(&self, table: usize) -> Vec<&str> {
+        let mut given = Vec::new();
         for (_, step) in self.steps_that_happen() {
             match &step.act {
-                Act::Insert(own, _) | Act::Remember(own) if *own == table => return None,
-                Act::Update(own, status) if *own == table => given = Some(status.as_deref().unwrap_or(CHANGED)),
+                Act::Insert(own, _) | Act::Remember(own) if *own == table => return Vec::new(),
+                Act::Update(own, status) if *own == table => given.push(status.as_deref().unwrap_or(CHANGED)),
                 _ => {}
             }
         }

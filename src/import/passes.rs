@@ -10,10 +10,11 @@ use super::pass::{Act, OutlineStep, Pass, PassStart};
 use super::words::{Dictionary, Meaning, Meanings};
 use super::{GuessKind, ImportGuess};
 
+mod brokers;
 mod caches;
 mod calls;
+mod databases;
 mod notes;
-mod stores;
 
 /// The current pass of each participant, while the arrows are followed.
 pub(super) struct Walk<'d> {
@@ -21,6 +22,11 @@ pub(super) struct Walk<'d> {
     diagram: &'d Diagram,
     pub outline: Outline,
     pub guesses: Vec<ImportGuess>,
+    /// Lines of the arrows that answer, and of the notes that were used without being a step.
+    pub answer_lines: Vec<u32>,
+    pub hint_lines: Vec<u32>,
+    /// Service and text of a half message that waits for its commit.
+    half_message: Option<(usize, String)>,
     /// By participant: its open passes, the current one last. `None`: what is told again is not written again.
     stacks: Vec<Vec<Option<usize>>>,
     fragments: Fragments,
@@ -61,6 +67,9 @@ impl<'d> Walk<'d> {
                 ..Outline::default()
             },
             guesses: Vec::new(),
+            answer_lines: Vec::new(),
+            hint_lines: Vec::new(),
+            half_message: None,
             stacks: vec![Vec::new(); count],
             fragments,
             calls: Vec::new(),
@@ -156,15 +165,20 @@ impl<'d> Walk<'d> {
 
     /// The first arrow below the current line.
     fn next_arrow(&self) -> Option<&'d DrawnMessage> {
-        let mut later = self.diagram.items.iter().filter(|item| item.line > self.line);
-        later.find_map(|item| item.message())
+        self.later_arrows().next()
     }
 
-    /// True if the first word of a text has one of these meanings.
+    fn later_arrows(&self) -> impl Iterator<Item = &'d DrawnMessage> {
+        let later = self.diagram.items.iter().filter(|item| item.line > self.line);
+        later.filter_map(|item| item.message())
+    }
+
+    /// True if the first word of a text, fillers aside, has one of these meanings.
     fn opens_with(&self, text: &str, meanings: &[Meaning]) -> bool {
         self.dictionary
             .words(text)
-            .first()
+            .iter()
+            .find(|word| !word.is(Meaning::Stop) || word.meanings.has_any(meanings))
             .is_some_and(|word| word.meanings.has_any(meanings))
     }
 
@@ -177,6 +191,9 @@ impl<'d> Walk<'d> {
         };
         let before = size(self);
         self.message(message, answers);
+        self.answer_lines.extend(answers.then_some(self.line));
+        // A note is about the arrow below it.
+        self.is_async &= answers || message.from == message.to;
         let is_told_again = self.stacks[message.from].last() == Some(&None);
         let roles = [message.from, message.to].map(|party| self.outline.parties[party].role);
         let is_passed_on = matches!(
@@ -202,6 +219,11 @@ impl<'d> Walk<'d> {
             (PartyRole::Broker, PartyRole::Broker) => self.brokers[to] = self.brokers[from],
             (_, PartyRole::Broker) => self.send_to_broker(message, answers),
             (PartyRole::Database, _) if answers => self.answer_of_database(from, to, said),
+            (PartyRole::Service, PartyRole::Origin) if answers && self.accepts_before_work(message, said) => {
+                self.guess(GuessKind::AnsweredFirst, to);
+                self.outline.parties[to].knows_repeats = true;
+                self.add(from, Act::CallOutside(to), "answer accepted");
+            }
             _ if answers => self.answer(from, to, said),
             (PartyRole::Service, PartyRole::Database) => self.store_in_database(from, to, text, said),
             (PartyRole::Service, PartyRole::Cache) => self.use_cache(from, to, text, said),

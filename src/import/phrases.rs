@@ -57,7 +57,8 @@ const VERBS: [Meaning; 9] = [
 /// Reads a text that is said to a database: several statements can stand in one arrow.
 pub(super) fn statements(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
     let mut said = Vec::new();
-    for part in text.split(';') {
+    let listed = listed_rows(dictionary, text);
+    for part in listed.as_deref().unwrap_or(text).split(';') {
         match sql::read(dictionary, part) {
             Some(found) => said.extend(found),
             None => said.extend(in_words(dictionary, part)),
@@ -65,6 +66,22 @@ pub(super) fn statements(dictionary: &Dictionary, text: &str) -> Vec<SaidStateme
     }
     said.dedup_by(|one, other| one == other && matches!(one, SaidStatement::Begin | SaidStatement::Commit));
     said
+}
+
+/// Gives each row of `one transaction: order, payment, outbox` a verb.
+fn listed_rows(dictionary: &Dictionary, text: &str) -> Option<String> {
+    let (head, rows) = text.split_once([':', '：']).filter(|_| !has_sql(text))?;
+    let says_verb = |text: &str| dictionary.words(text).iter().any(|word| verb(word).is_some());
+    let is_list = dictionary.all(head).has_any(&[Meaning::Transaction, Meaning::Together]) && !says_verb(head);
+    let (rows, _) = without_brackets(rows);
+    let rows = rows
+        .split([',', '+', '、'])
+        .map(|row| match says_verb(row) || row.contains('=') {
+            true => row.to_owned(),
+            false => format!("save {}", row.trim()),
+        });
+    let rows: Vec<String> = rows.collect();
+    (is_list && rows.len() > 1).then(|| rows.join(";"))
 }
 
 /// A part of a text between two signs or `and`.
@@ -76,7 +93,10 @@ struct Segment<'t> {
 /// Reads ordinary words: `Verify stock & create order rows`, `保存订单`.
 fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
     // The sign of `balance += amount` joins no two statements.
-    let (main, detail) = without_brackets(&text.replace("+=", " increase ").replace("-=", " decrease "));
+    let text = with_last_status(text)
+        .replace("+=", " increase ")
+        .replace("-=", " decrease ");
+    let (main, detail) = without_brackets(&text);
     let is_question = main.trim_end().ends_with(['?', '？']) && !main.contains('=');
     let clauses = |text: &str| {
         text.split([',', '\n', '→', '，'])
@@ -138,6 +158,25 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
     said
 }
 
+/// Rewrites `job PENDING → RUNNING` and `status → RUNNING` with `status = RUNNING`.
+fn with_last_status(text: &str) -> String {
+    let is_value = |word: &str| is_status(&word.replace(|sign: char| !sign.is_alphanumeric(), ""));
+    let change = ["→", "->", "=>", " to "].iter().find_map(|arrow| {
+        let (before, behind) = text.rsplit_once(arrow)?;
+        let before = before.trim_end();
+        let subject = before.trim_end_matches(|letter: char| letter.is_ascii_uppercase() || letter == '_');
+        let is_transition = is_value(&before[subject.len()..]);
+        let subject = if is_transition { subject } else { before };
+        let subject = subject
+            .trim_end_matches([' ', ':', '='])
+            .trim_end_matches("status")
+            .trim_end_matches("Status");
+        (is_value(behind.split_whitespace().next()?) && !has_sql(behind) && (is_transition || *arrow != " to "))
+            .then(|| format!("{subject} status = {behind}"))
+    });
+    change.unwrap_or_else(|| text.to_owned())
+}
+
 fn statement(verb: Option<Meaning>, table: SaidTable, words: &[Word<'_>]) -> SaidStatement {
     match verb {
         Some(Meaning::Begin) => SaidStatement::Begin,
@@ -183,6 +222,7 @@ fn is_filler(word: &Word<'_>) -> bool {
     word.meanings
         .has_any(&[Meaning::Stop, Meaning::Together, Meaning::Unsent])
         || word.is(Meaning::Keyed) && verb(word).is_none()
+        || word.text.parse::<u32>().is_ok()
 }
 
 fn segments<'t>(dictionary: &Dictionary, text: &'t str) -> Vec<Segment<'t>> {
@@ -193,7 +233,11 @@ fn segments<'t>(dictionary: &Dictionary, text: &'t str) -> Vec<Segment<'t>> {
             .split(|word| word.is(Meaning::And))
             .filter(|words| !words.is_empty())
         {
-            let verb = transaction(words).or_else(|| words.iter().find_map(verb));
+            // `read model UPSERT`.
+            let upsert = || words.iter().filter(|word| word.text == "UPSERT").find_map(verb);
+            let verb = transaction(words)
+                .or_else(upsert)
+                .or_else(|| words.iter().find_map(verb));
             segments.push(Segment {
                 words: words.to_vec(),
                 verb,
@@ -278,7 +322,7 @@ fn noun(words: &[Word<'_>]) -> String {
 
 /// `PENDING`: a status, if it is no word of SQL.
 fn is_status(word: &str) -> bool {
-    const NONE: [&str; 6] = ["BEGIN", "COMMIT", "POST", "PATCH", "NULL", "JSON"];
+    const NONE: [&str; 7] = ["UPSERT", "BEGIN", "COMMIT", "POST", "PATCH", "NULL", "JSON"];
     word.len() > 3 && word.chars().all(|letter| letter.is_ascii_uppercase()) && !NONE.contains(&word)
 }
 

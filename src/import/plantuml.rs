@@ -139,6 +139,8 @@ fn line(reader: &mut Reader, text: &str) {
         return reader.push(DiagramItemKind::Divider(plain(title.trim_end_matches('='))));
     }
     match &*word {
+        // A participant can be called `Queue` or `Database`.
+        _ if begins_with_arrow(rest) && message(reader, text) => {}
         "create" => match declared(split_word(rest).0) {
             Some(_) => line(reader, rest),
             None => participant(reader, rest, DeclaredKind::Plain),
@@ -157,6 +159,10 @@ fn line(reader: &mut Reader, text: &str) {
             None => reader.unread(UnreadReason::Unknown),
         },
     }
+}
+
+fn begins_with_arrow(text: &str) -> bool {
+    text.starts_with(['-', '<']) && !text.starts_with("<<")
 }
 
 /// `"Order Service" as Order`, `Order as "Order Service"`, `Order #gold`.

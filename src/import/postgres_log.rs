@@ -1,7 +1,8 @@
 //! Reads a PostgreSQL log (`log_statement = all`, as text or CSV): sessions become services, values become variables.
 
+use super::asking::QUESTIONS_MAX;
 use super::outcome::{EVENTS_OF_ANSWERS_MAX, judged, outcome_within};
-use super::{AnswerKind, Import, ImportAnswers, ImportQuestion, QUESTIONS_MAX, QuestionId, QuestionKind};
+use super::{AnswerKind, Import, ImportAnswers, ImportQuestion, QuestionId, QuestionKind};
 use std::collections::BTreeMap;
 
 mod records;
@@ -75,6 +76,7 @@ pub fn log(text: &str, answers: &ImportAnswers, keeps_values: bool) -> Import {
         questions,
         sources: Vec::new(),
         guesses: Vec::new(),
+        readings: Vec::new(),
         unread: Vec::new(),
         stores_something: true,
     }

@@ -133,6 +133,8 @@ impl QuestionKind {
                     (None, Some(_)) => &[KnownFirst, WorksAgain],
                     (Some(_), None) => &[KnownWithWork, KnownFirst, KnownLast],
                     (None, None) if own.is_idempotent => &[KnownWithWork, WorksAgain],
+                    // No transaction covers a call: the choice is between losing and repeating it.
+                    (None, None) if outline.unprotected(pass).is_some() => &[WorksAgain, KnownWithWork, KnownFirst],
                     (None, None) => &[WorksAgain, KnownWithWork],
                 }
             }

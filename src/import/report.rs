@@ -8,7 +8,22 @@ use crate::verdict::Verdict;
 
 impl ImportQuestion {
     pub fn text(&self, language: Language) -> String {
-        let ask = match self.id.kind {
+        self.id.kind.text(&self.about, language)
+    }
+
+    pub(super) fn into_guess(self) -> ImportGuess {
+        let kind = GuessKind::Assumed(self.id.kind, self.answers[self.chosen].0);
+        ImportGuess {
+            line: self.line,
+            kind,
+            party: self.about,
+        }
+    }
+}
+
+impl QuestionKind {
+    fn text(self, about: &str, language: Language) -> String {
+        let ask = match self {
             QuestionKind::Resumed => texts::ask_resumed,
             QuestionKind::Repeated => texts::ask_repeated,
             QuestionKind::Restarted => texts::ask_restarted,
@@ -19,7 +34,7 @@ impl ImportQuestion {
             QuestionKind::Recognised => texts::ask_recognised,
             QuestionKind::Sent => texts::ask_sent,
         };
-        ask(language, &self.about)
+        ask(language, &about)
     }
 }
 
@@ -92,6 +107,13 @@ impl ImportGuess {
             GuessKind::OutboxUnread => texts::guess_outbox_unread,
             GuessKind::Table => texts::guess_table,
             GuessKind::BrokenWithoutCrash => texts::guess_broken_without_crash,
+            GuessKind::Assumed(question, answer) => {
+                return texts::guess_assumed(language, &answer.text(language), &question.text(&self.party, language));
+            }
+            GuessKind::AnsweredFirst => texts::guess_answered_first,
+            GuessKind::SameTransaction => texts::guess_same_transaction,
+            GuessKind::HalfMessage => texts::guess_half_message,
+            GuessKind::AwaitsHook => texts::guess_awaits_hook,
             GuessKind::Layer => texts::guess_layer,
             GuessKind::KnowsRepeats => texts::guess_knows_repeats,
         };
@@ -123,12 +145,27 @@ impl Import {
         }
     }
 
+    /// How the lines of the diagram were read, by line.
+    pub fn read_lines(&self, language: Language) -> Vec<(u32, String)> {
+        let lines = self
+            .readings
+            .chunk_by(|one, other| one.line == other.line)
+            .map(|readings| {
+                let texts: Vec<String> = readings.iter().map(|reading| reading.text(language)).collect();
+                (readings[0].line, texts.join(" · "))
+            });
+        lines.collect()
+    }
+
     /// Everything that a reader must know beside the text, line by line.
     pub fn report(&self, language: Language) -> Vec<String> {
         let mut lines = vec![match self.stores_something {
             true => self.outcome.text(language),
             false => self.nothing_stored(language).to_owned(),
         }];
+        if !self.stores_something && matches!(self.outcome.verdict, Verdict::Broken(_)) {
+            lines.push(self.outcome.text(language));
+        }
         for (number, question) in (1..).zip(&self.questions) {
             lines.push(format!("{number}. {}", question.text(language)));
             for (answer, (kind, outcome)) in question.answers.iter().enumerate() {
@@ -147,8 +184,16 @@ impl Import {
             .unread
             .iter()
             .map(|unread| (unread.line, unread.reason.text(language).to_owned()));
-        let notes = guesses.chain(unread);
-        lines.extend(notes.map(|(line, text)| texts::import_line(language, &line, &text)));
+        let numbered = |(line, text): (u32, String)| texts::import_line(language, &line, &text);
+        lines.extend(guesses.chain(unread).map(numbered));
+        if !self.readings.is_empty() {
+            lines.push(texts::import_readings(language).to_owned());
+            lines.extend(
+                self.read_lines(language)
+                    .into_iter()
+                    .map(|line| format!("  {}", numbered(line))),
+            );
+        }
         lines
     }
 }

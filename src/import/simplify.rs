@@ -48,8 +48,9 @@ fn database_of_outbox(
     let database = diagram
         .messages()
         .filter(is_database)
-        .find(|call| call.from == writer)?
-        .to;
+        .find(|call| call.from == writer)
+        .map(|call| call.to)
+        .or(Some(outbox).filter(|_| words[0].is(Meaning::Outbox)))?;
     let is_relay = diagram.messages().filter(is_database).any(|call| call.from == outbox);
     (rest.iter().all(names_table) && !is_relay).then_some(database)
 }

@@ -117,7 +117,7 @@ fn table(statement: &str, added: &[(String, &str)], checked: &mut usize, left_ou
         None => head.split_whitespace().last()?,
     };
     let name = table_name(name);
-    let body = body.rsplit_once(')')?.0;
+
     let is_own = |added: &&(String, &str)| added.0.eq_ignore_ascii_case(&name);
     let keys = added.iter().filter(is_own).map(|(_, key)| (*key).to_owned());
     let mut columns: Vec<String> = Vec::new();
@@ -143,12 +143,12 @@ fn table(statement: &str, added: &[(String, &str)], checked: &mut usize, left_ou
         ];
         let found = if is_key(&item) {
             [item.clone(), bare_key(&item)].into_iter().find(|key| is_valid(key))
-        } else if other_keys.iter().any(|word| lower.starts_with(word)) {
+        } else if other_keys.iter().any(|word| lower.starts_with(word)) && !is_valid(&item) {
             None
         } else {
-            Some(item.clone())
-                .filter(|item| is_valid(item))
-                .or_else(|| simplified(&item, &is_valid))
+            Some(item.clone()).filter(|item| is_valid(item)).or_else(|| {
+                simplified(&item, &is_valid).inspect(|_| left_out.push(shortened(&format!("a part of {name}: {item}"))))
+            })
         };
         match found {
             Some(found) => columns.push(found),
@@ -205,6 +205,8 @@ fn items(body: &str) -> Vec<String> {
         is_quoted ^= letter == '\'';
         depth += i32::from(!is_quoted) * (i32::from(letter == '(') - i32::from(letter == ')'));
         match letter {
+            // `partition by list (name)` can follow the columns.
+            _ if depth < 0 => break,
             ',' if depth == 0 && !is_quoted => items.push(String::new()),
             _ => items.last_mut().into_iter().for_each(|last| last.push(letter)),
         }

@@ -132,7 +132,13 @@ impl<'o> Writer<'o> {
     /// A user who is told something, or a trigger without work.
     fn is_idle(&self, pass: &Pass) -> bool {
         let is_user = self.outline.parties[pass.party].is_user;
-        pass.steps.iter().all(|step| step.act == Act::Ack) && (is_user || pass.start == PassStart::Every)
+        let calls_it = |step: &OutlineStep| matches!(step.act, Act::Call(callee) if self.outline.passes[callee].start == pass.start);
+        let is_uncalled = || {
+            matches!(pass.start, PassStart::Handle(_))
+                && !self.outline.passes.iter().flat_map(|other| &other.steps).any(calls_it)
+        };
+        pass.steps.iter().all(|step| step.act == Act::Ack)
+            && (is_user || pass.start == PassStart::Every || is_uncalled())
     }
 
     fn line(&mut self, text: &str) {

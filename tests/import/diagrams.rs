@@ -69,9 +69,6 @@ fn difference(text: &str, name: &str, value: &str) -> Option<String> {
     (is != value).then(|| format!("{name} {is}, expected {value}"))
 }
 
-/// A known limit of the import. The inbox is not asked for, because it changes no crash point here.
-const KNOWN: [&str; 1] = ["webhook.mmd: asks [\"recognised\", \"repeated\"], not seen"];
-
 #[test]
 fn diagrams_lead_to_their_questions_and_verdicts() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/import/diagrams");
@@ -92,7 +89,7 @@ fn diagrams_lead_to_their_questions_and_verdicts() {
             .filter_map(|(what, value)| difference(&text, what, value));
         different.extend(found.map(|found| format!("{name}: {found}")));
     }
-    assert_eq!(different, KNOWN);
+    assert_eq!(different, [""; 0]);
 }
 
 #[test]
@@ -120,6 +117,30 @@ sequenceDiagram
         .map(|found| (found.line, found.heading, found.read().items.len()))
         .collect();
     assert_eq!(found, [(3, "Orders", 1), (9, "Payments", 1), (15, "Never closed", 1)]);
+}
+
+#[test]
+fn every_arrow_and_note_says_how_it_was_read() {
+    let text = "sequenceDiagram
+User->>Shop: order
+Shop->>Postgres: save order
+Postgres-->>Shop: ok
+Note over Shop: see ticket 12
+Shop->>Shop: think
+Shop->>Kafka: publish OrderPlaced";
+    let import = import(&diagrams(text)[0].read(), &ImportAnswers::new());
+    let expected = [
+        (2, "starts Shop, once"),
+        (3, "adds a row to orders; a repeat adds another one"),
+        (4, "an answer to Shop; it changes nothing"),
+        (5, "this note is not used"),
+        (6, "no step of Shop"),
+        (7, "sends the message OrderPlaced, which survives a crash"),
+    ];
+    assert_eq!(
+        import.read_lines(crashpoint::texts::Language::En),
+        expected.map(|(line, text)| (line, text.to_owned()))
+    );
 }
 
 #[test]

@@ -33,6 +33,8 @@ pub struct DiagramPanel {
     pub questions: Vec<QuestionView>,
     /// Guesses of the import, each with its line.
     pub guesses: Vec<(u32, String)>,
+    /// How the lines were read, by line.
+    pub readings: Vec<(u32, String)>,
     /// Whether a log keeps its values; nothing for a diagram.
     pub keeps_values: Option<bool>,
 }
@@ -97,6 +99,7 @@ pub fn panel(state: &State, session: &Session) -> Option<DiagramPanel> {
         is_edited: imported.is_edited,
         questions,
         guesses: guesses.collect(),
+        readings: import.read_lines(language),
         keeps_values: (imported.kind == ImportedKind::PostgresLog).then_some(imported.version().keeps_values),
     })
 }

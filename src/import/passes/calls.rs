@@ -43,7 +43,15 @@ impl Walk<'_> {
         let is_async =
             std::mem::take(&mut self.is_async) || message.asynchronous || said.has(Meaning::Async) && !is_awaited;
         let party = &self.outline.parties[to];
-        if (party.role == PartyRole::Outside || party.is_leaf) && !party.has_hooks {
+        let awaits_hook = party.has_hooks
+            && self.later_arrows().any(|later| {
+                later.from == to && (!later.dotted || self.dictionary.all(&later.text).has(Meaning::Hook))
+            });
+        // `create a checkout session` has no effect until the web hook tells of it.
+        if awaits_hook && party.role == PartyRole::Outside {
+            return self.guess(GuessKind::AwaitsHook, to);
+        }
+        if (party.role == PartyRole::Outside || party.is_leaf) && !awaits_hook && self.stacks[to].is_empty() {
             if self.is_reading(text) {
                 return self.guess(GuessKind::OnlyReads, to);
             }
@@ -132,6 +140,19 @@ impl Walk<'_> {
                 .iter()
                 .any(|party| matches!(party.role, PartyRole::Database | PartyRole::Broker)),
         }
+    }
+
+    /// True for `202 Accepted` from a service that has only read so far, and does the work next.
+    pub(super) fn accepts_before_work(&self, answer: &DrawnMessage, said: Meanings) -> bool {
+        let Some(Some(pass)) = self.stacks[answer.from].last() else {
+            return false;
+        };
+        let pass = &self.outline.passes[*pass];
+        let next = self.later_arrows().find(|next| next.from != next.to);
+        matches!(pass.start, PassStart::Request(_))
+            && said.has(Meaning::Accepted)
+            && pass.steps.iter().all(|step| matches!(step.act, Act::Read(_)))
+            && next.is_some_and(|next| next.from == answer.from && next.to != answer.to)
     }
 
     /// An answer ends the pass, if the service was in an older one before.

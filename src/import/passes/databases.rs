@@ -1,6 +1,6 @@
-//! Reads the arrows to and from databases and brokers.
+//! Reads the arrows to and from databases.
 
-use super::{Act, DrawnMessage, GuessKind, Meanings, OutlineStep, PartyRole, Pass, PassStart, QueueKind, Walk, names};
+use super::{Act, GuessKind, Meanings, OutlineStep, Pass, PassStart, Walk};
 use crate::import::outline::OutlineTable;
 use crate::import::phrases::{self, SaidStatement, SaidTable};
 use crate::import::words::Meaning;
@@ -48,11 +48,32 @@ impl Walk<'_> {
                 .or_else(|| self.statement(from, database, statement))
                 && !self.feeds_itself(from, &act)
             {
+                if let Act::Update(table, Some(_)) = act
+                    && (said.has(Meaning::Claims) || said.affirms(Meaning::Seen))
+                {
+                    self.claim(from, table);
+                }
                 self.add(from, act, text);
             }
         }
         if is_together {
             self.end_transactions(|depth| depth == usize::MAX);
+        }
+    }
+
+    /// `update … where status = 'pending'` finds no row the second time, and the work ends there.
+    fn claim(&mut self, party: usize, table: usize) {
+        let Some(pass) = self.current(party) else { return };
+        let own = &self.outline.passes[pass];
+        let has_written = own
+            .steps
+            .iter()
+            .any(|step| matches!(step.act, Act::Insert(own, _) | Act::Update(own, _) if own == table));
+        if own.polled().is_none() && own.looked_up().is_none() && !has_written {
+            self.outline.tables[table].is_claimed = true;
+            for act in [Act::LookUp(table), Act::IfKnown(true), Act::Done, Act::End] {
+                self.add_to(pass, act, "");
+            }
         }
     }
 
@@ -294,95 +315,6 @@ impl Walk<'_> {
             let parent = self.writer_of(&start);
             self.begin(to, start, parent);
         }
-    }
-
-    /// An arrow from a database to a broker leaves out who reads the changes and sends them.
-    pub(super) fn changes_to_broker(&mut self, message: &DrawnMessage, said: Meanings) {
-        let connector = self.connector();
-        self.arrow_of_database(message.from, connector, &message.text, said);
-        let event = names::event(self.dictionary, &message.text);
-        let queue = self
-            .outline
-            .queue(self.brokers[message.to], &event, QueueKind::Stored, false);
-        self.outline.queues[queue].sent_by = self.stacks[connector].last().copied().flatten();
-        self.add(connector, Act::Publish(queue), &message.text);
-    }
-
-    pub(super) fn send_to_broker(&mut self, message: &DrawnMessage, answers: bool) {
-        let said = names::said_beside_event(self.dictionary, &message.text);
-        let DrawnMessage { from, ref text, .. } = *message;
-        let to = self.brokers[message.to];
-        if self.outline.parties[from].role != PartyRole::Service {
-            return;
-        }
-        let receives = |walk: &Walk<'_>| {
-            let pass = walk.stacks[from].last().copied().flatten()?;
-            matches!(walk.outline.passes[pass].start, PassStart::Receive(queue) if walk.outline.queues[queue].owner == to).then_some(pass)
-        };
-        if said.has(Meaning::Nack) || said.has(Meaning::Retry) && receives(self).is_some() {
-            return self.add(from, Act::Nack, text);
-        }
-        // `sendOffsetsToTransaction` and `send ack` acknowledge.
-        let is_short = self.dictionary.words(text).len() <= 2 && receives(self).is_some();
-        let is_ack =
-            said.has(Meaning::Ack) && (!said.has(Meaning::Publish) || said.has(Meaning::Transaction) || is_short);
-        // `mark completed` ends the job, unless it is a command that the broker delivers next.
-        let is_plain = !said.has(Meaning::Publish)
-            && names::compound_name(self.dictionary, text).is_none()
-            && self
-                .next_arrow()
-                .is_none_or(|next| next.from != message.to || next.to == from);
-        let ends_job =
-            is_plain && self.opens_with(text, &[Meaning::Update, Meaning::Delete]) && receives(self).is_some();
-        if answers || is_ack || ends_job {
-            if let Some(pass) = receives(self) {
-                self.add_to(pass, Act::Ack, "");
-            }
-            return;
-        }
-        let first = phrases::statements(self.dictionary, text).into_iter().next();
-        let act = match first {
-            Some(SaidStatement::Begin) => Some(Act::Begin(to)),
-            Some(SaidStatement::Commit) => Some(Act::Commit(to)),
-            Some(SaidStatement::Rollback) => Some(Act::Rollback(to)),
-            _ => None,
-        };
-        if let Some(act) = act.filter(|_| !said.has(Meaning::Publish)) {
-            return self.add(from, act, "");
-        }
-        let fetches = self.opens_with(text, &[Meaning::Read])
-            && self.stacks[from].is_empty()
-            && (is_plain || self.outline.queues.iter().any(|queue| queue.owner == to))
-            && !said.has(Meaning::Outbox);
-        if fetches || said.has(Meaning::Receive) && !said.has(Meaning::Publish) {
-            return self.deliver(to, from, text, QueueKind::Stored);
-        }
-        if said.has(Meaning::Outbox) {
-            self.begin_relay(from);
-        }
-        let event = names::event(self.dictionary, text);
-        let queue = self.outline.queue(to, &event, QueueKind::Stored, false);
-        let pass = self.current(from);
-        self.outline.queues[queue].sent_by = pass.or(self.outline.queues[queue].sent_by);
-        self.add(from, Act::Publish(queue), text);
-    }
-
-    /// `read the outbox and send` says in one arrow what a relay does.
-    pub(super) fn begin_relay(&mut self, party: usize) {
-        let outbox = self.outline.tables.iter().rposition(|table| table.is_outbox);
-        if let Some(outbox) = outbox {
-            let start = PassStart::Poll(outbox);
-            let parent = self.writer_of(&start);
-            self.begin(party, start, parent);
-        }
-    }
-
-    pub(super) fn deliver(&mut self, from: usize, to: usize, text: &str, kind: QueueKind) {
-        self.outline.parties[to].acks_on_receipt |= self.dictionary.all(text).affirms(Meaning::AutoAck);
-        let event = names::event(self.dictionary, text);
-        let queue = self.outline.queue(self.brokers[from], &event, kind, true);
-        let parent = self.outline.queues[queue].sent_by;
-        self.begin(to, PassStart::Receive(queue), parent);
     }
 }
 

@@ -7,8 +7,12 @@ use crate::import::words::Meaning;
 impl Walk<'_> {
     pub(super) fn note(&mut self, over: &[usize], text: &str) {
         let said = self.dictionary.all(text);
+        let before = self.outline.parties.clone();
         self.is_async |= said.has(Meaning::Async);
         over.iter().for_each(|party| self.describe(*party, said));
+        if before != self.outline.parties || said.has(Meaning::Async) || said.affirms(Meaning::Resumes) {
+            self.hint_lines.push(self.line);
+        }
         // `scheduled job` above a send: the service is its own relay.
         if let Some(send) = self
             .next_arrow()
@@ -62,6 +66,18 @@ impl Walk<'_> {
         self.outline.parties[party].knows_repeats = true;
         if self.outline.parties[party].role == PartyRole::Outside {
             self.guess(GuessKind::KnowsRepeats, party);
+        }
+        // `a unique id makes a duplicate harmless`, over the database.
+        let mut tables = self
+            .outline
+            .tables
+            .iter_mut()
+            .filter(|table| table.owner == party && table.is_inserted);
+        if let Some(table) = tables
+            .next_back()
+            .filter(|_| self.outline.parties[party].role == PartyRole::Database)
+        {
+            table.is_keyed = true;
         }
         let pass = self.stacks[party].last().copied().flatten();
         match pass.filter(|pass| self.outline.passes[*pass].is_delivered()) {

@@ -12,6 +12,7 @@ impl Writer<'_> {
         let tables = if is_on_several { &self.qualified } else { &self.tables };
         let part = self.parts.get(&(pass, number)).map(usize::to_string);
         let is_prepared = |database: usize| self.is_prepared(pass, number, database);
+        let claimed;
         let (pattern, value, status) = match &step.act {
             Act::Begin(_) => ("begin%o", "", ""),
             Act::Commit(database) if is_prepared(*database) => {
@@ -46,6 +47,14 @@ impl Writer<'_> {
                 ("%lupdate %v set status = '%s' where id = :%i", &*tables[*table], status)
             }
             Act::Delete(table) => ("%ldelete from %v where id = :%i", &*tables[*table], ""),
+            Act::LookUp(table) if outline.tables[*table].is_claimed => {
+                claimed = own.statuses_given(*table).join("', '");
+                (
+                    "known = select id from %v where id = :%i and status in ('%s')",
+                    &*tables[*table],
+                    &*claimed,
+                )
+            }
             Act::LookUp(table) => match own.status_given(*table) {
                 Some(status) => (
                     "known = select id from %v where id = :%i and status = '%s'",

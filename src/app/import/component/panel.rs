@@ -53,10 +53,12 @@ pub fn Diagram(
                 <ol class="diagram-text" ref={text} tabindex="0" aria-label={texts::diagram(language)}>
                     { for diagram.lines.iter().map(|line| {
                         let class = classes!((line.number == *lit).then_some("diagram-lit"), line.unread.map(|_| "diagram-unread"));
+                        let reading = diagram.readings.iter().find(|(number, _)| *number == line.number);
                         html! {
                             <li key={line.number} {class} data-line={line.number.to_string()}>
                                 <span class="diagram-number">{ line.number }</span>
                                 <code>{ &line.text }</code>
+                                { for reading.map(|(_, reading)| html! { <span class="diagram-reading">{ reading }</span> }) }
                                 { for line.unread.map(|reason| html! { <em>{ reason.text(language) }</em> }) }
                             </li>
                         }
