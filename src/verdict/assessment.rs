@@ -8,7 +8,8 @@
 //!    appears then was in progress, too.
 //! 4. A fault that never struck makes it *not hit*, unless another fault struck first and left it nothing to hit (see `strikes`).
 //! 5. It is *nothing promised* if the promises leave open what a fault can break: an outside party without a promise that gets a call,
-//!    here or without faults; one that is only a cause and gets more calls than without faults; or promises that check nothing.
+//!    here or without faults; one that is only a cause and gets more calls than without faults; promises that check nothing; or a
+//!    `matching` that lets one effect count for two rows.
 
 use super::counts::{PromiseCount, counts};
 use super::coverage::gaps;
@@ -52,6 +53,8 @@ pub enum Note {
     },
     /// The relation of a promise has no entry that the promise could speak of, not even without faults.
     NothingToCheck(Relation),
+    /// One effect matches several rows of the causes, even without faults: the promise in this line cannot see a missing one.
+    AmbiguousMatching { line: u32, table: Relation },
 }
 
 /// Assesses a run under `faults`: `world` is its last state.
@@ -83,6 +86,11 @@ pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended
         });
     }
     notes.extend(gaps(scenario, world, &runs));
+    // Two causes with one effect each look like duplicates if the promise cannot tell them apart.
+    if conclusion.verdict == Verdict::Broken(FindingKind::Duplicate) && conclusion.findings.len() > 1 {
+        notes.extend_from_slice(&runs.undisturbed(scenario).ambiguous);
+        notes.dedup();
+    }
     Assessment {
         verdict: conclusion.verdict,
         findings: conclusion.findings,

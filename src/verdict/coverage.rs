@@ -1,8 +1,8 @@
 //! Finds the effects that no promise of a scenario covers.
 
-use super::Note;
 use super::counts::{PromiseCount, counts};
 use super::strikes::OtherRuns;
+use super::{CheckContext, Note, each};
 use crate::expression::Expr;
 use crate::fact::INITIAL;
 use crate::program::{Exhausted, PromiseScope, Relation, Scenario};
@@ -21,6 +21,8 @@ pub(crate) struct Undisturbed {
     changes: BTreeMap<Relation, usize>,
     /// Relations of promises that find nothing to check.
     unchecked: Vec<Relation>,
+    /// Notes on promises whose `matching` cannot tell two causes apart. Only faults may create a second row for one request.
+    pub ambiguous: Vec<Note>,
 }
 
 impl Undisturbed {
@@ -30,6 +32,7 @@ impl Undisturbed {
         Undisturbed {
             changes: relations.map(|one| (one, changes(&world, one))).collect(),
             unchecked: unchecked(scenario, &world),
+            ambiguous: ambiguous(scenario, &world),
         }
     }
 }
@@ -85,7 +88,24 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
     if !unchecked.is_empty() && (!is_disturbed || !runs.undisturbed(scenario).unchecked.is_empty()) {
         notes.extend(unchecked.into_iter().map(Note::NothingToCheck));
     }
+    if counts(scenario, world)
+        .any(|count| matches!(count, PromiseCount::Each { causes, effects, .. } if (1..causes).contains(&effects)))
+    {
+        notes.extend_from_slice(&runs.undisturbed(scenario).ambiguous);
+    }
     notes
+}
+
+fn ambiguous(scenario: &Scenario, world: &World) -> Vec<Note> {
+    let context = CheckContext::new(scenario, world);
+    let notes = scenario.promises.iter().filter_map(|promise| {
+        let table = each::ambiguous_causes(&context, &promise.kind)?;
+        Some(Note::AmbiguousMatching {
+            line: promise.line,
+            table,
+        })
+    });
+    notes.collect()
 }
 
 /// Returns the relations of all promises if none of them finds anything to check.

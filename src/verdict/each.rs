@@ -8,7 +8,7 @@ use super::past_holders::PastHolders;
 use super::{CheckContext, FindingDetails, Violation};
 use crate::expression::Expr;
 use crate::fact::EventId;
-use crate::program::{CAUSE, EFFECT, EffectCount, FindingKind, Relation, RowSet};
+use crate::program::{CAUSE, EFFECT, EffectCount, FindingKind, PromiseKind, Relation, RowSet};
 use std::collections::{BTreeMap, BTreeSet};
 
 pub(super) fn judge(
@@ -58,6 +58,28 @@ pub(super) fn first_effects(
             (cause.since(), matched.map(SetItem::since).min())
         })
         .collect()
+}
+
+/// Returns the table of a promise of exactly one effect, if an effect matches two of its rows. Messages may share an effect:
+/// they can be copies.
+pub(super) fn ambiguous_causes(context: &CheckContext<'_>, promise: &PromiseKind) -> Option<Relation> {
+    let PromiseKind::Each {
+        count: EffectCount::One,
+        effect,
+        cause: cause @ RowSet {
+            relation: Relation::Table { .. },
+            ..
+        },
+        matching,
+        ..
+    } = promise
+    else {
+        return None;
+    };
+    let causes = merge_equal(items_ever(context, cause));
+    let pairs = MatchedPairs::find(context, &causes, &items_ever(context, effect), matching);
+    let matches: usize = pairs.effects.iter().map(Vec::len).sum();
+    (matches > pairs.causes.len()).then_some(cause.relation)
 }
 
 /// Returns the numbers of causes and of effects, phantoms included.

@@ -103,6 +103,7 @@ impl Note {
             Note::NoPromise
             | Note::Unmentioned(Relation::Outside(_))
             | Note::Repeated { .. }
+            | Note::AmbiguousMatching { .. }
             | Note::NothingToCheck(_) => verdict == Verdict::NothingPromised,
             Note::Stopped | Note::InProgress(_) => verdict == Verdict::Unknown,
             Note::NotHit { .. } => verdict == Verdict::NotHit,
@@ -132,6 +133,9 @@ impl Note {
             Note::Unmentioned(relation) => texts::note_unmentioned(language, &program.relation_name(*relation)),
             Note::Repeated { party, calls, usual } => {
                 texts::note_repeated(language, calls, &program.relation_name(*party), usual)
+            }
+            Note::AmbiguousMatching { line, table } => {
+                texts::note_ambiguous_matching(language, line, &program.relation_name(*table))
             }
             Note::NothingToCheck(relation) => texts::note_nothing_to_check(language, &program.relation_name(*relation)),
         }

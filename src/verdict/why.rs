@@ -31,10 +31,11 @@ use super::{Finding, FindingDetails, signature};
 use crate::fact::EventId;
 use crate::program::{FindingKind, Program, PromiseKind, Scenario};
 use crate::simulation::Trace;
+use crate::simulation::trace::EventKind;
 use crate::texts::Language;
 pub(super) use chain::causal_chain;
 pub use healthy::why_healthy;
-use reason::ReasonWithEvents;
+use reason::{Reason, ReasonWithEvents};
 use symptom::Symptom;
 use trace_query::TraceQuery;
 
@@ -74,11 +75,17 @@ impl Explanation {
 /// Explains a finding. `trace` is that of the run that was judged.
 pub fn why(finding: &Finding, scenario: &Scenario, trace: &Trace) -> Explanation {
     let trace = &TraceQuery::new(trace);
-    let points = points(finding, scenario, trace);
+    let mut points = points(finding, scenario, trace);
     let promise = scenario.promises.get(finding.promise).map(|promise| &promise.kind);
     let symptoms = symptom::symptoms(trace, finding, promise, &points);
     let shown: Vec<EventId> = points.iter().flat_map(|point| point.events.iter().copied()).collect();
     let chain = causal_chain(finding, &shown, trace.events);
+    // "Failed at publish" is only half of the story if the broker was down.
+    let unnamed = chain
+        .iter()
+        .filter(|event| !shown.contains(event))
+        .find_map(|event| outage(trace, *event));
+    points.splice(0..0, unnamed);
     let decisive = shown.first().copied();
     let others = chain.into_iter().filter(|event| Some(*event) != decisive);
     Explanation {
@@ -86,6 +93,14 @@ pub fn why(finding: &Finding, scenario: &Scenario, trace: &Trace) -> Explanation
         points,
         symptoms,
     }
+}
+
+fn outage(trace: &TraceQuery<'_>, id: EventId) -> Option<ReasonWithEvents> {
+    let event = trace.event(id)?;
+    let EventKind::Down { party, until, .. } = event.kind else {
+        return None;
+    };
+    reason::point(Reason::Outage(party, until - event.at), vec![id])
 }
 
 fn points(finding: &Finding, scenario: &Scenario, trace: &TraceQuery<'_>) -> Vec<ReasonWithEvents> {

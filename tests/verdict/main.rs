@@ -186,3 +186,24 @@ fn the_sweep_report_counts_verdicts() {
 {"point":"after Shop.call-bank.1","verdict":"stuck"}],"counts":{"healthy":1,"lost":2,"stuck":1}}"#;
     assert_eq!(json, expected.replace('\n', ""));
 }
+
+#[test]
+fn one_effect_for_two_rows_is_not_healthy_unless_they_may_share_it() {
+    let verdict = |count: &str| {
+        let (scenario, trace, _) = judged(&format!(
+            "scenario s
+database db
+  table orders (id serial primary key, customer int)
+outside bank (customer int unique)
+service Shop on db
+  at 1s times 2 every 10s
+    insert into orders (customer) values (7)
+    call bank (customer = 7)
+promise {count} bank for each db.orders matching effect.customer = cause.customer
+"
+        ));
+        verdict::assess(&scenario, &[], &trace.last, trace.ended).verdict.name()
+    };
+    assert_eq!(verdict("one"), "nothing-promised");
+    assert_eq!(verdict("at least one"), "healthy");
+}

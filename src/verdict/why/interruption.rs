@@ -34,6 +34,8 @@ pub(in crate::verdict) enum Interruption {
 pub(in crate::verdict) struct SurroundingSteps {
     pub after: Option<u16>,
     pub before: Option<u16>,
+    /// A request that was in flight, and took effect later.
+    pub during: Option<u16>,
 }
 
 impl Interruption {
@@ -60,6 +62,7 @@ impl Interruption {
         let who = program.instance_name(self.who());
         let name = |step| step_name(program, self.who(), step);
         let place = |gap: SurroundingSteps| match (gap.after.map(name), gap.before.map(name)) {
+            _ if let Some(step) = gap.during => texts::place_during(language, &name(step)),
             (Some(after), Some(before)) => texts::place_between(language, &after, &before),
             (Some(after), None) => texts::place_after(language, &after),
             (None, Some(before)) => texts::place_before(language, &before),
@@ -126,19 +129,8 @@ impl TraceQuery<'_> {
 
     /// The crash that ended the work on a call, in the called service or in one that it called.
     fn crash_of_callee(&self, call: EventId) -> Option<Interruption> {
-        let Request::CallService { service, .. } = self.request(call)? else {
-            return None;
-        };
-        let program = &self.trace.program;
-        let callee = &program.services.get(usize::from(*service))?.name;
-        let sent_at = self.event(call)?.sent_at;
-        let last = self.history.passes.iter().rev().find_map(|pass| {
-            let (PassOutcome::ProcessEnded(end) | PassOutcome::Failed(end)) = pass.end else {
-                return None;
-            };
-            let is_during = end < call && self.event(end)?.at >= sent_at;
-            (is_during && program.service_of(pass.instance)?.name == *callee).then_some(*pass.steps.last()?)
-        })?;
+        let callee = self.history.passes.iter().rfind(|pass| pass.call == Some(call))?;
+        let last = *callee.steps.last()?;
         match self.interruption(last)?.0 {
             Interruption::CalleeCrashed(.., crash) => Some(*crash),
             crash @ (Interruption::Crashed(..) | Interruption::Killed(..)) => Some(crash),
@@ -174,7 +166,7 @@ impl TraceQuery<'_> {
                             who,
                             SurroundingSteps {
                                 after: last.and_then(|last| self.step_of(last)),
-                                before: None,
+                                ..SurroundingSteps::default()
                             },
                         ),
                         end,
@@ -211,15 +203,13 @@ impl TraceQuery<'_> {
         };
         let last = pass.iter().copied().filter(|id| *id < end).rfind(awaited);
         // A request that was on its way took effect after the crash.
-        let under_way = pass
-            .iter()
-            .copied()
-            .find(|id| *id > end)
-            .and_then(|id| self.step_of(id));
+        let in_flight = pass.iter().copied().find(|id| *id > end);
+        let under_way = in_flight.and_then(|id| self.step_of(id));
         let after = last.and_then(|last| self.step_of(last));
         let before = under_way.or_else(|| self.trace.next_step(last?));
         SurroundingSteps {
             after,
+            during: under_way.filter(|_| in_flight.as_ref().is_some_and(awaited)),
             // In a loop, the next item has the same step.
             before: before.filter(|before| Some(*before) != after),
         }

@@ -82,6 +82,11 @@ fn retried(trace: &TraceQuery<'_>, pass: &Pass) -> Option<ReasonWithEvents> {
 /// The items were already out of order when their queue accepted them.
 fn sent_later(trace: &TraceQuery<'_>, late: EventId, early: EventId) -> Option<ReasonWithEvents> {
     let who = trace.who(late)?;
+    // A failed item that is sent again goes to the end of the queue.
+    let mut before = trace.up_to(late).into_iter().filter(|id| *id < late);
+    if let Some((failure, at)) = before.find_map(|id| Some((trace.failure(id)?, id))) {
+        return point(Disorder::RetriedLater(failure), vec![at, late]);
+    }
     let on_its_way = duration(trace, late);
     if on_its_way > SLOW {
         return point(

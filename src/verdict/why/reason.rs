@@ -14,9 +14,10 @@ pub(in crate::verdict) use survival::Survival;
 
 use super::interruption::{Interruption, step_name};
 use crate::fact::EventId;
-use crate::program::{Program, Relation};
+use crate::program::{Party, Program, Relation};
 use crate::simulation::trace::InstanceId;
-use crate::texts::Language;
+use crate::texts::{self, Language};
+use crate::value::Millis;
 
 /// One point of an explanation, and the events that show it, the decisive one first.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,6 +33,8 @@ pub(in crate::verdict) enum Reason {
     Disorder(Disorder),
     Obstacle(Obstacle),
     Survival(Survival),
+    /// The outage that made a step of the other reasons fail, with its duration.
+    Outage(Party, Millis),
 }
 
 /// A step and its instance.
@@ -101,6 +104,11 @@ impl ReasonWords<'_> {
             Reason::Disorder(reason) => reason.sentence(self),
             Reason::Obstacle(reason) => reason.sentence(self),
             Reason::Survival(reason) => reason.sentence(self),
+            Reason::Outage(party, time) => texts::why_outage(
+                self.language,
+                self.program.party_name(*party),
+                &texts::duration(*time, self.language),
+            ),
         }
     }
 

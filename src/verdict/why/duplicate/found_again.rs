@@ -4,10 +4,11 @@ use super::super::reason::{ReasonWithEvents, Repetition, point};
 use super::super::trace_query::TraceQuery;
 use super::DuplicateCause;
 use crate::fact::EventId;
-use crate::program::Relation;
+use crate::program::{Relation, Request};
 use crate::simulation::trace::{EventKind, InstanceId, StepOutcome};
 use crate::simulation::{Pass, PassOutcome};
 use crate::sorting::Sorting;
+use crate::sql::Statement;
 
 impl DuplicateCause<'_, '_> {
     /// `first` began before `second`; `one` and `other` are the steps with their effects.
@@ -80,6 +81,12 @@ impl DuplicateCause<'_, '_> {
             let at = released.stamp.event;
             return point(Repetition::ReleasedAtWork(trace.who(at)?, who, place), vec![at, looked]);
         }
+        if let Some(lock) = self.lock_outside_transaction(first, place) {
+            return point(
+                Repetition::LockNotHeld((who, trace.step_of(lock)?), by, place),
+                vec![looked, lock],
+            );
+        }
         let paused = trace.pause_between(who, first.began_at(), looked);
         if let Some((taken, place)) = self.taken_over(first, second) {
             let reason = Repetition::TakenOver(by, who, place, paused.is_some());
@@ -96,6 +103,24 @@ impl DuplicateCause<'_, '_> {
             None => Repetition::FoundAtWork(by, who, place),
         };
         point(reason, vec![looked, one])
+    }
+
+    /// A `select … for update` of a table before any `begin` of the pass.
+    fn lock_outside_transaction(&self, pass: &Pass, table: Relation) -> Option<EventId> {
+        pass.steps
+            .iter()
+            .copied()
+            .take_while(|id| !self.is_begin(*id))
+            .find(|id| {
+                let Some(Request::Sql {
+                    statement: Statement::Select(select),
+                    ..
+                }) = self.trace.request(*id)
+                else {
+                    return false;
+                };
+                select.lock.is_some() && self.trace.touches(*id).is_some_and(|(own, _)| own == table)
+            })
     }
 
     /// A row that the first pass had written, such as a lock, and that the second one changed before its own effect.

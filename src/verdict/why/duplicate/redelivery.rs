@@ -31,7 +31,9 @@ pub(in super::super) fn redelivered(
         .or_else(|| delivery.party_down())
         .or_else(|| delivery.frozen())
         .or_else(|| delivery.disconnected())
-        .or_else(|| delivery.lease_expired())?;
+        .or_else(|| delivery.renewal_failed())
+        .or_else(|| delivery.lease_expired())
+        .or_else(|| delivery.other_group(other))?;
     let events = [decisive].into_iter().chain(delivery.released).collect();
     point(reason, events)
 }
@@ -136,6 +138,23 @@ impl EndedDelivery<'_, '_> {
             event.instance == Some(self.who) && matches!(event.kind, EventKind::Disconnected { .. })
         })?;
         Some((Repetition::Disconnected(self.who), id))
+    }
+
+    /// A renewal by `keep` is a step without a request in the program.
+    fn renewal_failed(&self) -> RedeliveryCause {
+        let trace = self.trace;
+        let renewals = trace.between(self.one, self.released?).filter(|(id, event)| {
+            event.instance == Some(self.who) && trace.outcome(*id).is_some() && trace.request(*id).is_none()
+        });
+        let (last, _) = renewals.last()?;
+        trace.failure(last).map(|_| (Repetition::RenewalFailed(self.who), last))
+    }
+
+    /// Deliveries are counted by consumer group, so a second first delivery is that of another group.
+    fn other_group(&self, other: EventId) -> RedeliveryCause {
+        let is_first = matches!(self.trace.event(other)?.kind, EventKind::Delivery { deliveries: 1, .. });
+        let reason = Repetition::OtherGroup(self.trace.who(other)?, self.who, Relation::Queue(self.message.0));
+        (is_first && is_partitioned(self.trace.program, self.message.0)).then_some((reason, other))
     }
 
     fn lease_expired(&self) -> RedeliveryCause {

@@ -93,7 +93,11 @@ impl DuplicateCause<'_, '_> {
     /// The queue that accepted a second message with the same id, although it discards duplicates for a time.
     fn forgetful_filter(&self) -> Option<Relation> {
         let trace = self.trace;
-        let (one, other) = (trace.delivery(self.first)?.1, trace.delivery(self.second)?.1);
+        let message = |step| match self.relation {
+            Relation::Queue(_) => trace.handled(step),
+            _ => Some(trace.delivery(step)?.1),
+        };
+        let (one, other) = (message(self.first)?, message(self.second)?);
         let id = |message| trace.message(message)?.1.get("id").cloned();
         let rules = &trace.program.queues.get(usize::from(one.0))?.rules;
         (one != other && one.0 == other.0 && id(one).is_some() && id(one) == id(other) && rules.dedupe.is_some())
@@ -166,7 +170,7 @@ impl DuplicateCause<'_, '_> {
         point(reason, vec![self.first])
     }
 
-    fn is_begin(&self, id: EventId) -> bool {
+    pub(super) fn is_begin(&self, id: EventId) -> bool {
         matches!(
             self.trace.request(id),
             Some(Request::Sql {

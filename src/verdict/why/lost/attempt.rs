@@ -13,6 +13,16 @@ use crate::value::{Row, Value};
 use crate::verdict::evidence::PromiseRows;
 
 impl TraceQuery<'_> {
+    /// The message or call of a step. That of an asynchronous publish is noted when it is buffered.
+    fn sent(&self, id: EventId) -> Option<&Row> {
+        let noted = |id| self.history.step(id)?.sent.as_ref();
+        let cause = self
+            .event(id)?
+            .cause
+            .filter(|cause| self.step_of(*cause) == self.step_of(id));
+        noted(id).or_else(|| noted(cause?))
+    }
+
     /// The pass of a step came to its end with the transaction still open.
     pub fn never_committed(&self, step: EventId) -> Option<Loss> {
         let pass = self.pass_at(step).filter(|pass| pass.end == PassOutcome::Done)?;
@@ -50,8 +60,9 @@ impl LostCause<'_, '_> {
 
     fn sent_in_vain(&self, pass: &Pass, step: EventId) -> Option<ReasonWithEvents> {
         let trace = self.trace;
-        let sent = trace.history.step(step).and_then(|detail| detail.sent.as_ref());
-        if sent.is_some_and(|sent| !self.is_named(sent)) {
+        let sent = trace.sent(step);
+        let is_about_cause = |step| trace.sent(step).is_none_or(|sent| self.is_named(sent));
+        if !is_about_cause(step) {
             return None;
         }
         let made = (pass.instance, trace.step_of(step)?);
@@ -71,7 +82,7 @@ impl LostCause<'_, '_> {
         let again = pass
             .steps
             .iter()
-            .filter(|other| **other > step && trace.step_of(**other) == Some(made.1));
+            .filter(|other| **other > step && trace.step_of(**other) == Some(made.1) && is_about_cause(**other));
         if again.clone().any(|other| trace.failure(*other).is_none()) {
             return None;
         }
@@ -82,6 +93,12 @@ impl LostCause<'_, '_> {
         }
         if let Some(ack) = pass.steps.iter().copied().find(|id| *id > step && trace.is_ack(*id)) {
             return point(Loss::AckedAfterFailure(failure), vec![step, ack]);
+        }
+        if let Some((by, table, _)) = self.taken().filter(|(by, ..)| *by > step && pass.steps.contains(by)) {
+            return point(
+                Loss::ClosedAfterFailure(failure, (pass.instance, trace.step_of(by)?), table),
+                vec![step, by],
+            );
         }
         // The queue delivers the message again, or gives it up.
         if pass.message.is_some() && matches!(pass.end, PassOutcome::Failed(_)) {

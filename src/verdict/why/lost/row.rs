@@ -1,6 +1,7 @@
 //! The end of a row that held the cause: marked or deleted without the effect.
 
 use super::super::reason::{Loss, Obstacle, ReasonWithEvents, point};
+use super::super::trace_query::TableAccess;
 use super::LostCause;
 use crate::fact::{Change, EventId, Fact};
 use crate::program::Relation;
@@ -45,6 +46,10 @@ impl LostCause<'_, '_> {
                 return point(reason, vec![by, taken]);
             }
         }
+        if let Some(read) = self.read_before_insert(by, relation, identity) {
+            let step = trace.step_of(trace.changer(by, relation, identity)?)?;
+            return point(Loss::ClosedUnread((who, step), relation), vec![by, read]);
+        }
         point(
             match deleted {
                 true => Loss::DeletedUnsent(who, relation),
@@ -55,7 +60,7 @@ impl LostCause<'_, '_> {
     }
 
     /// The last change or deletion of a row that once held the cause, unless it was sent before.
-    fn taken(&self) -> Option<(EventId, Relation, u64)> {
+    pub(super) fn taken(&self) -> Option<(EventId, Relation, u64)> {
         let changes = self.finding.facts.iter().flat_map(|id| {
             let facts = self.trace.facts_of(*id).into_iter();
             facts.map(move |(relation, fact)| (*id, relation, fact))
@@ -102,6 +107,23 @@ impl LostCause<'_, '_> {
             _ => false,
         });
         (is_excluded && last.change == Change::Update).then_some((last.stamp.event, relation, identity))
+    }
+
+    /// The last read of the table in the pass of `by`, if the row was committed after it.
+    fn read_before_insert(&self, by: EventId, table: Relation, identity: u64) -> Option<EventId> {
+        let trace = self.trace;
+        let read = trace
+            .up_to(by)
+            .into_iter()
+            .rfind(|id| trace.touches(*id) == Some((table, TableAccess::Reads)))?;
+        let inserted = trace
+            .evidence
+            .facts(table)
+            .iter()
+            .find(|fact| fact.identity == identity)?
+            .stamp
+            .event;
+        (read..by).contains(&inserted).then_some(read)
     }
 
     fn deletes(&self, by: EventId, relation: Relation, identity: u64) -> bool {

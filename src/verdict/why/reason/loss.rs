@@ -35,6 +35,8 @@ pub(in crate::verdict) enum Loss {
     DeletedBefore(Interruption, Relation),
     ClosedForOther(InstanceId, InstanceId, Relation, Option<Interruption>),
     ClosedWithoutEffect(InstanceId, Relation),
+    ClosedUnread(Made, Relation),
+    ClosedAfterFailure(Interruption, Made, Relation),
     /// The step that deleted the row, and the instance that was at work.
     DeletedAtWork(Made, InstanceId, Relation),
     DeletedUnsent(InstanceId, Relation),
@@ -131,6 +133,12 @@ impl Loss {
                 texts::why_closed_for_other(language, &words.name(other), &words.place(table), &words.name(who)),
                 then.as_ref(),
             ),
+            Loss::ClosedUnread(mark, table) => {
+                texts::why_closed_unread(language, &words.place(table), &words.step(mark), &words.name(&mark.0))
+            }
+            Loss::ClosedAfterFailure(cause, mark, table) => {
+                texts::why_closed_after_failure(language, &words.clause(cause), &words.place(table), &words.step(mark))
+            }
             Loss::ClosedWithoutEffect(who, table) => {
                 texts::why_closed_without_effect(language, &words.place(table), &words.name(who))
             }

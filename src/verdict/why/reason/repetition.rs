@@ -24,6 +24,8 @@ pub(in crate::verdict) enum Repetition {
     NotAcknowledged(InstanceId),
     Disconnected(InstanceId),
     Redriven(InstanceId),
+    RenewalFailed(InstanceId),
+    OtherGroup(InstanceId, InstanceId, Relation),
     // Why something was done again
     Repeated(Interruption, Made),
     /// The mark that was rolled back.
@@ -44,6 +46,7 @@ pub(in crate::verdict) enum Repetition {
     FoundBeforeMark(InstanceId, Made, Relation),
     FoundAtWork(InstanceId, InstanceId, Relation),
     NeverMarked(Made, Relation),
+    LockNotHeld(Made, InstanceId, Relation),
     // Why the second attempt was not recognised
     NewKey(Name),
     /// The queue remembers ids only for a time.
@@ -152,6 +155,17 @@ impl Repetition {
                 texts::why_never_marked(language, &words.place(table), &words.step(again), &words.name(&again.0))
             }
             Repetition::IdForgotten(queue) => texts::why_id_forgotten(language, &words.place(queue)),
+            Repetition::RenewalFailed(who) => texts::why_renewal_failed(language, &words.name(who)),
+            Repetition::OtherGroup(who, other, queue) => {
+                texts::why_other_group(language, &words.name(other), &words.place(queue), &words.name(who))
+            }
+            Repetition::LockNotHeld(lock, other, table) => texts::why_lock_not_held(
+                language,
+                &words.name(other),
+                &words.place(table),
+                &words.step(lock),
+                &words.name(&lock.0),
+            ),
             Repetition::NewKey(column) => texts::why_new_key(language, column),
             Repetition::RecordDeleted(who, table) => {
                 texts::why_record_deleted(language, &words.place(table), &words.name(who))
