@@ -152,6 +152,8 @@ pub enum Function {
     /// `hashtext(text)`: a number for an advisory lock.
     Hash,
     Md5,
+    /// `jsonb_typeof`.
+    JsonType,
     /// `substr(text, from, count)`; the first character has the number 1.
     Substring,
     /// `'x12ab'::bit(64)`: the number that these digits give as bits, and the count of bits.

@@ -193,7 +193,7 @@ impl<'t> Cursor<'t> {
         let mut open = 0;
         while let Some(token) = self.peek() {
             open += i32::from(token.is_symbol("(")) - i32::from(token.is_symbol(")"));
-            if open <= 0 && !token.is_symbol(")") {
+            if open < 0 || open == 0 && !token.is_symbol(")") {
                 return;
             }
             self.advance();

@@ -127,6 +127,12 @@ fn token(rest: &str, first: char) -> (TokenKind, usize) {
     if first == '\'' || first == '"' {
         return quoted(rest, first);
     }
+    if let Some(operator) = ["@>", "<@", "#>"]
+        .into_iter()
+        .find(|operator| rest.starts_with(operator))
+    {
+        return (TokenKind::Wrong(Problem::NotInSql(operator.to_owned())), operator.len());
+    }
     match SYMBOLS.iter().find(|symbol| rest.starts_with(**symbol)) {
         Some(symbol) => (TokenKind::Symbol(symbol), symbol.len()),
         None if first == '\t' => (TokenKind::Wrong(Problem::Tab), 1),

@@ -4,7 +4,7 @@
 
 use super::diagnostics::{Diagnostic, Problem, Span};
 use super::lexer::{self, Token, TokenKind};
-use pasted_sql::continues_sql;
+use pasted_sql::{OpenParentheses, continues_sql};
 use std::iter::Peekable;
 
 mod pasted_sql;
@@ -67,6 +67,7 @@ pub fn tree<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> Vec<SourceL
     let text = text.strip_prefix('\u{feff}').unwrap_or(text);
     let mut flat = Vec::new();
     let mut in_comment = false;
+    let mut parentheses = OpenParentheses::default();
     for (index, line) in text.split('\n').enumerate() {
         let number = u32::try_from(index + 1).unwrap_or(u32::MAX);
         let mut tokens = tokens_outside_comment(line, number, in_comment);
@@ -75,11 +76,11 @@ pub fn tree<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> Vec<SourceL
             None => in_comment && !line.contains("*/"),
         };
         tokens.retain(|token| token.kind != TokenKind::Comment);
+        let indentation = parentheses.indentation(&mut tokens);
         let error = tokens.iter().find_map(Token::diagnostic);
         let broken = error.is_some();
         diagnostics.extend(error);
-        if let Some(first) = tokens.first() {
-            let indentation = first.start;
+        if let Some(indentation) = indentation {
             flat.push(Flat {
                 indentation,
                 number,

@@ -68,6 +68,9 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
         }
         (Function::Cardinality, [Value::Text(text), ..]) => Ok(count(array::items(text)?.len())),
         (Function::Hash, [Value::Text(text), ..]) => Ok(Value::Int(hash(text))),
+        (Function::JsonType, [Value::Text(json)]) => json_type(json)
+            .map(Value::text)
+            .ok_or_else(|| error("invalid input syntax for type json")),
         (Function::Md5, [Value::Text(text)]) => Ok(Value::text(md5::hex(text.as_bytes()))),
         (Function::Substring, [Value::Text(text), Value::Int(from), count @ ..]) => {
             substring(text, *from, count.first())
@@ -87,6 +90,19 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
         }
         (other, values) => Err(no_function(&format!("{other:?}").to_lowercase(), values)),
     }
+}
+
+/// The type of a JSON value, by its first character.
+fn json_type(json: &str) -> Option<&'static str> {
+    Some(match json.trim_start().chars().next()? {
+        '{' => "object",
+        '[' => "array",
+        '"' => "string",
+        't' | 'f' => "boolean",
+        'n' => "null",
+        '-' | '0'..='9' => "number",
+        _ => return None,
+    })
 }
 
 /// The parts of a `pg_snapshot`: `12:15:12,14`.

@@ -186,7 +186,7 @@ const fn lock(name: &'static str, tries: bool, session: bool) -> Signature {
     )
 }
 
-static SQL_FUNCTIONS: [Signature; 53] = [
+static SQL_FUNCTIONS: [Signature; 55] = [
     signature("clock_timestamp", Function::Clock, &[], Kind::Time),
     signature("transaction_timestamp", Function::Now, &[], Kind::Time),
     signature("current_timestamp", Function::Now, &[], Kind::Time),
@@ -227,6 +227,8 @@ static SQL_FUNCTIONS: [Signature; 53] = [
         &[Kind::Text, Kind::Int],
         Kind::Int,
     ),
+    signature("jsonb_typeof", Function::JsonType, &[Kind::Text], Kind::Text),
+    signature("json_typeof", Function::JsonType, &[Kind::Text], Kind::Text),
     signature("md5", Function::Md5, &[Kind::Text], Kind::Text),
     many("substr", Function::Substring, &[Kind::Text, Kind::Int], Kind::Text),
     many("substring", Function::Substring, &[Kind::Text, Kind::Int], Kind::Text),

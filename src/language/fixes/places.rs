@@ -123,6 +123,10 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
             parent: "database",
         },
         (LinePlace::Broker, _) => Mistake::BelongsBelow { word, parent: "broker" },
+        (LinePlace::Promise, _) => Mistake::BelongsBelow {
+            word,
+            parent: "promise",
+        },
         _ => Mistake::BelongsBelow {
             word,
             parent: "service",

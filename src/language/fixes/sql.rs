@@ -5,7 +5,7 @@ use crate::language::diagnostics::{Fix, Mistake, Problem};
 use std::ops::Range;
 
 /// Clauses of a column or table.
-const CLAUSES: &str = "references generated partition inherits";
+const CLAUSES: &str = "references partition inherits";
 
 /// Entries of the list of columns.
 const ENTRIES: &str = "foreign_key exclude";

@@ -28,6 +28,37 @@ const CLAUSES: [&str; 20] = [
     "do update",
 ];
 
+/// Parentheses that the lines above have left open. Pasted scripts have tabs there, and indentation means nothing.
+#[derive(Default)]
+pub(super) struct OpenParentheses {
+    count: usize,
+    /// Indentation of the line with the first one.
+    outer: usize,
+}
+
+impl OpenParentheses {
+    /// Removes the tabs of a line within parentheses, and returns its indentation. None for an empty line.
+    pub fn indentation(&mut self, tokens: &mut Vec<Token<'_>>) -> Option<usize> {
+        let first = tokens.first()?;
+        let indentation = match first.text == "\t" && self.count > 0 {
+            true => self.outer + 2,
+            false => first.start,
+        };
+        if self.count == 0 || indentation < self.outer {
+            *self = OpenParentheses {
+                count: 0,
+                outer: indentation,
+            };
+        }
+        tokens.retain(|token| {
+            self.count += usize::from(token.is_symbol("("));
+            self.count = self.count.saturating_sub(usize::from(token.is_symbol(")")));
+            self.count == 0 || token.text != "\t"
+        });
+        (!tokens.is_empty()).then_some(indentation)
+    }
+}
+
 /// True if a line with these tokens continues the statement above it, which is indented equally far.
 pub(super) fn continues_sql(statement: &SourceLine<'_>, next: &[Token<'_>]) -> bool {
     let begins_with = |symbol: &str| next.first().is_some_and(|token| token.is_symbol(symbol));

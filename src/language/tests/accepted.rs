@@ -537,3 +537,12 @@ fn partitions_and_consumer_groups() {
         .collect();
     assert_eq!(groups, [Some(0), Some(1), Some(1), None]);
 }
+
+#[test]
+fn pasted_scripts_can_have_tabs_an_identity_at_the_end_and_settings() {
+    let scenario = good(
+        "scenario s\ndatabase d\n  create table t (\n\tname\ttext,\n\tid bigint generated always as identity\n  );\n  \
+         alter table t replica identity full;\n",
+    );
+    assert_eq!(scenario.program.databases[0].tables[0].columns.len(), 2);
+}

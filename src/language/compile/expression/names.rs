@@ -166,6 +166,12 @@ impl Compiler<'_> {
         {
             return xmin;
         }
+        if let Some(system) = ["xmax", "cmin", "cmax", "tableoid"]
+            .into_iter()
+            .find(|system| name.text.eq_ignore_ascii_case(system))
+        {
+            return self.report(span, Problem::NotInSql(system.to_owned()));
+        }
         match (table, Self::whole_row(&sql, name)) {
             (None, Some(row)) => row,
             _ => self.no_column(&sql, table, name, span),

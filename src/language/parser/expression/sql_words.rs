@@ -49,8 +49,13 @@ pub fn quantified(cursor: &mut Cursor<'_>, symbol: &str, left: &Expression) -> P
     cursor.sql_words(quantifier);
     cursor.require_symbol("(")?;
     let (start, levels) = (left.span, left.levels);
-    let found = if sql::at_select(cursor) {
+    let is_array =
+        cursor.peek_second().is_some_and(|token| token.is_symbol("(")) && cursor.sql_eat("array") && cursor.symbol("(");
+    let found = if is_array || sql::at_select(cursor) {
         let select = sub_select(cursor)?;
+        if is_array {
+            cursor.require_symbol(")")?;
+        }
         node(
             cursor,
             start,
@@ -173,6 +178,9 @@ pub fn primary(cursor: &mut Cursor<'_>, start: Span) -> Parsed<Option<Expression
     if cursor.at_word("default") {
         cursor.sql_eat("default");
         return node(cursor, start, 1, ExpressionKind::Default).map(Some);
+    }
+    if calls && cursor.at_word("array") {
+        return Err(refused(start, "array(select …)"));
     }
     if indexes && cursor.sql_eat("array") {
         cursor.require_symbol("[")?;
