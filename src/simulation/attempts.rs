@@ -37,6 +37,10 @@ impl Attempts {
         self.messages.insert((queue, number));
     }
 
+    pub fn add_row(&mut self, database: u16, table: u16, identity: u64) {
+        self.rows.insert((database, table, identity));
+    }
+
     pub fn has_row(&self, database: u16, table: u16, identity: u64, row: &Row) -> bool {
         let is_held = |held: &Row| {
             let mut common = held

@@ -103,6 +103,8 @@ pub struct Agenda {
     entry: BTreeMap<(Millis, u64), (AgendaEntry, bool)>,
     sequence: u64,
     polls: u32,
+    /// When a process or party came back last.
+    pub last_outage_end: Millis,
 }
 
 impl Agenda {
@@ -128,7 +130,21 @@ impl Agenda {
     pub fn pop(&mut self) -> Option<(Millis, AgendaEntry)> {
         let ((at, _), (entry, poll)) = self.entry.pop_first()?;
         self.polls -= u32::from(poll);
+        if matches!(
+            entry,
+            AgendaEntry::Restart { .. } | AgendaEntry::Resume { .. } | AgendaEntry::Up { .. }
+        ) {
+            self.last_outage_end = at;
+        }
         Some((at, entry))
+    }
+
+    /// Instances that will restart.
+    pub fn restarts(&self) -> impl Iterator<Item = usize> {
+        self.entry.values().filter_map(|(entry, _)| match entry {
+            AgendaEntry::Restart { instance, .. } => Some(*instance),
+            _ => None,
+        })
     }
 
     pub fn polls(&self) -> u32 {

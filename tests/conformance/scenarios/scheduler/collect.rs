@@ -67,6 +67,11 @@ impl Scheduler<'_> {
             .instances
             .iter()
             .any(|i| i.repeated_failure.is_some_and(|(_, times)| times > 1));
+        self.observed.restarting = self
+            .agenda
+            .restarts()
+            .map(|instance| self.instances[instance].service)
+            .collect();
         self.observed.ended = ended;
         self.observed.at = self.now;
         let program = Rc::clone(&self.program);

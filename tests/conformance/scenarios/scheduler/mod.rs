@@ -235,7 +235,7 @@ impl<'m> Scheduler<'m> {
                 self.now = until;
                 return Ok(Some(Ended::Until));
             }
-            None if self.agenda.only_polls() && self.idle_pollers.1 >= self.agenda.polls() => {
+            None if self.agenda.only_polls() && self.pollers_are_idle() => {
                 return Ok(Some(Ended::Rest));
             }
             _ => {}
@@ -251,6 +251,13 @@ impl<'m> Scheduler<'m> {
             self.handle_entry(entry)?;
         }
         Ok(None)
+    }
+
+    /// True if every poller has found nothing, or has only read for a long time, as one that reads its own position does.
+    fn pollers_are_idle(&self) -> bool {
+        const UNCHANGED_MAX: Millis = 5 * 60_000;
+        self.idle_pollers.1 >= self.agenda.polls()
+            || self.now - self.observed.last_change().max(self.agenda.last_outage_end) > UNCHANGED_MAX
     }
 
     fn defer_while_frozen(&mut self, entry: &AgendaEntry) -> bool {

@@ -7,7 +7,7 @@ use super::HarnessError;
 use crashpoint::database::Database;
 use crashpoint::expression::{Expr, Failure, Scope};
 use crashpoint::fact::{Change as Kind, Fact, INITIAL, Log, Stamp};
-use crashpoint::program::{Program, Relation};
+use crashpoint::program::{Instruction, Program, Relation, Request, Service, TriggerKind};
 use crashpoint::simulation::Attempts;
 use crashpoint::simulation::trace::Ended;
 use crashpoint::sql::{DatabaseSchema, Insert, Select};
@@ -34,6 +34,8 @@ pub struct ObservedWorld {
     pub(super) at: Millis,
     pub(super) waits: bool,
     pub(super) repeats: bool,
+    /// Services with an instance that restarts after the end.
+    pub(super) restarting: Vec<usize>,
 }
 
 impl ObservedWorld {
@@ -52,6 +54,7 @@ impl ObservedWorld {
             at: 0,
             waits: false,
             repeats: false,
+            restarting: Vec::new(),
         };
         for (database, schema) in program.databases.iter().enumerate() {
             for (table, of) in schema.tables.iter().enumerate() {
@@ -200,6 +203,63 @@ impl ObservedWorld {
                 .attempts
                 .is_some_and(|attempts| message.deliveries >= attempts)
     }
+
+    /// Time of the last observed fact.
+    pub(super) fn last_change(&self) -> Millis {
+        let facts = self.facts.values().flat_map(|log| log.iter());
+        facts.map(|fact| fact.stamp.at).fold(0, Millis::max)
+    }
+
+    /// Adds the real rows that the first statement of each poll will ask for.
+    fn add_next_polls(&self, service: &Service, attempts: &mut Attempts) {
+        for poll in service
+            .triggers
+            .iter()
+            .filter(|trigger| matches!(trigger.kind, TriggerKind::Every(_)))
+        {
+            let first = service.code[poll.entry as usize..]
+                .iter()
+                .find(|instruction| matches!(instruction, Instruction::Step { .. }));
+            if let Some(Instruction::Step {
+                request: Request::Sql {
+                    database, statement, ..
+                },
+                ..
+            }) = first
+                && let Ok(copy) = self.copy_of(*database)
+            {
+                for (table, number) in copy.asked_rows(statement, &[], self.at) {
+                    attempts.add_row(*database, table, self.rows(*database, table)[number as usize - 1].0);
+                }
+            }
+        }
+    }
+
+    /// A database of the engine with the real rows, numbered from 1.
+    fn copy_of(&self, database: u16) -> Result<Database, Failure> {
+        let schema = &self.program.databases[usize::from(database)];
+        let mut initial = Vec::new();
+        for (table, of) in (0..).zip(&schema.tables) {
+            let rows = Evidence::rows(self, database, table).into_iter();
+            let literals = |(_, row): (u64, Row)| row.values().iter().cloned().map(Expr::Literal).collect();
+            let rows: Vec<Vec<Expr>> = rows.map(literals).collect();
+            if !rows.is_empty() {
+                initial.push(Insert {
+                    table,
+                    columns: (0..of.columns.len() as u16).collect(),
+                    rows,
+                    select: None,
+                    on_conflict: None,
+                    returning: None,
+                });
+            }
+        }
+        let schema = DatabaseSchema {
+            initial,
+            ..schema.clone()
+        };
+        Database::new(&schema)
+    }
 }
 
 impl Evidence for ObservedWorld {
@@ -237,28 +297,7 @@ impl Evidence for ObservedWorld {
         own.chain(moved).collect()
     }
     fn select(&self, database: u16, select: &Select) -> Result<Vec<Row>, Failure> {
-        let schema = &self.program.databases[usize::from(database)];
-        let mut initial = Vec::new();
-        for (table, of) in (0..).zip(&schema.tables) {
-            let rows = Evidence::rows(self, database, table).into_iter();
-            let literals = |(_, row): (u64, Row)| row.values().iter().cloned().map(Expr::Literal).collect();
-            let rows: Vec<Vec<Expr>> = rows.map(literals).collect();
-            if !rows.is_empty() {
-                initial.push(Insert {
-                    table,
-                    columns: (0..of.columns.len() as u16).collect(),
-                    rows,
-                    select: None,
-                    on_conflict: None,
-                    returning: None,
-                });
-            }
-        }
-        let schema = DatabaseSchema {
-            initial,
-            ..schema.clone()
-        };
-        Database::new(&schema)?.select(select, &At(self.at))
+        self.copy_of(database)?.select(select, &At(self.at))
     }
     fn has_waiting_request(&self) -> bool {
         self.waits
@@ -268,6 +307,9 @@ impl Evidence for ObservedWorld {
         let cut = self.ended != Ended::Rest;
         let mut attempts = Attempts::default();
         attempts.everything = self.waits || cut && self.repeats;
+        for service in &self.restarting {
+            self.add_next_polls(&program.services[*service], &mut attempts);
+        }
         for queue in (0..program.queues.len() as u16).filter(|_| cut) {
             let redelivered = Evidence::messages(self, queue)
                 .into_iter()

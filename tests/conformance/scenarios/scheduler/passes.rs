@@ -254,6 +254,8 @@ impl Scheduler<'_> {
 
     /// A poll found nothing. `undisturbed`: no event has happened since it began.
     fn idle(&mut self, instance: usize, trigger: u16, undisturbed: bool) {
+        // The row that it failed at is not asked for any more.
+        self.instances[instance].repeated_failure = None;
         let epoch = self.idle_pollers.0 + 1;
         let known = &mut self.instances[instance].idle_epoch[usize::from(trigger)];
         if undisturbed && *known != epoch {
