@@ -68,7 +68,7 @@
   // A published page works offline (page/sw.js). While developing, a stored page would hide changes.
   const offline = page.dataset.published !== undefined && parent === window && navigator.serviceWorker;
   if (offline) {
-    const folder = new URL('.', document.currentScript.src).href;
+    const folder = new URL('.', document.baseURI).href;
     const isOutdated = (html) => document.head.innerHTML.match(/[\w-]+-[0-9a-f]{12,16}\w*\.\w+/g).some((file) => !html.includes(file));
     offline.register(`${folder}sw.js`).catch(() => {});
     offline.addEventListener('message', ({ data }) => {

@@ -156,6 +156,10 @@ pub fn update(model: &mut Model, message: impl Into<Message>) -> Update {
     let is_slice = message == Message::NextSlice;
     let redraw = match &message {
         Message::Timeline(message) if message.is_drag_step() => Redraw::Drag,
+        // The answer of a search can go onto the timeline.
+        Message::FaultSearch(fault_search::Message::Update { update, .. }) if update.answer.is_some() => {
+            Redraw::Everything
+        }
         Message::FaultSearch(message) if message.is_local() => Redraw::Search,
         Message::Own(message) if message.is_silent() => Redraw::Nothing,
         _ => Redraw::Everything,

@@ -55,8 +55,17 @@ await withChromium(folder, async (openTab) => {
   }
 });
 
+/** The first paint waits for styles and `boot.js`. Inside the page they save a round trip. Their names tell the version. */
+function inlined(html) {
+  const text = (name) => readFileSync(join(folder, name), 'utf8');
+  const compact = (css) => css.replace(/\/\*[\s\S]*?\*\//g, '').replace(/\n\s*/g, '\n');
+  return html
+    .replace(/<link rel="stylesheet" href="\.\/([^"]+)"[^>]*>/g, (_, name) => `<style data-file="${name}">${compact(text(name))}</style>`)
+    .replace(/<script src="\.\/(boot-[^"]+)"[^>]*>/, (_, name) => `<script data-file="${name}">${text(name).replace(/^\s*\/\/.*\n/gm, '')}`);
+}
+
 const page = join(folder, 'index.html');
-const html = readFileSync(page, 'utf8').replace('</noscript>', (end) => withoutScripts + end);
+const html = inlined(readFileSync(page, 'utf8')).replace('</noscript>', (end) => withoutScripts + end);
 if (!html.includes('<noscript>')) throw new Error('index.html has no <noscript>, before which the first view belongs');
 writeFileSync(page, html.replace('<noscript>', () => `${templates.join('\n')}\n<script>${CHOOSE}</script>\n<noscript>`));
 console.log(`first view: ${templates.length} templates, ${templates.join('').length} bytes`);

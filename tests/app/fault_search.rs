@@ -113,6 +113,18 @@ fn a_found_combination_is_shown_on_the_timeline_as_one_undo_step() {
     assert_eq!(model.session.text, before);
 }
 
+#[test]
+fn the_answer_replaces_a_healthy_run_on_the_timeline_by_itself() {
+    let mut model = preset("O1");
+    update(&mut model, Timeline::RemoveMarker(0));
+    update(&mut model, Command::SelectTab(crashpoint::app::fault_search::TAB));
+    only(&mut model, &[FaultFilter::CRASH]);
+    run_to_the_end(&mut model, SearchMessage::Begin);
+    assert_eq!(verdict(&model), LOST);
+    update(&mut model, Command::Undo);
+    assert!(faults(&model).is_empty());
+}
+
 /// A second process finishes the work of the first: it takes two crashes to lose the order.
 const TWO_TRIES: &str = "\
 scenario T

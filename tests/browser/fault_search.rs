@@ -88,7 +88,6 @@ fn a_fault_search_finds_the_smallest_set_and_shows_it_on_the_timeline() {
         page.click(".search-begin").await;
         page.wait_for_text(".search-answer", "One fault is enough: Shop").await;
         page.wait_for_text(".search-count", "run").await;
-        page.click(".search-show").await;
         page.becomes(VERDICT, LOST).await;
         page.becomes("document.querySelector('.search-earlier').hidden", true)
             .await;

@@ -253,8 +253,6 @@ fn the_whole_task_takes_at_most_25_keys() {
         page.becomes("document.activeElement.matches('.verdict *')", true).await;
         // Share.
         press(&["Shift+F6", "Tab", "Tab", "Tab", "Enter"]).await;
-        page.wait_until("document.activeElement.matches('dialog *')").await;
-        press(&["Tab"]).await;
         page.becomes("document.activeElement.matches('.sharing-choice')", true)
             .await;
         press(&["Enter"]).await;

@@ -71,22 +71,26 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
                 return tell(true, WorkerCommand::Shown);
             }
             let said = announcement(state, &ViewContext::of(session));
-            return [Effect::Search(WorkerCommand::End), Effect::Announce(said)]
-                .map(Command::Do)
-                .into();
+            // The timeline must not stay green beside a failure. One that is broken already keeps its faults.
+            let is_shown = session.tab == super::TAB
+                && !session.is_dragging()
+                && !session.is_outdated()
+                && state.last.as_ref().is_some_and(|search| !search.request.whole)
+                && ViewContext::of(session).run.findings().is_empty();
+            let mut commands = if is_shown {
+                place(state, session, found(state))
+            } else {
+                Vec::new()
+            };
+            commands.extend([Effect::Search(WorkerCommand::End), Effect::Announce(said)].map(Command::Do));
+            return commands;
         }
         Message::Failed { round, reason } if state.is_running(round) => {
             state.set_stage(SearchStage::Failed(reason));
         }
         // The update belongs to an earlier search.
         Message::Update { .. } | Message::Failed { .. } => {}
-        Message::PlaceResult => {
-            let found = state.last.as_ref().and_then(|search| match &search.answer {
-                Some(SearchResult::Broken(set)) => Some(search.faults_of(set)),
-                _ => None,
-            });
-            return place(state, session, found);
-        }
+        Message::PlaceResult => return place(state, session, found(state)),
         Message::SelectPair(one, other) => state.select_pair(one, other),
         Message::PlacePair(one, other) => {
             state.select_pair(one, other);
@@ -106,6 +110,15 @@ fn begin(state: &mut State, session: &Session, map: bool) -> Vec<Command> {
         .map(|command| Command::Do(Effect::Search(command)))
         .into_iter()
         .collect()
+}
+
+/// The smallest set of faults that breaks a promise.
+fn found(state: &State) -> Option<Vec<Fault>> {
+    let search = state.last.as_ref()?;
+    match &search.answer {
+        Some(SearchResult::Broken(set)) => Some(search.faults_of(set)),
+        _ => None,
+    }
 }
 
 /// Puts faults on the timeline: one step that can be undone.

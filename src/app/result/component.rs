@@ -46,6 +46,7 @@ pub fn Verdict(
         .split(';')
         .next()
         .unwrap_or_default();
+    let words: Vec<&str> = numbers.split(' ').collect();
     html! {
         <section {class} aria-labelledby="verdict-heading">
             <h2 id="verdict-heading" class="off-screen">{ texts::verdict(*language) }</h2>
@@ -53,7 +54,7 @@ pub fn Verdict(
                 <span class="verdict-symbol" aria-hidden="true">{ verdict.symbol }</span>
                 <strong class="verdict-word">{ &verdict.word }<span class="verdict-stop">{ "." }</span></strong>
                 <span class="verdict-text" title={verdict.sentence.clone()}>{ with_code(&verdict.sentence) }</span>
-                <span class="verdict-numbers" title={verdict.numbers.clone()}>{ for numbers.split(' ').map(number) }</span>
+                <span class="verdict-numbers" title={verdict.numbers.clone()}>{ for words.chunk_by(|one, next| !is_number(one) && !is_number(next)).map(number) }</span>
             </p>
             <Reason language={*language} outdated={verdict.outdated} ended={verdict.ended.clone()} findings={findings.clone()} {ask} />
             <Action language={*language} findings={findings.clone()} {send} {ask} />
@@ -61,9 +62,14 @@ pub fn Verdict(
     }
 }
 
-/// A word of "1 order → 0 events", numbers in bold.
-fn number(word: &str) -> Html {
-    match word.starts_with(|first: char| first.is_ascii_digit()) {
+fn is_number(word: &str) -> bool {
+    word.starts_with(|first: char| first.is_ascii_digit())
+}
+
+/// A number of "1 order → 0 events" in bold, or the words between two numbers.
+fn number(words: &[&str]) -> Html {
+    let word = words.join(" ");
+    match is_number(&word) {
         true => html! { <b>{ format!("{word} ") }</b> },
         false => html! { <span>{ format!("{word} ") }</span> },
     }

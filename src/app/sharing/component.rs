@@ -75,7 +75,7 @@ fn choice(
     };
     html! {
         <button key={name} type="button" class="sharing-choice" aria-pressed={(sharing.pane == pane).to_string()}
-            onclick={sends(send, Message::Choose(pane))}>
+            autofocus={pane == Pane::Link} onclick={sends(send, Message::Choose(pane))}>
             <Icon drawing={Drawing(icon)} />
             <span>{ name }</span>
             <small>{ hint }</small>

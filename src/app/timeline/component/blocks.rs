@@ -128,7 +128,8 @@ fn Step(
             <title>{ &block.title }</title>
             <rect class="block-box" x="4" width={(width - 8).to_string()} height={height.to_string()} rx="5" />
             { text("block-label", &block.label, lines[0]) }
-            { for (!block.detail.is_empty()).then(|| text("block-detail", &block.detail, lines[1])) }
+            // One child in either case: with another number of siblings Yew would create all of them again.
+            if !block.detail.is_empty() { { text("block-detail", &block.detail, lines[1]) } }
         </g>
     }
 }
