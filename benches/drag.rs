@@ -296,7 +296,7 @@ fn there_and_back(step: usize, count: usize) -> usize {
     at.min(2 * last - at)
 }
 
-/// Median cost of a step, for each component, of so many drags with so many steps.
+/// Median cost of a step, for each component, over `drags` drags of `steps` steps.
 async fn measured(page: &Page, (drags, steps): (usize, usize), step: impl AsyncFn(usize)) -> Cost {
     // Thread time excludes other processes of the machine.
     page.devtools("Performance.enable", json!({ "timeDomain": "threadTicks" }))

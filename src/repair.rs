@@ -245,7 +245,7 @@ fn with_own_faults(text: &str, scenario: &Rc<Scenario>, undisturbed: &Trace, eve
     let line = scenario.faults.get(missed?)?;
     let location = line.fault.location();
     let step = location.step()?;
-    let points = || undisturbed.gaps.iter().map(|gap| &gap.point);
+    let points = || undisturbed.crash_points.iter().map(|gap| &gap.point);
     let same_step = points().find(|point| point.step.step == step.step);
     let point = same_step.or_else(|| points().rfind(|point| point.step.service == step.service))?;
     let text = edit::replace(text, line.line, &line.fault.moved(&FaultLocation::Point(point.clone())));
@@ -260,7 +260,7 @@ fn with_crash_after_commit(text: &str, scenario: &Scenario, undisturbed: &Trace,
     let (world, ended) = simulation::end_of(&scenario.program, &own, events_max);
     let counts = verdict::assess(scenario, &own, &world, ended).counts;
     let mut later = undisturbed
-        .gaps
+        .crash_points
         .iter()
         .map(|gap| &gap.point)
         .skip_while(|point| *point != crashed);

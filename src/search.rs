@@ -252,7 +252,7 @@ impl Search {
         let (whole, progress, smallest) = (self.query.whole, &mut self.progress, &mut self.smallest);
         let worst = &mut self.worst;
         let mut report = |explored: &ExploredSet<JudgedEnd>| {
-            let (verdict, finding) = &explored.worth;
+            let (verdict, finding) = &explored.result;
             let tried = TriedSet {
                 faults: explored.faults.clone(),
                 order: explored.order.clone(),

@@ -80,7 +80,7 @@ pub struct Finding {
     pub facts: Vec<EventId>,
     /// Messages (queue and identity) that are the cause, held it for a time, or are left; ascending.
     pub messages: Vec<(u16, u64)>,
-    pub seen: FindingDetails,
+    pub details: FindingDetails,
 }
 
 /// The row, message or outside call that a finding is about.
@@ -103,7 +103,7 @@ pub struct Subject {
 impl Finding {
     /// Returns true if the value is in the key of the subject, or is the key of a promised sequence.
     pub fn is_about(&self, value: &Value) -> bool {
-        let per = match &self.seen {
+        let per = match &self.details {
             FindingDetails::Sequence { per, .. } => per.as_ref(),
             _ => None,
         };
@@ -247,7 +247,7 @@ struct Violation {
     subject: Subject,
     facts: Vec<EventId>,
     messages: Vec<(u16, u64)>,
-    seen: FindingDetails,
+    details: FindingDetails,
 }
 
 impl Violation {
@@ -263,7 +263,7 @@ impl Violation {
             subject: self.subject,
             facts: self.facts,
             messages: self.messages,
-            seen: self.seen,
+            details: self.details,
         }
     }
 }

@@ -53,7 +53,7 @@ service K on app
       done
     insert into seen (n) values (:m.id)
     ack m
-promise app.seen in order of n
+promise app.details in order of n
 expect out of order
 "
     )
@@ -220,7 +220,7 @@ service K on app
   receive q as m
     insert into seen (id) values (:m.id)
     ack m
-promise at most 1 app.seen
+promise at most 1 app.details
 "
         )
     };
@@ -395,7 +395,7 @@ promise no b.q
                 );
                 let scenario = read(&text);
                 let in_sequence = scenario.program.queues[0].rules.grouped;
-                for gap in run(&scenario.program, &[], EVENTS_MAX).gaps {
+                for gap in run(&scenario.program, &[], EVENTS_MAX).crash_points {
                     let next = gap.also().map(|also| also.step);
                     for fault in faults_at(&gap.point, next) {
                         let trace = run(&scenario.program, std::slice::from_ref(&fault), EVENTS_MAX);

@@ -60,7 +60,7 @@ fn explanations() {
     for (id, scenario) in support::presets() {
         let kept = support::faults_of_a_sweep(&scenario);
         let mut runs = vec![(String::from("as written"), support::faults(&scenario))];
-        for gap in &run(&scenario.program, &kept, EVENTS_MAX).gaps {
+        for gap in &run(&scenario.program, &kept, EVENTS_MAX).crash_points {
             let crash = Fault::Crash(gap.point.clone(), Some(RESTART_DEFAULT));
             runs.push((gap.point.to_string(), [kept.as_slice(), &[crash]].concat()));
         }

@@ -306,7 +306,8 @@ fn read_paths<'a>(text: &'a str, prefix: &str, found: &mut BTreeSet<String>) -> 
 /// The layer inside `app` and its height. Names that are no module there belong to the root.
 fn app_layer<'a>(module: &'a str, sources: &Sources) -> (usize, &'a str) {
     let name = module.split("::").nth(1).unwrap_or_default();
-    let is_module = sources.contains_key(&format!("app/{name}.rs"));
+    let is_module =
+        sources.contains_key(&format!("app/{name}.rs")) || sources.contains_key(&format!("app/{name}/mod.rs"));
     match APP_LAYERS.iter().position(|layer| *layer == name) {
         Some(height) => (height, name),
         None if is_module && !APP_ROOT.contains(&name) => (APP_LAYERS.len(), name),
@@ -414,7 +415,7 @@ fn an_import_of_another_feature_is_found_however_it_is_written() {
 fn a_file_that_is_moved_to_a_lower_layer_is_found() {
     let text = "use crate::app::core::session::Session;\nuse crate::app::run_view::ViewContext;\nuse crate::ui::icon;";
     assert_eq!(violations_in(&[("app/timeline/view.rs", text)]), [""; 0]);
-    assert_eq!(violations_in(&[("app/page/panels.rs", text)]), [""; 0]);
+    assert_eq!(violations_in(&[("app/page/features.rs", text)]), [""; 0]);
     let moved = violations_in(&[("app/core/view.rs", text)]);
     assert_eq!(moved, ["app/core/view.rs imports app::run_view::ViewContext"]);
     assert_eq!(violations_in(&[("ui/view.rs", text)]).len(), 2);

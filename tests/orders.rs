@@ -144,7 +144,7 @@ fn all_outcomes(
     let mut outcomes = BTreeSet::new();
     let mut judge = |world: &World, _| outcome(scenario, world);
     let mut each = |found: &ExploredSet<Vec<String>>| {
-        outcomes.insert(found.worth.clone());
+        outcomes.insert(found.result.clone());
         ExplorationControl::No
     };
     explorer.advance(work, &mut judge, &mut each).then_some(outcomes)
@@ -199,7 +199,7 @@ service R x2 on b
             )
         };
         let mut each = |found: &ExploredSet<String>| {
-            of_first.insert(found.worth.clone());
+            of_first.insert(found.result.clone());
             ExplorationControl::No
         };
         let mut explorer = Explorer::new(&scenario.program, plan(Vec::new(), 0, reduce));
@@ -231,7 +231,7 @@ service Other on a
         let mut judge = |world: &World, _| world.rows(0, 1).len();
         let mut each = |found: &ExploredSet<usize>| {
             if found.faults == crash {
-                inserted.insert(found.worth);
+                inserted.insert(found.result);
             }
             ExplorationControl::No
         };
@@ -276,7 +276,7 @@ service Second on a
                 )
             };
             let mut each = |set: &ExploredSet<String>| {
-                found.insert(set.worth.clone());
+                found.insert(set.result.clone());
                 ExplorationControl::No
             };
             let mut explorer = Explorer::new(&scenario.program, plan(Vec::new(), 0, reduce));

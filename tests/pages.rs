@@ -60,7 +60,7 @@ fn the_answer_fits_the_question() {
             link::page_address(question.text(Language::En), Language::En)
         );
         let first = &question.presets[0];
-        let shown = between(&FILES[&path], "<section class=\"answer worth-", "\"").expect("an answer");
+        let shown = between(&FILES[&path], "<section class=\"answer tone-", "\"").expect("an answer");
         assert_eq!(shown, slug(first.verdict), "{}: {path}", first.id);
     }
 }

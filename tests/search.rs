@@ -69,7 +69,7 @@ fn agrees_with_separate_runs(id: &str, kinds: &[FaultFilter], faults: usize) {
         assert_eq!(trace.not_reached().count(), 0, "{id}: {:?}", found.faults);
         assert_eq!(
             findings(&scenario, &trace.last, trace.ended),
-            found.worth,
+            found.result,
             "{id}: {:?}",
             found.faults
         );
@@ -320,7 +320,7 @@ fn in_every_order(scenario: &Scenario, faults: usize, reduce: bool) -> (BTreeMap
     let mut judge = |world: &World, ended| findings(scenario, world, ended);
     let mut each = |found: &ExploredSet<Vec<String>>| {
         let faults = format!("{:?}", found.faults);
-        all.entry(faults).or_default().insert(found.worth.clone());
+        all.entry(faults).or_default().insert(found.result.clone());
         ExplorationControl::No
     };
     while !explorer.advance(u64::MAX, &mut judge, &mut each) {}

@@ -18,7 +18,7 @@ fn crash(point: &Point) -> Fault {
 fn a_sweep_branch_ends_like_a_run_with_the_same_crash() {
     for (id, scenario) in support::presets() {
         let faults = support::faults_of_a_sweep(&scenario);
-        let gaps = run(&scenario.program, &faults, EVENTS_MAX).gaps;
+        let gaps = run(&scenario.program, &faults, EVENTS_MAX).crash_points;
         let mut points = Vec::new();
         sweep(
             &scenario.program,
@@ -51,7 +51,7 @@ fn a_sweep_branch_ends_like_a_run_with_the_same_crash() {
 fn both_names_of_a_crash_point_inject_the_same_crash() {
     for (id, scenario) in support::presets() {
         let faults = support::faults_of_a_sweep(&scenario);
-        for gap in run(&scenario.program, &faults, EVENTS_MAX).gaps {
+        for gap in run(&scenario.program, &faults, EVENTS_MAX).crash_points {
             let Some(also) = &gap.also() else { continue };
             let with = |point: &Point| {
                 let mut with = faults.clone();
@@ -365,7 +365,7 @@ fn endlessly_growing_values_and_reads_are_stopped() {
 fn crash_points_are_named_after_the_previous_step_except_at_the_start_of_a_pass() {
     let trace = run_text(HELD_LOCK);
     let written: Vec<(Side, String)> = trace
-        .gaps
+        .crash_points
         .iter()
         .filter(|g| g.instance == 0)
         .map(|g| (g.point.side, g.point.step.step.to_string()))
@@ -580,7 +580,7 @@ service A
       publish q (id = 1)
 ";
     let gaps: Vec<(Side, u32, i64)> = run_text(text)
-        .gaps
+        .crash_points
         .iter()
         .map(|gap| (gap.point.side, gap.point.step.visit, gap.at))
         .collect();

@@ -6,6 +6,7 @@ use crate::app::fault_search;
 use crate::app::playback::{self, Message as Playback};
 use crate::app::program;
 use crate::app::run_view::{Button, KeyGroup, Place, icons};
+use crate::app::sharing;
 use crate::app::timeline::{self, keys};
 use crate::texts;
 
@@ -109,7 +110,7 @@ pub fn all<M: From<Command> + From<playback::Message> + From<timeline::Message>>
                     true,
                 )
             },
-            Command::Show(Some(Overlay::Share)).into(),
+            Command::Show(Some(sharing::DIALOG)).into(),
         ),
         plain(
             button("help", Place::HeaderEnd, texts::help(language), help, true),

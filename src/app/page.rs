@@ -1,27 +1,24 @@
 //! The root component: draws the view, sends messages, carries out effects.
 
-mod panels;
+mod features;
 mod storage;
 
 use crate::app::challenge::{self, component::Challenge};
 use crate::app::comparison;
-use crate::app::core::command::{Command, Effect, Opening};
-use crate::app::core::session::{NoticeKind, Overlay};
+use crate::app::core::command::{Command, Effect};
+use crate::app::core::session::NoticeKind;
 use crate::app::core::{kept, presets};
 use crate::app::fault_search::{self, component::SearchConnection};
-use crate::app::import::{self, component::ImportField};
-use crate::app::library::component::{Header, Notices, Picker};
-use crate::app::own::component::{OwnScenarios, Templates};
-use crate::app::result::{self, component::Verdict};
-use crate::app::sharing::{self, component::Sharing};
-use crate::app::timeline::component::{FaultTools, Faults, Menu, Timeline};
-use crate::app::{self, Message, Model, Redraw, View, actions, own, playback, state, timeline};
+use crate::app::library::component::{Header, Notices};
+use crate::app::result::component::Verdict;
+use crate::app::sharing;
+use crate::app::timeline::component::{FaultTools, Faults, Timeline};
+use crate::app::{self, Message, Model, Redraw, View, actions, own, playback, timeline};
 use crate::texts;
 use crate::ui::browser;
-use crate::ui::dialog::Dialog;
+use features::Senders;
 use gloo::events::EventListener;
 use gloo::timers::callback::Timeout;
-use yew::html::Scope;
 use yew::prelude::*;
 
 /// Mounts the page or, in a worker, waits for searches. After a panic `page/boot.js` shows how to continue.
@@ -57,50 +54,6 @@ pub struct Page {
     is_embedded: bool,
     /// End with the page.
     _listeners: [EventListener; 7],
-}
-
-/// A callback for each feature. They are made once, so that components stay equal.
-pub struct Senders {
-    ask: Callback<Command>,
-    timeline: Callback<timeline::Message>,
-    playback: Callback<playback::Message>,
-    result: Callback<result::Message>,
-    state: Callback<state::Message>,
-    comparison: Callback<comparison::Message>,
-    fault_search: Callback<fault_search::Message>,
-    challenge: Callback<challenge::Message>,
-    own: Callback<own::Message>,
-    import: Callback<import::Message>,
-    sharing: Callback<sharing::Message>,
-    open: Callback<Opening>,
-    add: Callback<Opening>,
-    close: Callback<()>,
-    next_slice: Callback<()>,
-}
-
-impl Senders {
-    fn of(page: &Scope<Page>) -> Senders {
-        Senders {
-            ask: page.callback(Message::from),
-            timeline: page.callback(Message::from),
-            playback: page.callback(Message::from),
-            result: page.callback(Message::from),
-            state: page.callback(Message::from),
-            comparison: page.callback(Message::from),
-            fault_search: page.callback(Message::from),
-            challenge: page.callback(Message::from),
-            own: page.callback(Message::from),
-            import: page.callback(Message::from),
-            sharing: page.callback(Message::from),
-            open: page.callback(|opening| Message::from(Command::Open(opening))),
-            add: page.callback(|opening| match opening {
-                Opening::Preset(id) => Message::from(comparison::Message::AddDesign(id)),
-                other => Message::from(Command::Open(other)),
-            }),
-            close: page.callback(|()| Message::from(Command::Show(None))),
-            next_slice: page.callback(|()| Message::NextSlice),
-        }
-    }
 }
 
 /// Looks again whether a marker rests after this many milliseconds.
@@ -201,9 +154,9 @@ impl Component for Page {
                         </div>
                         <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
                     </section>
-                    { panels::panels(view, send) }
+                    { features::panels(view, send) }
                 </main>
-                <div class="layer">{ self.overlay() }</div>
+                <div class="layer">{ features::overlay(view, send) }</div>
                 <p class="off-screen" role="status" aria-live="polite" aria-atomic="true">{ self.announced() }</p>
             </div>
         }
@@ -237,50 +190,9 @@ impl Page {
                         { texts::open_in_crashpoint(language) }
                     </a>
                 </p>
-                <div class="layer">{ self.overlay() }</div>
+                <div class="layer">{ features::overlay(view, send) }</div>
                 <p class="off-screen" role="status" aria-live="polite" aria-atomic="true">{ self.announced() }</p>
             </div>
-        }
-    }
-
-    fn overlay(&self) -> Html {
-        let (view, send) = (&self.view, &self.send);
-        let language = view.language;
-        let dialog = |key: &'static str, title: &'static str, content: Html| {
-            html! { <Dialog {key} {title} close={texts::close(language)} closed={&send.close}>{ content }</Dialog> }
-        };
-        match (view.overlay, &view.menu) {
-            (Some(Overlay::Picker), _) => {
-                let picker = html! {
-                    <Picker {language} groups={view.picker.clone()} adds={false} chosen={&send.open}>
-                        <OwnScenarios {language} own={view.own.clone()} send={&send.own} ask={&send.ask} />
-                    </Picker>
-                };
-                dialog("picker", texts::choose_scenario(language), picker)
-            }
-            (Some(Overlay::Adding), _) => {
-                let picker =
-                    html! { <Picker {language} groups={view.picker.clone()} adds={true} chosen={&send.add} /> };
-                dialog("adding", texts::add_design_title(language), picker)
-            }
-            (Some(Overlay::New), _) => {
-                let templates = html! {
-                    <>
-                        <ImportField {language} form={view.import.clone()} send={&send.import} />
-                        <Templates {language} own={view.own.clone()} send={&send.own} />
-                    </>
-                };
-                dialog("new", texts::new_scenario(language), templates)
-            }
-            (Some(Overlay::Share), _) => {
-                let sharing = html! { <Sharing {language} sharing={view.sharing.clone()} send={&send.sharing} /> };
-                dialog("share", texts::share(language), sharing)
-            }
-            (Some(Overlay::Menu(_)), Some(menu)) => html! {
-                <Menu key="menu" {language} menu={menu.clone()} send={&send.timeline} ask={&send.ask} />
-            },
-            // The help has its place beside the program.
-            (Some(Overlay::Menu(_) | Overlay::Help) | None, _) => html! { <span key="none" hidden=true /> },
         }
     }
 

@@ -6,5 +6,8 @@ mod state;
 mod update;
 pub mod view;
 
+use crate::app::core::session::Overlay;
 pub use state::{Pane, State};
 pub use update::{Message, update};
+
+pub const DIALOG: Overlay = Overlay::Dialog("share");

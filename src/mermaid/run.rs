@@ -328,7 +328,7 @@ fn prevented(undisturbed: &Trace, crash: Option<&Fault>, language: Language) -> 
     };
     let program = &*undisturbed.program;
     let gap = undisturbed
-        .gaps
+        .crash_points
         .iter()
         .find(|gap| gap.point == *point || gap.also().as_ref() == Some(point))?;
     let (next, _) = gap.next.as_ref()?;

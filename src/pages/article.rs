@@ -123,7 +123,7 @@ impl<'a> Article<'a> {
         let (language, answer) = (self.language, &self.preset.answer);
         let verdict = answer.assessment.verdict;
         let mut html = format!(
-            "<section class=\"answer worth-{}\">\n<p class=\"verdict\"><strong>{} {}.</strong> {} <span class=\"note\">{}</span></p>\n",
+            "<section class=\"answer tone-{}\">\n<p class=\"verdict\"><strong>{} {}.</strong> {} <span class=\"note\">{}</span></p>\n",
             verdict.slug(),
             verdict.symbol(),
             verdict.word(language),

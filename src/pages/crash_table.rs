@@ -78,7 +78,7 @@ impl CrashRow<'_> {
             other => other.word(language),
         };
         format!(
-            "<tr class=\"worth-{}\"><th scope=\"row\">{}</th><td class=\"result\">{} {word}</td><td>{}</td></tr>\n",
+            "<tr class=\"tone-{}\"><th scope=\"row\">{}</th><td class=\"result\">{} {word}</td><td>{}</td></tr>\n",
             self.verdict.slug(),
             escaped(&place),
             self.verdict.symbol(),

@@ -59,7 +59,7 @@ impl CrashSweep {
         let standing = kept_in_sweeps(faults);
         let trace = run(&scenario.program, &standing, events_max);
         let conclusion = conclude(scenario, &standing, &trace.last, trace.ended, &OtherRuns::default());
-        let points = trace.gaps.iter().map(|gap| SweptPoint {
+        let points = trace.crash_points.iter().map(|gap| SweptPoint {
             point: gap.point.clone(),
             also: gap.also(),
             verdict: None,

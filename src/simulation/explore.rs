@@ -66,7 +66,7 @@ pub struct ExploredSet<V> {
     pub faults: Vec<Fault>,
     /// Reorderings of simultaneous entries; empty behind a visited state.
     pub order: Vec<Reordering>,
-    pub worth: V,
+    pub result: V,
 }
 
 /// Progress of an exploration.
@@ -299,11 +299,11 @@ impl<V: Clone> Explorer<V> {
         let Some(ended) = ended else { return false };
         if frame.faults_left == 0 && frame.all_struck(self.plan.standing.len()) {
             self.counts.runs += 1;
-            let worth = match self.plan.recognise {
+            let result = match self.plan.recognise {
                 true => {
                     Rc::make_mut(&mut frame.facts).advance(&frame.world);
                     let end = frame.world.end_fingerprint(&self.program, ended, &frame.facts);
-                    self.visited.worth_of(end, || judge(&frame.world, ended))
+                    self.visited.result_of(end, || judge(&frame.world, ended))
                 }
                 false => judge(&frame.world, ended),
             };
@@ -311,7 +311,7 @@ impl<V: Clone> Explorer<V> {
             let found = Rc::new(ExploredSet {
                 faults: frame.faults.clone(),
                 order: frame.order.clone(),
-                worth,
+                result,
             });
             listener.report(&found);
             if self.orders.is_none() {
@@ -486,7 +486,7 @@ pub fn sweep(
         recognise: false,
     };
     let mut tell = |set: &ExploredSet<(World, Ended)>| {
-        let (world, ended) = &set.worth;
+        let (world, ended) = &set.result;
         set.faults.iter().for_each(|fault| each(fault, world, *ended));
         ExplorationControl::No
     };

@@ -35,7 +35,7 @@ pub struct Trace {
     pub program: Rc<Program>,
     pub events: Vec<Event>,
     /// Crash points, in the sequence of the run.
-    pub gaps: Vec<CrashPoint>,
+    pub crash_points: Vec<CrashPoint>,
     /// Visits, in the sequence in which they were counted.
     pub visits: Vec<StepOccurrence>,
     /// By fault: the event of its first strike; none if it did not strike.
@@ -119,12 +119,12 @@ impl RunInProgress {
     pub fn into_trace(mut self) -> Trace {
         // Frees unused capacity: a trace is kept for long.
         self.recorder.events.shrink_to_fit();
-        self.recorder.gaps.shrink_to_fit();
+        self.recorder.crash_points.shrink_to_fit();
         self.recorder.visits.shrink_to_fit();
         Trace {
             program: self.program,
             events: self.recorder.events,
-            gaps: self.recorder.gaps,
+            crash_points: self.recorder.crash_points,
             visits: self.recorder.visits,
             struck: self
                 .world
@@ -243,7 +243,7 @@ pub(super) fn run_on(program: &Program, world: &mut World, budget: Budget) -> En
 #[derive(Default)]
 struct TraceRecorder {
     events: Vec<Event>,
-    gaps: Vec<CrashPoint>,
+    crash_points: Vec<CrashPoint>,
     visits: Vec<StepOccurrence>,
 }
 
@@ -262,10 +262,10 @@ impl Recorder for TraceRecorder {
         }
     }
     fn gap(&mut self, gap: CrashPoint) {
-        self.gaps.push(gap);
+        self.crash_points.push(gap);
     }
     fn next(&mut self, instance: InstanceId, step: &Name, visit: u32) {
-        if let Some(gap) = self.gaps.iter_mut().rev().find(|gap| gap.instance == instance) {
+        if let Some(gap) = self.crash_points.iter_mut().rev().find(|gap| gap.instance == instance) {
             gap.next.get_or_insert_with(|| (step.clone(), visit));
         }
     }

@@ -182,7 +182,7 @@ impl EachCheck<'_> {
                 subject: subject.clone(),
                 facts: events([effect].into_iter().chain(late)),
                 messages: Vec::new(),
-                seen: FindingDetails::Pairing {
+                details: FindingDetails::Pairing {
                     cause: late.map(|late| self.context.item(self.cause, late)),
                     effects: vec![subject],
                     held: None,
@@ -206,7 +206,7 @@ impl EachCheck<'_> {
                 subject: subject.clone(),
                 facts: events([cause].into_iter().chain(effects.iter().copied())),
                 messages: messages(self.cause, &cause.identities),
-                seen: FindingDetails::Pairing {
+                details: FindingDetails::Pairing {
                     cause: Some(subject),
                     effects: effects
                         .iter()
@@ -266,7 +266,7 @@ impl EachCheck<'_> {
             subject: subject.clone(),
             facts,
             messages,
-            seen: FindingDetails::Pairing {
+            details: FindingDetails::Pairing {
                 cause: Some(subject),
                 effects: Vec::new(),
                 held,

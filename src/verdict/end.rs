@@ -40,7 +40,7 @@ pub(super) fn value(context: &CheckContext<'_>, database: u16, select: &Select, 
             .map(|fact| fact.stamp.event)
             .collect(),
         messages: Vec::new(),
-        seen: FindingDetails::Values {
+        details: FindingDetails::Values {
             found: found.unwrap_or(Value::Null),
             promised: promised.unwrap_or(Value::Null),
         },
@@ -63,7 +63,7 @@ pub(super) fn at_most(context: &CheckContext<'_>, allowed: i64, set: &RowSet, ex
             .into_iter()
             .collect(),
         messages: Vec::new(),
-        seen: FindingDetails::Size {
+        details: FindingDetails::Size {
             found: rows.len(),
             allowed,
         },

@@ -25,7 +25,7 @@ pub(super) fn left_over(context: &CheckContext<'_>, set: &RowSet, excuses: &Excu
             subject: leftover.held.subject.clone(),
             facts: leftover.facts,
             messages: leftover.messages,
-            seen: FindingDetails::Left(leftover.held),
+            details: FindingDetails::Left(leftover.held),
         }
     });
     violations.collect()

@@ -41,7 +41,7 @@ pub(super) fn judge(
                 .filter_map(|item| item.since().event())
                 .collect(),
             messages: Vec::new(),
-            seen: FindingDetails::Sequence {
+            details: FindingDetails::Sequence {
                 late: context.item(set.relation, late),
                 overtaker: context.item(set.relation, overtaker),
                 per: key,

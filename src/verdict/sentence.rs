@@ -68,7 +68,7 @@ fn rows(finding: &Finding) -> PromiseRows<'_> {
     };
     if let FindingDetails::Pairing {
         cause, effects, held, ..
-    } = &finding.seen
+    } = &finding.details
     {
         rows.cause = row(cause.as_ref());
         rows.effect = row(effects.first());
@@ -97,7 +97,7 @@ impl SentenceWriter<'_> {
             &self.subject(&finding.subject),
             &self.relation(finding.subject.relation),
         );
-        match &finding.seen {
+        match &finding.details {
             FindingDetails::Pairing {
                 cause, effects, held, ..
             } => match (finding.kind, held) {

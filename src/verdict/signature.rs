@@ -31,7 +31,7 @@ struct SignatureWriter<'a> {
 impl SignatureWriter<'_> {
     fn notes(&self, finding: &Finding) -> Vec<String> {
         let (language, place) = (self.language, &self.relation(finding.subject.relation));
-        match &finding.seen {
+        match &finding.details {
             FindingDetails::Pairing {
                 effects,
                 held,

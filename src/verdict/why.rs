@@ -105,7 +105,7 @@ fn outage(trace: &TraceQuery<'_>, id: EventId) -> Option<ReasonWithEvents> {
 
 fn points(finding: &Finding, scenario: &Scenario, trace: &TraceQuery<'_>) -> Vec<ReasonWithEvents> {
     let promise = scenario.promises.get(finding.promise).map(|promise| &promise.kind);
-    let point = match &finding.seen {
+    let point = match &finding.details {
         FindingDetails::Pairing {
             cause, effects, held, ..
         } => match (finding.kind, cause, held, promise) {

@@ -279,7 +279,7 @@ fn a_select_that_finds_work_can_only_lose_its_reply() {
     );
 }
 
-/// So many orders that not every gap can be tried at once.
+/// Too many orders to try every crash point in one slice.
 fn many(orders: usize) -> String {
     PUBLISH_FIRST
         .replace(

@@ -56,7 +56,7 @@ async fn axe_violations(page: &Page) -> Value {
     let axe =
         std::fs::read_to_string(format!("{folder}/node_modules/axe-core/axe.min.js")).expect("axe-core is installed");
     page.run(&format!("if (!window.axe) {{ {axe}\n }}")).await;
-    page.wait_until("!document.querySelector('.matrix .worth-pending')")
+    page.wait_until("!document.querySelector('.matrix .tone-pending')")
         .await;
     page.settle().await;
     let run = "axe.run({ preload: false }).then(({ violations }) =>
@@ -121,7 +121,7 @@ fn comparison_has_accessible_names() {
     with_page(async |page| {
         page.open("").await;
         page.click(".tab-designs").await;
-        page.becomes("document.querySelectorAll('.matrix-cell.worth-pending').length", 0)
+        page.becomes("document.querySelectorAll('.matrix-cell.tone-pending').length", 0)
             .await;
         let all = focusable(page).await;
         let is_cell =

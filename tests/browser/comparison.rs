@@ -86,7 +86,7 @@ async fn compare_outboxes(page: &Page) {
     page.click(".tab-designs").await;
     page.press("Outbox").await;
     page.becomes(COLUMNS, json!(["O1", "O2", "O3", "O6", "O10"])).await;
-    page.becomes("document.querySelectorAll('.matrix-cell.worth-pending').length", 0)
+    page.becomes("document.querySelectorAll('.matrix-cell.tone-pending').length", 0)
         .await;
 }
 
@@ -100,7 +100,8 @@ fn designs_are_compared_side_by_side_and_opened_from_the_matrix() {
         assert_ne!(page.value(cells).await, 0);
         let together = page.fragment().await;
         assert!(together.starts_with("#2/5/"), "{together}");
-        let verdicts = "[...document.querySelectorAll('.lockstep .design-worth')].map((worth) => worth.innerText)";
+        let verdicts =
+            "[...document.querySelectorAll('.lockstep .design-verdict')].map((verdict) => verdict.innerText)";
         page.becomes(
             verdicts,
             json!(["✗ Lost", "✓ Healthy", "✓ Healthy", "✓ Healthy", "✓ Healthy"]),

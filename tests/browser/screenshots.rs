@@ -60,7 +60,7 @@ fn every_panel_fits_its_width() {
                 page.click(&format!(".tab-{tab}")).await;
                 match tab {
                     "designs" => {
-                        page.wait_until("document.querySelector('.matrix-cell') && !document.querySelector('.matrix-cell.worth-pending')")
+                        page.wait_until("document.querySelector('.matrix-cell') && !document.querySelector('.matrix-cell.tone-pending')")
                             .await;
                     }
                     "search" => {

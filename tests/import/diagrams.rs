@@ -135,7 +135,7 @@ Shop->>Kafka: publish OrderPlaced";
         (4, "an answer to Shop; it changes nothing"),
         (5, "this note is not used"),
         (6, "no step of Shop"),
-        (7, "sends the message OrderPlaced, which survives a crash"),
+        (7, "sends a message to OrderPlaced, where it survives a crash"),
     ];
     assert_eq!(
         import.read_lines(crashpoint::texts::Language::En),

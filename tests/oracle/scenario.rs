@@ -85,7 +85,7 @@ pub fn outcomes(
         explorer.begin_anew(faults);
         let mut judge = |world: &World, _| outcome(world, orders);
         let mut each = |found: &ExploredSet<Outcome>| {
-            outcomes.insert(found.worth.clone());
+            outcomes.insert(found.result.clone());
             ExplorationControl::No
         };
         while !explorer.advance(u64::MAX, &mut judge, &mut each) {}

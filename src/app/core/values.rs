@@ -102,7 +102,8 @@ pub enum Overlay {
     /// Templates of new scenarios.
     New,
     Help,
-    Share,
+    /// The dialog of one feature, which defines its name.
+    Dialog(&'static str),
     Menu(MarkerId),
     /// The presets, to be compared with what is open.
     Adding,

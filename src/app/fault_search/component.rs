@@ -43,7 +43,7 @@ pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProp
                 <p class="search-count">{ &search.progress }</p>
             </div>
             <div class="search-result" hidden={search.answer.is_empty()}>
-                <p class={classes!("search-answer", search.verdict.map(|verdict| format!("worth-{}", verdict.slug())))}>
+                <p class={classes!("search-answer", search.verdict.map(|verdict| format!("tone-{}", verdict.slug())))}>
                     <span class="search-symbol" aria-hidden="true">{ search.verdict.map(Verdict::symbol) }</span>
                     <span>{ &search.answer }</span>
                 </p>

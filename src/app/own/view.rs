@@ -51,7 +51,7 @@ pub fn view(state: &State, session: &Session) -> OwnView {
                 .collect(),
             ..OwnView::default()
         },
-        Some(Overlay::Adding | Overlay::Help | Overlay::Share | Overlay::Menu(_)) | None => OwnView::default(),
+        Some(Overlay::Adding | Overlay::Help | Overlay::Dialog(_) | Overlay::Menu(_)) | None => OwnView::default(),
     }
 }
 

@@ -36,7 +36,7 @@ pub fn Verdict(
 ) -> Html {
     let class = classes!(
         "verdict",
-        format!("worth-{}", verdict.verdict.slug()),
+        format!("tone-{}", verdict.verdict.slug()),
         verdict.outdated.then_some("verdict-outdated"),
     );
     // There is room for the numbers of one promise.

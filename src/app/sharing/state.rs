@@ -1,7 +1,7 @@
 //! The result of the open run in the forms that readers take along. Computed in slices while the menu is open.
 
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
-use crate::app::core::session::{Overlay, Session};
+use crate::app::core::session::Session;
 use crate::app::core::slices::{Job, SLICE};
 use crate::language;
 use crate::link::{self, SharedScenario, SharedView};
@@ -56,7 +56,7 @@ pub struct State {
 impl State {
     /// Begins when the menu is opened, and stops when it is closed.
     pub fn sync(&mut self, session: &Session) {
-        if session.overlay != Some(Overlay::Share) {
+        if session.overlay != Some(super::DIALOG) {
             self.copied = None;
             if self.task.take().is_some() {
                 self.of = None;

@@ -2,7 +2,7 @@
 
 use super::state::{Pane, SharedResult, State};
 use crate::app::core::presets::in_language;
-use crate::app::core::session::{Overlay, Session};
+use crate::app::core::session::Session;
 use crate::link::LinkError;
 use crate::share::xml::escaped;
 use crate::share::{MatrixPicture, Theme, matrix_picture};
@@ -31,7 +31,7 @@ pub struct SharingView {
 
 /// `matrix`: the compared designs, which the picture then shows.
 pub fn view(state: &State, session: &Session, matrix: impl FnOnce() -> Option<MatrixPicture>) -> Rc<SharingView> {
-    if session.overlay != Some(Overlay::Share) {
+    if session.overlay != Some(super::DIALOG) {
         return Rc::default();
     }
     let theme = theme(state, session);

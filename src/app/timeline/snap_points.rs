@@ -49,7 +49,7 @@ pub fn of_instance(
 }
 
 fn crash_points(instance: InstanceId, trace: &Trace, columns: &TimelineColumns) -> Vec<SnapPoint> {
-    let own = trace.gaps.iter().filter(|gap| gap.instance == instance);
+    let own = trace.crash_points.iter().filter(|gap| gap.instance == instance);
     let snap_point = |gap: &CrashPoint| SnapPoint {
         location: FaultLocation::Point(gap.point.clone()),
         also: gap.also(),

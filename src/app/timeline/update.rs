@@ -244,7 +244,7 @@ pub fn click_gutter(state: &mut State, session: &Session, line: u32) -> Vec<Comm
             None => remove(state, session, marker),
         };
     }
-    let mut gaps = session.loaded.run.trace.gaps.iter();
+    let mut gaps = session.loaded.run.trace.crash_points.iter();
     let happened = gaps
         .find(|gap| gap.line == line && gap.point.side == Side::After)
         .map(|gap| gap.point.clone());

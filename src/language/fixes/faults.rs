@@ -206,10 +206,12 @@ impl FaultParts {
             "refuse" => format!("refuse {}{all_later}", step?),
             "delay" => format!("delay {}{all_later} by {lasting}", step?),
             "down" => format!("down {} {} for {lasting}", target?, moment?),
-            _ => {
+            "cut" => {
                 let other = self.parties.get(1).filter(|other| Some(*other) != target)?;
                 format!("cut {} {other} {} for {lasting}", target?, moment?)
             }
+            // The parser's own message stands.
+            _ => return None,
         })
     }
 

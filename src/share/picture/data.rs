@@ -101,7 +101,7 @@ fn label(fact: &Fact) -> String {
 fn wrong(answer: &Answer, relation: Relation) -> BTreeSet<EventId> {
     let mut wrong = BTreeSet::new();
     for finding in &answer.assessment.findings {
-        let FindingDetails::Pairing { effects, .. } = &finding.seen else {
+        let FindingDetails::Pairing { effects, .. } = &finding.details else {
             continue;
         };
         let subjects = match finding.kind {

@@ -352,7 +352,7 @@ mod tests {
             messages.collect::<BTreeSet<String>>()
         };
         Explorer::new(&program, plan).advance(u64::MAX, &mut judge, &mut |set| {
-            ends.insert(format!("{:?}", set.worth));
+            ends.insert(format!("{:?}", set.result));
             ExplorationControl::No
         });
         ends

@@ -119,7 +119,7 @@ impl<V: Clone> VisitedStates<V> {
             Rc::new(ExploredSet {
                 faults: query.faults.iter().cloned().chain(later).collect(),
                 order: Vec::new(),
-                worth: found.worth.clone(),
+                result: found.result.clone(),
             })
         };
         Lookup::Hit {
@@ -130,15 +130,15 @@ impl<V: Clone> VisitedStates<V> {
     }
 
     /// Judges an end, once for all equal ends.
-    pub fn worth_of(&mut self, end: (u64, u64), judge: impl FnOnce() -> V) -> V {
-        if let Some(worth) = self.ends.get(&end) {
-            return worth.clone();
+    pub fn result_of(&mut self, end: (u64, u64), judge: impl FnOnce() -> V) -> V {
+        if let Some(result) = self.ends.get(&end) {
+            return result.clone();
         }
-        let worth = judge();
+        let result = judge();
         if self.ends.len() < ENDS_MAX {
-            self.ends.insert(end, worth.clone());
+            self.ends.insert(end, result.clone());
         }
-        worth
+        result
     }
 
     /// Stores the sets found since each miss and returns them. `sets` and `work` are totals.

@@ -29,7 +29,7 @@ pub struct Viewport {
 
 /// The room for the timeline: width without the names, and whether the window is narrow.
 pub fn timeline_room() -> (i32, bool) {
-    const NAMES: i32 = 112;
+    const NAMES: i32 = 136;
     const NARROW: f64 = 700.0; // as in the stylesheets
     let window = window()
         .inner_width()

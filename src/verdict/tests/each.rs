@@ -48,7 +48,7 @@ fn two_effects_of_one_cause_are_a_duplicate() {
         (FindingKind::Duplicate, &key(1003))
     );
     assert_eq!(found[0].facts, [1, 4, 9]);
-    let FindingDetails::Pairing { effects, .. } = &found[0].seen else {
+    let FindingDetails::Pairing { effects, .. } = &found[0].details else {
         panic!("expected a pairing");
     };
     assert_eq!(effects.len(), 2);

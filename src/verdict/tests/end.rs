@@ -49,7 +49,7 @@ fn a_value_that_differs_from_the_promise_is_wrong() {
     );
     assert_eq!(found[0].facts, [4]);
     assert_eq!(
-        found[0].seen,
+        found[0].details,
         FindingDetails::Values {
             found: Value::Int(8),
             promised: Value::Int(7)
@@ -77,7 +77,7 @@ fn more_rows_than_allowed_are_growth() {
     assert_eq!(stage.findings(at_most(2)), []);
     let found = stage.judge(Ended::Rest, vec![at_most(1)]);
     assert_eq!(found[0].kind, FindingKind::Growth);
-    assert_eq!(found[0].seen, FindingDetails::Size { found: 2, allowed: 1 });
+    assert_eq!(found[0].details, FindingDetails::Size { found: 2, allowed: 1 });
     assert_eq!(found[0].facts, [3], "the first row above the limit");
 }
 

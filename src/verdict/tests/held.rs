@@ -19,7 +19,7 @@ fn a_cause_that_waits_in_the_outbox_is_stuck() {
     let stage = unsent(false);
     let found = stage.judge(Ended::Rest, vec![event_for_each_order(EffectCount::One)]);
     assert_eq!((found[0].kind, &found[0].subject.key), (FindingKind::Stuck, &key(1)));
-    let FindingDetails::Pairing { held: Some(held), .. } = &found[0].seen else {
+    let FindingDetails::Pairing { held: Some(held), .. } = &found[0].details else {
         panic!("expected the outbox row");
     };
     assert_eq!((held.subject.relation, held.since), (OUTBOX, 1_000));

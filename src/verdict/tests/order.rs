@@ -18,7 +18,7 @@ fn accepted(ids: &[&str]) -> Stage {
 
 /// The key and the items of a sequence.
 fn sequence(finding: &Finding) -> (Option<Value>, Vec<Value>) {
-    match &finding.seen {
+    match &finding.details {
         FindingDetails::Sequence { per, items, .. } => (per.clone(), items.clone()),
         seen => panic!("expected a sequence: {seen:?}"),
     }

@@ -75,7 +75,7 @@ pub(super) fn symptoms(
     points: &[ReasonWithEvents],
 ) -> Vec<Symptom> {
     let mut symptoms = Vec::new();
-    match &finding.seen {
+    match &finding.details {
         FindingDetails::Pairing {
             cause: Some(cause),
             effects,
@@ -139,7 +139,7 @@ fn of_point(trace: &TraceQuery<'_>, finding: &Finding, point: &ReasonWithEvents)
 }
 
 fn effects(finding: &Finding) -> &[Subject] {
-    match &finding.seen {
+    match &finding.details {
         FindingDetails::Pairing { effects, .. } => effects,
         _ => &[],
     }

@@ -26,7 +26,7 @@ pub fn another_order_leads_to(scenario: &Scenario, faults: &[Fault], accepts: &d
     };
     let mut found = false;
     let mut each = |end: &ExploredSet<bool>| {
-        found |= end.worth && !end.order.is_empty();
+        found |= end.result && !end.order.is_empty();
         if found {
             ExplorationControl::Yes
         } else {

@@ -45,7 +45,7 @@ const PROGRESS: usize = 250;
 
 /// Results so far.
 #[derive(Default)]
-struct Found {
+struct Results {
     versions: Vec<(&'static str, String)>,
     results: Vec<(Cell, CellResult)>,
     summaries: Vec<Summary>,
@@ -54,7 +54,7 @@ struct Found {
 /// Runs the selected cells on all systems in parallel.
 pub fn run(options: &Options) -> Vec<Summary> {
     let sources = selection::sources(&options.files);
-    let found = Mutex::new(Found::default());
+    let found = Mutex::new(Results::default());
     let wanted = |system: &&str| options.system.as_ref().is_none_or(|only| only == system);
     std::thread::scope(|scope| {
         for system in SYSTEMS.into_iter().filter(wanted) {
@@ -72,7 +72,7 @@ pub fn run(options: &Options) -> Vec<Summary> {
     found.into_inner().unwrap_or_else(PoisonError::into_inner).summaries
 }
 
-fn locked(found: &Mutex<Found>) -> MutexGuard<'_, Found> {
+fn locked(found: &Mutex<Results>) -> MutexGuard<'_, Results> {
     found.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
@@ -81,7 +81,7 @@ fn run_on(
     system: &'static str,
     sources: &[ScenarioSource],
     options: &Options,
-    found: &Mutex<Found>,
+    found: &Mutex<Results>,
 ) -> Result<(), String> {
     let postgres = Postgres::start().map_err(|reason| reason.to_string())?;
     let broker = BrokerServer::start(system).map_err(|reason| reason.to_string())?;

@@ -96,7 +96,7 @@ fn head(language: Language, column: &DesignColumn, all: usize, send: &Callback<M
                 </button>
             </div>
             <div class="design-foot">
-                <span class={classes!("design-worth", format!("worth-{verdict}"))}>{ &column.word }</span>
+                <span class={classes!("design-verdict", format!("tone-{verdict}"))}>{ &column.word }</span>
                 <span class="design-shifts" hidden={all < 2}>
                     { shift(texts::move_left(language), column, false, column.design == 0, send) }
                     { shift(texts::move_right(language), column, true, column.design + 1 == all, send) }
@@ -120,7 +120,7 @@ fn shift(word: &'static str, column: &DesignColumn, later: bool, is_last: bool, 
 fn outcome(column: &DesignColumn) -> Html {
     let verdict = column.verdict.map_or("pending", Verdict::slug);
     html! {
-        <td key={column.design} class={format!("worth-{verdict}")}>
+        <td key={column.design} class={format!("tone-{verdict}")}>
             <p class="design-sentence">{ &column.sentence }</p>
             <ul class="design-notes" hidden={column.notes.is_empty()}>
                 { for column.notes.iter().enumerate().map(|(index, note)| html! { <li key={index}>{ note }</li> }) }

@@ -54,7 +54,7 @@ pub fn Matrix(MatrixProps { language, matrix, send }: &MatrixProps) -> Html {
             <div class="matrix-notes">
                 <ul class="matrix-legend" aria-label={texts::legend(*language)} hidden={pointed.is_some()}>
                     { for matrix.legend.iter().enumerate().map(|(index, (symbol, word, slug))| html! {
-                        <li key={index} class={format!("worth-{slug}")}><span class="matrix-symbol" aria-hidden="true">{ *symbol }</span>{ word }</li>
+                        <li key={index} class={format!("tone-{slug}")}><span class="matrix-symbol" aria-hidden="true">{ *symbol }</span>{ word }</li>
                     }) }
                 </ul>
                 <p class="matrix-pointed" hidden={pointed.is_none()}>{ (*pointed).clone().unwrap_or_default() }</p>
@@ -96,7 +96,7 @@ fn Row(
                 <span class="matrix-title">{ if row.title.is_empty() { row.id.to_string() } else { row.title.clone() } }</span>
             </th>
             { for row.cells.iter().zip(places.iter()).enumerate().map(|(index, (cell, place))| html! {
-                <td key={index} class={classes!("matrix-cell", format!("worth-{}", cell.slug), place.first.then_some("matrix-first"))}>
+                <td key={index} class={classes!("matrix-cell", format!("tone-{}", cell.slug), place.first.then_some("matrix-first"))}>
                     { inside(cell, row.design, entry == Some(index), send, point) }
                 </td>
             }) }

@@ -270,7 +270,7 @@ fn cell(
 
 /// "1 → 0" for a lost event; empty for promises that do not pair causes with effects.
 fn numbers(finding: &Finding) -> String {
-    let FindingDetails::Pairing { effects, .. } = &finding.seen else {
+    let FindingDetails::Pairing { effects, .. } = &finding.details else {
         return String::new();
     };
     match finding.kind {

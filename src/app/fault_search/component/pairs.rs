@@ -62,7 +62,7 @@ pub fn Pairs(PairsProps { language, map, send }: &PairsProps) -> Html {
             </div>
             <ul class="pairs-legend">
                 { for map.groups.iter().map(|group| html! {
-                    <li key={group.slug} class={format!("pairs-{} worth-{}", group.slug, group.slug)}>
+                    <li key={group.slug} class={format!("pairs-{} tone-{}", group.slug, group.slug)}>
                         <span class="pairs-symbol" aria-hidden="true">{ group.symbol }</span>
                         { format!("{}: {}", group.word, group.count) }
                     </li>
@@ -118,7 +118,7 @@ fn alike(group: &PairGroup, cell: usize) -> Html {
     let pattern = format!("pairs-of-{}", group.slug);
     let (side, inner) = (cell.to_string(), cell - 1);
     html! {
-        <g key={group.slug} class={format!("pairs-{} worth-{}", group.slug, group.slug)} data-count={group.count.to_string()}>
+        <g key={group.slug} class={format!("pairs-{} tone-{}", group.slug, group.slug)} data-count={group.count.to_string()}>
             <pattern id={pattern.clone()} width={side.clone()} height={side} patternUnits="userSpaceOnUse">
                 <rect class="pairs-tint" width={inner.to_string()} height={inner.to_string()} />
                 <text class="pairs-shape" x={(inner / 2).to_string()} y={(inner / 2 + cell * 3 / 10).to_string()}

@@ -59,7 +59,7 @@ fn explained(language: Language, finding: &view::FindingView, ask: &Callback<Com
     html! {
         <div class="why-finding">
             <p class="why-sentence">
-                <strong class={format!("worth-{}", Verdict::Broken(finding.kind).slug())}>{ format!("{} {}: ", finding.symbol, finding.word) }</strong>
+                <strong class={format!("tone-{}", Verdict::Broken(finding.kind).slug())}>{ format!("{} {}: ", finding.symbol, finding.word) }</strong>
                 { &finding.sentence }
                 { " " }
                 <span class="why-line">{ texts::line(language, &finding.line) }</span>
@@ -85,7 +85,7 @@ fn list(language: Language, findings: &view::Findings, send: &Callback<Message>)
         <ul class="finding-list" aria-label={texts::findings(language)} hidden={shown.is_empty()}>
             { for shown.iter().enumerate().map(|(index, finding)| html! {
                 <li key={index}>
-                    <button type="button" class={classes!("finding", format!("worth-{}", Verdict::Broken(finding.kind).slug()))}
+                    <button type="button" class={classes!("finding", format!("tone-{}", Verdict::Broken(finding.kind).slug()))}
                         aria-pressed={(index == findings.selected).to_string()} title={finding.sentence.clone()}
                         onclick={sends(send, Message::SelectFinding(index))}>
                         <span class="finding-symbol" aria-hidden="true">{ finding.symbol }</span>

@@ -18,7 +18,7 @@ const BETWEEN: i32 = 2;
 /// A cell that is at least this wide has its word beside the symbol.
 const WORD_MIN: i32 = 70;
 /// Width of a result at most.
-const PILL: i32 = 96;
+const PILL: i32 = 104;
 /// Room right of the middle of the marker for its result.
 const BESIDE: i32 = 88;
 
@@ -187,13 +187,13 @@ fn StripCell(
     };
     let room = if *current { beside - HANDLE / 2 } else { right - left };
     let is_quiet = *is_tight && cell.verdict.is_none_or(Verdict::is_healthy);
-    let fits = room >= WORD_MIN && shortened(&cell.word, room - 16) == cell.word;
+    let fits = room >= WORD_MIN && shortened(&cell.word, room - 24) == cell.word;
     let word = (fits && !covered && !is_quiet).then(|| format!(" {}", cell.word));
     // Voice control needs the visible word in the name.
     let name = format!("{title}{}", word.as_deref().unwrap_or_default());
     let (said, focused) = (Some(title.clone()), Some(title.clone()));
     html! {
-        <g class={classes!("cell", format!("worth-{}", cell.slug), current.then_some("cell-current"))} role="button"
+        <g class={classes!("cell", format!("tone-{}", cell.slug), current.then_some("cell-current"))} role="button"
             tabindex={if *reachable { "0" } else { "-1" }} aria-label={name} aria-pressed={current.to_string()}
             data-stop={cell.point.to_string()} {onclick} {onkeydown}
             onpointerenter={point.reform(move |_: PointerEvent| said.clone())} onpointerleave={point.reform(|_: PointerEvent| None)}

@@ -96,7 +96,7 @@ pub(super) fn first_missing<'a>(
     let is_missing = |finding: &&Finding| {
         let promise = scenario.promises.get(finding.promise).map(|promise| &promise.kind);
         let is_here = matches!(promise, Some(PromiseKind::Each { effect, .. }) if effect.relation.source() == relation);
-        is_here && matches!(&finding.seen, FindingDetails::Pairing { effects, .. } if effects.is_empty())
+        is_here && matches!(&finding.details, FindingDetails::Pairing { effects, .. } if effects.is_empty())
     };
     let first = run.findings().iter().find(is_missing)?;
     let same = run.findings().iter().filter(is_missing);
@@ -140,7 +140,7 @@ impl Breaches {
     pub fn of(context: &ViewContext<'_>, relation: Relation) -> Breaches {
         let mut breaches = Breaches::default();
         for finding in context.run.findings() {
-            match &finding.seen {
+            match &finding.details {
                 FindingDetails::Pairing { effects, .. } => {
                     // The first of several is right.
                     let right = usize::from(finding.kind == FindingKind::Duplicate);

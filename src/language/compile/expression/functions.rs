@@ -44,16 +44,6 @@ impl Compiler<'_> {
     }
 
     pub(super) fn function(&mut self, function: Function, name: &Ident, arguments: &[Expression]) -> Typed {
-        let wanted = match function {
-            Function::Now => 0,
-            Function::SplitPart => 3,
-            Function::Coalesce => arguments.len().max(1),
-            Function::Length | Function::Fresh => 1,
-            _ => arguments.len(),
-        };
-        if arguments.len() != wanted {
-            return self.argument_count(name, wanted, arguments.len());
-        }
         let (exprs, kind) = match (function, arguments) {
             (Function::SplitPart, [text, delimiter, n]) => {
                 let text = self.wanted(text, &Type::Text);
@@ -63,8 +53,15 @@ impl Compiler<'_> {
             (Function::Fresh, _) if self.sql.is_some() => return self.report(name.span, Problem::FreshInSql),
             (Function::Fresh, [prefix]) => (vec![self.wanted(prefix, &Type::Text)], Type::Text),
             (Function::Length, [of]) => (vec![self.text_or_list(of)], Type::Int),
-            (Function::Coalesce, _) => self.coalesce(arguments),
-            _ => (Vec::new(), Type::Time), // `now`; the functions of SQL have a signature
+            (Function::Coalesce, [_, ..]) => self.coalesce(arguments),
+            (Function::Now, []) => (Vec::new(), Type::Time),
+            (Function::Now, _) => return self.argument_count(name, 0, arguments.len()),
+            (Function::Coalesce | Function::Length | Function::Fresh, _) => {
+                return self.argument_count(name, 1, arguments.len());
+            }
+            (Function::SplitPart, _) => return self.argument_count(name, 3, arguments.len()),
+            // All others are compiled by their signature. One without it is an error, not a wrong value.
+            _ => return self.report(name.span, Problem::NotInSql(format!("{}()", name.text))),
         };
         typed(Expr::Call(function, exprs), kind)
     }
