@@ -119,7 +119,7 @@ healthy = Alle Versprechen gelten.
 no-finding = Kein Versprechen ist gebrochen.
 cause-committed = { $about } ist in { $place } festgeschrieben.
 cause-accepted = { $about } wurde von { $place } angenommen.
-cause-happened = { $about } ist geschehen.
+cause-happened = { $place } wurde für { $key } aufgerufen.
 lost-message = In { $place } fehlt die Nachricht dazu, und es kommt keine mehr.
 lost-row = In { $place } fehlt die Zeile dazu, und es kommt keine mehr.
 lost-change = In { $place } fehlt die Änderung dazu, und es kommt keine mehr.
@@ -733,6 +733,7 @@ sign-wrong = ein Fehler im Programm
 
 from-diagram = Aus einem Diagramm
 from-diagram-about = Füge ein Sequenzdiagramm ein (Mermaid oder PlantUML), ein ganzes Markdown-Dokument, ein PostgreSQL-Log oder ein Skript mit `create table`. Du kannst auch eine Datei auf die Seite ziehen.
+from-template = Aus einer Vorlage
 import-start = Abstürze ausprobieren
 import-example = Beispiel öffnen
 import-keep-values = Werte eines Logs behalten (sonst werden sie durch harmlose ersetzt)
@@ -823,6 +824,7 @@ heading-survives = Warum es hält
 find-what-breaks = Finden, was es bricht
 repair-holds = Die kleinste bekannte Änderung, die an jeder Absturzstelle hält:
 try-repair = Abhilfe: { $rules }
+changed-line = geändert
 repair-rule = { $rule ->
     [acknowledge-last] zuletzt bestätigen
     [mark-after-sending] nach dem Senden markieren
@@ -878,6 +880,7 @@ fault-tool = Auf die Timeline ziehen. Ein Klick zeigt, was an jedem Schritt gesc
 other-faults = Mehr Störungen
 point-holds = hält
 block-restarts = Neustart
+block-fails = scheitert
 rounds-the-same = { $rounds } × dasselbe
 zoom = Zoom
 zoom-out = Verkleinern

@@ -124,7 +124,7 @@ healthy = All promises hold.
 no-finding = No promise is broken.
 cause-committed = { $about } is committed in { $place }.
 cause-accepted = { $about } was accepted by { $place }.
-cause-happened = { $about } has happened.
+cause-happened = { $place } was called for { $key }.
 lost-message = There is no message for it in { $place }, and none will come.
 lost-row = There is no row for it in { $place }, and none will come.
 lost-change = There is no change for it in { $place }, and none will come.
@@ -760,6 +760,7 @@ sign-wrong = an error in the program
 
 from-diagram = From a diagram
 from-diagram-about = Paste a sequence diagram (Mermaid or PlantUML), a whole Markdown document, a PostgreSQL log or a `create table` script. You can also drop a file on the page.
+from-template = From a template
 import-start = Try crashes on it
 import-example = Open an example
 import-keep-values = Keep the values of a log (otherwise harmless ones replace them)
@@ -850,6 +851,7 @@ heading-survives = Why it survives
 find-what-breaks = Find what breaks it
 repair-holds = The smallest known change that holds at every crash point:
 try-repair = Fix: { $rules }
+changed-line = changed
 # The names of the changes that the search for a repair knows.
 repair-rule = { $rule ->
     [acknowledge-last] acknowledge last
@@ -906,6 +908,7 @@ fault-tool = Drag it onto the timeline. A click shows what it does at each step.
 other-faults = More faults
 point-holds = holds
 block-restarts = restarts
+block-fails = fails
 rounds-the-same = { $rounds } × the same
 zoom = Zoom
 zoom-out = Zoom out

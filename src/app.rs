@@ -539,7 +539,7 @@ pub fn view(model: &Model) -> View {
             context,
             &marker_lines,
             model.challenge.attempt.is_some(),
-            &model.import.line_marks(session),
+            &[model.import.line_marks(session), model.result.line_marks(session)].concat(),
         )),
         state: Rc::new(state::view::view(context)),
         brokers: Rc::new(state::view::brokers(session)),

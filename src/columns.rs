@@ -41,6 +41,7 @@ pub struct TimelineColumn {
     pub event: Option<EventId>,
     /// The event of the undisturbed run that a fault prevented here.
     pub prevented: Option<EventId>,
+    /// Length of an idle span. It can have one event, such as a restart.
     pub idle: Millis,
     /// Idle polls during a break.
     pub polls: u32,
@@ -109,7 +110,7 @@ impl TimelineColumns {
     }
 
     /// True for a column that this run has: not one of the undisturbed run that it never got to.
-    fn has(&self, index: usize) -> bool {
+    pub fn has(&self, index: usize) -> bool {
         let is_passed = index < self.passed || index >= self.stable;
         is_passed && self.list[index].prevented.is_none()
     }

@@ -21,7 +21,9 @@ pub struct Action<M> {
 }
 
 /// The actions as they are now.
-pub fn all<M: From<Command> + From<playback::Message> + From<timeline::Message>>(session: &Session) -> Vec<Action<M>> {
+pub fn all<M: From<Command> + From<playback::Message> + From<timeline::Message> + From<fault_search::Message>>(
+    session: &Session,
+) -> Vec<Action<M>> {
     let language = session.language;
     let (start, end) = (session.is_at_start(), session.is_at_end());
     let button = |id, place, label: &'static str, icon, enabled| Button {
@@ -67,7 +69,7 @@ pub fn all<M: From<Command> + From<playback::Message> + From<timeline::Message>>
         plain(new, Command::Show(Some(Overlay::New)).into()),
         plain(
             button("search", Place::Keys, texts::search(language), "", true),
-            Command::SelectTab(fault_search::TAB).into(),
+            fault_search::Message::OpenAndBegin.into(),
         ),
         Action {
             button: button("find", Place::Keys, texts::choose_scenario(language), "", true),

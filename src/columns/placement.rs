@@ -72,7 +72,7 @@ impl<'a> Placement<'a> {
     }
 
     fn place(&mut self, id: usize, event: &Event) {
-        let column = match self.own_column(event) {
+        let column = match self.own_column(event).or_else(|| self.idle_column(id, event)) {
             Some(column) => column,
             None => {
                 if event.at - self.last >= BREAK_MIN {
@@ -84,7 +84,11 @@ impl<'a> Placement<'a> {
             }
         };
         self.settle(column);
-        self.columns.list[column] = TimelineColumn::event(id, event.at);
+        let own = &mut self.columns.list[column];
+        *own = TimelineColumn {
+            idle: own.idle,
+            ..TimelineColumn::event(id, event.at)
+        };
         self.columns.before[id] = column as u32; // bounded by COLUMNS_MAX
         (self.edge, self.last, self.polls) = (column + 1, event.at, 0);
     }
@@ -98,8 +102,19 @@ impl<'a> Placement<'a> {
         };
         let found = free.iter().position(is_own).filter(|_| !self.behind)?;
         let is_idle = event.at - self.last >= BREAK_MIN;
-        let has_break = free[..found].iter().any(TimelineColumn::is_break);
+        let between = &self.columns.list[self.edge.saturating_sub(1)..self.edge + found];
+        let has_break = between.iter().any(|column| column.idle > 0);
         (has_break || !is_idle).then_some(self.edge + found)
+    }
+
+    /// The idle span in which a restart or a failure happens, if the run goes on as without faults right after it. The later
+    /// steps then keep their columns and do not look prevented.
+    fn idle_column(&self, id: usize, event: &Event) -> Option<usize> {
+        let next = self.events[id + 1..].iter().find(|next| has_column(&next.kind))?;
+        let column = self.own_column(next)?.checked_sub(1)?;
+        let span = &self.columns.list[column];
+        let is_within = span.is_break() && span.at <= event.at && span.at + span.idle == next.at;
+        (is_within && matches!(event.kind, EventKind::Restart | EventKind::PassFailed { .. })).then_some(column)
     }
 
     fn go_behind(&mut self) {

@@ -111,3 +111,19 @@ fn a_long_run_is_cut_and_counted() {
     assert_eq!(columns.cut, 400);
     assert_eq!(columns.column(999), None);
 }
+
+#[test]
+fn a_restart_in_an_idle_span_leaves_the_later_steps_in_their_columns() {
+    let poll = Event {
+        instance: Some(1),
+        ..step(10_000)
+    };
+    let events = vec![step(1), poll.clone()];
+    let undisturbed = UndisturbedRun {
+        columns: TimelineColumns::of(&events),
+        events,
+    };
+    let columns = undisturbed.columns_of(&[step(1), crash(2), event(5_002, EventKind::Restart), poll]);
+    let events: Vec<_> = columns.iter().map(|column| column.event).collect();
+    assert_eq!(events, [Some(0), Some(2), Some(3)]);
+}

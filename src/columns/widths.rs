@@ -13,7 +13,6 @@ const STEP_MIN: i32 = 56;
 const STEP_MAX: i32 = 132;
 /// Everything that is no step: a sign, maybe with a word.
 const EVENT: i32 = 68;
-const BREAK: i32 = 56;
 const FOLD: i32 = 104;
 /// Usual width of a message's id below its step.
 const MESSAGE: i32 = 56;
@@ -54,8 +53,9 @@ impl ColumnWidths {
         for (width, column) in self.columns.iter_mut().zip(&columns.list) {
             let event = column.event.and_then(|event| events.get(event as usize));
             let (least, grows) = match event {
+                // With or without a restart in it, so that no column moves.
+                _ if column.idle > 0 => (EVENT, false),
                 Some(event) => (width_of(program, &self.steps, event), true),
-                None if column.is_break() => (BREAK, false),
                 None => continue,
             };
             width.least = width.least.max(least);

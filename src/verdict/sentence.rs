@@ -183,7 +183,7 @@ impl SentenceWriter<'_> {
         let (about, place) = (&self.subject(cause), &self.relation(cause.relation));
         match cause.relation {
             Relation::Queue(_) | Relation::Dead(_) => texts::cause_accepted(self.language, about, place),
-            Relation::Outside(_) => texts::cause_happened(self.language, about),
+            Relation::Outside(_) => texts::cause_happened(self.language, &cause.key, place),
             Relation::Table { .. } | Relation::Changes { .. } => texts::cause_committed(self.language, about, place),
         }
     }

@@ -24,6 +24,18 @@ fn the_repair_of_an_own_text_is_an_edit_that_can_be_undone() {
     update(&mut model, result::Message::Accept(found.offer));
     assert_eq!(verdict(&model), Verdict::Healthy);
     assert_eq!(&*view(&model).header.id, "mine", "it is not another program");
+    let lines = view(&model).program.lines.clone();
+    let marked = model
+        .session
+        .text
+        .lines()
+        .zip(lines.iter())
+        .filter(|(_, line)| line.mark.is_some());
+    let marked: String = marked.map(|(text, _)| text).collect();
+    assert!(
+        marked.contains("insert into inbox") && !marked.contains("promise"),
+        "{marked}"
+    );
     finish(&mut model);
     assert_eq!(repair(&model), None, "a healthy design needs no repair");
     update(&mut model, Command::Undo);

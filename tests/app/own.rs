@@ -107,6 +107,23 @@ fn texts(browser: &RefCell<Browser>) -> Vec<String> {
 }
 
 #[test]
+fn typing_faster_than_the_storage_answers_makes_no_copies() {
+    let browser = browser(9);
+    let mut tab = Tab::open(&browser, "");
+    let typed = ["1", "12", "123"].map(|total| tab.model.session.text.replace("120", total));
+    let effects = typed
+        .clone()
+        .map(|text| update(&mut tab.model, Command::EditText(text.into())));
+    for effect in effects.into_iter().flatten() {
+        if let Effect::Storage(request) = effect {
+            tab.answer(request);
+        }
+    }
+    assert_eq!(texts(&browser), typed[2..]);
+    assert_eq!(tab.notices(), [""; 0]);
+}
+
+#[test]
 fn an_edited_preset_is_kept_and_may_then_be_replaced_without_a_question() {
     let browser = browser(9);
     let mut tab = Tab::open(&browser, "");

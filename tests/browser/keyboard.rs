@@ -298,3 +298,18 @@ fn tab_and_letters_in_the_program_leave_the_broker_as_it_is() {
         assert_eq!(page.value(&format!("{TEXT}.includes(' like ')")).await, false);
     });
 }
+
+#[test]
+fn typing_does_not_replace_the_search_field_of_the_picker() {
+    with_page(async |page| {
+        page.open("").await;
+        page.becomes(VERDICT, LOST).await;
+        page.keys(&["Control+k"]).await;
+        page.becomes("document.activeElement.className", "picker-search").await;
+        page.run("window.field = document.activeElement;").await;
+        page.keys(&["p", "o", "l", "l"]).await;
+        page.wait_until("document.querySelector('.picker-found') !== null")
+            .await;
+        page.becomes("field.isConnected && field.value", "poll").await;
+    });
+}

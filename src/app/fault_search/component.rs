@@ -42,14 +42,14 @@ pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProp
                 <progress max={search.share.1.max(1).to_string()} value={search.share.0.to_string()} aria-label={texts::search_progress(*language)} />
                 <p class="search-count">{ &search.progress }</p>
             </div>
+            <p class="search-earlier" hidden={!search.is_outdated}>{ texts::search_outdated(*language) }</p>
             <div class="search-result" hidden={search.answer.is_empty()}>
-                <p class={classes!("search-answer", search.verdict.map(|verdict| format!("tone-{}", verdict.slug())))}>
+                <p class={classes!("search-answer", search.verdict.filter(|_| !search.is_outdated).map(|verdict| format!("tone-{}", verdict.slug())))}>
                     <span class="search-symbol" aria-hidden="true">{ search.verdict.map(Verdict::symbol) }</span>
                     <span>{ &search.answer }</span>
                 </p>
                 <button type="button" class="button search-show" hidden={!search.can_place} onclick={sends(send, Message::PlaceResult)}>{ texts::show_on_timeline(*language) }</button>
             </div>
-            <p class="search-earlier" hidden={!search.is_outdated}>{ texts::search_outdated(*language) }</p>
             <div class="search-map">{ map(*language, search, send) }</div>
         </div>
     }

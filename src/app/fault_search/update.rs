@@ -17,6 +17,8 @@ pub enum Message {
     /// Every order of simultaneous events, too.
     Orders(bool),
     Begin,
+    /// Opens the tab, and begins.
+    OpenAndBegin,
     Map,
     Pause,
     Resume,
@@ -60,6 +62,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
         Message::UpTo(faults) => state.faults_max = faults.clamp(1, FAULTS_MAX),
         Message::Orders(all) => state.orders = all,
         Message::Begin => return begin(state, session, false),
+        Message::OpenAndBegin => return [vec![Command::SelectTab(super::TAB)], begin(state, session, false)].concat(),
         Message::Map => return begin(state, session, true),
         Message::Pause => return tell(state.set_stage(SearchStage::Paused), WorkerCommand::Pause),
         Message::Resume => return tell(state.set_stage(SearchStage::Running), WorkerCommand::Resume),

@@ -174,6 +174,7 @@ pub struct TemplatesProps {
 pub fn Templates(TemplatesProps { language, own, send }: &TemplatesProps) -> Html {
     html! {
         <div class="picker own-templates">
+            <h3>{ texts::from_template(*language) }</h3>
             <ul>
                 { for own.templates.iter().enumerate().map(|(index, template)| html! {
                     <li key={index}>

@@ -44,6 +44,8 @@ struct Document {
     kept: Option<KeptScenario>,
     /// It was first kept because of an edit, so undoing all edits removes it.
     is_new: bool,
+    /// The answer to a write is due. A second write before it would take the first one for that of another tab.
+    is_writing: bool,
 }
 
 impl State {
@@ -74,8 +76,9 @@ impl State {
                 .find(|kept| kept.text == *text)
                 .cloned(),
             is_new: false,
+            is_writing: false,
         });
-        if session.is_outdated() || document.last == *text {
+        if session.is_outdated() || document.is_writing || document.last == *text {
             return None;
         }
         document.last = text.clone();
@@ -84,7 +87,8 @@ impl State {
             document.is_new = false;
             return document.kept.take().map(StorageRequest::Remove);
         }
-        (is_edited || document.kept.is_some()).then(|| StorageRequest::Write {
+        document.is_writing = is_edited || document.kept.is_some();
+        document.is_writing.then(|| StorageRequest::Write {
             document: Some(session.document),
             before: document.kept.clone(),
             text: text.clone(),
@@ -109,6 +113,7 @@ impl State {
                 self.is_refused = false;
                 let is_open = document == Some(session.document) && kept.text == session.text;
                 if let Some(document) = document.and_then(|id| self.documents.get_mut(&id)) {
+                    document.is_writing = false;
                     document.is_new |= document.kept.is_none();
                     document.kept = Some(kept.clone());
                 }
@@ -116,8 +121,16 @@ impl State {
                 let copied = is_copy.then_some(Command::Notify(NoticeKind::KeptAsCopy));
                 is_open.then_some(Command::Kept).into_iter().chain(copied).collect()
             }
-            StorageAnswer::Refused if std::mem::replace(&mut self.is_refused, true) => Vec::new(),
-            StorageAnswer::Refused => vec![Command::Notify(NoticeKind::NotKept)],
+            StorageAnswer::Refused => {
+                self.documents
+                    .values_mut()
+                    .for_each(|document| document.is_writing = false);
+                let is_told = std::mem::replace(&mut self.is_refused, true);
+                (!is_told)
+                    .then_some(Command::Notify(NoticeKind::NotKept))
+                    .into_iter()
+                    .collect()
+            }
         }
     }
 

@@ -35,8 +35,14 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
     let explained = use_state_eq(|| None::<String>);
     let unfolded = use_state_eq(|| false);
 
-    // The line of the play head stays in view, but the text does not move under someone who types.
+    // The line of the play head or a changed one stays in view, but the text does not move under someone who types.
     let head = program.lines.iter().find(|line| !line.at_head.is_empty());
+    let head = head.or_else(|| {
+        program
+            .lines
+            .iter()
+            .find(|line| line.mark.as_ref().is_some_and(|mark| mark.is_new))
+    });
     let scrolled = panel.clone();
     use_effect_with(head.map(|line| line.number), move |head| {
         if let Some(line) = head {

@@ -4,6 +4,7 @@ use crate::app::core::command::Command;
 use crate::app::result::view::{self, NoteView, OfferView};
 use crate::app::result::{Message, TAB};
 use crate::texts::{self, Language};
+use crate::ui::browser;
 use crate::ui::manual::with_code;
 use crate::ui::send::sends;
 use std::rc::Rc;
@@ -105,10 +106,15 @@ fn Reason(
             .or_else(note)
             .unwrap_or_default(),
     };
+    let onclick = ask.reform(|_: MouseEvent| {
+        // On a phone the panel is below the window.
+        browser::after(0, || browser::scroll_to(".why-conclusion")).forget();
+        Command::SelectTab(TAB)
+    });
     html! {
         <p class="verdict-reason">
             <span class="verdict-note" title={text.clone()}>{ with_code(&text) }</span>
-            <button type="button" class="verdict-why" onclick={sends(ask, Command::SelectTab(TAB))}>{ texts::why(*language) }</button>
+            <button type="button" class="verdict-why" {onclick}>{ texts::why(*language) }</button>
         </p>
     }
 }

@@ -4,7 +4,10 @@ use super::advice::{AdviceState, Offer};
 use super::alternatives::AlternativesState;
 use super::repairs::RepairState;
 use crate::app::core::command::Command;
+use crate::app::core::line_difference::lines_missing_in;
 use crate::app::core::session::Session;
+use crate::app::core::values::LineMark;
+use crate::texts;
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
@@ -15,6 +18,8 @@ pub struct State {
     pub advice: AdviceState,
     pub alternatives: AlternativesState,
     pub repair: RepairState,
+    /// The text after the last accepted offer, and its new lines.
+    changed: (Rc<str>, Vec<u32>),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,6 +37,7 @@ impl Default for State {
             advice: AdviceState::default(),
             alternatives: AlternativesState::default(),
             repair: RepairState::default(),
+            changed: Default::default(),
         }
     }
 }
@@ -47,6 +53,17 @@ impl State {
             true => self.advice.compute(session),
             false => self.alternatives.compute(session),
         }
+    }
+
+    /// Marks the lines of an accepted offer until the text changes again.
+    pub fn line_marks(&self, session: &Session) -> Vec<LineMark> {
+        let (text, lines) = &self.changed;
+        let mark = |line: &u32| LineMark {
+            line: *line,
+            text: texts::changed_line(session.language).to_owned(),
+            is_new: true,
+        };
+        lines.iter().filter(|_| *text == session.text).map(mark).collect()
     }
 
     /// Another text begins with its worst finding.
@@ -69,7 +86,11 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
                 Offer::Repair => state.repair.current(session).map(|repair| repair.text.clone()),
                 _ => state.advice.apply(offer, session),
             };
-            text.map(|text| Command::Edit(text.into())).into_iter().collect()
+            let Some(text) = text.map(Rc::<str>::from) else {
+                return Vec::new();
+            };
+            state.changed = (text.clone(), lines_missing_in(&session.text, &text));
+            vec![Command::Edit(text)]
         }
     }
 }

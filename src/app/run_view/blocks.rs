@@ -158,7 +158,7 @@ pub fn block_texts(context: &ViewContext<'_>, kinds: &StepKinds, event: &Event) 
             BlockClass::Fault,
         ),
         EventKind::Exit { .. } => say("exit", String::new(), BlockClass::Fault),
-        EventKind::PassFailed { .. } => say("✕", String::new(), BlockClass::Error),
+        EventKind::PassFailed { .. } => say("✕", texts::block_fails(context.language).to_owned(), BlockClass::Error),
         EventKind::Disconnected { .. } => say("⌁", String::new(), BlockClass::Fault),
         EventKind::LeaseEnded { queue, message } => say("↺", message_id(context, *queue, *message), BlockClass::Party),
         EventKind::Returned { queue, message } => say("↩", message_id(context, *queue, *message), BlockClass::Party),

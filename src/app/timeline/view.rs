@@ -115,10 +115,12 @@ fn possible_runs<'a>(context: &TimelineContext<'a>) -> Vec<&'a JudgedRun> {
 }
 
 fn tick(context: &TimelineContext<'_>, column: &TimelineColumn, index: u32) -> Tick {
-    let is_break = column.is_break();
+    let is_break = column.idle > 0;
     Tick {
         column: index,
         label: match is_break {
+            // Times of the run without faults would make the axis run backwards.
+            _ if index > 0 && !context.run.columns.has(index as usize) => String::new(),
             true => format!("⋯ {}", rough_duration(column.idle, context.language)),
             false => instant(column.at, context.language),
         },

@@ -76,12 +76,13 @@ pub fn Picker(
                 <div class="picker-filters">{ facets(*language, groups, &filter) }{ verdicts(*language, groups, &filter) }</div>
             </div>
             <div hidden={is_searched || *filter != PickerFilter::default()}>{ children.clone() }</div>
-            { for found.iter().map(|(title, entries)| html! {
+            // An element of its own: a changing number of siblings would replace the search field, and letters would be lost.
+            <div class="picker-groups">{ for found.iter().map(|(title, entries)| html! {
                 <section key={*title} class={classes!(is_searched.then_some("picker-found"))} hidden={entries.is_empty()}>
                     <h3>{ *title }</h3>
                     <ul>{ for entries.iter().map(|preset| entry(preset, *adds, chosen)) }</ul>
                 </section>
-            }) }
+            }) }</div>
             <p class="picker-none" role="status" hidden={!is_empty}>{ texts::no_scenario_found(*language) }</p>
             { super::pages_link(*language) }
         </div>
