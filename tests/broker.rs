@@ -53,7 +53,7 @@ service K on app
       done
     insert into seen (n) values (:m.id)
     ack m
-promise app.details in order of n
+promise app.seen in order of n
 expect out of order
 "
     )
@@ -220,7 +220,7 @@ service K on app
   receive q as m
     insert into seen (id) values (:m.id)
     ack m
-promise at most 1 app.details
+promise at most 1 app.seen
 "
         )
     };

@@ -166,7 +166,7 @@ service Reader on d
   at 0s
     insert into seen (reader, message) values ('r', 'm1')
     insert into seen (reader, message) values ({second})
-promise no d.details where message = 'm1'
+promise no d.seen where message = 'm1'
 expect stuck 'm1'
 "
         )

@@ -83,11 +83,11 @@ fn an_inbox_row_committed_without_its_effect_loses_the_message() {
     let found = explained(&receiver("", &service, "crash after Reader.commit.1"));
     assert_eq!(
         found.conclusion,
-        "Reader crashed after commit and before begin. The row in d.details was already committed, so the next delivery was taken for a duplicate."
+        "Reader crashed after commit and before begin. The row in d.seen was already committed, so the next delivery was taken for a duplicate."
     );
     assert_eq!(
         found.signature,
-        "d.details has 'm1'; 'm1' is gone from b.q; d.deeds has nothing with thing = 7"
+        "d.seen has 'm1'; 'm1' is gone from b.q; d.deeds has nothing with thing = 7"
     );
     assert!(found.finding.is_about(&Value::text("m1")));
 }
@@ -98,14 +98,14 @@ fn an_inbox_clean_up_between_two_deliveries_allows_a_duplicate() {
     let found = explained(&receiver("lease 30s", &service, "lose request Reader.ack.1"));
     assert_eq!(
         found.conclusion,
-        "Sweeper deleted the row in d.details by which the duplicate could have been recognised. The acknowledgement of Reader was lost, so the queue delivered the message again."
+        "Sweeper deleted the row in d.seen by which the duplicate could have been recognised. The acknowledgement of Reader was lost, so the queue delivered the message again."
     );
     assert!(found.steps().contains(&"Sweeper.delete-seen.1".to_string()));
     // Deleted at 20.001 s; the lease ends at 30.001 s, and the second commit is four steps later.
     assert!(
         found
             .signature
-            .starts_with("'m1' was deleted from d.details at 20.001 s, 10.008 s before the second effect; "),
+            .starts_with("'m1' was deleted from d.seen at 20.001 s, 10.008 s before the second effect; "),
         "{}",
         found.signature
     );
@@ -148,7 +148,7 @@ expect lost
     let found = explained(text);
     assert_eq!(
         found.conclusion,
-        "Doer had stored the same key in d.details, so Noter took its first delivery for a duplicate."
+        "Doer had stored the same key in d.seen, so Noter took its first delivery for a duplicate."
     );
     let steps = found.steps();
     for step in ["Doer.insert-seen.1", "Doer.commit.1", "Noter.insert-seen.1"] {
@@ -297,7 +297,7 @@ expect duplicate
 ";
     assert_eq!(
         explained(text).conclusion,
-        "Source executed publish-q twice. Reader#1 and Reader#2 both looked in d.details before either had written to it."
+        "Source executed publish-q twice. Reader#1 and Reader#2 both looked in d.seen before either had written to it."
     );
 }
 
@@ -543,7 +543,7 @@ expect duplicate
 ";
     assert_eq!(
         explained(text).conclusion,
-        "Reader crashed after call-mail and before commit, so the queue delivered the unacknowledged message again. The row in d.details was rolled back, but the effect of Reader outside the database was not."
+        "Reader crashed after call-mail and before commit, so the queue delivered the unacknowledged message again. The row in d.seen was rolled back, but the effect of Reader outside the database was not."
     );
 }
 

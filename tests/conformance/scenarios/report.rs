@@ -281,7 +281,8 @@ fn checked(versions: &[(&str, String)], results: &[(Cell, CellResult)]) -> Strin
             .map(product)
             .map(|name| format!("{name} {}", short(version(versions, name))))
             .collect();
-        if count.run() > 0 {
+        // The harness has texts of its own, which the page does not show.
+        if count.run() > 0 && crashpoint::scenarios::find(id).is_some() {
             let _ = writeln!(
                 out,
                 "{id} {} {} PostgreSQL {database}, {}",
