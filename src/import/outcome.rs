@@ -24,10 +24,11 @@ pub struct ImportOutcome {
 /// Tries a crash at every crash point, and adds the one that shows the verdict.
 pub(super) fn judged(text: String) -> (String, ImportOutcome) {
     let (text, scenario) = readable(text);
+    let work = WORK_MAX / weight(&scenario) as u64;
     let mut sweep = CrashSweep::new(&Rc::new(scenario), &[], EVENTS_MAX);
     // A run without an end has thousands of crash points, and none of them has a result.
     if sweep.ended != Ended::Bound {
-        sweep.advance(WORK_MAX);
+        sweep.advance(work);
     }
     let outcome = ImportOutcome::of(&sweep);
     let Some(point) = &outcome.crash else {
@@ -43,15 +44,24 @@ pub(super) fn judged(text: String) -> (String, ImportOutcome) {
 /// Makes a scenario readable. Returns its outcome, too, if trying all crashes takes no more than the events that are left.
 pub(super) fn outcome_within(text: String, events: &mut usize) -> (String, Option<ImportOutcome>) {
     let (text, scenario) = readable(text);
+    let allowed = *events / weight(&scenario);
     let mut sweep = CrashSweep::new(&Rc::new(scenario), &[], EVENTS_MAX);
-    let is_tried = sweep.finish_within(*events);
+    let is_tried = sweep.finish_within(allowed);
     *events = events.saturating_sub(sweep.points.len().saturating_mul(sweep.cost));
     (text, is_tried.then(|| ImportOutcome::of(&sweep)))
 }
 
+/// Cost of judging a run, compared with a usual diagram: each effect has a promise, and each promise may read all effects.
+fn weight(scenario: &Scenario) -> usize {
+    (scenario.promises.len() / 10).pow(2).max(1)
+}
+
 impl ImportOutcome {
     fn of(sweep: &CrashSweep) -> ImportOutcome {
-        let verdict = sweep.verdict().min(sweep.without);
+        let verdict = match sweep.verdict().min(sweep.without) {
+            Verdict::Healthy if sweep.points.iter().any(|swept| swept.verdict.is_none()) => Verdict::Unknown,
+            verdict => verdict,
+        };
         let shown = sweep.points.iter().find(|swept| swept.verdict == Some(verdict));
         let (holding, crash_points) = sweep.holding();
         let mut verdicts: Vec<Verdict> = sweep.points.iter().filter_map(|swept| swept.verdict).collect();
