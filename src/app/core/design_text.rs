@@ -7,7 +7,26 @@ use std::rc::Rc;
 
 /// The texts differ in fault lines at most.
 pub fn same_design(one: &str, other: &str) -> bool {
-    one == other || fault_lines::split(one).others == fault_lines::split(other).others
+    one == other
+        || may_differ_in_faults(one, other) && fault_lines::split(one).others == fault_lines::split(other).others
+}
+
+/// False if the first different line is neither a fault line nor below one. This spares reading both texts for each typed letter.
+fn may_differ_in_faults(one: &str, other: &str) -> bool {
+    let same = one
+        .lines()
+        .zip(other.lines())
+        .take_while(|(one, other)| one == other)
+        .count();
+    [one, other].iter().any(|text| {
+        let sections = text
+            .lines()
+            .take(same + 1)
+            .filter(|line| line.starts_with(char::is_alphabetic));
+        sections
+            .last()
+            .is_none_or(|line| fault_lines::is_fault_line(&line.to_ascii_lowercase()))
+    })
 }
 
 /// The id after the text's first word, `scenario`; empty without one.

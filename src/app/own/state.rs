@@ -5,6 +5,7 @@ use crate::app::core::design_text::same_design;
 use crate::app::core::kept::{DocumentId, KeptKey, KeptScenario, StorageAnswer, StorageRequest};
 use crate::app::core::presets::PresetSummary;
 use crate::app::core::session::{NoticeKind, Overlay, Session};
+use std::cell::OnceCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -23,13 +24,20 @@ pub struct State {
 #[derive(Clone, Debug)]
 pub struct OwnScenario {
     pub kept: KeptScenario,
-    pub summary: Rc<PresetSummary>,
+    summary: OnceCell<PresetSummary>,
+}
+
+impl OwnScenario {
+    /// Read when it is first shown, not with each typed letter.
+    pub fn summary(&self) -> &PresetSummary {
+        self.summary.get_or_init(|| PresetSummary::of(&self.kept.text))
+    }
 }
 
 impl From<KeptScenario> for OwnScenario {
     fn from(kept: KeptScenario) -> OwnScenario {
         OwnScenario {
-            summary: Rc::new(PresetSummary::of(&kept.text)),
+            summary: OnceCell::new(),
             kept,
         }
     }

@@ -47,7 +47,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
         Message::Rename(key, title) => rename(state, key, title.trim(), session),
         Message::Duplicate(key) => {
             let Some(own) = state.find(key) else { return Vec::new() };
-            let title = in_language(&own.summary.title, session.language).unwrap_or_default();
+            let title = in_language(&own.summary().title, session.language).unwrap_or_default();
             let title = texts::copy_of(session.language, &title);
             let text = header::with_title(&own.kept.text, &title, session.language);
             vec![ask(StorageRequest::Add(vec![text.into()]))]

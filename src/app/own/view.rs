@@ -83,13 +83,13 @@ pub fn group(state: &State, session: &Session) -> PickerGroup {
         opening: Opening::Design(entry.text),
         title: entry.title,
         about: String::new(),
-        kind: own.summary.kind.clone(),
-        facets: own.summary.facets.clone(),
+        kind: own.summary().kind.clone(),
+        facets: own.summary().facets.clone(),
         verdict: texts::your_scenarios(session.language).to_owned(),
         expected: None,
         number: String::new(),
         is_story: false,
-        search: SearchTexts::of("", &own.summary, ""),
+        search: SearchTexts::of("", own.summary(), ""),
         open: entry.is_open,
     };
     let entries = match session.overlay {
@@ -104,6 +104,6 @@ pub fn group(state: &State, session: &Session) -> PickerGroup {
 }
 
 fn title(own: &OwnScenario, language: Language) -> String {
-    let title = in_language(&own.summary.title, language);
+    let title = in_language(&own.summary().title, language);
     title.map_or_else(|| texts::untitled(language).to_owned(), |title| title.to_string())
 }
