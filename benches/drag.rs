@@ -149,7 +149,7 @@ async fn smoothness(page: &Page) {
     page.settle().await;
     watch(page, "no search").await;
     page.click(".search-all").await;
-    page.wait_until("/Sets of two: \\d/.test(document.querySelector('.search-count').innerText)")
+    page.wait_until("/Pairs of faults: \\d/.test(document.querySelector('.search-count').innerText)")
         .await;
     watch(page, "map of pairs").await;
     page.click(".search-cancel").await;
