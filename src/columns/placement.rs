@@ -110,11 +110,14 @@ impl<'a> Placement<'a> {
     /// The idle span in which a restart or a failure happens, if the run goes on as without faults right after it. The later
     /// steps then keep their columns and do not look prevented.
     fn idle_column(&self, id: usize, event: &Event) -> Option<usize> {
+        if !matches!(event.kind, EventKind::Restart | EventKind::PassFailed { .. }) {
+            return None;
+        }
         let next = self.events[id + 1..].iter().find(|next| has_column(&next.kind))?;
         let column = self.own_column(next)?.checked_sub(1)?;
         let span = &self.columns.list[column];
         let is_within = span.is_break() && span.at <= event.at && span.at + span.idle == next.at;
-        (is_within && matches!(event.kind, EventKind::Restart | EventKind::PassFailed { .. })).then_some(column)
+        is_within.then_some(column)
     }
 
     fn go_behind(&mut self) {

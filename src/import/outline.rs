@@ -303,7 +303,7 @@ impl Outline {
             .find_table(owner, said)
             .or_else(with_status)
             .or_else(|| last().filter(|table| !said.is_outbox && (is_nameless || is_same_noun(table))));
-        // A row that was changed above existed before the run. A new row is another thing, whatever its name.
+        // A table that is updated before any insert needs an initial row, so a later insert gets its own table.
         let has_existed =
             |table: &OutlineTable| table.has_status && !table.is_inserted && !table.is_polled && !table.is_inbox;
         let found = found.filter(|table| !is_new_row || !has_existed(&self.tables[*table]));

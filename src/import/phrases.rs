@@ -71,12 +71,12 @@ pub(super) fn statements(dictionary: &Dictionary, text: &str) -> Vec<SaidStateme
 /// Gives each row of `one transaction: order, payment, outbox` a verb.
 fn listed_rows(dictionary: &Dictionary, text: &str) -> Option<String> {
     let (head, rows) = text.split_once([':', '：']).filter(|_| !has_sql(text))?;
-    let says_verb = |text: &str| dictionary.words(text).iter().any(|word| verb(word).is_some());
-    let is_list = dictionary.all(head).has_any(&[Meaning::Transaction, Meaning::Together]) && !says_verb(head);
+    let is_list =
+        dictionary.all(head).has_any(&[Meaning::Transaction, Meaning::Together]) && !says_verb(dictionary, head);
     let (rows, _) = without_brackets(rows);
     let rows = rows
         .split([',', '+', '、'])
-        .map(|row| match says_verb(row) || row.contains('=') {
+        .map(|row| match says_verb(dictionary, row) || row.contains('=') {
             true => row.to_owned(),
             false => format!("save {}", row.trim()),
         });
@@ -103,8 +103,7 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
             .map(|clause| segments(dictionary, clause).len())
             .sum::<usize>()
     };
-    let says_verb = |text: &str| dictionary.words(text).iter().any(|word| verb(word).is_some());
-    let text = if !says_verb(&main) && says_verb(&detail) {
+    let text = if !says_verb(dictionary, &main) && says_verb(dictionary, &detail) {
         &detail
     } else {
         &main
@@ -148,9 +147,9 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
             table.set_status(dictionary, status);
             // `bike.status = FREE`, also if the value looks like a verb.
             let is_assignment = is_single
-                && text
-                    .split_once('=')
-                    .is_some_and(|(name, _)| !says_verb(name) && (table.status.is_some() || name.contains('.')));
+                && text.split_once('=').is_some_and(|(name, _)| {
+                    !says_verb(dictionary, name) && (table.status.is_some() || name.contains('.'))
+                });
             let verb = if is_assignment { Some(Meaning::Update) } else { verb };
             said.push(statement(verb, table, &segment.words));
         }
@@ -202,6 +201,10 @@ fn statement(verb: Option<Meaning>, table: SaidTable, words: &[Word<'_>]) -> Sai
         }
         None => SaidStatement::Unknown(table),
     }
+}
+
+fn says_verb(dictionary: &Dictionary, text: &str) -> bool {
+    dictionary.words(text).iter().any(|word| verb(word).is_some())
 }
 
 fn verb(word: &Word<'_>) -> Option<Meaning> {

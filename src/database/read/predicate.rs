@@ -75,7 +75,7 @@ pub(super) struct IndexReads<'s> {
     conditions: Vec<&'s Expr>,
     outer: &'s dyn Scope,
     one_by_one: bool,
-    /// Versions that concurrent transactions have made, in the order of the scan.
+    /// Versions that concurrent transactions have made or this one has replaced, in the order of the scan.
     unseen: VecDeque<(IndexEntry, Read)>,
 }
 
