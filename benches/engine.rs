@@ -156,7 +156,7 @@ fn growth(name: &str, relay: impl Fn(u32) -> Relay, sizes: &[u32]) {
             format!("{:.1}", took.as_secs_f64() / before.as_secs_f64())
         });
         let start = Instant::now();
-        let findings = verdict::judge(&scenario, &trace.last, trace.ended);
+        let findings = verdict::judge(&scenario, &trace.last);
         println!(
             "{orders:>8} {events:>9} {:>9.1} {ratio:>7} {:>13.0} {:>11.1} {:>9}",
             took.as_secs_f64() * 1e3,
@@ -206,7 +206,7 @@ fn presets() {
         let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
         let one = timed(|| {
             let trace = run(&scenario.program, &faults, 1_000_000);
-            black_box(verdict::judge(&scenario, &trace.last, trace.ended));
+            black_box(verdict::judge(&scenario, &trace.last));
         });
         let whole = timed(|| {
             sweep(
@@ -214,8 +214,8 @@ fn presets() {
                 &[],
                 &FaultFilter::CRASH,
                 1_000_000,
-                &mut |_, world, ended| {
-                    black_box(verdict::judge(&scenario, world, ended));
+                &mut |_, world, _| {
+                    black_box(verdict::judge(&scenario, world));
                 },
             );
         });

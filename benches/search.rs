@@ -60,8 +60,8 @@ fn sharing() {
             let (found, shared) = timed(|| explored(scenario, faults));
             let ((), single) = timed(|| {
                 for faults in &found {
-                    let (world, ended) = end_of(&scenario.program, faults, EVENTS_MAX);
-                    std::hint::black_box(verdict::judge(scenario, &world, ended));
+                    let (world, _) = end_of(&scenario.program, faults, EVENTS_MAX);
+                    std::hint::black_box(verdict::judge(scenario, &world));
                 }
             });
             if !found.is_empty() {
@@ -96,7 +96,7 @@ fn explored(scenario: &Scenario, sizes: &[usize]) -> Vec<Vec<Fault>> {
     };
     let mut explorer = Explorer::new(&scenario.program, plan);
     let mut sets = Vec::new();
-    let mut judge = |world: &World, ended| verdict::judge(scenario, world, ended).len();
+    let mut judge = |world: &World, _| verdict::judge(scenario, world).len();
     let mut each = |found: &ExploredSet<usize>| {
         sets.push(found.faults.clone());
         ExplorationControl::No

@@ -207,7 +207,7 @@ fn measure(preset: &Preset) -> (usize, Took, Took) {
     let model = opened(preset);
     let shown = frames(|| {
         let trace = run(&scenario.program, &faults, EVENTS_MAX);
-        black_box(verdict::judge(&scenario, &trace.last, trace.ended));
+        black_box(verdict::judge(&scenario, &trace.last));
         black_box(app::view(&model));
     });
     let swept = frames(|| {
@@ -216,8 +216,8 @@ fn measure(preset: &Preset) -> (usize, Took, Took) {
             &[],
             &FaultFilter::CRASH,
             EVENTS_MAX,
-            &mut |_, world, ended| {
-                black_box(verdict::judge(&scenario, world, ended));
+            &mut |_, world, _| {
+                black_box(verdict::judge(&scenario, world));
             },
         );
     });

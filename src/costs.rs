@@ -87,7 +87,7 @@ impl Costs {
 
     fn time_effects(&mut self, scenario: &Scenario, trace: &Trace) {
         let at = |event| trace.events.get(event as usize).map_or(0, |event| event.at);
-        for pair in verdict::answers(scenario, &trace.last, trace.ended) {
+        for pair in verdict::answers(scenario, &trace.last) {
             self.causes += 1;
             let Some(effect) = pair.effect else { continue };
             let (caused, answered) = (pair.cause.map_or(0, at), at(effect));

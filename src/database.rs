@@ -78,7 +78,7 @@ pub struct Database {
     last_transaction_id: Option<u64>,
 }
 
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Hash)]
 struct Session {
     transaction: Option<Transaction>,
     waiting: Option<Wait>,

@@ -17,7 +17,7 @@ pub(crate) use evaluate::{cast, parse_interval, type_name};
 pub type Slot = u16;
 
 /// An expression with every name resolved.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub enum Expr {
     Literal(Value),
     /// A column of the current row; depth 0 is the innermost select, 1 the one around it.
@@ -68,7 +68,7 @@ pub enum Expr {
     Default,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Operator {
     And,
     Or,
@@ -107,7 +107,7 @@ impl Operator {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Function {
     /// In SQL the start of the transaction, elsewhere the current instant.
     Now,
@@ -193,7 +193,7 @@ impl Function {
 }
 
 /// `pg_advisory_lock` and its three relatives.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct AdvisoryLock {
     /// `pg_try_…`: false instead of a wait.
     pub tries: bool,
@@ -201,7 +201,7 @@ pub struct AdvisoryLock {
     pub session: bool,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Aggregate {
     Count,
     Sum,
@@ -210,7 +210,7 @@ pub enum Aggregate {
 }
 
 /// Column types of PostgreSQL.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum SqlType {
     /// `int`, `integer`, `serial`: 32 bits.
     Int,
@@ -225,7 +225,7 @@ pub enum SqlType {
 }
 
 /// Class of a failed request or expression; `on CLASS` handlers catch it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum ErrorClass {
     /// Unique violation (SQLSTATE 23505).
     Duplicate,
@@ -246,7 +246,7 @@ pub enum ErrorClass {
 }
 
 /// A failed request or expression: its class, and its message in the log.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Failure {
     pub class: ErrorClass,
     pub detail: Rc<str>,

@@ -10,7 +10,7 @@ use std::rc::Rc;
 pub type EventId = u32;
 
 /// Event and virtual time of an action. Parties only store it.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Stamp {
     pub event: EventId,
     pub at: Millis,
@@ -23,7 +23,7 @@ pub const INITIAL: Stamp = Stamp {
 };
 
 /// A change of one relation.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Fact {
     /// Number of the row or message in its relation; an update does not change it.
     pub identity: u64,
@@ -36,7 +36,7 @@ pub struct Fact {
     pub commit: u32,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Change {
     Insert,
     Update,
@@ -56,7 +56,7 @@ impl Change {
 const CHUNK: usize = 16;
 
 /// An append-only list. Cloning costs two reference counts whatever its length; a push after a clone copies at most one chunk.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Log<T> {
     full: Vector<Rc<Vec<T>>>,
     tail: Rc<Vec<T>>,

@@ -4,7 +4,7 @@
 //! they were reached are equal. Not cryptographic: no one chooses states that collide.
 
 use crate::value::{Millis, Row, Value};
-use std::fmt;
+use std::hash::{Hash, Hasher};
 
 /// Odd constants with well-mixed bits (the golden ratio, and those of MurmurHash3's finalizer).
 const MIX: [u64; 3] = [0x9e37_79b9_7f4a_7c15, 0xff51_afd7_ed55_8ccd, 0xc4ce_b9fe_1a85_ec53];
@@ -99,8 +99,12 @@ impl<'a> Fingerprint<'a> {
     }
 
     pub fn text(&mut self, text: &str) {
-        self.count(text.len());
-        for chunk in text.as_bytes().chunks(8) {
+        self.bytes(text.as_bytes());
+    }
+
+    fn bytes(&mut self, bytes: &[u8]) {
+        self.count(bytes.len());
+        for chunk in bytes.chunks(8) {
             let bytes = chunk.iter().rev().fold(0, |all, byte| all << 8 | u64::from(*byte));
             self.number(bytes);
         }
@@ -163,10 +167,9 @@ impl<'a> Fingerprint<'a> {
         self.integer(integer);
     }
 
-    /// Hashes the `Debug` text of a value without a hash of its own: exact, but slow.
-    pub fn shown(&mut self, shown: &impl fmt::Debug) {
-        // `write_str` never fails.
-        let _ = fmt::Write::write_fmt(self, format_args!("{shown:?}"));
+    /// Hashes a value as it is, without regard to the reference.
+    pub fn exact(&mut self, value: &impl Hash) {
+        value.hash(&mut ExactHasher(self));
     }
 }
 
@@ -180,10 +183,15 @@ pub fn is_relative(value: &Value) -> bool {
     }
 }
 
-impl fmt::Write for Fingerprint<'_> {
-    fn write_str(&mut self, text: &str) -> fmt::Result {
-        self.text(text);
-        Ok(())
+struct ExactHasher<'p, 'a>(&'p mut Fingerprint<'a>);
+
+impl Hasher for ExactHasher<'_, '_> {
+    fn write(&mut self, bytes: &[u8]) {
+        self.0.bytes(bytes);
+    }
+
+    fn finish(&self) -> u64 {
+        self.0.finish().0
     }
 }
 

@@ -28,7 +28,7 @@ pub struct Check {
 }
 
 /// `create type NAME as enum`. Its values are texts.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct EnumType {
     pub name: Name,
     /// In ascending order.
@@ -84,7 +84,7 @@ pub struct DatabaseSchema {
     pub has_transaction_ids: bool,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub enum Statement {
     Begin(Isolation),
     Commit,
@@ -103,7 +103,7 @@ pub enum Statement {
 }
 
 /// Several statements on one snapshot: `with` whose parts change rows. A part that only reads is a [`RowSource::Select`].
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct With {
     /// In the order in which PostgreSQL executes them.
     pub steps: Vec<Rc<Statement>>,
@@ -111,14 +111,14 @@ pub struct With {
     pub main: usize,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum Isolation {
     ReadCommitted,
     RepeatableRead,
     Serializable,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Select {
     /// Index into the database's tables. With a join: its first table, or [`NO_TABLE`].
     pub table: u16,
@@ -140,14 +140,14 @@ pub const NO_TABLE: u16 = u16::MAX;
 /// The rows of `from`, or of a changed table with the rows of its `from` or `using`.
 ///
 /// A joined row has the columns of all parts in text order, then the `ctid` of each part. Without parts there is one row.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Join {
     pub parts: Vec<JoinPart>,
     /// The names of all columns.
     pub names: Rc<[Name]>,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct JoinPart {
     pub rows: RowSource,
     /// Position of its first column, and number of its columns.
@@ -168,7 +168,7 @@ impl JoinPart {
     }
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub enum RowSource {
     Table(u16),
     Select(Rc<Select>),
@@ -180,7 +180,7 @@ pub enum RowSource {
 }
 
 /// `union`, also that of `with recursive`.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Union {
     pub selects: Vec<Rc<Select>>,
     /// `union all` keeps equal rows.
@@ -190,14 +190,14 @@ pub struct Union {
 }
 
 /// `row_number() over (partition by … order by …)`.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Window {
     pub partition_by: Vec<Expr>,
     pub order_by: Vec<OrderBy>,
 }
 
 /// Select items or a `returning` clause: expressions and their names.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Items {
     pub names: Rc<[Name]>,
     pub exprs: Vec<Expr>,
@@ -205,21 +205,21 @@ pub struct Items {
     pub aggregates: bool,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct OrderBy {
     pub expr: Expr,
     pub descending: bool,
 }
 
 /// `for update`, `for share` and the two between.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct RowLock {
     pub strength: LockStrength,
     pub wait: LockWait,
 }
 
 /// Strength of a row lock, weakest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum LockStrength {
     KeyShare,
     Share,
@@ -228,14 +228,14 @@ pub enum LockStrength {
 }
 
 /// Behaviour of `for update` at a row that another transaction has locked.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub enum LockWait {
     Wait,
     NoWait,
     SkipLocked,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Insert {
     pub table: u16,
     /// The named columns; all others get their default.
@@ -248,7 +248,7 @@ pub struct Insert {
 }
 
 /// `on conflict [(columns)] do …`.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct OnConflict {
     /// Index into the table's unique constraints; `None`: any of them.
     pub unique: Option<u16>,
@@ -257,13 +257,13 @@ pub struct OnConflict {
 }
 
 /// `do update set … where …`. The columns of `excluded`, the row that was not inserted, follow those of the existing row.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct ConflictUpdate {
     pub set: Vec<(u16, Expr)>,
     pub filter: Option<Expr>,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Update {
     pub table: u16,
     /// With `from`: the table is the first part.
@@ -273,7 +273,7 @@ pub struct Update {
     pub returning: Option<Items>,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub struct Delete {
     pub table: u16,
     /// With `using`: the table is the first part.

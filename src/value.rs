@@ -15,7 +15,7 @@ const NESTING_MAX: u32 = 16;
 const WEIGHT_MAX: u64 = 1_000_000;
 
 /// One value. `Ord` is total (by kind, then by content) for the keys of ordered maps; it is not SQL's `<`.
-#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Value {
     /// SQL's null: unknown, equal to no value.
     Null,
@@ -79,10 +79,10 @@ impl Value {
 }
 
 /// A row with named fields; cloning shares it.
-#[derive(Clone, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Row(Rc<RowData>);
 
-#[derive(PartialEq, Eq, PartialOrd, Ord)]
+#[derive(PartialEq, Eq, PartialOrd, Ord, Hash)]
 struct RowData {
     names: Rc<[Name]>,
     values: Box<[Value]>,

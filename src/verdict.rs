@@ -22,7 +22,6 @@
 use crate::fact::EventId;
 use crate::program::{FindingKind, PromiseKind, Relation, Scenario};
 use crate::simulation::Attempts;
-use crate::simulation::trace::Ended;
 use crate::sorting::Sorting;
 use crate::value::{Millis, Name, Row, Value};
 use excuses::Excuses;
@@ -161,7 +160,7 @@ pub struct FirstEffect {
 }
 
 /// Returns the first effect of each cause, for all `each` promises.
-pub fn answers(scenario: &Scenario, evidence: &dyn Evidence, _ended: Ended) -> Vec<FirstEffect> {
+pub fn answers(scenario: &Scenario, evidence: &dyn Evidence) -> Vec<FirstEffect> {
     let context = CheckContext::new(scenario, evidence);
     let mut answers = Vec::new();
     for promise in &scenario.promises {
@@ -186,7 +185,7 @@ pub fn answers(scenario: &Scenario, evidence: &dyn Evidence, _ended: Ended) -> V
 /// Returns all findings, the worst first, then in the order of the promises. Without findings the run is healthy.
 ///
 /// The time is linear in the number of facts if the conditions of the promises have equalities between cause and effect.
-pub fn judge(scenario: &Scenario, evidence: &dyn Evidence, _ended: Ended) -> Vec<Finding> {
+pub fn judge(scenario: &Scenario, evidence: &dyn Evidence) -> Vec<Finding> {
     let context = CheckContext::new(scenario, evidence);
     let mut findings = Vec::new();
     for (index, promise) in scenario.promises.iter().enumerate() {

@@ -400,7 +400,7 @@ promise no b.q
                     for fault in faults_at(&gap.point, next) {
                         let trace = run(&scenario.program, std::slice::from_ref(&fault), EVENTS_MAX);
                         runs += 1;
-                        let findings = verdict::judge(&scenario, &trace.last, trace.ended);
+                        let findings = verdict::judge(&scenario, &trace.last);
                         assert_eq!(findings, [], "{fault}\n{text}\n{}", trace.canonical());
                         let mut first: Vec<String> = rows(&trace);
                         let mut seen = std::collections::BTreeSet::new();

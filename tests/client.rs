@@ -301,9 +301,9 @@ fn a_transaction_moves_a_message_exactly_once_at_every_crash_point() {
         &[],
         &FaultFilter::CRASH,
         EVENTS_MAX,
-        &mut |crash, world, ended| {
+        &mut |crash, world, _| {
             let point = crash.location().point().expect("a crash point");
-            let findings = verdict::judge(&scenario, world, ended);
+            let findings = verdict::judge(&scenario, world);
             if point.step.service.as_ref() == "Mover" {
                 assert!(findings.is_empty(), "{:?} {findings:?}", point);
                 seen += 1;

@@ -133,7 +133,7 @@ fn two_phase_commit_commits_in_both_databases() {
     let (scenario, trace) = run_text(TRANSFER);
     assert_eq!(in_doubt(&trace.last), [""; 0]);
     assert_eq!(trace.last.rows(1, 0).len(), 1);
-    assert!(judge(&scenario, &trace.last, trace.ended).is_empty());
+    assert!(judge(&scenario, &trace.last).is_empty());
 }
 
 #[test]
@@ -143,7 +143,7 @@ fn a_crashed_coordinator_leaves_prepared_transactions_that_block_others() {
     ));
     assert_eq!(in_doubt(&trace.last), ["0 transfer-7", "1 transfer-7"]);
     assert_eq!(trace.last.lock_waits().len(), 1, "the reader never gets the lock");
-    let findings = judge(&scenario, &trace.last, trace.ended);
+    let findings = judge(&scenario, &trace.last);
     let kinds: Vec<FindingKind> = findings.iter().map(|finding| finding.kind).collect();
     assert_eq!(kinds, [FindingKind::Blocked]);
 }
@@ -158,7 +158,7 @@ fn a_transaction_in_doubt_survives_a_database_crash_and_is_blocked() {
     let (scenario, trace) = run_text(&format!("{alone}{faults}"));
     assert_eq!(in_doubt(&trace.last), ["0 transfer-7"]);
     assert!(trace.last.lock_waits().is_empty());
-    let findings = judge(&scenario, &trace.last, trace.ended);
+    let findings = judge(&scenario, &trace.last);
     assert_eq!(findings[0].kind, FindingKind::Blocked);
 }
 

@@ -303,5 +303,5 @@ fn the_faults_of_this_file_strike() {
     let faults: Vec<Fault> = support::faults(&scenario);
     let trace = run(&scenario.program, &faults, 10_000);
     assert_eq!(trace.not_reached().count(), 0);
-    assert!(!verdict::judge(&scenario, &trace.last, trace.ended).is_empty());
+    assert!(!verdict::judge(&scenario, &trace.last).is_empty());
 }

@@ -76,11 +76,11 @@ fn an_ack_after_the_work_survives_a_crash_at_every_crash_point() {
         &[],
         &FaultFilter::CRASH,
         EVENTS_MAX,
-        &mut |crash, world, ended| {
+        &mut |crash, world, _| {
             let point = crash.location().point().expect("a crash point");
             if &*point.step.service == "Consumer" {
                 gaps += 1;
-                let findings = verdict::judge(&scenario, world, ended);
+                let findings = verdict::judge(&scenario, world);
                 assert!(findings.is_empty(), "{:?} {findings:?}", point);
             }
         },

@@ -20,7 +20,7 @@ fn preset(id: &str) -> Rc<Scenario> {
 
 /// Returns all findings, without their events.
 fn findings(scenario: &Scenario, world: &World, ended: Ended) -> Vec<String> {
-    let findings = verdict::judge(scenario, world, ended);
+    let findings = verdict::judge(scenario, world);
     let keys = findings
         .iter()
         .map(|finding| format!("{:?} {:?}", finding.kind, finding.subject.key));
@@ -223,7 +223,7 @@ fn the_smallest_combination_has_two_crashes_if_a_message_has_two_attempts() {
     // Both crashes together break a promise, each one alone does not.
     let breaks = |faults: &[Fault]| {
         let trace = run(&scenario.program, faults, EVENTS_MAX);
-        !verdict::judge(&scenario, &trace.last, trace.ended).is_empty()
+        !verdict::judge(&scenario, &trace.last).is_empty()
     };
     assert!(breaks(&outcome.faults));
     assert!(!breaks(&outcome.faults[..1]) && !breaks(&outcome.faults[1..]));

@@ -18,26 +18,26 @@ impl Database {
         }
         // Advisory locks belong to no row.
         if let Some(advisory) = self.tables.last().filter(|table| !table.locks.is_empty()) {
-            print.shown(&advisory.locks);
+            print.exact(&advisory.locks);
         }
         if self.uuids > 0 {
-            print.shown(&self.uuids);
+            print.exact(&self.uuids);
         }
         if self.last_transaction_id.is_some() {
             // Rows and variables can have ids, so they are hashed as they are.
-            print.shown(&self.last_transaction_id);
-            print.shown(&self.current_snapshot(None));
-            self.tables.iter().for_each(|table| print.shown(&table.writers));
+            print.exact(&self.last_transaction_id);
+            print.exact(&self.current_snapshot(None));
+            self.tables.iter().for_each(|table| print.exact(&table.writers));
         }
         for (session, state) in self.sessions.iter().filter(|(_, state)| !state.is_idle()) {
             print.session(*session);
             state.hash_into(&self.tables, print);
         }
         if !self.prepared.is_empty() {
-            print.shown(&self.prepared);
+            print.exact(&self.prepared);
         }
         if !self.serializable.is_empty() {
-            print.shown(&self.serializable);
+            print.exact(&self.serializable);
         }
     }
 }
@@ -53,7 +53,7 @@ impl Session {
                 transaction.hash_into(tables, print)
             }
             // Snapshots, SIREAD locks and lock waits are hashed exactly, with identities: two runs rarely have equal ones.
-            _ => print.shown(self),
+            _ => print.exact(self),
         }
     }
 }

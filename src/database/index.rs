@@ -10,7 +10,7 @@ use crate::value::{Row, Value};
 use std::rc::Rc;
 
 /// One unique index. A key is a single value, or a list of values if the index has several columns.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct Index {
     pub columns: Rc<[(u16, SqlType)]>,
     pub primary: bool,
@@ -25,7 +25,7 @@ pub(super) struct Index {
 /// Values of the columns of an index, each with true if it is null: nulls are last.
 pub(super) type IndexEntry = Vec<(bool, Value)>;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct KeyClaim {
     pub session: SessionId,
     /// The last row that got the key.

@@ -20,7 +20,7 @@ use crate::sql::LockStrength;
 use crate::value::{Row, Value};
 use std::collections::BTreeSet;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct Wait {
     /// Number of the wait: a smaller one began earlier.
     pub since: u64,
@@ -35,7 +35,7 @@ pub(super) struct Wait {
     pub execution: Execution,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) enum LockTarget {
     /// A row lock.
     Row {
@@ -54,7 +54,7 @@ pub(super) enum LockTarget {
 }
 
 /// Queue of a row lock in which a session waits.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) enum LockQueue {
     /// That of a row version.
     Version(Row),

@@ -6,12 +6,14 @@ mod aggregate;
 pub(super) mod conditions;
 mod expression_locks;
 pub(super) mod join;
+mod lock_attempt;
 mod lookup;
 mod predicate;
 mod scope;
 mod union;
 
 pub(super) use expression_locks::{ExpressionLocks, advisory_table};
+pub(super) use lock_attempt::{LockAttempt, LockConflict};
 pub(super) use predicate::ReadRecorder;
 pub(super) use scope::{RowScope, StatementScope};
 

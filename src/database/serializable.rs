@@ -48,7 +48,7 @@ pub(super) enum Read {
 }
 
 /// SIREAD locks of a transaction.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Hash)]
 struct SireadLocks {
     tables: BTreeSet<u16>,
     /// The page with all rows of a table.
@@ -58,7 +58,7 @@ struct SireadLocks {
 }
 
 /// A new version of a row, and the one that it replaces.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct RowWrite {
     pub table: u16,
     pub identity: u64,
@@ -67,7 +67,7 @@ pub(super) struct RowWrite {
 }
 
 /// The open serializable transactions, and the committed ones that overlap them.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct Serializable {
     transactions: Tree<TransactionNumber, Rc<SerializableTransaction>>,
     next: TransactionNumber,
@@ -76,7 +76,7 @@ pub(super) struct Serializable {
 }
 
 /// One transaction. Times are values of the clock.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Hash)]
 struct SerializableTransaction {
     snapshot: u64,
     prepared: Option<u64>,

@@ -22,6 +22,7 @@ use crate::value::{Millis, Row, Value};
 use row_lock::{LockPurpose, LockedRow};
 use std::cell::Cell;
 use std::collections::BTreeSet;
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// A statement and its progress.
@@ -41,8 +42,24 @@ pub(super) struct Execution {
     pub(super) visited: Cell<u64>,
 }
 
+/// Leaves out `visited`, which only counts work.
+impl Hash for Execution {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Execution {
+            snapshot,
+            snapshot_text,
+            locked,
+            steps,
+            main,
+            progress,
+            visited: _,
+        } = self;
+        (snapshot, snapshot_text, locked, steps, main, progress).hash(state);
+    }
+}
+
 /// Progress of the statement, or of its current locking sub-select.
-#[derive(Clone, Debug, Default, PartialEq)]
+#[derive(Clone, Debug, Default, PartialEq, Hash)]
 struct StatementProgress {
     /// The rows to lock, as the snapshot shows them.
     rows: Vec<(u64, Row)>,

@@ -11,7 +11,7 @@ use crate::value::Row;
 use std::iter::Peekable;
 use std::rc::Rc;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct Table {
     /// Committed rows by identity, which is insertion order.
     pub heap: Tree<u64, Row>,
@@ -34,7 +34,7 @@ pub(super) struct Table {
 /// Sessions with locks on one row, and their strength.
 pub(super) type RowLockHolders = Vec<(SessionId, LockStrength)>;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct Pending {
     pub session: SessionId,
     /// `None`: deleted.
@@ -43,7 +43,7 @@ pub(super) struct Pending {
 }
 
 /// The first change of a row that a transaction made under the strongest lock. PostgreSQL counts it as a change of the keys.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub(super) enum KeyChange {
     None,
     FirstVersion,

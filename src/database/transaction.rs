@@ -17,7 +17,7 @@ use crate::value::{Millis, Name, Row, Value};
 use rpds::Vector;
 use std::rc::Rc;
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) struct Transaction {
     /// Started by `begin`. An implicit transaction has a single statement.
     pub explicit: bool,
@@ -40,7 +40,7 @@ pub(super) struct Transaction {
     savepoints: Vec<Savepoint>,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 struct Savepoint {
     name: Name,
     /// Length of the undo log at the savepoint.
@@ -48,7 +48,7 @@ struct Savepoint {
 }
 
 /// One entry of the undo log.
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Hash)]
 pub(super) enum Undo {
     Lock {
         table: u16,

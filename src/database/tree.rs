@@ -4,6 +4,7 @@
 //! leaves, so an entry costs little more than its own size (in a red-black tree, about 100 bytes more).
 
 use std::fmt;
+use std::hash::{Hash, Hasher};
 use std::rc::Rc;
 
 /// Most entries of a leaf, and most children of a branch.
@@ -256,6 +257,13 @@ impl<'a, K, V> Iterator for Iter<'a, K, V> {
 impl<K: Ord + Clone + PartialEq, V: Clone + PartialEq> PartialEq for Tree<K, V> {
     fn eq(&self, other: &Self) -> bool {
         Rc::ptr_eq(&self.root, &other.root) || self.iter().eq(other.iter())
+    }
+}
+
+impl<K: Ord + Clone + Hash, V: Clone + Hash> Hash for Tree<K, V> {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let count = self.iter().inspect(|entry| entry.hash(state)).count();
+        state.write_usize(count);
     }
 }
 

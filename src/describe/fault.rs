@@ -132,7 +132,7 @@ pub fn missing_site(missing: &MissingSite, language: Language) -> String {
         MissingSite::NotReached => return texts::point_not_reached(language).to_owned(),
         MissingSite::NoService(name) | MissingSite::NoParty(name) => name.to_string(),
         MissingSite::NoStep(step) => format!("{}.{}", step.service, step.step),
-        MissingSite::NoInstance(process) => format!("{}#{}", process.service, process.instance),
+        MissingSite::NoInstance(process) => process.to_string(),
     };
     texts::design_lacks(language, &name)
 }

@@ -23,6 +23,16 @@ pub struct ProcessName {
     pub instance: u16,
 }
 
+impl ProcessName {
+    /// The name in sentences and labels: `Relay` if it is the only one of `instances`, else `Relay#1`.
+    pub fn label(&self, instances: u16) -> String {
+        match instances.max(self.instance) {
+            1 => self.service.to_string(),
+            _ => format!("{}#{}", self.service, self.instance),
+        }
+    }
+}
+
 impl StepName {
     pub fn process(&self) -> ProcessName {
         ProcessName {

@@ -1,7 +1,8 @@
 //! Questions about a compiled program: its parties, processes, steps and relations, by number and by name.
 
 use super::{
-    Destination, Exhausted, Instruction, Program, Relation, Request, Service, StepName, TransactionAction, TriggerKind,
+    Destination, Exhausted, Instruction, ProcessName, Program, Relation, Request, Service, StepName, TransactionAction,
+    TriggerKind,
 };
 use crate::expression::Expr;
 use crate::sql::TableSchema;
@@ -11,7 +12,7 @@ use std::ops::Range;
 /// Number of a process (an instance of a service) over all services, in text sequence, from 0.
 pub type InstanceId = u16;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Party {
     Database(u16),
     Broker(u16),
@@ -65,8 +66,11 @@ impl Program {
     /// `Relay`, or `Relay#2` if the service has several processes.
     pub fn instance_name(&self, instance: InstanceId) -> String {
         match self.process(instance) {
-            Some((_, service, _)) if service.instances == 1 => service.name.to_string(),
-            Some((_, service, number)) => format!("{}#{number}", service.name),
+            Some((_, service, instance)) => ProcessName {
+                service: service.name.clone(),
+                instance,
+            }
+            .label(service.instances),
             None => format!("#{instance}"),
         }
     }
@@ -102,7 +106,8 @@ impl Program {
         self.party_of(request?.2)
     }
 
-    fn party_of(&self, request: &Request) -> Option<Party> {
+    /// The database, broker or outside party of a request, as far as the text alone says it.
+    pub fn party_of(&self, request: &Request) -> Option<Party> {
         let of_queue = |queue: u16| Some(Party::Broker(self.queues.get(usize::from(queue))?.broker));
         match request {
             Request::Sql { database, .. } => Some(Party::Database(*database)),

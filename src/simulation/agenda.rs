@@ -8,7 +8,7 @@ use crate::value::{Millis, Row, Value};
 use rpds::RedBlackTreeMap;
 
 /// A scheduled event. A *void* entry does nothing when it is due.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(super) enum AgendaEntry {
     /// A trigger fires. Void after a restart of the instance, except for `at`.
     Fire {
@@ -134,7 +134,7 @@ pub(super) enum AgendaEntry {
 }
 
 /// A message on its way to its receiver, which handles it even if the lease ends on the way.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(super) struct HandedDelivery {
     pub queue: u16,
     pub delivery: u32,
@@ -157,7 +157,7 @@ enum EntryKind {
 }
 
 /// A background lease renewal (`keep`), to be sent or on its way to the broker.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(super) struct LeaseRenewal {
     pub task: TaskId,
     /// The renewal ends with this pass.

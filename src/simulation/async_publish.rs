@@ -61,7 +61,7 @@ impl AsyncPublish {
         match &self.stage {
             PublishStage::InFlight => print.number(1u8),
             PublishStage::Completed(_) => print.number(2u8),
-            PublishStage::ResultKnown(_, result) => print.shown(result),
+            PublishStage::ResultKnown(_, result) => print.exact(result),
         }
     }
 }

@@ -142,7 +142,7 @@ impl World {
                 hash_session_into(print, 5, *task);
                 match answer {
                     Ok(value) => print.value(value),
-                    Err(failure) => print.shown(failure),
+                    Err(failure) => print.exact(failure),
                 }
             }
             AgendaEntry::Deadlock { task, .. } => hash_session_into(print, 6, *task),
@@ -198,7 +198,7 @@ impl World {
             AgendaEntry::AsyncPublish { number, result } => {
                 print.number(19u8);
                 print.handle(*number);
-                print.shown(result);
+                print.exact(result);
             }
             AgendaEntry::GiveUp { task, .. } => hash_session_into(print, 21, *task),
             AgendaEntry::StopSignal { instance } => {
@@ -218,7 +218,7 @@ impl World {
             | AgendaEntry::Up { .. }
             | AgendaEntry::Heal => {
                 print.number(20u8);
-                print.shown(entry);
+                print.exact(entry);
             }
         }
     }
@@ -287,7 +287,7 @@ impl World {
         print.integer(backoff(task.setbacks));
         let rests = (task.rests_until > self.now).then_some(task.rests_until);
         print.optional(rests, Fingerprint::instant);
-        print.optional(task.answer.as_ref(), |print, answer| print.shown(answer));
+        print.optional(task.answer.as_ref(), |print, answer| print.exact(answer));
         print.optional(task.request.as_ref(), hash_request_into);
         print.optional(task.delivery, |print, (queue, delivery)| {
             print.delivery(queue, delivery)
@@ -383,6 +383,6 @@ fn hash_request_into(print: &mut Fingerprint, sent: &SentRequest) {
         Payload::Receipt(queue, delivery) => print.delivery(*queue, *delivery),
         Payload::Sleep(time) => print.integer(*time),
         Payload::Confirm(handle) => print.handle(*handle),
-        other => print.shown(other),
+        other => print.exact(other),
     }
 }

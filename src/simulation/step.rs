@@ -5,7 +5,7 @@
 use super::trace::Party;
 use super::world::Payload;
 use crate::expression::{ErrorClass, Failure};
-use crate::program::{Destination, Program, Request};
+use crate::program::{Program, Request};
 use crate::sql::Statement;
 use crate::value::{Name, Row, Value};
 use std::rc::Rc;
@@ -53,30 +53,11 @@ fn poll_activity(request: &Request) -> PollActivity {
 
 /// The party that receives a request; none for a local step.
 pub(super) fn party_of(program: &Program, request: &Request, payload: &Payload) -> Option<Party> {
-    let broker_of = |queue: u16| Party::Broker(program.queues[usize::from(queue)].broker);
     match (request, payload) {
         (_, payload) if payload.is_local() => None,
-        (Request::Transaction { broker, .. }, _) => Some(Party::Broker(*broker)),
-        (Request::Sql { database, .. }, _) => Some(Party::Database(*database)),
-        (
-            Request::Publish {
-                destination: Destination::Queue(queue),
-                ..
-            },
-            _,
-        ) => Some(broker_of(*queue)),
-        (
-            Request::Publish {
-                destination: Destination::Topic(topic),
-                ..
-            },
-            _,
-        ) => Some(Party::Broker(program.topics[usize::from(*topic)].broker)),
-        (_, Payload::Receipt(queue, _)) => Some(broker_of(*queue)),
-        (Request::Redrive { from, .. }, _) => Some(broker_of(*from)),
-        (Request::CallOutside { outside, .. }, _) => Some(Party::Outside(*outside)),
         (Request::CallService { service, .. }, _) => Some(Party::Service(*service)),
-        _ => None,
+        (_, Payload::Receipt(queue, _)) => Some(Party::Broker(program.queues[usize::from(*queue)].broker)),
+        _ => program.party_of(request),
     }
 }
 

@@ -213,7 +213,7 @@ pub(super) struct SentRequest {
     pub within: Option<ReplyTimeout>,
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Hash)]
 pub(super) enum Payload {
     /// Parameters of the statement at `pc`.
     Sql(Parameters),

@@ -116,7 +116,7 @@ pub(crate) fn conclude(
     ended: Ended,
     runs: &OtherRuns,
 ) -> Conclusion {
-    let findings = judge(scenario, world, ended);
+    let findings = judge(scenario, world);
     let (findings, open): (Vec<Finding>, Vec<Finding>) = match ended {
         Ended::Rest => (findings, Vec::new()),
         Ended::Bound => findings.into_iter().partition(is_final),
@@ -170,7 +170,7 @@ fn without_progress(scenario: &Scenario, world: &World, findings: Vec<Finding>) 
     let (later, ended) = beyond_until(&scenario.program, world);
     // During an outage nothing can be finished.
     let is_cut = ended == Ended::Bound && later.has_outage();
-    let mut remaining = judge(scenario, &later, ended);
+    let mut remaining = judge(scenario, &later);
     if may_break {
         remaining.retain(is_final);
         return (findings, remaining);

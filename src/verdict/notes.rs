@@ -162,8 +162,7 @@ fn missing_sentence(missing: &MissingSite, program: &Program, language: Language
         (MissingSite::NoInstance(step), _) => {
             let service = program.services.iter().find(|service| service.name == step.service);
             let count = service.map_or(0, |service| u32::from(service.instances));
-            let name = format!("{}#{}", step.service, step.instance);
-            texts::missing_process(language, &count, &name, &step.service)
+            texts::missing_process(language, &count, step, &step.service)
         }
         (MissingSite::NoStep(step), Some(near)) => texts::missing_step_near(language, &step.step, &near, &step.service),
         (MissingSite::NoStep(step), None) => {

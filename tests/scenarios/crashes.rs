@@ -20,11 +20,9 @@ fn sweep_of(id: &str) -> Vec<(Point, Option<FindingKind>)> {
         &kept,
         &FaultFilter::CRASH,
         BUDGET,
-        &mut |crash, world, ended| {
+        &mut |crash, world, _| {
             let point = crash.location().point().expect("a crash point");
-            let worst = verdict::judge(&scenario, world, ended)
-                .first()
-                .map(|finding| finding.kind);
+            let worst = verdict::judge(&scenario, world).first().map(|finding| finding.kind);
             cells.push((point.clone(), worst));
         },
     );

@@ -42,7 +42,7 @@ pub fn run_under(scenario: Scenario, faults: &[Fault]) -> Finished {
 
 impl Finished {
     pub fn findings(&self) -> Vec<Finding> {
-        verdict::judge(&self.scenario, &self.trace.last, self.trace.ended)
+        verdict::judge(&self.scenario, &self.trace.last)
     }
 
     /// The kinds found, worst first, each once.

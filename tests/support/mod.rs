@@ -39,7 +39,7 @@ pub fn run_text(text: &str) -> Trace {
 /// Kinds of the findings, worst first, and the trace.
 pub fn traced(text: &str) -> (Vec<&'static str>, Trace) {
     let (scenario, trace) = (read(text), run_text(text));
-    let findings = verdict::judge(&scenario, &trace.last, trace.ended);
+    let findings = verdict::judge(&scenario, &trace.last);
     (findings.iter().map(|finding| finding.kind.name()).collect(), trace)
 }
 

@@ -21,7 +21,7 @@ fn judged(text: &str) -> (Scenario, Trace, Vec<Finding>) {
     let scenario = language::parse(text).unwrap_or_else(|errors| panic!("{errors:?} in\n{text}"));
     let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
     let trace = simulation::run(&scenario.program, &faults, EVENTS_MAX);
-    let findings = verdict::judge(&scenario, &trace.last, trace.ended);
+    let findings = verdict::judge(&scenario, &trace.last);
     (scenario, trace, findings)
 }
 
@@ -118,9 +118,9 @@ fn every_finding_of_every_sweep_has_a_sentence_and_a_causal_chain() {
             &[],
             &FaultFilter::CRASH,
             EVENTS_MAX,
-            &mut |crash, world, ended| {
+            &mut |crash, world, _| {
                 let point = crash.location().point().expect("a crash point");
-                for finding in verdict::judge(&scenario, world, ended) {
+                for finding in verdict::judge(&scenario, world) {
                     for language in [Language::En, Language::De] {
                         let general = verdict::sentence(&finding, &bare, language);
                         let signature = verdict::signature(&finding, &scenario, language);

@@ -169,7 +169,7 @@ fn grade(challenge: &Challenge, text: &str, scenario: Option<&Rc<Scenario>>, hel
 /// Number of causes that a promise is about, in a run without faults.
 fn causes(scenario: &Scenario) -> usize {
     let trace = simulation::run(&scenario.program, &[], trial::EVENTS_MAX);
-    verdict::answers(scenario, &trace.last, trace.ended).len()
+    verdict::answers(scenario, &trace.last).len()
 }
 
 impl State {

@@ -3,13 +3,13 @@
 //! An evaluation cannot change the database. It notes its locks here, and the statement takes them when the evaluation ends. If one
 //! must wait, the evaluation fails, the statement waits, and the evaluation is repeated afterwards.
 
-use super::{Query, SnapshotReader};
+use super::{LockAttempt, LockConflict, Query, SnapshotReader};
 use crate::database::locks::{LockQueue, LockTarget};
 use crate::database::snapshot::serialization_failure;
 use crate::database::table::Table;
 use crate::database::{Database, SessionId};
 use crate::expression::{AdvisoryLock, ErrorClass, Failure, Scope};
-use crate::sql::{LockStrength, LockWait, Select};
+use crate::sql::{LockStrength, Select};
 use crate::value::{Row, Value};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -143,26 +143,25 @@ impl SnapshotReader<'_> {
             if result.len() >= limit {
                 break;
             }
-            let newest = table.visible(Some(locks.session), identity);
+            let attempt = LockAttempt {
+                reader: self,
+                session: locks.session,
+                table: select.table,
+                newest: table,
+                identity,
+                seen: &seen,
+            };
+            let newest = attempt.version(lock.strength);
             if locks.first_updater_wins && !newest.is_some_and(|newest| newest.is_same(&seen)) {
                 return Err(serialization_failure("update"));
             }
-            match (table.lock_holder(locks.session, identity, lock.strength), lock.wait) {
-                (Some(_), LockWait::SkipLocked) => continue,
-                (Some(_), LockWait::NoWait) => {
+            match attempt.conflict(lock.strength, lock.wait) {
+                Some(LockConflict::Skip) => continue,
+                Some(LockConflict::Refuse) => {
                     return Err(Failure::new(ErrorClass::Refused, "could not obtain lock on row"));
                 }
-                (Some(holder), LockWait::Wait) => {
-                    let version = table.heap.get(&identity).cloned();
-                    let target = LockTarget::Row {
-                        table: select.table,
-                        identity,
-                        strength: lock.strength,
-                        queue: version.map_or(LockQueue::None, LockQueue::Version),
-                    };
-                    return Err(locks.wait(target, holder));
-                }
-                (None, _) => locks.taken.borrow_mut().push((select.table, identity, lock.strength)),
+                Some(LockConflict::Wait(target, holder)) => return Err(locks.wait(target, holder)),
+                None => locks.taken.borrow_mut().push((select.table, identity, lock.strength)),
             }
             let Some(row) = newest else { continue };
             if *row == seen || self.matches(select.filter.as_ref(), row, outer)? {

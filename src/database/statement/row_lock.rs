@@ -1,9 +1,8 @@
 //! Locks of the rows that a statement changes or selects.
 
 use super::{Executor, Interruption};
-use crate::database::locks::{LockQueue, LockTarget};
+use crate::database::read::{LockAttempt, LockConflict};
 use crate::database::snapshot::{LaterCommit, serialization_failure};
-use crate::database::table::KeyChange;
 use crate::expression::{ErrorClass, Expr, Failure};
 use crate::sql::{LockStrength, LockWait, RowLock};
 use crate::value::Row;
@@ -53,8 +52,7 @@ impl LockPurpose {
 
 impl Executor<'_> {
     /// Locks a row and reads its newest version. With a transaction's snapshot the first updater wins: if another transaction has
-    /// changed the row since, this is a serialization failure, even with `skip locked`. `for key share` is content with an older
-    /// version of the row if its keys are the same.
+    /// changed the row since, this is a serialization failure, even with `skip locked`.
     pub(super) fn lock_row(
         &mut self,
         table: u16,
@@ -69,14 +67,16 @@ impl Executor<'_> {
         let Some(seen) = self.reader.version(table, identity).or(committed) else {
             return Ok(LockedRow::Deleted);
         };
-        let pending = found.pending.get(&identity);
-        let own = pending.is_some_and(|pending| pending.session == self.session);
-        let moved = !own && committed.is_some_and(|committed| !committed.is_same(seen));
-        let strength = purpose.strength(moved);
-        let keeps_version = strength == LockStrength::KeyShare
-            && committed.is_some()
-            && self.reader.key_change(table, identity) == found.key_changes.get(&identity).copied();
-        if !keeps_version {
+        let attempt = LockAttempt {
+            reader: &self.reader,
+            session: self.session,
+            table,
+            newest: found,
+            identity,
+            seen,
+        };
+        let strength = purpose.strength(attempt.has_moved());
+        if !attempt.keeps_version(strength) {
             match (self.database.later_commit(self.session, table, identity, seen), purpose) {
                 (LaterCommit::Nothing, _) => {}
                 (LaterCommit::Deleted, LockPurpose::Update { .. } | LockPurpose::Delete) => {
@@ -85,41 +85,17 @@ impl Executor<'_> {
                 (LaterCommit::Changed | LaterCommit::Deleted, _) => return Err(serialization_failure("update").into()),
             }
         }
-        // `for key share` gets its own version at once, and then locks the later ones. There PostgreSQL always waits
-        // (`heap_lock_updated_tuple`), also with `nowait` and `skip locked`.
-        let locks_later_version =
-            keeps_version && (moved || pending.is_some_and(|pending| pending.key_change != KeyChange::FirstVersion));
-        let wait = if locks_later_version {
-            LockWait::Wait
-        } else {
-            purpose.wait()
-        };
-        match (found.lock_holder(self.session, identity, strength), wait) {
-            (Some(holder), LockWait::Wait) => {
-                let follows = moved && pending.is_some() || locks_later_version;
-                let queues = !follows && found.lock_of(self.session, identity).is_none();
-                let version = committed.filter(|_| queues).cloned();
-                let target = LockTarget::Row {
-                    table,
-                    identity,
-                    strength,
-                    queue: version.map_or(LockQueue::None, LockQueue::Version),
-                };
-                return Err(Interruption::Waits(target, holder));
-            }
-            (Some(_), LockWait::SkipLocked) => return Ok(LockedRow::Skipped),
-            (Some(_), LockWait::NoWait) => {
+        match attempt.conflict(strength, purpose.wait()) {
+            Some(LockConflict::Wait(target, holder)) => return Err(Interruption::Waits(target, holder)),
+            Some(LockConflict::Skip) => return Ok(LockedRow::Skipped),
+            Some(LockConflict::Refuse) => {
                 let name = &self.table_schema(table)?.name;
                 let detail = format!("could not obtain lock on row in relation \"{name}\"");
                 return Err(Failure::new(ErrorClass::Refused, detail).into());
             }
-            (None, _) => {}
+            None => {}
         }
-        let newest = match keeps_version && !own {
-            true => Some(seen),
-            false => found.visible(Some(self.session), identity),
-        };
-        let Some(newest) = newest.cloned() else {
+        let Some(newest) = attempt.version(strength).cloned() else {
             return Ok(LockedRow::Deleted);
         };
         self.database.lock(self.session, table, identity, strength);

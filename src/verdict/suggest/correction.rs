@@ -40,7 +40,7 @@ pub fn broken_without_fault(text: &str) -> Vec<BrokenPromise> {
         return Vec::new();
     }
     let mut broken: Vec<(usize, FindingKind)> = Vec::new();
-    for finding in judge(&scenario, &world, ended) {
+    for finding in judge(&scenario, &world) {
         if !broken.iter().any(|(promise, _)| *promise == finding.promise) {
             broken.push((finding.promise, finding.kind));
         }
@@ -50,7 +50,7 @@ pub fn broken_without_fault(text: &str) -> Vec<BrokenPromise> {
     let is_kept = |promise: usize, line: &str| {
         let changed = parse(&replaced(text, scenario.promises[promise].line, line));
         changed.is_ok_and(|changed| {
-            let findings = judge(&changed, &world, ended);
+            let findings = judge(&changed, &world);
             changed.promises.len() == scenario.promises.len() && findings.iter().all(|found| found.promise != promise)
         })
     };

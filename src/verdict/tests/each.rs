@@ -2,7 +2,6 @@
 
 use super::stage::*;
 use crate::program::{EffectCount, FindingKind, PromiseKind, Relation};
-use crate::simulation::trace::Ended;
 use crate::value::Value;
 use crate::verdict::FindingDetails;
 
@@ -18,7 +17,7 @@ fn one_effect_for_one_cause_is_healthy() {
 fn a_cause_without_effect_is_lost() {
     let mut stage = Stage::default();
     stage.insert(ORDERS, 3, 1, order(1001));
-    let found = stage.judge(Ended::Rest, vec![event_for_each_order(EffectCount::One)]);
+    let found = stage.judge(vec![event_for_each_order(EffectCount::One)]);
     assert_eq!(found.len(), 1);
     assert_eq!((found[0].kind, &found[0].subject.key), (FindingKind::Lost, &key(1001)));
     assert_eq!((found[0].promise, found[0].line), (0, 50));
@@ -41,7 +40,7 @@ fn two_effects_of_one_cause_are_a_duplicate() {
     stage.insert(ORDERS, 1, 1, order(1003));
     stage.accept(EVENTS, 4, 1, message("evt-1003"));
     stage.accept(EVENTS, 9, 2, message("evt-1003"));
-    let found = stage.judge(Ended::Rest, vec![event_for_each_order(EffectCount::One)]);
+    let found = stage.judge(vec![event_for_each_order(EffectCount::One)]);
     assert_eq!(found.len(), 1);
     assert_eq!(
         (found[0].kind, &found[0].subject.key),
@@ -79,7 +78,7 @@ fn an_outside_call_before_the_commit_of_its_cause_is_a_phantom() {
     let mut stage = Stage::default();
     stage.accept(BANK, 2, 1, transfer(7));
     stage.insert(ORDERS, 5, 1, order(7));
-    let found = stage.judge(Ended::Rest, vec![transfer_for_each_order()]);
+    let found = stage.judge(vec![transfer_for_each_order()]);
     assert_eq!(found.len(), 1);
     assert_eq!(found[0].kind, FindingKind::Phantom);
     assert_eq!(found[0].subject.relation, BANK);
@@ -254,11 +253,7 @@ fn the_worst_finding_is_first() {
     stage.accept(BANK, 2, 1, transfer(1));
     stage.accept(BANK, 3, 2, transfer(1));
     let promises = vec![transfer_for_each_order(), event_for_each_order(EffectCount::One)];
-    let kinds: Vec<(FindingKind, usize)> = stage
-        .judge(Ended::Rest, promises)
-        .iter()
-        .map(|f| (f.kind, f.promise))
-        .collect();
+    let kinds: Vec<(FindingKind, usize)> = stage.judge(promises).iter().map(|f| (f.kind, f.promise)).collect();
     assert_eq!(kinds, [(FindingKind::Lost, 1), (FindingKind::Duplicate, 0)]);
 }
 

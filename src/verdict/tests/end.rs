@@ -2,7 +2,6 @@
 
 use super::stage::*;
 use crate::program::{FindingKind, PromiseKind};
-use crate::simulation::trace::Ended;
 use crate::sql::{Items, Select};
 use crate::value::{Row, Value};
 use crate::verdict::FindingDetails;
@@ -42,7 +41,7 @@ fn a_value_that_differs_from_the_promise_is_wrong() {
     let mut stage = Stage::default();
     stage.insert(ORDERS, 4, 1, order(1));
     stage.selected = selected(Value::Int(8));
-    let found = stage.judge(Ended::Rest, vec![seven()]);
+    let found = stage.judge(vec![seven()]);
     assert_eq!(
         (found[0].kind, found[0].subject.relation),
         (FindingKind::WrongValue, ORDERS)
@@ -75,7 +74,7 @@ fn more_rows_than_allowed_are_growth() {
     }
     let at_most = |n| PromiseKind::AtMost(n, only(OUTBOX, own("sent")));
     assert_eq!(stage.findings(at_most(2)), []);
-    let found = stage.judge(Ended::Rest, vec![at_most(1)]);
+    let found = stage.judge(vec![at_most(1)]);
     assert_eq!(found[0].kind, FindingKind::Growth);
     assert_eq!(found[0].details, FindingDetails::Size { found: 2, allowed: 1 });
     assert_eq!(found[0].facts, [3], "the first row above the limit");

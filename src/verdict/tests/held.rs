@@ -2,7 +2,6 @@
 
 use super::stage::*;
 use crate::program::{EffectCount, FindingKind, PromiseKind, Relation};
-use crate::simulation::trace::Ended;
 use crate::value::Value;
 use crate::verdict::{FindingDetails, QueuedMessage};
 
@@ -17,7 +16,7 @@ fn unsent(sent: bool) -> Stage {
 #[test]
 fn a_cause_that_waits_in_the_outbox_is_stuck() {
     let stage = unsent(false);
-    let found = stage.judge(Ended::Rest, vec![event_for_each_order(EffectCount::One)]);
+    let found = stage.judge(vec![event_for_each_order(EffectCount::One)]);
     assert_eq!((found[0].kind, &found[0].subject.key), (FindingKind::Stuck, &key(1)));
     let FindingDetails::Pairing { held: Some(held), .. } = &found[0].details else {
         panic!("expected the outbox row");
@@ -104,7 +103,7 @@ fn a_row_that_a_no_promise_forbids_is_stuck() {
     let mut stage = unsent(false);
     stage.insert(OUTBOX, 3, 2, outbox("evt-2", true));
     let unsent = || PromiseKind::No(only(OUTBOX, not(own("sent"))));
-    let found = stage.judge(Ended::Rest, vec![unsent()]);
+    let found = stage.judge(vec![unsent()]);
     assert_eq!(found.len(), 1);
     assert_eq!(
         (found[0].kind, &found[0].subject.key),
@@ -139,10 +138,7 @@ fn a_dead_letter_that_stays_in_its_queue_is_stuck() {
     stage.attempts.everything = true;
     let left = PromiseKind::No(all(Relation::Dead(1)));
     // It is in no dead-letter queue, and the repeated step cannot redeliver it.
-    assert_eq!(
-        stage.findings_after(Ended::Until, left),
-        [(FindingKind::Stuck, Value::text("evt-1"))]
-    );
+    assert_eq!(stage.findings(left), [(FindingKind::Stuck, Value::text("evt-1"))]);
 }
 
 #[test]

@@ -3,7 +3,6 @@
 use super::stage::*;
 use crate::expression::{Expr, Function, SqlType};
 use crate::program::{FindingKind, PromiseKind};
-use crate::simulation::trace::Ended;
 use crate::value::Value;
 use crate::verdict::{Finding, FindingDetails};
 
@@ -34,7 +33,7 @@ fn by_number() -> PromiseKind {
 
 #[test]
 fn an_item_after_a_later_one_is_out_of_order() {
-    let found = accepted(&["3", "4", "1", "2"]).judge(Ended::Rest, vec![by_number()]);
+    let found = accepted(&["3", "4", "1", "2"]).judge(vec![by_number()]);
     assert_eq!(found.len(), 1);
     assert_eq!(
         (found[0].kind, &found[0].subject.key),
@@ -75,7 +74,7 @@ fn each_key_has_its_own_sequence() {
         per: Some(part(1)),
     };
     assert_eq!(accepted(&["a/2", "b/1", "a/3", "b/2"]).findings(promise()), []);
-    let found = accepted(&["a/2", "b/1", "a/1", "b/2"]).judge(Ended::Rest, vec![promise()]);
+    let found = accepted(&["a/2", "b/1", "a/1", "b/2"]).judge(vec![promise()]);
     assert_eq!(found.len(), 1);
     let items = vec![Value::text("2"), Value::text("1")];
     assert_eq!(sequence(&found[0]), (Some(Value::text("a")), items));

@@ -7,7 +7,6 @@ use crate::program::{
     QueueRules, QueueSchema, Relation, RowSet, Scenario,
 };
 use crate::simulation::Attempts;
-use crate::simulation::trace::Ended;
 use crate::sql::{Column, DatabaseSchema, Default as ColumnDefault, Select, TableSchema, Unique};
 use crate::value::{Millis, Name, Row, Value};
 use crate::verdict::{Evidence, Finding, QueuedMessage, judge};
@@ -116,18 +115,14 @@ impl Stage {
         self.facts.entry(relation).or_default().push(fact);
     }
 
-    /// Returns kind and key of each finding of one promise, after a run that was not cut.
+    /// Returns kind and key of each finding of one promise.
     pub fn findings(&self, promise: PromiseKind) -> Vec<(FindingKind, Value)> {
-        self.findings_after(Ended::Rest, promise)
-    }
-
-    pub fn findings_after(&self, ended: Ended, promise: PromiseKind) -> Vec<(FindingKind, Value)> {
-        let findings = self.judge(ended, vec![promise]).into_iter();
+        let findings = self.judge(vec![promise]).into_iter();
         findings.map(|finding| (finding.kind, finding.subject.key)).collect()
     }
 
-    pub fn judge(&self, ended: Ended, promises: Vec<PromiseKind>) -> Vec<Finding> {
-        judge(&scenario(promises), self, ended)
+    pub fn judge(&self, promises: Vec<PromiseKind>) -> Vec<Finding> {
+        judge(&scenario(promises), self)
     }
 }
 

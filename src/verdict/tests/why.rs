@@ -4,7 +4,7 @@ use super::stage::*;
 use crate::expression::{ErrorClass, Failure};
 use crate::fact::EventId;
 use crate::program::{EffectCount, FindingKind};
-use crate::simulation::trace::{Ended, Event, EventKind, Party, StepOutcome};
+use crate::simulation::trace::{Event, EventKind, Party, StepOutcome};
 use crate::verdict::Finding;
 use crate::verdict::why::causal_chain;
 use std::rc::Rc;
@@ -50,7 +50,7 @@ fn crash() -> EventKind {
 
 /// Returns the only finding.
 fn the_finding(stage: &Stage) -> Finding {
-    let mut found = stage.judge(Ended::Rest, vec![event_for_each_order(EffectCount::One)]);
+    let mut found = stage.judge(vec![event_for_each_order(EffectCount::One)]);
     assert_eq!(found.len(), 1);
     found.remove(0)
 }
@@ -142,7 +142,7 @@ fn deliveries_and_acknowledgements_of_the_causes_message_are_included() {
         matching: equal(effect("order_id"), cause("id")),
         waiting: Vec::new(),
     };
-    let finding = stage.judge(Ended::Rest, vec![promise]).remove(0);
+    let finding = stage.judge(vec![promise]).remove(0);
     let about = |message| EventKind::Delivery {
         queue: 0,
         message,

@@ -2,7 +2,6 @@
 
 use super::stage::*;
 use crate::program::{CAUSE, EffectCount, FindingKind, OWN, PromiseKind, Sentence, SentencePart};
-use crate::simulation::trace::Ended;
 use crate::texts::Language::{self, De, En};
 use crate::verdict::{headline, judge, sentence, signature, subject_label};
 use std::rc::Rc;
@@ -10,7 +9,7 @@ use std::rc::Rc;
 /// Returns sentence and signature of the worst finding.
 fn texts(stage: &Stage, promise: PromiseKind, language: Language) -> (String, String) {
     let scenario = scenario(vec![promise]);
-    let found = judge(&scenario, stage, Ended::Rest);
+    let found = judge(&scenario, stage);
     (
         sentence(&found[0], &scenario, language),
         signature(&found[0], &scenario, language),
@@ -148,7 +147,7 @@ fn a_sentence_of_the_scenario_applies_to_its_kind_and_language() {
         ),
         own(None, vec![SentencePart::Text(Rc::from("Everything was announced."))]),
     ];
-    let found = judge(&scenario, &stage, Ended::Rest);
+    let found = judge(&scenario, &stage);
     assert_eq!(sentence(&found[0], &scenario, En), "Nothing will be shipped for 1001.");
     assert_eq!(sentence(&found[0], &scenario, De), "Nothing will be shipped for 1001.");
     assert_eq!(
@@ -170,7 +169,7 @@ fn a_sentence_of_the_scenario_may_use_columns() {
         language: Rc::from("de"),
         parts: vec![SentencePart::Value(id), SentencePart::Text(Rc::from(" liegt."))],
     }];
-    let found = judge(&scenario, &stage, Ended::Rest);
+    let found = judge(&scenario, &stage);
     assert_eq!(sentence(&found[0], &scenario, De), "evt-9 liegt.");
 }
 
@@ -179,6 +178,6 @@ fn a_subject_is_named_by_the_singular_of_its_relation() {
     let mut stage = Stage::default();
     stage.insert(ORDERS, 1, 1, order(1001));
     let scenario = scenario(vec![each()]);
-    let found = judge(&scenario, &stage, Ended::Rest);
+    let found = judge(&scenario, &stage);
     assert_eq!(subject_label(&found[0].subject, &scenario.program), "order 1001");
 }

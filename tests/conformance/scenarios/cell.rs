@@ -2,7 +2,7 @@
 
 use super::admin_session::AdminSession;
 use super::broker::{CoreNats, Jetstream, Queues, Rabbit};
-use super::compare::{self, PredictedEnd};
+use super::compare;
 use super::event_order;
 use super::scheduler::{CellContext, HarnessError, ObservedWorld, Scheduler};
 use super::server_control::ServerControl;
@@ -130,10 +130,10 @@ pub fn run(servers: &Servers, index: usize, cell: &Cell) -> CellResult {
     let predicted = simulation::run(&scenario.program, &faults, EVENTS_MAX);
     let mut done = CellResult {
         outcome: Outcome::Agrees,
-        predicted: compare::verdict(&scenario, &predicted.last, predicted.ended),
+        predicted: compare::verdict(&scenario, &predicted.last),
         real: Vec::new(),
     };
-    let default_order = PredictedEnd::new(&predicted.last, predicted.ended);
+    let default_order = &predicted.last;
     let mut unexpected: Vec<ObservedWorld> = Vec::new();
     for round in 0..ROUNDS {
         let real = match run_with_retries(servers, (index, round), cell, &scenario, &faults) {
@@ -143,7 +143,7 @@ pub fn run(servers: &Servers, index: usize, cell: &Cell) -> CellResult {
                 return done;
             }
         };
-        count(&mut done.real, compare::verdict(&scenario, &real, real.ended));
+        count(&mut done.real, compare::verdict(&scenario, &real));
         match compare::difference(&scenario, default_order, &real, servers.system) {
             None if round == 0 => return done,
             None => {}
@@ -158,9 +158,7 @@ pub fn run(servers: &Servers, index: usize, cell: &Cell) -> CellResult {
     }
     let other_orders = unexpected.len() as u32;
     let is_known = |real: &ObservedWorld| {
-        let same = |world: &World, ended| {
-            compare::difference(&scenario, PredictedEnd::new(world, ended), real, servers.system).is_none()
-        };
+        let same = |world: &World| compare::difference(&scenario, world, real, servers.system).is_none();
         event_order::another_order_leads_to(&scenario, &faults, &same)
     };
     if unexpected.iter().all(is_known) {

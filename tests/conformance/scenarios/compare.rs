@@ -4,30 +4,11 @@ use super::scheduler::ObservedWorld;
 use crashpoint::fact::{Change, INITIAL};
 use crashpoint::program::{Relation, Scenario};
 use crashpoint::simulation::World;
-use crashpoint::simulation::trace::Ended;
 use crashpoint::value::{Row, Value};
 use crashpoint::verdict::{Evidence, judge};
 
-/// Final state predicted by the engine.
-#[derive(Clone, Copy)]
-pub struct PredictedEnd<'w> {
-    pub world: &'w World,
-    pub ended: Ended,
-}
-
-impl<'w> PredictedEnd<'w> {
-    pub fn new(world: &'w World, ended: Ended) -> PredictedEnd<'w> {
-        PredictedEnd { world, ended }
-    }
-}
-
 /// Describes the differences; none if there are no differences.
-pub fn difference(
-    scenario: &Scenario,
-    predicted: PredictedEnd<'_>,
-    real: &ObservedWorld,
-    system: &str,
-) -> Option<String> {
+pub fn difference(scenario: &Scenario, predicted: &World, real: &ObservedWorld, system: &str) -> Option<String> {
     let program = &scenario.program;
     let mut found = Vec::new();
     let mut compare = |what: String, predicted: Vec<String>, real: Vec<String>| {
@@ -45,23 +26,15 @@ pub fn difference(
                 let rows = evidence.rows(database, table).into_iter();
                 sorted(rows.map(|(_, row)| text(&row)).collect())
             };
-            compare(
-                format!("{}.{}", schema.name, of.name),
-                rows(predicted.world),
-                rows(real),
-            );
+            compare(format!("{}.{}", schema.name, of.name), rows(predicted), rows(real));
         }
     }
     for (queue, of) in (0..).zip(&program.queues) {
         let accepted = |evidence: &dyn Evidence| facts(evidence, Relation::Queue(queue));
-        compare(
-            format!("accepted by {}", of.name),
-            accepted(predicted.world),
-            accepted(real),
-        );
+        compare(format!("accepted by {}", of.name), accepted(predicted), accepted(real));
         compare(
             format!("remaining in {}", of.name),
-            remaining_predicted(predicted.world, queue, system),
+            remaining_predicted(predicted, queue, system),
             remaining_real(real, queue, system),
         );
     }
@@ -69,21 +42,21 @@ pub fn difference(
         let effects = |evidence: &dyn Evidence| facts(evidence, Relation::Outside(outside));
         compare(
             format!("effects of {}", of.record.name),
-            effects(predicted.world),
+            effects(predicted),
             effects(real),
         );
     }
     compare(
         "verdict".to_string(),
-        vec![verdict(scenario, predicted.world, predicted.ended)],
-        vec![verdict(scenario, real, real.ended)],
+        vec![verdict(scenario, predicted)],
+        vec![verdict(scenario, real)],
     );
     (!found.is_empty()).then(|| found.join("; "))
 }
 
 /// Findings of the verdict: `duplicate 1003, lost 1004`.
-pub fn verdict(scenario: &Scenario, evidence: &dyn Evidence, ended: Ended) -> String {
-    let findings = judge(scenario, evidence, ended).into_iter();
+pub fn verdict(scenario: &Scenario, evidence: &dyn Evidence) -> String {
+    let findings = judge(scenario, evidence).into_iter();
     let shown = findings.map(|finding| format!("{} {}", finding.kind.name(), finding.subject.key));
     let shown = sorted(shown.collect());
     match shown.as_slice() {

@@ -5,14 +5,13 @@
 
 use crashpoint::program::{Fault, Scenario};
 use crashpoint::search;
-use crashpoint::simulation::trace::Ended;
 use crashpoint::simulation::{EVENTS_MAX, ExplorationControl, ExplorationPlan, ExploredSet, Explorer, World};
 
 /// Bound on the engine's work: some seconds.
 const WORK: u64 = 20_000_000;
 
 /// True if an order other than the default one leads to a final state that `accepts` accepts.
-pub fn another_order_leads_to(scenario: &Scenario, faults: &[Fault], accepts: &dyn Fn(&World, Ended) -> bool) -> bool {
+pub fn another_order_leads_to(scenario: &Scenario, faults: &[Fault], accepts: &dyn Fn(&World) -> bool) -> bool {
     let plan = ExplorationPlan {
         filters: Vec::new(),
         among: None,
@@ -33,6 +32,6 @@ pub fn another_order_leads_to(scenario: &Scenario, faults: &[Fault], accepts: &d
             ExplorationControl::No
         }
     };
-    Explorer::new(&scenario.program, plan).advance(WORK, &mut |world, ended| accepts(world, ended), &mut each);
+    Explorer::new(&scenario.program, plan).advance(WORK, &mut |world, _| accepts(world), &mut each);
     found
 }
