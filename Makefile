@@ -80,6 +80,7 @@ bench: tools-browser tools-release
 	$(WITH) node tools/weigh.mjs $(BENCH) $(BENCH)/minimal
 	$(WITH) node tools/first-content.mjs $(BENCH)
 	$(WITH) node benches/loading.mjs $(BENCH)
+	$(WITH) node benches/typing.mjs $(BENCH)
 	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked --all-features --bench drag
 
 tools-rust:

@@ -8,7 +8,7 @@
 //   address `?theme=dark&lang=de`                                             -> the same, instead of the stored values
 //   address `?embed=1`                                                        -> <html data-embed>; see docs/embed.md
 //   event `crashpoint-new-version` on window, sent to the app when a newer version than this one is stored.
-// `tools/boot` puts the constant TEXTS in front: for each language the messages `boot-*` of `locales/`.
+// `tools/boot` puts two constants in front: ICON, and TEXTS with the messages `boot-*` of `locales/` for each language.
 // It sets <html data-started> once the module's main function has returned.
 (() => {
   'use strict';
@@ -36,6 +36,11 @@
     stored('crashpoint.language', languages) ||
     spoken.find((tag) => languages.includes(tag)) ||
     'en';
+
+  // Chromium requests an icon file again whenever the address changes, which is with every edit.
+  addEventListener('DOMContentLoaded', () => {
+    document.querySelector('link[rel=icon]').href = `data:image/svg+xml,${encodeURIComponent(ICON)}`;
+  });
 
   // Tells the page around an embedded one how high it is. The message never changes: docs/embed.md promises it.
   if (query.has('embed')) {

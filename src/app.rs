@@ -56,6 +56,8 @@ pub struct Model {
     pub own: own::State,
     pub import: import::State,
     pub sharing: sharing::State,
+    /// Text of the editor that has not been run yet ([`Command::Type`]).
+    typed: Option<Rc<str>>,
     /// Slices so far.
     slices: u32,
 }
@@ -67,6 +69,8 @@ macro_rules! messages {
             $($name($message),)*
             /// The answer to [`Effect::NextSliceSoon`].
             NextSlice,
+            /// The answer to [`Effect::AwaitPause`]: the parts of the page that skipped a drag or typing are drawn again.
+            Pause,
         }
 
         $(impl From<$message> for Message {
@@ -109,6 +113,7 @@ pub fn open(start: &StartOptions) -> (Model, Vec<Effect>) {
         own: own::State::default(),
         import: import::State::default(),
         sharing: sharing::State::default(),
+        typed: None,
         slices: 0,
     };
     let mut effects = update(&mut model, Command::OpenLink(start.fragment.as_str().into())).effects;
@@ -137,6 +142,8 @@ pub enum Redraw {
     Everything,
     /// The verdict and the timeline. The other parts follow when the dragged marker rests.
     Drag,
+    /// The program. The other parts follow when the typing pauses.
+    Typing,
     /// The panel of the fault search. Of a large scenario the whole view takes longer than the time between two updates.
     Search,
 }
@@ -144,9 +151,36 @@ pub enum Redraw {
 /// Every eighth slice of a long run is drawn: drawing takes longer than computing.
 const SLICES_PER_REDRAW: u32 = 8;
 
+/// Real time without a key after which the typed text is run. It is longer than the usual time between two keys.
+const TYPING_PAUSE_MS: u32 = 300;
+
 pub fn update(model: &mut Model, message: impl Into<Message>) -> Update {
+    let (effects, redraw) = match (message.into(), model.typed.take()) {
+        (Message::Command(Command::Type(text)), _) => {
+            model.typed = Some(text);
+            (vec![Effect::AwaitPause(TYPING_PAUSE_MS)], Redraw::Typing)
+        }
+        (message, None) => return handle(model, message),
+        // Slices would delay the next key, and their result is about to be replaced.
+        (Message::NextSlice, typed) => {
+            model.typed = typed;
+            (Vec::new(), Redraw::Nothing)
+        }
+        (message, Some(text)) => {
+            let edited = handle(model, Command::EditText(text).into()).effects;
+            let handled = handle(model, message).effects;
+            (
+                [edited, handled, vec![Effect::NextSliceSoon]].concat(),
+                Redraw::Everything,
+            )
+        }
+    };
+    Update { effects, redraw }
+}
+
+fn handle(model: &mut Model, message: Message) -> Update {
     let mut effects = Vec::new();
-    let message = action(model, message.into());
+    let message = action(model, message);
     let had_more = model.has_more_to_do();
     let before = (model.session.tab, model.session.lockstep.is_some());
     let drag = model.timeline.drag.as_ref();
@@ -166,12 +200,13 @@ pub fn update(model: &mut Model, message: impl Into<Message>) -> Update {
     };
     send(model, message, &mut effects);
     sync(model, before, &mut effects);
+    let has_result = !effects.is_empty();
     let has_more = model.has_more_to_do();
     if has_more && (!had_more || is_slice) || model.comparison.is_pending(&model.session) {
         effects.push(Effect::NextSliceSoon);
     }
     model.slices = model.slices.wrapping_add(u32::from(is_slice));
-    let is_skipped = is_slice && has_more && !model.slices.is_multiple_of(SLICES_PER_REDRAW);
+    let is_skipped = is_slice && has_more && !has_result && !model.slices.is_multiple_of(SLICES_PER_REDRAW);
     let is_still = redraw == Redraw::Drag && effects.is_empty();
     Update {
         effects,
@@ -186,8 +221,10 @@ pub fn update(model: &mut Model, message: impl Into<Message>) -> Update {
 impl Model {
     /// Something is being computed in slices, and no marker is dragged: under the pointer nothing else may change.
     pub fn has_more_to_do(&self) -> bool {
-        let is_computing =
-            self.session.long_run.is_some() || self.timeline.preview_queue.is_some() || self.sharing.is_pending();
+        let is_computing = self.session.long_run.is_some()
+            || self.timeline.preview_queue.is_some()
+            || self.sharing.is_pending()
+            || self.challenge.is_pending();
         !self.session.is_dragging()
             && (is_computing || self.result.is_pending(&self.session) || self.result.repair.is_pending(&self.session))
     }
@@ -218,16 +255,15 @@ fn action(model: &Model, message: Message) -> Message {
 /// marker, which selects it a moment later.
 fn ends_drag(message: &Message, dragged: MarkerId) -> bool {
     match message {
-        Message::NextSlice => false,
+        Message::NextSlice | Message::Pause => false,
         Message::Timeline(message) => !message.continues_drag(),
         Message::Playback(message) => *message != playback::Message::Tick,
-        Message::Result(_) | Message::State(_) | Message::Import(_) => true,
+        Message::Result(_) | Message::State(_) | Message::Import(_) | Message::Challenge(_) => true,
         Message::Comparison(message) => !matches!(
             message,
             comparison::Message::CopyMatrix | comparison::Message::MatrixCopied(_)
         ),
         Message::FaultSearch(message) => !message.is_local(),
-        Message::Challenge(message) => *message != challenge::Message::NextSlice,
         Message::Own(message) => !matches!(message, own::Message::Answer(_)),
         Message::Sharing(_) => false,
         Message::Command(Command::Select(selected)) => *selected != Some(dragged),
@@ -259,25 +295,28 @@ fn send(model: &mut Model, message: Message, effects: &mut Vec<Effect>) {
         Message::Import(message) => import::update(&mut model.import, message, session),
         Message::Sharing(message) => sharing::update(&mut model.sharing, message, session),
         Message::NextSlice => advance(model),
+        Message::Pause => Vec::new(),
     };
     execute_all(model, commands, effects);
 }
 
-/// One slice: of a long run first, then the advice, the missing previews and the repair, and of the compared designs.
+/// One slice of the most urgent computation, and one of the compared designs.
 fn advance(model: &mut Model) -> Vec<Command> {
+    let mut commands = Vec::new();
     if !model.session.is_dragging() {
         match model.session.long_run.as_mut().map(|run| run.advance()) {
             Some(Some(trace)) => model.session.finish_run(trace),
             Some(None) => {}
             // Its menu covers the page.
             None if model.sharing.is_pending() => model.sharing.advance(&model.session),
+            None if model.challenge.is_pending() => commands = challenge::advance(&mut model.challenge, &model.session),
             None if model.result.is_pending(&model.session) => model.result.compute(&model.session),
             None if model.timeline.preview_queue.is_none() => model.result.repair.advance(&model.session),
             None => model.timeline.advance(),
         }
     }
     model.comparison.advance(&model.session);
-    Vec::new()
+    commands
 }
 
 /// Every feature follows the session, then the address does.
@@ -312,9 +351,7 @@ fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects: &mut Vec<E
 
     let commands = model.fault_search.sync(&model.session);
     execute_all(model, commands, effects);
-    if model.challenge.sync(&model.session) {
-        effects.push(Effect::NextTrialSoon);
-    }
+    model.challenge.sync(&model.session);
 }
 
 fn execute_all(model: &mut Model, commands: Vec<Command>, effects: &mut Vec<Effect>) {
@@ -345,7 +382,7 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
         }
         Command::Import(text) => send(model, import::Message::Receive(text).into(), effects),
         Command::Edit(text) => session.edit(text),
-        Command::EditText(text) => session.edit_typed(text),
+        Command::Type(text) | Command::EditText(text) => session.edit_typed(text),
         Command::EditDone => session.history.end_typing(),
         Command::Undo => session.undo(),
         Command::Redo => session.redo(),
@@ -503,7 +540,7 @@ impl View {
 pub fn view(model: &Model) -> View {
     let session = &model.session;
     let actions = actions::all::<Message>(session);
-    let help = actions::help(session, &actions);
+    let help = actions::help(session.language, &actions);
     let context = &ViewContext {
         buttons: actions.into_iter().map(|action| action.button).collect(),
         ..ViewContext::of(session)
@@ -572,6 +609,14 @@ pub fn redraw(model: &Model, before: &View, redraw: Redraw) -> View {
                 &context(),
                 Some(&before.timeline),
             )),
+            ..before.clone()
+        },
+        Redraw::Typing => View {
+            program: Rc::new(
+                before
+                    .program
+                    .typed(model.typed.as_ref().unwrap_or(&model.session.text)),
+            ),
             ..before.clone()
         },
         Redraw::Search => View {

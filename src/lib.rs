@@ -50,8 +50,8 @@
 //!
 //! ## Tour: from typing to the verdict
 //!
-//! 1. Each input in the program panel (`app/program/component.rs`) sends the whole text to the session
-//!    (`app/core/session/editing.rs`), which remembers the old one for undo.
+//! 1. Each key in the program panel (`app/program/component.rs`) redraws the edited line. At the next pause the whole text goes
+//!    to the session (`app/core/session/editing.rs`), which remembers the old one for undo.
 //! 2. `app/core/scenario.rs` loads the text. First [`language::parse`] compiles it: `language/lexer.rs` makes tokens,
 //!    `language/lines.rs` the tree of lines, `language/parser.rs` the syntax tree, `language/compile.rs` the
 //!    [`program::Scenario`]. If there are errors, the page shows them beside the last valid run.

@@ -46,9 +46,9 @@ fn act(model: &mut Model, message: ChallengeMessage) -> Vec<Effect> {
 
 fn finish(model: &mut Model, mut effects: Vec<Effect>) -> Vec<Effect> {
     let mut slices = 0;
-    while effects.contains(&Effect::NextTrialSoon) {
-        effects.retain(|effect| *effect != Effect::NextTrialSoon);
-        effects.extend(update(model, ChallengeMessage::NextSlice));
+    while effects.contains(&Effect::NextSliceSoon) {
+        effects.retain(|effect| *effect != Effect::NextSliceSoon);
+        effects.extend(update(model, Message::NextSlice));
         slices += 1;
         assert!(slices < 10_000, "the computation does not end");
     }

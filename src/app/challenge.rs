@@ -16,4 +16,4 @@ mod update;
 pub mod view;
 
 pub use state::State;
-pub use update::{Message, update};
+pub use update::{Message, advance, update};

@@ -8,6 +8,7 @@ pub mod examples;
 pub mod highlight;
 pub mod history;
 pub mod kept;
+pub mod keys;
 pub mod lanes;
 pub mod line_difference;
 pub mod lockstep;

@@ -3,7 +3,7 @@
 mod features;
 mod storage;
 
-use crate::app::challenge::{self, component::Challenge};
+use crate::app::challenge::component::Challenge;
 use crate::app::comparison;
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::session::NoticeKind;
@@ -42,11 +42,9 @@ pub struct Page {
     announcement: (String, u32),
     /// Ends the next step of playing.
     tick: Option<Timeout>,
-    /// Until the dragged marker rests, unless it has been moved since this was set.
-    rest: Option<Timeout>,
-    moved: bool,
+    /// Reports a pause in dragging or typing.
+    pause: Option<Timeout>,
     slice: Option<Timeout>,
-    trial: Option<Timeout>,
     search: SearchConnection,
     /// The element that had the focus before the last change.
     focus: Option<browser::FocusPath>,
@@ -55,9 +53,6 @@ pub struct Page {
     /// End with the page.
     _listeners: [EventListener; 7],
 }
-
-/// Looks again whether a marker rests after this many milliseconds.
-const REST_AGAIN_MS: u32 = 60;
 
 impl Component for Page {
     type Message = Message;
@@ -80,10 +75,8 @@ impl Component for Page {
             undrawn: true,
             announcement: (String::new(), 0),
             tick: None,
-            rest: None,
-            moved: false,
+            pause: None,
             slice: None,
-            trial: None,
             search: SearchConnection::default(),
             focus: None,
             is_embedded: browser::page_attribute("data-embed").is_some(),
@@ -91,14 +84,6 @@ impl Component for Page {
     }
 
     fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
-        if message == Message::Timeline(timeline::Message::DragRests) {
-            self.rest = None;
-            if self.moved {
-                self.effects.push(Effect::RestSoon(REST_AGAIN_MS));
-                self.run_effects_if_drawn();
-                return false;
-            }
-        }
         let update = app::update(&mut self.model, message);
         let said = self.announcement.1;
         for effect in update.effects {
@@ -119,7 +104,7 @@ impl Component for Page {
         if view.title() != self.view.title() {
             browser::set_title(&view.title());
         }
-        if is_changed && update.redraw != Redraw::Drag {
+        if is_changed && !matches!(update.redraw, Redraw::Drag | Redraw::Typing) {
             self.focus.get_or_insert_with(browser::FocusPath::now);
         }
         self.view = view;
@@ -150,7 +135,8 @@ impl Component for Page {
                         <div class="stage-bar">
                             <FaultTools {language} filter={view.timeline.fault_filter.clone()} hint={view.faults.hint.is_some()}
                                 is_front={&*view.header.id == presets::FIRST} send={&send.timeline} />
-                            <Faults {language} timeline={view.faults.clone()} is_broken={!view.findings.list.is_empty()} send={&send.timeline} {ask} />
+                            <Faults {language} timeline={view.faults.clone()} is_broken={!view.findings.list.is_empty()}
+                                actions={view.controls.faults.clone()} send={&send.timeline} {ask} />
                         </div>
                         <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
                     </section>
@@ -246,20 +232,11 @@ impl Page {
             }
             Effect::SaveFile { name, text } => browser::save_file(&name, &text),
             Effect::StartTimer(milliseconds) => {
-                self.tick = Some(send_after(milliseconds, &self.send.playback, playback::Message::Tick));
+                self.tick = Some(self.send_after(milliseconds, playback::Message::Tick.into()));
             }
-            Effect::RestSoon(milliseconds) => {
-                // One timer for many steps: to set one for each costs more than to look twice.
-                self.moved = self.rest.is_some();
-                if !self.moved {
-                    let rests = timeline::Message::DragRests;
-                    self.rest = Some(send_after(milliseconds, &self.send.timeline, rests));
-                }
-            }
-            Effect::NextSliceSoon => self.slice = Some(send_after(0, &self.send.next_slice, ())),
-            Effect::NextTrialSoon => {
-                self.trial = Some(send_after(0, &self.send.challenge, challenge::Message::NextSlice));
-            }
+            Effect::AwaitPause(milliseconds) => self.pause = Some(self.send_after(milliseconds, Message::Pause)),
+            Effect::NextSliceSoon => self.slice = Some(self.send_after(0, Message::NextSlice)),
+            Effect::FocusNextPart { backwards } => browser::focus_next_part(backwards),
             Effect::Search(command) => self.search.run_command(command, &self.send.fault_search),
             Effect::PutCaret(line) => browser::put_caret(line),
             Effect::FocusMarker(marker) => timeline::component::focus_marker(marker),
@@ -270,11 +247,10 @@ impl Page {
             Effect::Announce(_) => {}
         }
     }
-}
-
-fn send_after<M: 'static>(milliseconds: u32, send: &Callback<M>, message: M) -> Timeout {
-    let send = send.clone();
-    browser::after(milliseconds, move || send.emit(message))
+    fn send_after(&self, milliseconds: u32, message: Message) -> Timeout {
+        let send = self.send.root.clone();
+        browser::after(milliseconds, move || send.emit(message))
+    }
 }
 
 fn listeners(model: &Model, send: &Senders) -> [EventListener; 7] {
@@ -286,7 +262,7 @@ fn listeners(model: &Model, send: &Senders) -> [EventListener; 7] {
     [
         dragged,
         dropped,
-        browser::on_next_part(),
+        browser::on_leave(ask.reform(|()| Command::EditDone)),
         browser::on_pasted_text(send.own.reform(|text| own::Message::OpenFiles(vec![text]))),
         browser::on_new_version(ask.reform(|()| Command::Notify(NoticeKind::NewVersion))),
         browser::on_fragment(ask.reform(|fragment: String| Command::OpenLink(fragment.into()))),

@@ -10,6 +10,7 @@ pub mod controls;
 pub mod event_lines;
 pub mod icons;
 
+use crate::app::core::keys::KeyHelp;
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::scenario::{JudgedRun, LoadedScenario};
@@ -97,7 +98,7 @@ impl<'a> ViewContext<'a> {
 }
 
 /// Keys of one part of the page: its name, and the keys with their meaning.
-pub type KeyGroup = (&'static str, Vec<(String, &'static str)>);
+pub type KeyGroup = (&'static str, Vec<KeyHelp>);
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Button {
@@ -123,6 +124,8 @@ pub enum Place {
     HeaderEnd,
     /// Beside the range of the play head.
     Controls,
+    /// Above the timeline, beside the selected marker.
+    Faults,
     /// Nowhere: the action has keys, and something else on the page does the same.
     Keys,
     /// Below the timeline, at its end.

@@ -21,12 +21,13 @@ pub mod worker;
 mod zoom;
 
 pub use field::{
-    field_text, inserts, key_name, on_any_scroll, on_find, put_list, replace_text, select_text, set_property,
+    field_text, inserts, is_keystroke, key_name, on_any_scroll, on_find, put_list, replace_text, select_text,
+    set_property,
 };
 pub use files::{on_dropped_files, on_pasted_text, read_chosen_files, save_file};
 pub use focus::{
-    FocusPath, cycle_focus, find_lost_focus, focus_first, focus_in_table, focus_main, focus_menu, focus_on,
-    focus_sibling, focused, move_in_grid, on_next_part, return_focus, select_field,
+    FocusPath, cycle_focus, find_lost_focus, focus_first, focus_in_table, focus_main, focus_menu, focus_next_part,
+    focus_on, focus_sibling, focused, move_in_grid, return_focus, select_field,
 };
 pub use pointer::{capture, carry, hit_itself, landing_place, share_of_width, track_pointer, within};
 pub use viewport::{Viewport, Viewports, on_scroll, timeline_room};
@@ -220,8 +221,8 @@ pub fn after(milliseconds: u32, call: impl FnOnce() + 'static) -> Timeout {
 
 // --- Keys ---------------------------------------------------------------------------------------------------------
 
-/// Listens for keys anywhere but in fields and dialogs, which have their own. `pressed` gets "+", "Ctrl+Z" or "Ctrl+Shift+Z", where
-/// Ctrl stands for the Mac's command key, too; it returns whether the page has handled it.
+/// Listens for keys. Fields and dialogs have their own, except for function keys. `pressed` gets the [`key_name`], and returns whether
+/// the page has handled it.
 pub fn on_shortcut(pressed: impl Fn(&str) -> bool + 'static) -> EventListener {
     let options = EventListenerOptions::enable_prevent_default();
     EventListener::new_with_options(&window(), "keydown", options, move |event| {
@@ -236,12 +237,11 @@ pub fn on_shortcut(pressed: impl Fn(&str) -> bool + 'static) -> EventListener {
         };
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let in_field = target.is_some_and(|target| target.closest(fields).is_ok_and(|field| field.is_some()));
-        if in_field || key.alt_key() {
-            return;
-        }
-        let (name, upper) = (key.key(), key.key().to_uppercase());
-        let shift = if name == upper { "Shift+" } else { "" };
-        if pressed(&if has_ctrl { format!("Ctrl+{shift}{upper}") } else { name }) {
+        let is_function_key = key
+            .key()
+            .strip_prefix('F')
+            .is_some_and(|number| number.parse::<u8>().is_ok());
+        if (is_function_key || !in_field) && pressed(&key_name(key)) {
             key.prevent_default();
         }
     })
@@ -251,6 +251,11 @@ pub fn on_shortcut(pressed: impl Fn(&str) -> bool + 'static) -> EventListener {
 pub fn is_in(event: &KeyboardEvent, selector: &str) -> bool {
     let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
     element.is_some_and(|element| element.matches(selector).unwrap_or(false))
+}
+
+/// Calls before the page is closed or loaded again.
+pub fn on_leave(leaves: Callback<()>) -> EventListener {
+    EventListener::new(&window(), "pagehide", move |_| leaves.emit(()))
 }
 
 /// Calls when the size of the page changes.

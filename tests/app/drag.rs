@@ -210,7 +210,7 @@ fn a_drag_updates_verdict_and_timeline_at_once_and_other_panels_when_the_marker_
     let before = view(&model);
     for position in [4, 0, 8] {
         let effects = update(&mut model, Timeline::DragTo(position));
-        assert!(matches!(effects[..], [Effect::RestSoon(_)]), "{effects:?}");
+        assert!(matches!(effects[..], [Effect::AwaitPause(_)]), "{effects:?}");
         let (moving, whole) = (redraw(&model, &before, Redraw::Drag), view(&model));
         assert_eq!((&moving.verdict, &moving.timeline), (&whole.verdict, &whole.timeline));
         assert_eq!((&moving.program, &moving.state), (&before.program, &before.state));
@@ -221,7 +221,7 @@ fn a_drag_updates_verdict_and_timeline_at_once_and_other_panels_when_the_marker_
         );
     }
     let step = view(&model);
-    update(&mut model, Timeline::DragRests);
+    update(&mut model, crashpoint::app::Message::Pause);
     assert_eq!(view(&model), step);
 }
 

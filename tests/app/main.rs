@@ -13,6 +13,7 @@ use crashpoint::texts::Language;
 use crashpoint::verdict::Verdict;
 use std::collections::BTreeMap;
 
+mod actions;
 mod brokers;
 mod comparison;
 mod drag;
@@ -31,6 +32,7 @@ mod panels;
 mod picker;
 mod play_head;
 mod strips;
+mod typing;
 
 fn update(model: &mut Model, message: impl Into<Message>) -> Vec<Effect> {
     crashpoint::app::update(model, message).effects

@@ -98,6 +98,8 @@ fn message() -> impl Strategy<Value = Message> {
         Just(Command::OpenLink("1/broken".into())).prop_map(Message::from),
         Just(Command::EditText("scenario X".into())).prop_map(Message::from),
         Just(Command::EditText("not a scenario".into())).prop_map(Message::from),
+        Just(Command::Type("scenario Y".into())).prop_map(Message::from),
+        Just(Command::Act("add-crash")).prop_map(Message::from),
         Just(Command::Show(Some(Overlay::Picker))).prop_map(Message::from),
         marker
             .prop_map(|marker| Command::Show(Some(Overlay::Menu(marker))))
@@ -166,7 +168,6 @@ fn message() -> impl Strategy<Value = Message> {
         Just(ChallengeMessage::RestoreQuestion),
         Just(ChallengeMessage::Restart),
         Just(ChallengeMessage::Claim("bank".into())),
-        Just(ChallengeMessage::NextSlice),
     ]
     .prop_map(Message::from);
     prop_oneof![1 => challenge, 4 => markers, 4 => drag, 2 => head, 2 => page, 3 => designs]

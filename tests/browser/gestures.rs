@@ -121,6 +121,7 @@ impl Page {
                 .fold(KeyActions::new("keyboard".into()), InputSource::then);
             self.perform(actions.into(), chord).await;
         }
+        self.wait_until("!document.querySelector('.program-typing')").await;
     }
 
     /// Focuses the first element of a CSS selector.

@@ -39,6 +39,20 @@ fn an_edited_scenario_is_found_again_after_a_reload() {
 }
 
 #[test]
+fn a_key_that_is_typed_right_before_a_reload_is_kept() {
+    with_page(async |page| {
+        page.open("").await;
+        page.caret_after("  at 0s place(1001, 120").await;
+        // In one script, so that no pause can come between the two.
+        let script = "document.execCommand('insertText', false, '7');
+            dispatchEvent(new Event('pagehide'));
+            return Promise.resolve().then(() => Object.values(localStorage).join());";
+        let stored = page.run(script).await.to_string();
+        assert!(stored.contains("place(1001, 1207)"), "{stored}");
+    });
+}
+
+#[test]
 fn a_new_scenario_begins_with_a_template() {
     with_page(async |page| {
         page.open("").await;

@@ -177,11 +177,15 @@ impl State {
         State { attempt: None, bests }
     }
 
-    /// Opens and closes the challenge with the text, and judges changes. True: there is something left to compute.
-    pub fn sync(&mut self, session: &Session) -> bool {
+    pub fn is_pending(&self) -> bool {
+        self.attempt.as_ref().is_some_and(Attempt::is_busy)
+    }
+
+    /// Opens and closes the challenge with the text, and judges changes.
+    pub fn sync(&mut self, session: &Session) {
         let Some(challenge) = challenges::find(&session.loaded.scenario.id) else {
             self.attempt = None;
-            return false;
+            return;
         };
         let open = self.attempt.take();
         let open = open.filter(|attempt| attempt.challenge.id == challenge.id);
@@ -189,8 +193,6 @@ impl State {
         let mut attempt = open.unwrap_or_else(|| Attempt::of(challenge, best));
         let scenario = (!session.is_outdated()).then_some(&session.loaded.scenario);
         attempt.judge(&session.text, scenario);
-        let is_busy = attempt.is_busy();
         self.attempt = Some(attempt);
-        is_busy
     }
 }

@@ -20,9 +20,7 @@ pub enum Message {
     /// Chooses the statement that this line (from 1) belongs to.
     Choose(u32),
     /// Moves the chosen statement within its block.
-    Move {
-        up: bool,
-    },
+    Move { up: bool },
     /// Puts the smallest set of faults that breaks the design on the timeline, in place of the markers there.
     ShowBroken,
     /// Brings back the task, and leaves the rest.
@@ -31,7 +29,6 @@ pub enum Message {
     Restart,
     /// "This cannot be closed on our side alone": whose help is needed.
     Claim(Name),
-    NextSlice,
 }
 
 pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
@@ -63,7 +60,6 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             attempt.claim_impossible(&party);
             None
         }
-        Message::NextSlice => return advance(state, session),
     };
     text.map(|text| Command::Edit(text.into())).into_iter().collect()
 }
@@ -77,7 +73,8 @@ fn with_breaking_faults(grade: &Grade, text: &str) -> Option<String> {
     Some(broken.faults.iter().fold(text, insert))
 }
 
-fn advance(state: &mut State, session: &Session) -> Vec<Command> {
+/// Computes one slice of the judgement.
+pub fn advance(state: &mut State, session: &Session) -> Vec<Command> {
     let Some(attempt) = state.attempt.as_mut() else {
         return Vec::new();
     };
@@ -90,7 +87,7 @@ fn advance(state: &mut State, session: &Session) -> Vec<Command> {
         _ => attempt.is_solved().then_some(attempt.changes as u32),
     };
     // An exercise opens with the faults that break it, not with a healthy run above its red result.
-    let is_untouched = *session.text == *attempt.challenge.text && !session.is_dragging();
+    let is_untouched = *session.text == *attempt.challenge.text;
     let broken = with_breaking_faults(&attempt.grade, &session.text).filter(|_| is_untouched);
     let id = attempt.challenge.id;
     let best = state.bests.get(id).copied();

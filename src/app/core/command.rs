@@ -22,7 +22,9 @@ pub enum Command {
     Import(Rc<str>),
     /// Changes the text. One undo entry.
     Edit(Rc<str>),
-    /// The whole text as typed. All typing within one focus of the editor is one undo entry.
+    /// The whole text after a keystroke. Only the program is redrawn. The text is run at the next pause, or before any other message.
+    Type(Rc<str>),
+    /// The whole text of the editor. Edits in one line are one undo entry.
     EditText(Rc<str>),
     /// The editor lost focus: the next edit is an undo entry of its own.
     EditDone,
@@ -126,10 +128,11 @@ pub enum Effect {
     StartTimer(u32),
     /// Compute the next slice as soon as the page has answered what waits.
     NextSliceSoon,
-    /// The same for the trial of an open challenge.
-    NextTrialSoon,
-    /// Say that the dragged marker rests once this has not been asked for again for about this many milliseconds of real time.
-    RestSoon(u32),
+    /// Report a pause in dragging or typing, unless this is asked for again within this many milliseconds of real time.
+    AwaitPause(u32),
+    FocusNextPart {
+        backwards: bool,
+    },
     FocusMarker(MarkerId),
     /// Put the keyboard focus on a strip's cell: index of the lane, index of the snap point.
     FocusCell {

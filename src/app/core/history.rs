@@ -18,13 +18,13 @@ pub struct HistoryEntry {
 pub struct History {
     undo: Vec<HistoryEntry>,
     redo: Vec<HistoryEntry>,
-    /// The last change was typed and the editor still has the focus: further typing is part of the same step.
-    typing: bool,
+    /// The line in which the last change was typed: further typing there is part of the same step.
+    typed_line: Option<usize>,
 }
 
 impl History {
     pub fn push(&mut self, before: HistoryEntry) {
-        self.typing = false;
+        self.typed_line = None;
         self.redo.clear();
         if self.undo.len() == STEPS_MAX {
             self.undo.remove(0);
@@ -32,30 +32,36 @@ impl History {
         self.undo.push(before);
     }
 
-    /// Remembers what was open before the first of several typed changes.
-    pub fn push_typed(&mut self, before: HistoryEntry) {
-        if !self.typing {
+    /// Remembers what was open before the first of several typed changes in a line.
+    pub fn push_typed(&mut self, before: HistoryEntry, text: &str) {
+        let line = before
+            .text
+            .lines()
+            .zip(text.lines())
+            .take_while(|(old, new)| old == new)
+            .count();
+        if self.typed_line != Some(line) {
             self.push(before);
         }
         self.redo.clear();
-        self.typing = true;
+        self.typed_line = Some(line);
     }
 
     /// The next typed change is a step of its own.
     pub fn end_typing(&mut self) {
-        self.typing = false;
+        self.typed_line = None;
     }
 
     /// Returns the entry to go back to. [`History::redo`] returns to `now`.
     pub fn undo(&mut self, now: HistoryEntry) -> Option<HistoryEntry> {
-        self.typing = false;
+        self.typed_line = None;
         let past = self.undo.pop()?;
         self.redo.push(now);
         Some(past)
     }
 
     pub fn redo(&mut self, now: HistoryEntry) -> Option<HistoryEntry> {
-        self.typing = false;
+        self.typed_line = None;
         let future = self.redo.pop()?;
         self.undo.push(now);
         Some(future)
@@ -107,13 +113,23 @@ mod tests {
     #[test]
     fn typing_is_one_step_until_the_editor_is_left() {
         let mut history = History::default();
-        history.push_typed(past("a"));
-        history.push_typed(past("ab"));
+        history.push_typed(past("a"), "ab");
+        history.push_typed(past("ab"), "abc");
         history.end_typing();
-        history.push_typed(past("abc"));
+        history.push_typed(past("abc"), "abcd");
         assert_eq!(history.undo(past("abcd")), Some(past("abc")));
         assert_eq!(history.undo(past("abc")), Some(past("a")));
         assert!(!history.can_undo());
+    }
+
+    #[test]
+    fn typing_in_another_line_is_another_undo_step() {
+        let mut history = History::default();
+        history.push_typed(past("a\nx"), "ab\nx");
+        history.push_typed(past("ab\nx"), "ab\nxy");
+        history.push_typed(past("ab\nxy"), "ab\nxyz");
+        assert_eq!(history.undo(past("ab\nxyz")), Some(past("ab\nx")));
+        assert_eq!(history.undo(past("ab\nx")), Some(past("a\nx")));
     }
 
     #[test]

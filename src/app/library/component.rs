@@ -3,12 +3,12 @@
 use crate::app::core::command::Command;
 use crate::app::core::session::{Overlay, Theme};
 use crate::app::library::view::{self, LinkClass};
-use crate::app::run_view::{Button, Place};
+use crate::app::run_view::{Place, component};
 use crate::link;
 use crate::texts;
 use crate::texts::Language;
 use crate::ui::browser;
-use crate::ui::icon::{self, Drawing, Icon, tool};
+use crate::ui::icon::{self, Icon};
 use crate::ui::send::sends;
 use preferences::Preferences;
 use std::rc::Rc;
@@ -98,21 +98,7 @@ fn pages_link(language: Language) -> Html {
 }
 
 fn buttons(header: &view::Header, place: Place, ask: &Callback<Command>) -> Html {
-    let buttons = header.buttons.iter().filter(|button| button.place == place);
-    buttons.map(|each| button(each, ask)).collect()
-}
-
-fn button(button: &Button, ask: &Callback<Command>) -> Html {
-    let onclick = sends(ask, Command::Act(button.id));
-    if !matches!(button.place, Place::HeaderStart | Place::HeaderInWords) {
-        return tool(button.label, button.icon, button.enabled, onclick);
-    }
-    html! {
-        <button type="button" class={format!("button header-{}", button.id)} title={button.tooltip.clone()} disabled={!button.enabled} {onclick}>
-            <Icon drawing={Drawing(button.icon)} />
-            <span>{ button.label }</span>
-        </button>
-    }
+    component::buttons(header.buttons.iter().filter(|button| button.place == place), ask)
 }
 
 fn source(address: &str, what: &'static str) -> Html {

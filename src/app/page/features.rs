@@ -31,7 +31,6 @@ use yew::prelude::*;
 pub struct Senders {
     pub ask: Callback<Command>,
     pub timeline: Callback<timeline::Message>,
-    pub playback: Callback<playback::Message>,
     pub result: Callback<result::Message>,
     pub state: Callback<state::Message>,
     pub comparison: Callback<comparison::Message>,
@@ -43,7 +42,7 @@ pub struct Senders {
     pub open: Callback<Opening>,
     pub add: Callback<Opening>,
     pub close: Callback<()>,
-    pub next_slice: Callback<()>,
+    pub root: Callback<Message>,
 }
 
 impl Senders {
@@ -51,7 +50,6 @@ impl Senders {
         Senders {
             ask: page.callback(Message::from),
             timeline: page.callback(Message::from),
-            playback: page.callback(Message::from),
             result: page.callback(Message::from),
             state: page.callback(Message::from),
             comparison: page.callback(Message::from),
@@ -66,7 +64,7 @@ impl Senders {
                 other => Message::from(Command::Open(other)),
             }),
             close: page.callback(|()| Message::from(Command::Show(None))),
-            next_slice: page.callback(|()| Message::NextSlice),
+            root: page.callback(|message: Message| message),
         }
     }
 }

@@ -123,7 +123,10 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
             if is_redrawn {
                 redraw.force_update();
             }
-            ask.emit(Command::EditText(text.into()));
+            ask.emit(match browser::is_keystroke(&event) {
+                true => Command::Type(text.into()),
+                false => Command::EditText(text.into()),
+            });
         })
     };
     let choose_statement = {
@@ -218,7 +221,7 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
     let active = editor.list.as_ref().map(|list| suggestions::id(list.chosen));
     let help = explained.as_deref().unwrap_or_default();
     html! {
-        <div class="program">
+        <div class={classes!("program", program.is_typing.then_some("program-typing"))}>
             <button type="button" class="program-fold" aria-expanded={(folded == 0).to_string()} hidden={program.head == 0} onclick={toggle}>
                 { texts::title_and_texts(*language) }
             </button>

@@ -1,7 +1,8 @@
 //! Keys and completion of the program's text field. The field itself stays the browser's.
 
-use super::keys::{self, EditorKey};
+use super::keys::{EDITOR, EditorKey};
 use super::typing::{self, TextChange};
+use crate::app::core::keys;
 use crate::language::{self, Completions, Suggestion};
 use std::ops::Range;
 
@@ -63,7 +64,7 @@ impl Editor {
             }
             return KeyEffect::Nothing;
         }
-        let Some(key) = keys::editor_key(key) else {
+        let Some(key) = keys::meaning(EDITOR, key) else {
             return KeyEffect::Default;
         };
         let change = match key {
@@ -85,6 +86,7 @@ impl Editor {
                 self.open(language::completions(text, selection.end), selection.end);
                 return KeyEffect::Nothing;
             }
+            EditorKey::Find => return KeyEffect::Default,
             EditorKey::NextError => return KeyEffect::NextError,
         };
         KeyEffect::Change(change)

@@ -1,6 +1,7 @@
 //! Keys of the program's text field.
 
-use crate::texts::{self, Language};
+use crate::app::core::keys::KeyBinding;
+use crate::texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EditorKey {
@@ -15,36 +16,24 @@ pub enum EditorKey {
     MoveDown,
     Duplicate,
     Comment,
+    /// The browser's own search.
+    Find,
 }
 
-const KEYS: [(&str, EditorKey); 10] = [
-    ("Enter", EditorKey::NewLine),
-    ("Tab", EditorKey::Indent),
-    ("Shift+Tab", EditorKey::Outdent),
-    ("Escape", EditorKey::Leave),
-    ("Ctrl+Space", EditorKey::Complete),
-    ("F8", EditorKey::NextError),
-    ("Alt+ArrowUp", EditorKey::MoveUp),
-    ("Alt+ArrowDown", EditorKey::MoveDown),
-    ("Shift+Alt+ArrowDown", EditorKey::Duplicate),
-    ("Ctrl+/", EditorKey::Comment),
-];
-
-pub fn editor_key(pressed: &str) -> Option<EditorKey> {
-    let found = KEYS.iter().find(|(name, _)| *name == pressed);
-    found.map(|(_, key)| *key)
-}
-
-/// The keys as the help page shows them.
-pub fn help(language: Language) -> [(&'static str, &'static str); 8] {
-    [
-        ("Ctrl+Space", texts::keys_complete(language)),
-        ("Tab Shift+Tab", texts::keys_indent(language)),
-        ("Escape Tab", texts::keys_leave(language)),
-        ("F8", texts::keys_next_error(language)),
-        ("Alt+↑ Alt+↓", texts::keys_move_lines(language)),
-        ("Shift+Alt+↓", texts::keys_duplicate(language)),
-        ("Ctrl+/", texts::keys_comment(language)),
-        ("Ctrl+F", texts::keys_find(language)),
+pub const EDITOR: &[KeyBinding<EditorKey>] = {
+    use EditorKey::{Comment, Complete, Duplicate, Find, Indent, Leave, MoveDown, MoveUp, NewLine, NextError, Outdent};
+    &[
+        (&[("Ctrl+Space", Complete)], texts::keys_complete),
+        (&[("Enter", NewLine)], texts::keys_new_line),
+        (&[("Tab", Indent), ("Shift+Tab", Outdent)], texts::keys_indent),
+        (&[("Escape", Leave)], texts::keys_leave),
+        (&[("F8", NextError)], texts::keys_next_error),
+        (
+            &[("Alt+ArrowUp", MoveUp), ("Alt+ArrowDown", MoveDown)],
+            texts::keys_move_lines,
+        ),
+        (&[("Shift+Alt+ArrowDown", Duplicate)], texts::keys_duplicate),
+        (&[("Ctrl+/", Comment)], texts::keys_comment),
+        (&[("Ctrl+F", Find)], texts::keys_find),
     ]
-}
+};

@@ -26,10 +26,14 @@ pub struct ProgramView {
     pub head: u32,
     /// The statement at the caret can be moved.
     pub moves: bool,
+    /// The text has not been run yet: notes and errors are those from before the typing.
+    pub is_typing: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProgramLine {
+    /// Stays when other lines are added or removed, so that the page moves this line and does not draw it again.
+    pub key: u64,
     pub number: u32,
     /// The whole line, cut into pieces; concatenated they are the line.
     pub pieces: Rc<[Piece]>,
@@ -79,7 +83,52 @@ impl DiagnosticView {
     }
 }
 
+impl ProgramLine {
+    fn plain(text: &str) -> ProgramLine {
+        ProgramLine {
+            number: 0,
+            key: 0,
+            pieces: highlight::line(text),
+            gutter: Gutter::Nothing,
+            at_head: Vec::new(),
+            mark: None,
+            errors: Vec::new(),
+        }
+    }
+}
+
 impl ProgramView {
+    /// The view after a keystroke. Only the changed lines are highlighted again; the others keep their notes.
+    pub fn typed(&self, text: &Rc<str>) -> ProgramView {
+        let (old, new): (Vec<&str>, Vec<&str>) = (self.text.lines().collect(), text.lines().collect());
+        let is_same = |(old, new): &(&&str, &&str)| old == new;
+        let start = old.iter().zip(&new).take_while(is_same).count();
+        let end = old[start..]
+            .iter()
+            .rev()
+            .zip(new[start..].iter().rev())
+            .take_while(is_same)
+            .count();
+        let mut lines = self.lines.to_vec();
+        lines.splice(
+            start..old.len() - end,
+            new[start..new.len() - end].iter().map(|line| ProgramLine::plain(line)),
+        );
+        // The buttons of the gutter follow at the pause. Only the sign of a crash moves with its line at once.
+        let has_sign = |line: &ProgramLine| matches!(&line.gutter, Gutter::Step { markers, .. } if !markers.is_empty());
+        for (line, before) in lines.iter_mut().zip(self.lines.iter()) {
+            if old.len() == new.len() || !has_sign(line) && !has_sign(before) {
+                line.gutter = before.gutter.clone();
+            }
+        }
+        ProgramView {
+            text: text.clone(),
+            lines: numbered(lines, text),
+            head: head(text),
+            is_typing: true,
+            ..self.clone()
+        }
+    }
     /// Index of the first error behind a byte offset of the text, else of the first one.
     pub fn error_after(&self, caret: usize) -> usize {
         let mut errors = self.diagnostics.iter();
@@ -118,6 +167,7 @@ pub fn view(context: &ViewContext<'_>, marker_lines: &[Option<u32>], moves: bool
         ProgramLine {
             number,
             pieces,
+            key: 0,
             gutter: notes.gutter(context, number),
             at_head: notes.at_head.get(&number).cloned().unwrap_or_default(),
             mark: marks.iter().find(|mark| mark.line == number).cloned(),
@@ -147,11 +197,26 @@ pub fn view(context: &ViewContext<'_>, marker_lines: &[Option<u32>], moves: bool
     };
     ProgramView {
         text: session.text.clone(),
-        lines,
+        lines: numbered(lines, &session.text),
         diagnostics: session.errors.iter().map(diagnostic).collect(),
         head: head(&session.text),
         moves,
+        is_typing: false,
     }
+}
+
+/// Gives each line its number, and as key the hash of its text. Equal lines count up from there.
+fn numbered(mut lines: Vec<ProgramLine>, text: &str) -> Rc<[ProgramLine]> {
+    let mut seen: BTreeMap<u32, u32> = BTreeMap::new();
+    for ((line, text), number) in lines.iter_mut().zip(text.lines()).zip(1..) {
+        let hash = text
+            .bytes()
+            .fold(0u32, |hash, byte| hash.wrapping_mul(31).wrapping_add(byte.into()));
+        let count = seen.entry(hash).or_default();
+        *count += 1;
+        (line.number, line.key) = (number, u64::from(hash) << 32 | u64::from(*count));
+    }
+    lines.into()
 }
 
 /// The lines before the first declaration, if there is one.

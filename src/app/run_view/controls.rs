@@ -10,6 +10,7 @@ use crate::texts::{self, instant, rough_duration};
 pub struct Controls {
     pub buttons: Vec<Button>,
     pub zoom: Vec<Button>,
+    pub faults: Vec<Button>,
     pub playing: bool,
     pub at_start: bool,
     pub at_end: bool,
@@ -29,6 +30,7 @@ pub fn controls(context: &ViewContext<'_>) -> Controls {
     Controls {
         buttons: context.buttons(Place::Controls),
         zoom: context.buttons(Place::Zoom),
+        faults: context.buttons(Place::Faults),
         playing: session.playing,
         at_start: session.is_at_start(),
         at_end: session.is_at_end(),

@@ -1,6 +1,7 @@
-//! Keys of a focused marker.
+//! Keys of a focused marker, and of a focused cell of a strip.
 
-use crate::texts::{self, Language};
+use crate::app::core::keys::KeyBinding;
+use crate::texts;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkerKey {
@@ -18,36 +19,35 @@ pub enum MarkerKey {
     PageDown,
     Delete,
     Menu,
+    CancelDrag,
 }
 
-const KEYS: [(&[&str], MarkerKey); 10] = [
-    (&["ArrowLeft"], MarkerKey::Left),
-    (&["ArrowRight"], MarkerKey::Right),
-    (&["ArrowUp"], MarkerKey::Up),
-    (&["ArrowDown"], MarkerKey::Down),
-    (&["Home"], MarkerKey::Home),
-    (&["End"], MarkerKey::End),
-    (&["PageUp"], MarkerKey::PageUp),
-    (&["PageDown"], MarkerKey::PageDown),
-    (&["Delete", "Backspace"], MarkerKey::Delete),
-    (&["Enter", " "], MarkerKey::Menu),
-];
-
-pub fn marker_key(pressed: &str) -> Option<MarkerKey> {
-    let found = KEYS.iter().find(|(names, _)| names.contains(&pressed));
-    found.map(|(_, key)| *key)
-}
-
-/// The keys as the help page shows them. Escape cancels a drag.
-pub fn help(language: Language) -> [(&'static str, &'static str); 8] {
-    [
-        ("← →", texts::keys_step(language)),
-        ("↑ ↓", texts::keys_service(language)),
-        ("PageUp PageDown", texts::keys_page(language)),
-        ("Home End", texts::keys_ends(language)),
-        ("Enter", texts::keys_menu(language)),
-        ("Shift+Enter", texts::keys_add(language)),
-        ("Delete", texts::keys_remove(language)),
-        ("Escape", texts::keys_cancel(language)),
+pub const MARKER: &[KeyBinding<MarkerKey>] = {
+    use MarkerKey::{CancelDrag, Delete, Down, End, Home, Left, Menu, PageDown, PageUp, Right, Up};
+    &[
+        (&[("ArrowLeft", Left), ("ArrowRight", Right)], texts::keys_step),
+        (&[("ArrowUp", Up), ("ArrowDown", Down)], texts::keys_service),
+        (&[("PageUp", PageUp), ("PageDown", PageDown)], texts::keys_page),
+        (&[("Home", Home), ("End", End)], texts::keys_ends),
+        (&[("Enter", Menu), ("Space", Menu)], texts::keys_menu),
+        (&[("Delete", Delete), ("Backspace", Delete)], texts::keys_remove),
+        (&[("Escape", CancelDrag)], texts::keys_cancel),
     ]
+};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CellKey {
+    Previous,
+    Next,
+    Put,
+    Add,
 }
+
+pub const CELL: &[KeyBinding<CellKey>] = {
+    use CellKey::{Add, Next, Previous, Put};
+    &[
+        (&[("ArrowLeft", Previous), ("ArrowRight", Next)], texts::keys_cell),
+        (&[("Enter", Put), ("Space", Put)], texts::keys_put),
+        (&[("Shift+Enter", Add)], texts::keys_add),
+    ]
+};

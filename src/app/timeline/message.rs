@@ -19,6 +19,8 @@ pub enum Message {
         lane: usize,
         point: usize,
     },
+    /// Adds a crash near the play head.
+    AddCrash,
     MoveMarker {
         marker: MarkerId,
         point: usize,
@@ -67,8 +69,6 @@ pub enum Message {
         lane: usize,
         position: HalfColumns,
     },
-    /// The marker has not been moved for a while: the parts of the page that do not follow each step are drawn again.
-    DragRests,
     /// Pointer up: one undo entry if the marker moved.
     DragEnd,
     /// Escape, or the pointer was taken away: everything as before the drag.
@@ -86,7 +86,7 @@ impl Message {
     pub fn continues_drag(&self) -> bool {
         matches!(
             self,
-            Message::DragTo(_) | Message::DragOver { .. } | Message::DragRests | Message::DragEnd | Message::DragCancel
+            Message::DragTo(_) | Message::DragOver { .. } | Message::DragEnd | Message::DragCancel
         )
     }
 

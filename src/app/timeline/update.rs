@@ -31,6 +31,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
     match message {
         Message::PutMarker { lane, point } => put_at(state, session, lane, point),
         Message::AddMarker { lane, point } => add_at(state, session, lane, point),
+        Message::AddCrash => add_crash(session),
         Message::MoveMarker { marker, point } => move_to(state, session, marker, point),
         Message::NudgeMarker { marker, later } => nudge(state, session, marker, if later { 1 } else { -1 }),
         Message::Key { marker, key } => press(state, session, marker, key),
@@ -55,7 +56,6 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             let over = process_of(lane, session).filter(|over| Some(*over) != own);
             drag_to(state, over, position)
         }
-        Message::DragRests => Vec::new(),
         Message::DragEnd => end_drag(state),
         Message::DragCancel => {
             let drag = state.drag.take();
@@ -105,6 +105,26 @@ fn add_at(state: &State, session: &Session, lane: usize, point: usize) -> Vec<Co
     fault.map_or_else(Vec::new, |fault| add(session, fault))
 }
 
+/// Takes the free crash point that is nearest to the play head. At the end of the run a crash would change nothing, so it takes the
+/// first one after a step.
+fn add_crash(session: &Session) -> Vec<Command> {
+    let (loaded, run) = (&session.loaded, &session.loaded.run);
+    let is_free = |point: &Point| {
+        loaded
+            .faults
+            .iter()
+            .all(|line| line.fault.location().point().as_ref() != Some(point))
+    };
+    let free = run.trace.crash_points.iter().filter(|gap| is_free(&gap.point));
+    let nearest = free.min_by_key(|gap| match session.is_at_end() {
+        true => i32::from(gap.point.side == Side::Before),
+        false => (run.columns.gap(gap.after, gap.at) - session.head_position()).abs(),
+    });
+    nearest.map_or_else(Vec::new, |gap| {
+        add(session, Fault::Crash(gap.point.clone(), Some(RESTART_DEFAULT)))
+    })
+}
+
 fn add(session: &Session, fault: Fault) -> Vec<Command> {
     locked(session).unwrap_or_else(|| {
         let (text, _) = edit::insert(&session.text, &fault);
@@ -151,6 +171,7 @@ fn press(state: &mut State, session: &Session, marker: MarkerId, key: MarkerKey)
                 None => 1,
             }
         }
+        MarkerKey::CancelDrag => return update(state, Message::DragCancel, session),
         MarkerKey::Delete => return remove(state, session, marker),
         MarkerKey::Menu => return vec![Command::Show(Some(Overlay::Menu(marker)))],
     };
@@ -310,7 +331,7 @@ fn drag_to(state: &mut State, over: Option<InstanceId>, position: HalfColumns) -
     };
     let shown = drag.to(over, position, &state.previews);
     state.drag = Some(drag);
-    let show = |loaded| vec![Command::Preview(loaded), Command::Do(Effect::RestSoon(REST_MS))];
+    let show = |loaded| vec![Command::Preview(loaded), Command::Do(Effect::AwaitPause(REST_MS))];
     shown.map(show).unwrap_or_default()
 }
 

@@ -8,7 +8,7 @@ use crate::app::run_view::ViewContext;
 use crate::app::run_view::blocks::StepKinds;
 use crate::columns::{ColumnWidth, ColumnWidths, HalfColumns, TimelineColumn};
 use crate::describe;
-use crate::program::{Fault, FaultLocation, Party, Point, Relation, Side};
+use crate::program::{Fault, FaultKind, FaultLocation, Party, Point, Relation, Side};
 use crate::texts::{self, instant, rough_duration};
 use bars::{MessageRows, QueueBars};
 use std::collections::BTreeSet;
@@ -69,7 +69,7 @@ pub fn view(state: &State, view: &ViewContext<'_>, before: Option<&Timeline>) ->
         arrows: arrows.into(),
         hint: markers
             .first()
-            .filter(|_| !state.first_drag_done)
+            .filter(|marker| !state.first_drag_done && marker.kind == FaultKind::Crash)
             .map(|marker| marker.id),
         markers,
         not_reached,

@@ -58,10 +58,12 @@ pub fn replace_text(field: &NodeRef, range: &Range<usize>, text: &str) {
     };
 }
 
-/// The key with what is held, as "Shift+Alt+ArrowDown". Shift counts only for keys that write nothing.
+/// The key with what is held, as "Shift+Alt+ArrowDown" or "Ctrl+Z". Ctrl stands for the Mac's command key, too. Shift is left out
+/// for signs such as `?`, because keyboards differ in which of them need it.
 pub fn key_name(event: &KeyboardEvent) -> String {
     let key = match event.key() {
         space if space == " " => "Space".to_owned(),
+        letter if letter.len() == 1 => letter.to_ascii_uppercase(),
         key => key,
     };
     let control = if event.ctrl_key() || event.meta_key() {
@@ -69,13 +71,19 @@ pub fn key_name(event: &KeyboardEvent) -> String {
     } else {
         ""
     };
-    let shift = if event.shift_key() && key.len() > 1 {
+    let shift = if event.shift_key() && key.starts_with(char::is_alphabetic) {
         "Shift+"
     } else {
         ""
     };
     let alt = if event.alt_key() { "Alt+" } else { "" };
     format!("{control}{shift}{alt}{key}")
+}
+
+/// Whether an input comes from one key, so that the next one may follow at once.
+pub fn is_keystroke(event: &InputEvent) -> bool {
+    let is_short = event.data().is_none_or(|data| data.trim().chars().count() <= 1);
+    event.is_composing() || is_short && !super::is_pasted(event)
 }
 
 /// Whether an input added text.
@@ -120,7 +128,7 @@ pub fn on_any_scroll(scrolled: impl Fn() + 'static) -> EventListener {
 /// Calls when the browser's own search opens.
 pub fn on_find(opened: impl Fn() + 'static) -> EventListener {
     EventListener::new(&window(), "keydown", move |event| {
-        let is_find = |key: &KeyboardEvent| (key.ctrl_key() || key.meta_key()) && key.key() == "f";
+        let is_find = |key: &KeyboardEvent| key_name(key) == "Ctrl+F";
         if event.dyn_ref::<KeyboardEvent>().is_some_and(is_find) {
             opened();
         }

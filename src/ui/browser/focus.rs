@@ -1,8 +1,7 @@
 //! Moves the keyboard focus, and finds a new place for it when its element is removed.
 
 use super::{after, elements, is_in};
-use gloo::events::{EventListener, EventListenerOptions};
-use gloo::utils::{document, window};
+use gloo::utils::document;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, HtmlInputElement, SvgElement};
 use yew::prelude::*;
@@ -236,31 +235,23 @@ const PARTS: [(&str, &str); 5] = [
     (".tabs", "[aria-pressed=true]"),
 ];
 
-/// F6 goes to the next part of the page, with Shift to the one before, as in most programs with several panes.
-pub fn on_next_part() -> EventListener {
-    let options = EventListenerOptions::enable_prevent_default();
-    EventListener::new_with_options(&window(), "keydown", options, move |event| {
-        let Some(key) = event.dyn_ref::<KeyboardEvent>().filter(|key| key.key() == "F6") else {
-            return;
-        };
-        key.prevent_default();
-        let is_there =
-            |(part, _): &(&str, &str)| focused().is_some_and(|element| matches!(element.closest(part), Ok(Some(_))));
-        let own = PARTS.iter().position(is_there);
-        let count = PARTS.len();
-        let step = if key.shift_key() { count - 1 } else { 1 };
-        let mut next = own.unwrap_or(if key.shift_key() { 0 } else { count - 1 });
-        for _ in 0..count {
-            next = (next + step) % count;
-            let (part, first) = PARTS[next]; // the remainder is an index
-            let part = document().query_selector(part).ok().flatten();
-            let target =
-                part.and_then(|part| first_focusable(&part, first).or_else(|| first_focusable(&part, FOCUSABLE)));
-            if let Some(target) = target {
-                return focus(&target);
-            }
+/// Moves the focus to the next part of the page, or to the one before.
+pub fn focus_next_part(backwards: bool) {
+    let is_there =
+        |(part, _): &(&str, &str)| focused().is_some_and(|element| matches!(element.closest(part), Ok(Some(_))));
+    let own = PARTS.iter().position(is_there);
+    let count = PARTS.len();
+    let step = if backwards { count - 1 } else { 1 };
+    let mut next = own.unwrap_or(if backwards { 0 } else { count - 1 });
+    for _ in 0..count {
+        next = (next + step) % count;
+        let (part, first) = PARTS[next]; // the remainder is an index
+        let part = document().query_selector(part).ok().flatten();
+        let target = part.and_then(|part| first_focusable(&part, first).or_else(|| first_focusable(&part, FOCUSABLE)));
+        if let Some(target) = target {
+            return focus(&target);
         }
-    })
+    }
 }
 
 /// Moves the focus to the first element that the selector finds, if what had the focus was removed or hidden.

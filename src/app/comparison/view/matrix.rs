@@ -6,6 +6,7 @@ use crate::app::core::presets::in_language;
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::Session;
 use crate::describe;
+use crate::program::ProcessName;
 use crate::program::{Fault, FaultLocation, FindingKind, MissingSite, Point, Side};
 use crate::search::SweptPoint;
 use crate::share::{CellResult, MatrixPicture, PictureRow};
@@ -130,13 +131,15 @@ pub(super) fn matrix(session: &Session, runs: &ComparedRuns) -> CrashMatrix {
 }
 
 /// A service's instances are numbered where any design has several.
-fn party(runs: &ComparedRuns, service: &Name, number: u16) -> String {
+fn party(runs: &ComparedRuns, service: &Name, instance: u16) -> String {
     let loaded = runs.list.iter().filter_map(|design| design.loaded.as_ref().ok());
-    let mut services = loaded.flat_map(|loaded| &loaded.program().services);
-    match services.any(|own| own.name == *service && own.instances > 1) {
-        true => format!("{service}#{number}"),
-        false => service.to_string(),
-    }
+    let services = loaded.flat_map(|loaded| &loaded.program().services);
+    let instances = services
+        .filter(|own| own.name == *service)
+        .map(|own| own.instances)
+        .max();
+    let service = service.clone();
+    ProcessName { service, instance }.label(instances.unwrap_or(1))
 }
 
 /// "Relay crashes after publish-events".

@@ -160,7 +160,7 @@ impl Session {
         if text == self.text {
             return;
         }
-        self.history.push_typed(self.entry());
+        self.history.push_typed(self.entry(), &text);
         self.unsaved = true;
         self.load(text);
         self.address = Some(AddressChange::Replace);

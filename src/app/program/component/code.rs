@@ -2,8 +2,8 @@
 //!
 //! Screen readers read the field instead.
 
+use crate::app::core::highlight::{Piece, PieceClass};
 use crate::app::program::view::ProgramLine;
-use crate::ui::list_item::ListItem;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -17,18 +17,12 @@ pub fn Code(CodeProps { lines }: &CodeProps) -> Html {
     // `inert`: the browser's search finds the text in the field only.
     html! {
         <div class="code" aria-hidden="true" inert=true>
-            { for ListItem::all(lines).map(|line| html! { <CodeLine key={line.number} line={line.clone()} /> }) }
+            { for lines.iter().map(line) }
         </div>
     }
 }
 
-#[derive(PartialEq, Properties)]
-struct CodeLineProps {
-    line: ListItem<ProgramLine>,
-}
-
-#[component]
-fn CodeLine(CodeLineProps { line }: &CodeLineProps) -> Html {
+fn line(line: &ProgramLine) -> Html {
     let class = classes!(
         "code-line",
         (!line.at_head.is_empty()).then_some("code-head"),
@@ -38,14 +32,33 @@ fn CodeLine(CodeLineProps { line }: &CodeLineProps) -> Html {
             .map(|mark| if mark.is_new { "code-new" } else { "code-marked" }),
     );
     let mark = line.mark.as_ref().map(|mark| mark.text.clone());
+    let note = mark
+        .into_iter()
+        .chain(line.at_head.iter().cloned())
+        .collect::<Vec<_>>()
+        .join(", ");
+    html! { <CodeLine key={line.key} {class} pieces={line.pieces.clone()} {note} /> }
+}
+
+#[derive(PartialEq, Properties)]
+struct CodeLineProps {
+    class: Classes,
+    pieces: Rc<[Piece]>,
+    note: String,
+}
+
+#[component]
+fn CodeLine(CodeLineProps { class, pieces, note }: &CodeLineProps) -> Html {
+    let piece = |piece: &Piece| match piece.class {
+        PieceClass::Plain => Html::from(&piece.text),
+        class => html! { <span class={format!("piece-{}", class.slug())}>{ &piece.text }</span> },
+    };
     html! {
-        <div {class}>
-            <span class="code-text">
-                { for line.pieces.iter().enumerate().map(|(index, piece)| html! {
-                    <span key={index} class={format!("piece-{}", piece.class.slug())}>{ &piece.text }</span>
-                }) }
-            </span>
-            <span class="code-where">{ mark.into_iter().chain(line.at_head.iter().cloned()).collect::<Vec<_>>().join(", ") }</span>
+        <div class={class.clone()}>
+            <span class="code-text">{ for pieces.iter().map(piece) }</span>
+            if !note.is_empty() {
+                <span class="code-where">{ note }</span>
+            }
         </div>
     }
 }

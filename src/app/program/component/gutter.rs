@@ -4,7 +4,6 @@ use crate::app::core::command::Command;
 use crate::app::program::view::{self, ProgramLine};
 use crate::program::FaultKind;
 use crate::ui::icon::{self, Icon};
-use crate::ui::list_item::ListItem;
 use crate::ui::send::sends;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -19,21 +18,22 @@ pub struct GutterProps {
 pub fn Gutter(GutterProps { lines, ask }: &GutterProps) -> Html {
     html! {
         <div class="gutter">
-            { for ListItem::all(lines).map(|line| html! { <Number key={line.number} line={line.clone()} {ask} /> }) }
+            { for lines.iter().map(|line| html! { <Number key={line.number} number={line.number} gutter={line.gutter.clone()} {ask} /> }) }
         </div>
     }
 }
 
 #[derive(PartialEq, Properties)]
 struct NumberProps {
-    line: ListItem<ProgramLine>,
+    number: u32,
+    gutter: view::Gutter,
     ask: Callback<Command>,
 }
 
 #[component]
-fn Number(NumberProps { line, ask }: &NumberProps) -> Html {
-    let number = line.number;
-    let content = match &line.gutter {
+fn Number(NumberProps { number, gutter, ask }: &NumberProps) -> Html {
+    let number = *number;
+    let content = match gutter {
         view::Gutter::Nothing => html! { <span key="number" class="gutter-number">{ number }</span> },
         view::Gutter::Step { visits, markers, title } => {
             let class = classes!(

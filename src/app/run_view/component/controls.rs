@@ -1,12 +1,11 @@
 //! The play head: to the ends, step, play, and a range to scrub.
 
+use super::buttons::buttons;
 use crate::app::core::command::Command;
 use crate::app::run_view::controls;
 use crate::texts;
 use crate::texts::Language;
 use crate::ui::browser;
-use crate::ui::icon::tool;
-use crate::ui::send::sends;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -21,7 +20,7 @@ pub struct ControlsProps {
 pub fn zoom(language: Language, controls: &controls::Controls, ask: &Callback<Command>) -> Html {
     html! {
         <span class="zoom" role="group" aria-label={texts::zoom(language)}>
-            { for controls.zoom.iter().map(|button| tool(button.label, button.icon, button.enabled, sends(ask, Command::Act(button.id)))) }
+            { buttons(&controls.zoom, ask) }
         </span>
     }
 }
@@ -38,7 +37,7 @@ pub fn Controls(
     html! {
         <div class="controls" role="group" aria-label={texts::play_head(*language)}>
             <div class="controls-buttons">
-                { for controls.buttons.iter().map(|button| tool(button.label, button.icon, button.enabled, sends(ask, Command::Act(button.id)))) }
+                { buttons(&controls.buttons, ask) }
             </div>
             <input class="controls-range" type="range" min="0" max={controls.max.to_string()} value={controls.value.to_string()}
                 aria-label={texts::play_head(*language)} aria-valuetext={controls.label.clone()} oninput={scrub} />

@@ -2,7 +2,7 @@
 
 use crate::app::core::command::Command;
 use crate::app::core::session::Overlay;
-use crate::app::run_view::icons;
+use crate::app::run_view::{Button, component::buttons, icons};
 use crate::app::timeline::Message;
 use crate::app::timeline::view::{Marker, NotReached, Timeline};
 use crate::texts;
@@ -17,6 +17,7 @@ pub struct FaultsProps {
     pub language: Language,
     pub timeline: Rc<Timeline>,
     pub is_broken: bool,
+    pub actions: Vec<Button>,
     pub send: Callback<Message>,
     pub ask: Callback<Command>,
 }
@@ -27,6 +28,7 @@ pub fn Faults(
         language,
         timeline,
         is_broken,
+        actions,
         send,
         ask,
     }: &FaultsProps,
@@ -35,7 +37,10 @@ pub fn Faults(
     let shown = markers.iter().find(|marker| marker.selected).or(markers.first());
     html! {
         <div class="faults" role="group" aria-label={texts::faults(*language)}>
-            <div class="fault-shown">{ shown.map_or_else(|| none(*language, timeline, *is_broken), |marker| steps(*language, marker, send, ask)) }</div>
+            <div class="fault-shown">
+                { shown.map_or_else(|| none(*language, timeline, *is_broken), |marker| steps(*language, marker, send, ask)) }
+                <span key="actions" class="fault-actions">{ buttons(actions, ask) }</span>
+            </div>
             <ul class="not-reached" hidden={timeline.not_reached.is_empty()}>
                 { for timeline.not_reached.iter().map(|fault| not_reached(fault, ask)) }
             </ul>

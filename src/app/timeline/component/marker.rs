@@ -3,10 +3,11 @@
 //! The whole drag uses pointer events, wherever the pointer is. Only a move to another half column is sent.
 
 use crate::app::core::command::Command;
+use crate::app::core::keys;
 use crate::app::core::session::{MarkerId, Overlay};
 use crate::app::timeline::Message;
 use crate::app::timeline::geometry::{HANDLE, LaneShape, lane_at};
-use crate::app::timeline::keys::marker_key;
+use crate::app::timeline::keys::{MARKER, MarkerKey};
 use crate::app::timeline::view;
 use crate::columns::{HalfColumns, Scale};
 use crate::texts;
@@ -206,14 +207,17 @@ fn select(marker: &view::Marker, ask: &Callback<Command>) -> Callback<FocusEvent
 fn keys(hold: &HeldPointer, marker: &view::Marker, send: &Callback<Message>) -> Callback<KeyboardEvent> {
     let (hold, send, marker) = (hold.clone(), send.clone(), marker.id);
     Callback::from(move |event: KeyboardEvent| {
-        if event.key() == "Escape" && hold.borrow_mut().take().is_some() {
-            send.emit(Message::DragCancel);
-            return;
-        }
-        if let Some(key) = marker_key(&event.key()) {
-            // Neither the page nor the timeline scrolls with it.
-            event.prevent_default();
-            send.emit(Message::Key { marker, key });
+        match keys::meaning(MARKER, &browser::key_name(&event)) {
+            Some(MarkerKey::CancelDrag) => {
+                hold.take();
+                send.emit(Message::DragCancel);
+            }
+            Some(key) => {
+                // Neither the page nor the timeline scrolls with it.
+                event.prevent_default();
+                send.emit(Message::Key { marker, key });
+            }
+            None => {}
         }
     })
 }

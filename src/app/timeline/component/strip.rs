@@ -1,8 +1,10 @@
 //! Under a lane: a cell for each snap point with the result of a fault there. Arrow keys go from cell to cell, Enter or a click puts
 //! the marker there.
 
+use crate::app::core::keys::meaning;
 use crate::app::timeline::Message;
 use crate::app::timeline::geometry::{CELL, HANDLE, LaneShape};
+use crate::app::timeline::keys::{self, CellKey};
 use crate::app::timeline::view::{self, FoldedRounds, PreviewCell};
 use crate::columns::Scale;
 use crate::columns::label::shortened;
@@ -157,18 +159,16 @@ fn StripCell(
         point: cell.point,
     };
     let (press, pressed, added) = (send.clone(), put.clone(), add.clone());
-    let onkeydown = Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
-        "ArrowRight" => step(&event, true),
-        "ArrowLeft" => step(&event, false),
-        "Enter" | " " => {
-            event.prevent_default();
-            press.emit(if event.shift_key() {
-                added.clone()
-            } else {
-                pressed.clone()
-            });
+    let onkeydown = Callback::from(move |event: KeyboardEvent| {
+        let Some(key) = meaning(keys::CELL, &browser::key_name(&event)) else {
+            return;
+        };
+        event.prevent_default();
+        match key {
+            CellKey::Previous | CellKey::Next => browser::focus_sibling(&event, key == CellKey::Next),
+            CellKey::Put => press.emit(pressed.clone()),
+            CellKey::Add => press.emit(added.clone()),
         }
-        _ => {}
     });
     let click = send.clone();
     let onclick = Callback::from(move |event: MouseEvent| {
@@ -204,9 +204,4 @@ fn StripCell(
             </text>
         </g>
     }
-}
-
-fn step(event: &KeyboardEvent, next: bool) {
-    event.prevent_default();
-    browser::focus_sibling(event, next);
 }

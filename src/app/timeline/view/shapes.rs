@@ -23,7 +23,7 @@ pub struct Timeline {
     pub head: HalfColumns,
     /// The play head is at the end of the run, where it is not drawn.
     pub at_end: bool,
-    /// "crash, drag me" on this marker, until the first drag.
+    /// "Drag the crash" refers to this marker, until the first drag.
     pub hint: Option<MarkerId>,
     pub dragging: bool,
     pub zoom: i32,

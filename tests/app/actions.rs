@@ -1,0 +1,36 @@
+//! The action registry: buttons, keyboard shortcuts, tooltips and help.
+
+use super::*;
+use crashpoint::app::actions;
+use std::collections::BTreeSet;
+
+#[test]
+fn each_shortcut_has_one_action_and_stands_in_the_help() {
+    let model = open_at("");
+    let (_, help) = view(&model).help.pop().expect("the keys of the actions");
+    let mut taken = BTreeSet::new();
+    for action in actions::all::<Message>(&model.session) {
+        for key in action.keys {
+            assert!(taken.insert(key), "{key} has two actions");
+            assert!(
+                help.iter()
+                    .any(|(keys, text)| keys.contains(key) && *text == action.button.label),
+                "{key}"
+            );
+        }
+    }
+    assert_eq!(view(&model).controls.faults[0].tooltip, "Add a crash (Shift+C)");
+}
+
+#[test]
+fn a_crash_is_added_at_the_play_head_or_after_the_first_step() {
+    let mut model = open_at("");
+    update(&mut model, Timeline::RemoveMarker(0));
+    let effects = update(&mut model, Command::Act("add-crash"));
+    assert_eq!(faults(&model), ["crash after Shop.begin.1 restart 5s"]);
+    assert!(effects.contains(&Effect::FocusMarker(0)));
+    for action in ["undo", "to-start", "add-crash"] {
+        update(&mut model, Command::Act(action));
+    }
+    assert_eq!(faults(&model), ["crash before Shop.begin.1 restart 5s"]);
+}

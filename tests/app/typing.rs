@@ -1,0 +1,49 @@
+//! Typing: each key redraws the program, and the run follows at the next pause (debounce).
+
+use super::*;
+use crashpoint::app::{Redraw, redraw};
+use proptest::prelude::*;
+
+/// Moves the crash of the first scenario before its commit, by typing.
+fn type_healthy_text(model: &mut Model) -> Redraw {
+    let text = model.session.text.replace("crash after", "crash before");
+    crashpoint::app::update(model, Command::Type(text.into())).redraw
+}
+
+#[test]
+fn a_typed_text_is_run_at_the_pause_and_not_by_a_slice() {
+    let mut model = open_at("");
+    assert_eq!(type_healthy_text(&mut model), Redraw::Typing);
+    assert_eq!(update(&mut model, Message::NextSlice), []);
+    assert_eq!(verdict(&model), LOST);
+    let effects = update(&mut model, Message::Pause);
+    assert_eq!(verdict(&model), Verdict::Healthy);
+    assert!(effects.contains(&Effect::NextSliceSoon));
+}
+
+#[test]
+fn a_link_that_is_copied_before_the_pause_has_the_typed_text() {
+    let mut model = open_at("");
+    type_healthy_text(&mut model);
+    let effects = update(&mut model, Command::Share);
+    let link = address(&effects);
+    assert_eq!(verdict(&open_at(&link)), Verdict::Healthy);
+    assert!(effects.contains(&Effect::CopyLink(link)));
+}
+
+proptest! {
+    #![proptest_config(ProptestConfig::with_cases(64))]
+
+    #[test]
+    fn typed_lines_are_highlighted_as_after_the_pause(texts in prop::collection::vec("(ack|ä|\n|\n| ){0,8}", 1..6)) {
+        let mut model = open_at("");
+        let mut shown = view(&model);
+        for text in texts {
+            update(&mut model, Command::Type(text.into()));
+            shown = redraw(&model, &shown, Redraw::Typing);
+        }
+        update(&mut model, Message::Pause);
+        let lines = |view: &View| view.program.lines.iter().map(|line| (line.number, line.pieces.clone())).collect::<Vec<_>>();
+        prop_assert_eq!(lines(&shown), lines(&view(&model)));
+    }
+}
