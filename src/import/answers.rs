@@ -45,6 +45,7 @@ pub(super) fn answers(
     let mut open = OpenCalls::default();
     let mut branches = BranchStates::default();
     let mut last: Option<(usize, usize)> = None;
+    let is_cache = |party: usize| dictionary.all(&diagram.participants[party].label).has(Meaning::Cache);
     let mut is_answer = |(index, item): (usize, &DiagramItemKind)| {
         branches.track(fragments, index, item, &mut open);
         let message = match item {
@@ -67,7 +68,8 @@ pub(super) fn answers(
         // A broker answers at once or not at all: later arrows from it are deliveries.
         let is_possible = match named[from] {
             Some(PartyRole::Broker) => before == Some((to, from)) && (message.dotted || !said.has(Meaning::Receive)),
-            // A consumer that sends something on does not answer the broker.
+            // A consumer that looks something up, or sends something on, does not answer the broker.
+            _ if is_cache(to) && said.has(Meaning::Read) && !message.dotted => false,
             _ if named[to] == Some(PartyRole::Broker) => !is_publish(dictionary, message, &diagram.items[index..]),
             // A web hook is a request of its own, however it is drawn.
             Some(PartyRole::Outside) => !said.has(Meaning::Hook) || message.dotted && before == Some((to, from)),
@@ -126,4 +128,5 @@ fn opens_with_answer(dictionary: &Dictionary, message: &DrawnMessage, named: &[O
     first.is_some_and(|word| word.is(Meaning::Answer) || is_code(word.text))
         && (!is_broker(message.from) || message.text.starts_with('2'))
         && !is_broker(message.to)
+        && named[message.to] != Some(PartyRole::Database)
 }

@@ -1,7 +1,7 @@
 //! The program behind a diagram, before it is written as a scenario text.
 
 use super::parties::{DrawnParty, PartyRole};
-use super::pass::{Act, OutlineStep, Pass, PassStart};
+use super::pass::{Act, CHANGED, OutlineStep, Pass, PassStart};
 use super::phrases::SaidTable;
 use super::{GuessKind, ImportGuess};
 
@@ -151,9 +151,26 @@ impl Outline {
             self.guard(pass);
             self.begin_before_commit(pass);
         }
+        self.distinguish_updates();
         self.look_up();
         self.require_earlier_rows();
         guesses
+    }
+
+    /// Two requests that update a row without naming a status get different ones, or each would pass for the effect of the other.
+    fn distinguish_updates(&mut self) {
+        let mut first_roots = vec![None; self.tables.len()];
+        for pass in 0..self.passes.len() {
+            let root = self.root(pass);
+            for step in &mut self.passes[pass].steps {
+                if let Act::Update(table, status @ None) = &mut step.act
+                    && !self.tables[*table].is_polled
+                    && *first_roots[*table].get_or_insert(root) != root
+                {
+                    *status = Some(format!("{CHANGED} in line {}", step.line));
+                }
+            }
+        }
     }
 
     /// A guess about the service of a pass, at its first line.

@@ -112,7 +112,7 @@ pub(super) fn parties(
             is_timer: meanings.has(Meaning::Timer) || dictionary.all(&participant.id).has(Meaning::Timer),
             is_queue: named[index] == Some(PartyRole::Broker),
             is_atomic: false,
-            acks_on_receipt: meanings.has(Meaning::AutoAck),
+            acks_on_receipt: meanings.has(Meaning::AutoAck) && !meanings.has(Meaning::LateAck),
             knows_repeats: false,
         }
     };
@@ -132,9 +132,9 @@ pub(super) fn parties(
 }
 
 /// The roles that declarations and names give. An `Online Store` that calls other systems before a service has spoken to it
-/// is no database.
+/// is no database, nor is one that consumes and publishes.
 pub(super) fn named_roles(dictionary: &Dictionary, diagram: &Diagram) -> Vec<Option<PartyRole>> {
-    use PartyRole::{Database, Origin, Outside, Service};
+    use PartyRole::{Broker, Database, Origin, Outside, Service};
     let named: Vec<_> = diagram
         .participants
         .iter()
@@ -145,10 +145,15 @@ pub(super) fn named_roles(dictionary: &Dictionary, diagram: &Diagram) -> Vec<Opt
             .messages()
             .filter(|message| !message.dotted && message.from != message.to)
     };
+    let consumes = |party: usize| {
+        calls().any(|call| call.to == party && named[call.from] == Some(Broker))
+            && calls().any(|call| call.from == party && named[call.to] == Some(Broker))
+    };
     let serves = |party: usize| {
         let mut before_asked = calls().take_while(|call| call.to != party || named[call.from] == Some(Origin));
         diagram.participants[party].declared == DeclaredKind::Plain
-            && before_asked.any(|call| call.from == party && matches!(named[call.to], Some(Database | Outside)))
+            && (consumes(party)
+                || before_asked.any(|call| call.from == party && matches!(named[call.to], Some(Database | Outside))))
     };
     // An `Outbox` that reads a database is a relay.
     let is_outbox_table = |party: usize| {
@@ -159,7 +164,7 @@ pub(super) fn named_roles(dictionary: &Dictionary, diagram: &Diagram) -> Vec<Opt
     };
     let role = |party: usize| match named[party] {
         Some(Database) if serves(party) => Some(Service),
-        None if is_outbox_table(party) => Some(Database),
+        None | Some(Outside) if is_outbox_table(party) => Some(Database),
         role => role,
     };
     (0..named.len()).map(role).collect()
@@ -182,6 +187,14 @@ fn named_role(dictionary: &Dictionary, participant: &Participant) -> Option<Part
             .into_iter()
             .filter_map(|name| role_of_name(dictionary, name))
     };
+    // `PG` is short for PostgreSQL and for a payment gateway.
+    let is_named_database = dictionary
+        .words(&participant.label)
+        .iter()
+        .any(|word| word.is(Meaning::Database) && word.text != "PG");
+    if participant.id == "PG" && dictionary.all(outside).has(Meaning::Effect) && !is_named_database {
+        return Some(PartyRole::Outside);
+    }
     // `participant DB as UserProfile`.
     if participant.id.eq_ignore_ascii_case("db") && roles().next() == Some(PartyRole::Origin) {
         return Some(PartyRole::Database);
@@ -252,6 +265,8 @@ struct Talk {
     hears_sql: bool,
     /// It sends on what it was sent.
     delivers: bool,
+    /// Somebody reads pending work from it.
+    holds_work: bool,
     /// Amounts change in it.
     counts: bool,
     /// It is asked to prepare a transaction, and to commit it.
@@ -287,7 +302,9 @@ impl Talk {
         talk[from].uses_stores |= is_store(to);
         talk[from].has_database |= named[to] == Some(PartyRole::Database);
         talk[from].delivers |= talk[from].events.contains(&event);
-        talk[to].is_asked = true;
+        // A mail to somebody who has begun the flow is no request.
+        talk[to].is_asked |= !(talk[to].acts && named[to].is_none() && said.has(Meaning::Effect));
+        talk[to].holds_work |= said.has(Meaning::Read) && said.has(Meaning::Unsent);
         talk[to].consumes |= named[from] == Some(PartyRole::Broker);
         talk[to].hears_sql |= has_sql(&message.text);
         let (action, _) = without_brackets(&message.text);
@@ -310,8 +327,8 @@ fn role(named: Option<PartyRole>, talk: &Talk, is_timer: bool) -> PartyRole {
         Some(PartyRole::Broker) if talk.has_database => PartyRole::Service,
         // Redis can be a cache, or a list of jobs.
         Some(PartyRole::Cache) if talk.delivers || !talk.events.is_empty() => PartyRole::Broker,
-        // No other store knows the stock that it counts.
-        Some(PartyRole::Cache) if talk.counts => PartyRole::Database,
+        // No other store knows the stock that it counts, or the work that is due.
+        Some(PartyRole::Cache) if talk.counts || talk.holds_work => PartyRole::Database,
         Some(PartyRole::Service) | None if talk.hears_prepare && talk.hears_commit && !talk.acts => PartyRole::Database,
         Some(role) => role,
         None if talk.hears_sql && !talk.acts => PartyRole::Database,

@@ -36,7 +36,12 @@ pub(super) fn promises(writer: &Writer<'_>) -> Vec<String> {
             .filter(|pass| happens[*pass] && roots[*pass] == root && !outline.is_instance(*pass))
             .collect();
         let replaced = replaced_statuses(writer, &own);
-        let tables: Vec<usize> = replaced.iter().map(|(table, _)| *table).chain(polled.clone()).collect();
+        // A row without a first status shows nothing if no worker ever takes it, so its last update needs a promise.
+        let tables = replaced
+            .iter()
+            .map(|(table, _)| *table)
+            .filter(|table| !begins_without_status(outline, &own, *table));
+        let tables: Vec<usize> = tables.chain(polled.clone()).collect();
         let mut effects: Vec<DrawnEffect> = own.iter().flat_map(|pass| effects(writer, *pass, &tables)).collect();
         effects.arrange_by_key(|effect| effect.place);
         // A row that somebody works on is not lost: it waits for ever.
@@ -58,10 +63,24 @@ pub(super) fn promises(writer: &Writer<'_>) -> Vec<String> {
     lines
 }
 
+fn begins_without_status(outline: &Outline, passes: &[usize], table: usize) -> bool {
+    let mut steps = passes.iter().flat_map(|pass| &outline.passes[*pass].steps);
+    !steps.any(|step| matches!(step.act, Act::Insert(own, Some(_)) if own == table))
+}
+
+/// The table of the rows that a job begins with, if they are there from the start.
+fn due_rows(outline: &Outline, pass: usize) -> Option<usize> {
+    match outline.passes[pass].steps.first()?.act {
+        Act::Read(table) if !outline.tables[table].is_inserted => Some(table),
+        _ => None,
+    }
+}
+
 fn chain(writer: &Writer<'_>, root: usize, effects: &[DrawnEffect], in_work: &[String]) -> Vec<String> {
     let source = match writer.outline.passes[root].start {
         PassStart::Receive(queue) => Some(writer.queue(queue, Some(root))),
         PassStart::Poll(table) | PassStart::Follow(table) => Some(writer.table(table)),
+        PassStart::Every => due_rows(writer.outline, root).map(|table| writer.table(table)),
         _ => None,
     };
     let Some(first) = effects.first() else {

@@ -98,7 +98,11 @@ impl QuestionKind {
             }
             QuestionKind::Restarted if works => match own.start {
                 // The next run of a job continues what is left.
-                PassStart::Every if has_new(outline, pass) => &[SentOnce, SentUntilAnswered],
+                PassStart::Every
+                    if has_new(outline, pass) && !has(|act| matches!(act, Act::Update(..) | Act::Delete(_))) =>
+                {
+                    &[SentOnce, SentUntilAnswered]
+                }
                 PassStart::Every => &[SentUntilAnswered, SentOnce],
                 PassStart::Request(_) if own.is_resumed => &[SentUntilAnswered, SentOnce],
                 _ => &[],
@@ -140,8 +144,12 @@ impl QuestionKind {
             }
             QuestionKind::Acknowledged if is_stored && !has(|act| *act == Act::Ack) => {
                 let parties = [own.party, outline.queue_owner(pass)].map(|party| &outline.parties[party]);
-                match parties.iter().any(|party| party.acks_on_receipt) {
+                match queue == Some(QueueKind::Stored) && parties.iter().any(|party| party.acks_on_receipt) {
                     true => &[AckOnReceipt, AckAfterWork],
+                    // The queue of a job that begins again is not in the diagram, so there is nothing to ask.
+                    false if queue == Some(QueueKind::Requests) && (parties[1].is_timer || own.caller == own.party) => {
+                        &[AckAfterWork]
+                    }
                     false => &[AckAfterWork, AckOnReceipt],
                 }
             }
@@ -250,7 +258,7 @@ impl AnswerKind {
             (_, None) => {
                 let database = outline.tables[inbox].owner;
                 let last = last.max(first);
-                insert(outline, pass, last, Act::Commit(database));
+                commit(outline, pass, first..last, database);
                 insert(outline, pass, first, Act::Remember(inbox));
                 insert(outline, pass, first, Act::Begin(database));
             }
@@ -275,12 +283,25 @@ fn insert(outline: &mut Outline, pass: usize, at: usize, act: Act) {
     steps.insert(at, OutlineStep::unnamed(line, act));
 }
 
+/// Ends a transaction around these steps. A branch among them that ends with the acknowledgement commits before it.
+fn commit(outline: &mut Outline, pass: usize, steps: Range<usize>, database: usize) {
+    let last = outline.passes[pass].steps_that_happen().pop();
+    let ack = last
+        .filter(|(number, step)| step.act == Act::Ack && steps.contains(number))
+        .map(|(number, _)| number);
+    insert(outline, pass, steps.end, Act::Commit(database));
+    if let Some(ack) = ack {
+        insert(outline, pass, ack + 1, Act::Done);
+        insert(outline, pass, ack, Act::Commit(database));
+    }
+}
+
 fn transaction(outline: &mut Outline, pass: usize, range: Range<usize>) {
     let database = range
         .clone()
         .find_map(|step| outline.database(&outline.passes[pass].steps[step].act));
     if let Some(database) = database {
-        insert(outline, pass, range.end, Act::Commit(database));
+        commit(outline, pass, range.clone(), database);
         insert(outline, pass, range.start, Act::Begin(database));
     }
 }

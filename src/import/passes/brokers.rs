@@ -78,6 +78,14 @@ impl Walk<'_> {
         if fetches || said.has(Meaning::Receive) && !said.has(Meaning::Publish) {
             return self.deliver(to, from, text, QueueKind::Stored);
         }
+        // Redis holds locks and counters beside its jobs.
+        let is_cache = self
+            .dictionary
+            .all(&self.diagram.participants[to].label)
+            .has(Meaning::Cache);
+        if is_cache && !said.has(Meaning::Publish) && said.has(Meaning::Read) && receives(self).is_some() {
+            return;
+        }
         if said.has(Meaning::Outbox) {
             self.begin_relay(from);
         }

@@ -184,7 +184,8 @@ impl Walk<'_> {
             }
             // `send the confirmation mail`, without a participant for the mail server.
             PartyRole::Service
-                if self.opens_with(text, &[Meaning::Publish])
+                if (self.opens_with(text, &[Meaning::Publish])
+                    || self.opens_with(text, &[Meaning::Receive, Meaning::Effect]) && said.has(Meaning::Publish))
                     && self.is_writing(text)
                     && self.uses_broker(party)
                     && self.next_arrow().is_none_or(|next| {

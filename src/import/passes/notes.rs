@@ -31,7 +31,9 @@ impl Walk<'_> {
         let Some(pass) = self.stacks[party].last().copied().flatten() else {
             return;
         };
-        let is_stored = has_sql(text) || said.affirms(Meaning::Database);
+        let is_stored = has_sql(text)
+            || said.affirms(Meaning::Database)
+            || said.affirms(Meaning::Amount) && self.is_only_work(pass);
         if said.has(Meaning::External) && !said.has_any(&[Meaning::Fail, Meaning::Seen]) {
             self.guess(GuessKind::UndrawnOutside, party);
             self.add_to(pass, Act::CallOutside(self.external()), text);
@@ -41,6 +43,15 @@ impl Walk<'_> {
         } else if self.is_writing(text) || said.has(Meaning::Publish) {
             self.guess(GuessKind::NoteLeftOut, party);
         }
+    }
+
+    /// True for a receiver that has done nothing yet, and that goes on with a broker or not at all.
+    fn is_only_work(&self, pass: usize) -> bool {
+        let own = &self.outline.passes[pass];
+        let next = self.next_arrow().filter(|next| next.from == own.party);
+        own.is_delivered()
+            && own.steps.is_empty()
+            && next.is_none_or(|next| self.outline.parties[next.to].role == PartyRole::Broker)
     }
 
     /// Takes over what a note says about the way a participant works. For a service that is the usual answer of a question.

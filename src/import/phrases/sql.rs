@@ -54,7 +54,7 @@ pub(super) fn read(dictionary: &Dictionary, text: &str) -> Option<Vec<SaidStatem
             .find(|word| !word.text.eq_ignore_ascii_case("into"));
         let name = name.map_or("", |word| identifier(text, word.at, behind.is_some()));
         // `UPDATE status = 'done'` and `SELECT … WHERE` name no table.
-        let name = if ["status", "state", "set", "where"].contains(&&*name.to_lowercase()) {
+        let name = if ["status", "state", "set", "where", "for"].contains(&&*name.to_lowercase()) {
             ""
         } else {
             name
@@ -68,7 +68,7 @@ pub(super) fn read(dictionary: &Dictionary, text: &str) -> Option<Vec<SaidStatem
             1 => SaidStatement::Read(table),
             3 => SaidStatement::Delete(table),
             _ if table.status.is_none() && own.iter().any(|word| word.is(Meaning::Amount))
-                || counts_on(&text[own[0].at..last]) =>
+                || counts_on(&text[own[0].at..words.get(end).map_or(text.len(), |next| next.at)]) =>
             {
                 SaidStatement::Amount(table)
             }
@@ -80,10 +80,11 @@ pub(super) fn read(dictionary: &Dictionary, text: &str) -> Option<Vec<SaidStatem
 
 /// `amount = amount + 1`: each time counts.
 fn counts_on(update: &str) -> bool {
-    update
-        .split('=')
-        .skip(1)
-        .any(|value| value.contains(" + ") || value.contains(" - "))
+    ["++", "+=", "-="].iter().any(|sign| update.contains(sign))
+        || update
+            .split('=')
+            .skip(1)
+            .any(|value| value.contains(" + ") || value.contains(" - "))
 }
 
 /// The whole name that a word is part of: `submitted_data`.
