@@ -1166,7 +1166,6 @@ matrix-row-partial = { $holding } von { $points } harmlos, { $open } nicht berec
 
 ## Seite: Suche nach dem kleinsten Fehlerfall
 
-search = Kleinsten Fehlerfall finden
 search-tab = Suche
 search-about = Findet die kleinste Kombination von Störungen, die ein Versprechen bricht. Abstürze und Pausen des Programms bleiben weg, seine übrigen Störungen gelten in jedem Lauf.
 search-kinds = Störungen zur Auswahl

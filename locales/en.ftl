@@ -1203,7 +1203,6 @@ matrix-row-partial = { $holding } of { $points } hold, { $open } not computed
 
 ## Page: search for the smallest failure
 
-search = Find the smallest failure
 search-tab = Search
 search-about = Finds the smallest combination of faults that breaks a promise. The crashes and pauses of the program are left out, its other faults happen in every run.
 search-kinds = Faults to try

@@ -47,7 +47,7 @@ pub struct PendingRequest {
 /// Something a queue did by itself, in sequence.
 #[derive(Clone, Debug, PartialEq)]
 pub enum BrokerEvent {
-    /// A waiting receiver got a message. `lease_ends` is none for a connection-bound delivery.
+    /// A waiting receiver got a message. `lease_ends` is `None` for a connection-bound delivery.
     Delivered {
         queue: u16,
         receiver: Receiver,

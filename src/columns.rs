@@ -155,7 +155,7 @@ impl TimelineColumns {
 
     /// The edge of a crash point: right of the last event before it and, long after that event, right of the break between. A fault
     /// there has the same edge in its own run.
-    pub fn gap(&self, after: Option<EventId>, at: Millis) -> HalfColumns {
+    pub fn crash_point(&self, after: Option<EventId>, at: Millis) -> HalfColumns {
         let edge = self.after(after);
         // Edges lie between columns and are not negative.
         let next = ((edge / 2) as usize..self.list.len()).find(|index| self.has(*index));

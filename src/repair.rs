@@ -245,7 +245,7 @@ fn with_own_faults(text: &str, scenario: &Rc<Scenario>, undisturbed: &Trace, eve
     let line = scenario.faults.get(missed?)?;
     let location = line.fault.location();
     let step = location.step()?;
-    let points = || undisturbed.crash_points.iter().map(|gap| &gap.point);
+    let points = || undisturbed.crash_points.iter().map(|crash_point| &crash_point.point);
     let same_step = points().find(|point| point.step.step == step.step);
     let point = same_step.or_else(|| points().rfind(|point| point.step.service == step.service))?;
     let text = edit::replace(text, line.line, &line.fault.moved(&FaultLocation::Point(point.clone())));
@@ -262,7 +262,7 @@ fn with_crash_after_commit(text: &str, scenario: &Scenario, undisturbed: &Trace,
     let mut later = undisturbed
         .crash_points
         .iter()
-        .map(|gap| &gap.point)
+        .map(|crash_point| &crash_point.point)
         .skip_while(|point| *point != crashed);
     let commit = later.find(|point| point.step.service == crashed.step.service && &*point.step.step == "commit")?;
     let moved = own[0].moved(&FaultLocation::Point(commit.clone()));

@@ -395,9 +395,9 @@ promise no b.q
                 );
                 let scenario = read(&text);
                 let in_sequence = scenario.program.queues[0].rules.grouped;
-                for gap in run(&scenario.program, &[], EVENTS_MAX).crash_points {
-                    let next = gap.also().map(|also| also.step);
-                    for fault in faults_at(&gap.point, next) {
+                for crash_point in run(&scenario.program, &[], EVENTS_MAX).crash_points {
+                    let next = crash_point.also().map(|also| also.step);
+                    for fault in faults_at(&crash_point.point, next) {
                         let trace = run(&scenario.program, std::slice::from_ref(&fault), EVENTS_MAX);
                         runs += 1;
                         let findings = verdict::judge(&scenario, &trace.last);

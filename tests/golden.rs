@@ -60,9 +60,9 @@ fn explanations() {
     for (id, scenario) in support::presets() {
         let kept = support::faults_of_a_sweep(&scenario);
         let mut runs = vec![(String::from("as written"), support::faults(&scenario))];
-        for gap in &run(&scenario.program, &kept, EVENTS_MAX).crash_points {
-            let crash = Fault::Crash(gap.point.clone(), Some(RESTART_DEFAULT));
-            runs.push((gap.point.to_string(), [kept.as_slice(), &[crash]].concat()));
+        for crash_point in &run(&scenario.program, &kept, EVENTS_MAX).crash_points {
+            let crash = Fault::Crash(crash_point.point.clone(), Some(RESTART_DEFAULT));
+            runs.push((crash_point.point.to_string(), [kept.as_slice(), &[crash]].concat()));
         }
         // Each explanation once, with all its crash points.
         let mut explained: Vec<(String, Vec<String>)> = Vec::new();

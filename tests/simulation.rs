@@ -18,7 +18,7 @@ fn crash(point: &Point) -> Fault {
 fn a_sweep_branch_ends_like_a_run_with_the_same_crash() {
     for (id, scenario) in support::presets() {
         let faults = support::faults_of_a_sweep(&scenario);
-        let gaps = run(&scenario.program, &faults, EVENTS_MAX).crash_points;
+        let crash_points = run(&scenario.program, &faults, EVENTS_MAX).crash_points;
         let mut points = Vec::new();
         sweep(
             &scenario.program,
@@ -41,7 +41,10 @@ fn a_sweep_branch_ends_like_a_run_with_the_same_crash() {
         );
         assert_eq!(
             points,
-            gaps.into_iter().map(|gap| gap.point).collect::<Vec<_>>(),
+            crash_points
+                .into_iter()
+                .map(|crash_point| crash_point.point)
+                .collect::<Vec<_>>(),
             "{id}"
         );
     }
@@ -51,14 +54,19 @@ fn a_sweep_branch_ends_like_a_run_with_the_same_crash() {
 fn both_names_of_a_crash_point_inject_the_same_crash() {
     for (id, scenario) in support::presets() {
         let faults = support::faults_of_a_sweep(&scenario);
-        for gap in run(&scenario.program, &faults, EVENTS_MAX).crash_points {
-            let Some(also) = &gap.also() else { continue };
+        for crash_point in run(&scenario.program, &faults, EVENTS_MAX).crash_points {
+            let Some(also) = &crash_point.also() else { continue };
             let with = |point: &Point| {
                 let mut with = faults.clone();
                 with.push(crash(point));
                 run(&scenario.program, &with, EVENTS_MAX).canonical()
             };
-            assert_eq!(with(&gap.point), with(also), "{id} {:?} {also:?}", gap.point);
+            assert_eq!(
+                with(&crash_point.point),
+                with(also),
+                "{id} {:?} {also:?}",
+                crash_point.point
+            );
         }
     }
 }
@@ -579,10 +587,10 @@ service A
     repeat 2 times every 1s
       publish q (id = 1)
 ";
-    let gaps: Vec<(Side, u32, i64)> = run_text(text)
+    let crash_points: Vec<(Side, u32, i64)> = run_text(text)
         .crash_points
         .iter()
-        .map(|gap| (gap.point.side, gap.point.step.visit, gap.at))
+        .map(|crash_point| (crash_point.point.side, crash_point.point.step.visit, crash_point.at))
         .collect();
     let expected = [
         (Side::Before, 1, 0),
@@ -590,7 +598,7 @@ service A
         (Side::Before, 2, 1_000),
         (Side::After, 2, 1_002),
     ];
-    assert_eq!(gaps, expected);
+    assert_eq!(crash_points, expected);
     let crashes_at = |fault: &str| {
         let trace = run_text(&format!("{text}{fault} never\n"));
         let crash = trace

@@ -12,7 +12,7 @@ use crate::texts::{self, Language};
 /// `M` is the root's message.
 pub struct Action<M> {
     pub button: Button,
-    /// Pressed anywhere but in a field: "Ctrl+Z", "+". Ctrl stands for the Mac's command key, too.
+    /// Pressed anywhere but in a field: "Ctrl+Shift+Z", "+", spelled as by `ui::browser::key_name`.
     pub keys: &'static [&'static str],
     pub message: M,
 }
@@ -21,7 +21,7 @@ impl<M> Action<M> {
     fn new(id: &'static str, label: &'static str, message: M) -> Action<M> {
         let button = Button {
             id,
-            place: Place::Keys,
+            place: Place::Elsewhere,
             label,
             tooltip: label.to_owned(),
             icon: "",
@@ -40,7 +40,7 @@ impl<M> Action<M> {
     }
 
     fn tooltip(mut self, text: &str) -> Action<M> {
-        text.clone_into(&mut self.button.tooltip);
+        self.button.tooltip.replace_range(..self.button.label.len(), text);
         self
     }
 
@@ -74,7 +74,11 @@ where
         action("previous-part", texts::previous_part, focus(true)).keys(&["Shift+F6"]),
         action("find", texts::choose_scenario, show(Overlay::Picker)).keys(&["Ctrl+K"]),
         action("new", texts::new_scenario, show(Overlay::New)).button(Place::HeaderStart, "M8 3v10M3 8h10"),
-        action("search", texts::search, fault_search::Message::OpenAndBegin.into()),
+        action(
+            "search",
+            texts::find_what_breaks,
+            fault_search::Message::OpenAndBegin.into(),
+        ),
         action("undo", texts::undo, Command::Undo.into())
             .button(Place::Header, "M6 3 2.5 6.5 6 10M2.5 6.5H10a3.5 3.5 0 0 1 0 7H7")
             .keys(&["Ctrl+Z"])

@@ -51,7 +51,7 @@ pub struct Page {
     /// Part of another page: only the result, the timeline and the play head are shown, and nothing is stored.
     is_embedded: bool,
     /// End with the page.
-    _listeners: [EventListener; 7],
+    _listeners: Vec<EventListener>,
 }
 
 impl Component for Page {
@@ -89,6 +89,12 @@ impl Component for Page {
         for effect in update.effects {
             match effect {
                 Effect::Announce(text) => self.announcement = (text, said.wrapping_add(1)),
+                // The page may be closing, and would not be drawn again.
+                Effect::Storage(_) | Effect::ReplaceFragment(_) | Effect::PushFragment(_)
+                    if self.view.program.is_typing =>
+                {
+                    self.run_effect(effect)
+                }
                 effect => self.effects.push(effect),
             }
         }
@@ -253,16 +259,18 @@ impl Page {
     }
 }
 
-fn listeners(model: &Model, send: &Senders) -> [EventListener; 7] {
+fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
     let ask = &send.ask;
     let actions = actions::all::<Message>(&model.session).into_iter();
     let keys: Vec<_> = actions.map(|action| (action.keys, action.button.id)).collect();
     let ask_for = ask.clone();
     let [dragged, dropped] = browser::on_dropped_files(send.own.reform(own::Message::OpenFiles));
-    [
+    let [reloaded, hidden] = browser::on_leave(&ask.reform(|()| Command::EditDone));
+    vec![
         dragged,
         dropped,
-        browser::on_leave(ask.reform(|()| Command::EditDone)),
+        reloaded,
+        hidden,
         browser::on_pasted_text(send.own.reform(|text| own::Message::OpenFiles(vec![text]))),
         browser::on_new_version(ask.reform(|()| Command::Notify(NoticeKind::NewVersion))),
         browser::on_fragment(ask.reform(|fragment: String| Command::OpenLink(fragment.into()))),

@@ -126,8 +126,8 @@ pub enum Place {
     Controls,
     /// Above the timeline, beside the selected marker.
     Faults,
-    /// Nowhere: the action has keys, and something else on the page does the same.
-    Keys,
+    /// In no row of buttons: the action has keys only, or a feature draws it where it applies.
+    Elsewhere,
     /// Below the timeline, at its end.
     Zoom,
 }

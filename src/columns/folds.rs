@@ -27,7 +27,7 @@ impl Fold {
 }
 
 impl TimelineColumns {
-    /// The repeated rounds of this run. A round that a fault strikes is none of them.
+    /// The repeated rounds of this run. A round that a fault strikes is not folded.
     pub fn folds(&self, trace: &Trace, undisturbed: &UndisturbedRun) -> Vec<Fold> {
         let mut known: Vec<(bool, &Event)> = Vec::new();
         let mut same: Vec<u32> = Vec::with_capacity(self.list.len());

@@ -61,9 +61,9 @@ fn left_of_a_fault_both_runs_have_the_same_columns() {
 fn a_crash_point_long_after_the_last_event_is_right_of_the_break() {
     let without = TimelineColumns::of(&[step(1), step(10_001)]);
     let with = TimelineColumns::of(&[step(1), crash(10_000), event(15_000, EventKind::Restart)]);
-    assert_eq!(without.gap(Some(0), 10_000), 4);
+    assert_eq!(without.crash_point(Some(0), 10_000), 4);
     assert_eq!(with.before(1), 4, "where the crash stands in its own run");
-    assert_eq!(without.gap(Some(0), 2), 2);
+    assert_eq!(without.crash_point(Some(0), 2), 2);
 }
 
 #[test]

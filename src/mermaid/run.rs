@@ -327,16 +327,16 @@ fn prevented(undisturbed: &Trace, crash: Option<&Fault>, language: Language) -> 
         return None;
     };
     let program = &*undisturbed.program;
-    let gap = undisturbed
+    let crash_point = undisturbed
         .crash_points
         .iter()
-        .find(|gap| gap.point == *point || gap.also().as_ref() == Some(point))?;
-    let (next, _) = gap.next.as_ref()?;
-    let service = program.service_of(gap.instance)?;
+        .find(|crash_point| crash_point.point == *point || crash_point.also().as_ref() == Some(point))?;
+    let (next, _) = crash_point.next.as_ref()?;
+    let service = program.service_of(crash_point.instance)?;
     let step = service.steps.iter().position(|step| step == next)?;
     let (_, _, request) = service.requests().find(|(own, _, _)| usize::from(*own) == step)?;
     let text = texts::mermaid_prevented(language, &next.replace('-', " "));
-    let (from, to) = (program.instance_name(gap.instance), partner(program, request)?);
+    let (from, to) = (program.instance_name(crash_point.instance), partner(program, request)?);
     Some(Line::Arrow {
         from,
         to,

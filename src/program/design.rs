@@ -1,4 +1,4 @@
-//! Designs: a program with its promises. The same design with other faults, titles or sentences is another story of it.
+//! Designs: a program with its promises. The same design with other faults, titles or sentences counts as a story of it.
 
 use super::{Instruction, Program, PromiseKind, RowSet, Scenario};
 

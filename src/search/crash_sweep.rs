@@ -59,9 +59,9 @@ impl CrashSweep {
         let standing = kept_in_sweeps(faults);
         let trace = run(&scenario.program, &standing, events_max);
         let conclusion = conclude(scenario, &standing, &trace.last, trace.ended, &OtherRuns::default());
-        let points = trace.crash_points.iter().map(|gap| SweptPoint {
-            point: gap.point.clone(),
-            also: gap.also(),
+        let points = trace.crash_points.iter().map(|crash_point| SweptPoint {
+            point: crash_point.point.clone(),
+            also: crash_point.also(),
             verdict: None,
             worst: None,
         });

@@ -102,7 +102,7 @@ pub(super) enum AgendaEntry {
         receiver: TaskId,
     },
     Renew(LeaseRenewal),
-    /// An asynchronous publish reaches its broker (`result` is none), or its publisher confirm reaches the process.
+    /// An asynchronous publish reaches its broker (`result` is `None`), or its publisher confirm reaches the process.
     AsyncPublish {
         number: u32,
         result: Option<super::async_publish::PublishResult>,

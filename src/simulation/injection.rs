@@ -246,8 +246,8 @@ impl SiteRecorder {
 }
 
 impl Recorder for SiteRecorder {
-    fn gap(&mut self, gap: CrashPoint) {
-        self.0.push(Site::CrashPoint(gap));
+    fn crash_point(&mut self, crash_point: CrashPoint) {
+        self.0.push(Site::CrashPoint(crash_point));
     }
     fn visit(&mut self, visit: StepOccurrence) {
         self.0.push(Site::Step(visit));

@@ -45,7 +45,7 @@ pub(super) trait Recorder {
     fn replied(&mut self, _event: EventId, _at: Millis) {}
     /// A recorded idle mark grew.
     fn idle(&mut self, _event: EventId, _polls: u32, _until: Millis) {}
-    fn gap(&mut self, _gap: CrashPoint) {}
+    fn crash_point(&mut self, _crash_point: CrashPoint) {}
     /// The step that followed the last gap of this instance, and its visit.
     fn next(&mut self, _instance: InstanceId, _step: &Name, _visit: u32) {}
     /// A visit of a step began to count.
@@ -483,7 +483,7 @@ impl Kernel<'_> {
     pub(super) fn record_crash_point(&mut self, instance: InstanceId, side: Side, step: u16, visit: u32, line: u32) {
         let point = self.point(instance, side, step, visit);
         let after = self.world.events.checked_sub(1);
-        self.recorder.gap(CrashPoint {
+        self.recorder.crash_point(CrashPoint {
             point,
             next: None,
             instance,

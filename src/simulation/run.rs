@@ -261,12 +261,17 @@ impl Recorder for TraceRecorder {
             event.kind = EventKind::Idle { polls, until };
         }
     }
-    fn gap(&mut self, gap: CrashPoint) {
-        self.crash_points.push(gap);
+    fn crash_point(&mut self, crash_point: CrashPoint) {
+        self.crash_points.push(crash_point);
     }
     fn next(&mut self, instance: InstanceId, step: &Name, visit: u32) {
-        if let Some(gap) = self.crash_points.iter_mut().rev().find(|gap| gap.instance == instance) {
-            gap.next.get_or_insert_with(|| (step.clone(), visit));
+        if let Some(crash_point) = self
+            .crash_points
+            .iter_mut()
+            .rev()
+            .find(|crash_point| crash_point.instance == instance)
+        {
+            crash_point.next.get_or_insert_with(|| (step.clone(), visit));
         }
     }
     fn visit(&mut self, visit: StepOccurrence) {

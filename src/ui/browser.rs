@@ -233,7 +233,7 @@ pub fn on_shortcut(pressed: impl Fn(&str) -> bool + 'static) -> EventListener {
         let fields = if has_ctrl {
             "textarea"
         } else {
-            "textarea, input, select, dialog"
+            "textarea, input, select, dialog, [role=dialog]"
         };
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let in_field = target.is_some_and(|target| target.closest(fields).is_ok_and(|field| field.is_some()));
@@ -241,7 +241,7 @@ pub fn on_shortcut(pressed: impl Fn(&str) -> bool + 'static) -> EventListener {
             .key()
             .strip_prefix('F')
             .is_some_and(|number| number.parse::<u8>().is_ok());
-        if (is_function_key || !in_field) && pressed(&key_name(key)) {
+        if (is_function_key || !in_field) && !key.default_prevented() && pressed(&key_name(key)) {
             key.prevent_default();
         }
     })
@@ -253,9 +253,12 @@ pub fn is_in(event: &KeyboardEvent, selector: &str) -> bool {
     element.is_some_and(|element| element.matches(selector).unwrap_or(false))
 }
 
-/// Calls before the page is closed or loaded again.
-pub fn on_leave(leaves: Callback<()>) -> EventListener {
-    EventListener::new(&window(), "pagehide", move |_| leaves.emit(()))
+/// Calls before the page is loaded again, and when it is hidden: a phone may end it without another event.
+pub fn on_leave(leaves: &Callback<()>) -> [EventListener; 2] {
+    ["beforeunload", "visibilitychange"].map(|event| {
+        let leaves = leaves.clone();
+        EventListener::new(&window(), event, move |_| leaves.emit(()))
+    })
 }
 
 /// Calls when the size of the page changes.

@@ -23,6 +23,13 @@ fn each_shortcut_has_one_action_and_stands_in_the_help() {
 }
 
 #[test]
+fn an_added_crash_does_not_prevent_the_first_one() {
+    let mut model = preset("O5");
+    update(&mut model, Command::Act("add-crash"));
+    assert_eq!(view(&model).timeline.markers.len(), 2);
+}
+
+#[test]
 fn a_crash_is_added_at_the_play_head_or_after_the_first_step() {
     let mut model = open_at("");
     update(&mut model, Timeline::RemoveMarker(0));

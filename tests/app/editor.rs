@@ -19,6 +19,18 @@ fn mark(text: &str, selection: &Range<usize>) -> String {
     }
 }
 
+#[test]
+fn a_list_that_is_narrowed_letter_by_letter_equals_a_new_one() {
+    let text = crashpoint::scenarios::find("O5").expect("a preset").text;
+    let mut editor = Editor::default();
+    for (caret, _) in text.char_indices() {
+        let mut fresh = Editor::default();
+        fresh.typed(&text[..caret], caret, true);
+        editor.typed(&text[..caret], caret, true);
+        assert_eq!(editor.list, fresh.list, "{}", &text[..caret]);
+    }
+}
+
 /// The text after a key; nothing if the key does what it does in every field.
 fn press(editor: &mut Editor, key: &str, marked: &str) -> Option<String> {
     let (mut text, selection) = read(marked);

@@ -45,7 +45,7 @@ fn a_key_that_is_typed_right_before_a_reload_is_kept() {
         page.caret_after("  at 0s place(1001, 120").await;
         // In one script, so that no pause can come between the two.
         let script = "document.execCommand('insertText', false, '7');
-            dispatchEvent(new Event('pagehide'));
+            dispatchEvent(new Event('beforeunload'));
             return Promise.resolve().then(() => Object.values(localStorage).join());";
         let stored = page.run(script).await.to_string();
         assert!(stored.contains("place(1001, 1207)"), "{stored}");

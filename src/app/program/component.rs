@@ -1,7 +1,9 @@
 //! The scenario's text: a gutter of buttons, the highlighted text and, on top of it, a field to edit it.
 
 use crate::app::core::command::Command;
+use crate::app::core::keys;
 use crate::app::program::editor::{Editor, KeyEffect};
+use crate::app::program::keys::{EDITOR, EditorKey};
 use crate::app::program::typing::TextChange;
 use crate::app::program::view;
 use crate::language;
@@ -152,7 +154,9 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
         Callback::from(move |event: KeyboardEvent| {
             moved();
             // Alt+arrow has just moved a line: the caret follows it when it is drawn.
-            if !event.alt_key() && event.key() != "Alt" {
+            // A typed sign stays in its statement, and a message would end the pause before the run.
+            let is_typed = event.key().chars().count() == 1 || event.key() == "Backspace";
+            if !event.alt_key() && event.key() != "Alt" && !is_typed {
                 choose(browser::caret_line(&event));
             }
         })
@@ -166,11 +170,12 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
                 return;
             }
             let key = browser::key_name(&event);
-            if program.moves && matches!(key.as_str(), "Alt+ArrowUp" | "Alt+ArrowDown") {
+            let meaning = keys::meaning(EDITOR, &key);
+            if program.moves && matches!(meaning, Some(EditorKey::MoveUp | EditorKey::MoveDown)) {
                 event.prevent_default();
                 choose_statement(browser::caret_line(&event));
                 return ask.emit(Command::MoveStatement {
-                    up: key == "Alt+ArrowUp",
+                    up: meaning == Some(EditorKey::MoveUp),
                 });
             }
             let Some((text, selection)) = browser::field_text(&field) else {

@@ -36,6 +36,22 @@ pub enum KeyEffect {
     NextError,
 }
 
+impl SuggestionList {
+    /// The suggestions that are left after one more letter, without compiling the text again. None if that may miss some.
+    fn narrowed(mut self, text: &str, caret: usize) -> Option<Completions> {
+        if caret != self.typed.end + 1 || self.suggestions.len() == SUGGESTIONS_MAX {
+            return None;
+        }
+        let typed = text.get(self.typed.start..caret)?.to_lowercase();
+        self.suggestions
+            .retain(|offer| offer.text.to_lowercase().starts_with(&typed));
+        Some(Completions {
+            start: self.typed.start,
+            suggestions: self.suggestions,
+        })
+    }
+}
+
 impl Editor {
     /// Handles a key, given as "Ctrl+Space".
     pub fn press(&mut self, key: &str, text: &str, selection: Range<usize>) -> KeyEffect {
@@ -56,7 +72,9 @@ impl Editor {
                     return self.choose(chosen).map_or(KeyEffect::Default, KeyEffect::Change);
                 }
                 "Escape" => self.list = None,
-                _ if key.chars().count() == 1 || key == "Backspace" => return KeyEffect::Default,
+                _ if key.trim_start_matches("Shift+").chars().count() == 1 || key == "Backspace" => {
+                    return KeyEffect::Default;
+                }
                 _ => {
                     self.list = None;
                     return self.press(key, text, selection);
@@ -99,7 +117,12 @@ impl Editor {
             self.list = None;
             return;
         }
-        let found = language::completions(text, caret);
+        let narrowed = self
+            .list
+            .take()
+            .filter(|_| last.is_alphanumeric())
+            .and_then(|list| list.narrowed(text, caret));
+        let found = narrowed.unwrap_or_else(|| language::completions(text, caret));
         let typed = &text[found.start..caret];
         // A complete word needs no list: Enter begins the next line.
         let is_complete = found.suggestions.iter().any(|offer| *offer.text == *typed);

@@ -48,6 +48,6 @@ pub const CELL: &[KeyBinding<CellKey>] = {
     &[
         (&[("ArrowLeft", Previous), ("ArrowRight", Next)], texts::keys_cell),
         (&[("Enter", Put), ("Space", Put)], texts::keys_put),
-        (&[("Shift+Enter", Add)], texts::keys_add),
+        (&[("Shift+Enter", Add), ("Shift+Space", Add)], texts::keys_add),
     ]
 };

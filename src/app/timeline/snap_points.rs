@@ -49,12 +49,15 @@ pub fn of_instance(
 }
 
 fn crash_points(instance: InstanceId, trace: &Trace, columns: &TimelineColumns) -> Vec<SnapPoint> {
-    let own = trace.crash_points.iter().filter(|gap| gap.instance == instance);
-    let snap_point = |gap: &CrashPoint| SnapPoint {
-        location: FaultLocation::Point(gap.point.clone()),
-        also: gap.also(),
-        position: columns.gap(gap.after, gap.at),
-        line: gap.line,
+    let own = trace
+        .crash_points
+        .iter()
+        .filter(|crash_point| crash_point.instance == instance);
+    let snap_point = |crash_point: &CrashPoint| SnapPoint {
+        location: FaultLocation::Point(crash_point.point.clone()),
+        also: crash_point.also(),
+        position: columns.crash_point(crash_point.after, crash_point.at),
+        line: crash_point.line,
     };
     own.map(snap_point).collect()
 }

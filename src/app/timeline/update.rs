@@ -17,8 +17,8 @@ use crate::program::{
 use crate::simulation::FaultFilter;
 use crate::value::Name;
 
-/// Real time without a move after which a dragged marker rests.
-const REST_MS: u32 = 100;
+/// Real time without a move that counts as a pause in a drag.
+const PAUSE_MS: u32 = 100;
 
 /// Steps of the zoom; at 0 the run fits.
 const ZOOM_MIN: i32 = -2;
@@ -105,8 +105,8 @@ fn add_at(state: &State, session: &Session, lane: usize, point: usize) -> Vec<Co
     fault.map_or_else(Vec::new, |fault| add(session, fault))
 }
 
-/// Takes the free crash point that is nearest to the play head. At the end of the run a crash would change nothing, so it takes the
-/// first one after a step.
+/// Takes the free crash point that is nearest to the play head. At the end of the run it takes the first one after a step that
+/// follows the other faults: an earlier crash could prevent them.
 fn add_crash(session: &Session) -> Vec<Command> {
     let (loaded, run) = (&session.loaded, &session.loaded.run);
     let is_free = |point: &Point| {
@@ -115,13 +115,18 @@ fn add_crash(session: &Session) -> Vec<Command> {
             .iter()
             .all(|line| line.fault.location().point().as_ref() != Some(point))
     };
-    let free = run.trace.crash_points.iter().filter(|gap| is_free(&gap.point));
-    let nearest = free.min_by_key(|gap| match session.is_at_end() {
-        true => i32::from(gap.point.side == Side::Before),
-        false => (run.columns.gap(gap.after, gap.at) - session.head_position()).abs(),
+    let free = run
+        .trace
+        .crash_points
+        .iter()
+        .filter(|crash_point| is_free(&crash_point.point));
+    let last_fault = run.trace.struck.iter().flatten().max().copied();
+    let nearest = free.min_by_key(|crash_point| match session.is_at_end() {
+        true => 2 * i32::from(crash_point.after < last_fault) + i32::from(crash_point.point.side == Side::Before),
+        false => (run.columns.crash_point(crash_point.after, crash_point.at) - session.head_position()).abs(),
     });
-    nearest.map_or_else(Vec::new, |gap| {
-        add(session, Fault::Crash(gap.point.clone(), Some(RESTART_DEFAULT)))
+    nearest.map_or_else(Vec::new, |crash_point| {
+        add(session, Fault::Crash(crash_point.point.clone(), Some(RESTART_DEFAULT)))
     })
 }
 
@@ -265,10 +270,10 @@ pub fn click_gutter(state: &mut State, session: &Session, line: u32) -> Vec<Comm
             None => remove(state, session, marker),
         };
     }
-    let mut gaps = session.loaded.run.trace.crash_points.iter();
-    let happened = gaps
-        .find(|gap| gap.line == line && gap.point.side == Side::After)
-        .map(|gap| gap.point.clone());
+    let mut crash_points = session.loaded.run.trace.crash_points.iter();
+    let happened = crash_points
+        .find(|crash_point| crash_point.line == line && crash_point.point.side == Side::After)
+        .map(|crash_point| crash_point.point.clone());
     let point = happened.or_else(|| first_visit(session, line));
     point.map_or_else(Vec::new, |point| {
         add(session, Fault::Crash(point, Some(RESTART_DEFAULT)))
@@ -331,7 +336,7 @@ fn drag_to(state: &mut State, over: Option<InstanceId>, position: HalfColumns) -
     };
     let shown = drag.to(over, position, &state.previews);
     state.drag = Some(drag);
-    let show = |loaded| vec![Command::Preview(loaded), Command::Do(Effect::AwaitPause(REST_MS))];
+    let show = |loaded| vec![Command::Preview(loaded), Command::Do(Effect::AwaitPause(PAUSE_MS))];
     shown.map(show).unwrap_or_default()
 }
 

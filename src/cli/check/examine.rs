@@ -161,7 +161,11 @@ impl Examination<'_> {
         let events_max = events_with_fault(without.last.event_count());
         let mut sweep = CrashSweep::new(scenario, standing, events_max);
         sweep.advance(WORK_MAX);
-        let lines: BTreeMap<&Point, u32> = without.crash_points.iter().map(|gap| (&gap.point, gap.line)).collect();
+        let lines: BTreeMap<&Point, u32> = without
+            .crash_points
+            .iter()
+            .map(|crash_point| (&crash_point.point, crash_point.line))
+            .collect();
         // By promise, kind and step: the problem, and the number of further visits of the step.
         let mut groups: BTreeMap<FindingGroup, (usize, u32)> = BTreeMap::new();
         for swept in &sweep.points {

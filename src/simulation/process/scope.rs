@@ -106,6 +106,7 @@ impl Kernel<'_> {
         answer
     }
 
+    /// As `Program::service_of`, but without a search: the kernel asks at every step.
     pub(in crate::simulation) fn service_of(&self, instance: InstanceId) -> &Service {
         &self.program.services[usize::from(self.world.instance(instance).service)]
     }

@@ -61,18 +61,19 @@ impl Interruption {
     pub fn clause(&self, program: &Program, language: Language) -> String {
         let who = program.instance_name(self.who());
         let name = |step| step_name(program, self.who(), step);
-        let place = |gap: SurroundingSteps| match (gap.after.map(name), gap.before.map(name)) {
-            _ if let Some(step) = gap.during => texts::place_during(language, &name(step)),
+        let place = |steps_around: SurroundingSteps| match (steps_around.after.map(name), steps_around.before.map(name))
+        {
+            _ if let Some(step) = steps_around.during => texts::place_during(language, &name(step)),
             (Some(after), Some(before)) => texts::place_between(language, &after, &before),
             (Some(after), None) => texts::place_after(language, &after),
             (None, Some(before)) => texts::place_before(language, &before),
             (None, None) => String::new(),
         };
         let clause = match self {
-            Interruption::Crashed(_, gap) => texts::why_crashed(language, &place(*gap), &who),
-            Interruption::Stopped(_, gap) => texts::why_stopped(language, &place(*gap), &who),
-            Interruption::Killed(_, gap) => texts::why_killed(language, &place(*gap), &who),
-            Interruption::GaveUp(_, gap) => texts::why_gave_up(language, &place(*gap), &who),
+            Interruption::Crashed(_, steps_around) => texts::why_crashed(language, &place(*steps_around), &who),
+            Interruption::Stopped(_, steps_around) => texts::why_stopped(language, &place(*steps_around), &who),
+            Interruption::Killed(_, steps_around) => texts::why_killed(language, &place(*steps_around), &who),
+            Interruption::GaveUp(_, steps_around) => texts::why_gave_up(language, &place(*steps_around), &who),
             Interruption::Failed(_, step, failure) => {
                 // The last class says nothing, its detail does.
                 let error = match failure.class {
@@ -144,13 +145,13 @@ impl TraceQuery<'_> {
         let who = pass.instance;
         match pass.end {
             PassOutcome::ProcessEnded(end) => {
-                let gap = self.gap(step, end);
+                let steps_around = self.surrounding_steps(step, end);
                 let kind = match &self.event(end)?.kind {
                     crash if self.is_kill(crash) => Interruption::Killed,
                     EventKind::Crash { .. } => Interruption::Crashed,
                     _ => Interruption::Stopped,
                 };
-                Some((kind(who, gap), end))
+                Some((kind(who, steps_around), end))
             }
             PassOutcome::Failed(end) => {
                 let mut steps = pass
@@ -190,7 +191,7 @@ impl TraceQuery<'_> {
     }
 
     /// The steps around the end of a process, in the pass of `step`.
-    fn gap(&self, step: EventId, end: EventId) -> SurroundingSteps {
+    fn surrounding_steps(&self, step: EventId, end: EventId) -> SurroundingSteps {
         let pass = self.pass(step);
         let awaited = |id: &EventId| {
             // The result of an asynchronous publish comes beside the steps of the pass.
