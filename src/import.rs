@@ -151,6 +151,8 @@ pub enum GuessKind {
     NoteLeftOut,
     /// A branch that does not run; `party` is its title.
     BranchLeftOut,
+    /// A flow that begins inside such a branch.
+    RunsInAnyBranch,
     KnowsRepeats,
     /// A repository between a service and its database.
     Layer,

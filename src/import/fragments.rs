@@ -87,7 +87,7 @@ impl Fragments {
                 DiagramItemKind::Close => _ = open.pop(),
                 DiagramItemKind::Message(message) => {
                     if let Some(own) = open.last().and_then(|index| all.get_mut(index)?.branches.last_mut()) {
-                        own.fails |= dictionary.all(&message.text).has(Meaning::Fail);
+                        own.fails |= reports_error(dictionary, &message.text);
                     }
                     let branches = open.iter().rev().take(8).copied().collect::<Vec<_>>();
                     for index in branches {
@@ -232,6 +232,16 @@ impl Fragments {
         self.open.clear();
         self.sync(pass, steps, 0);
     }
+}
+
+/// `paid/failed` and `200 or error` leave the result open.
+fn reports_error(dictionary: &Dictionary, text: &str) -> bool {
+    let first = dictionary.words(text).into_iter().find(|word| word.is(Meaning::Fail));
+    first.is_some_and(|word| {
+        !["/", " or"]
+            .iter()
+            .any(|sign| text[..word.at].trim_end().ends_with(sign))
+    })
 }
 
 impl Fragment {

@@ -283,6 +283,9 @@ impl<'d> Walk<'d> {
             }
             Some(known) => Some(known),
             None => {
+                if parent.is_none() && self.fragments.is_left_out() {
+                    self.guess(GuessKind::RunsInAnyBranch, party);
+                }
                 let is_delivered = matches!(start, PassStart::Receive(_));
                 self.outline.passes.push(Pass {
                     is_idempotent: is_delivered && std::mem::take(&mut self.is_idempotent[party]),

@@ -57,7 +57,7 @@ const VERBS: [Meaning; 9] = [
 /// Reads a text that is said to a database: several statements can stand in one arrow.
 pub(super) fn statements(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
     let mut said = Vec::new();
-    let listed = listed_rows(dictionary, text);
+    let listed = listed_rows(dictionary, text).or_else(|| with_outbox_row(dictionary, text));
     for part in listed.as_deref().unwrap_or(text).split(';') {
         match sql::read(dictionary, part) {
             Some(found) => said.extend(found),
@@ -66,6 +66,17 @@ pub(super) fn statements(dictionary: &Dictionary, text: &str) -> Vec<SaidStateme
     }
     said.dedup_by(|one, other| one == other && matches!(one, SaidStatement::Begin | SaidStatement::Commit));
     said
+}
+
+/// Gives the second row of `UPDATE product + outbox row` a verb.
+fn with_outbox_row(dictionary: &Dictionary, text: &str) -> Option<String> {
+    let (sql, row) = text
+        .rsplit_once(" + ")
+        .filter(|(sql, row)| has_sql(sql) && !has_sql(row))?;
+    dictionary
+        .all(row)
+        .has(Meaning::Outbox)
+        .then(|| format!("{sql}; save {row}"))
 }
 
 /// Gives each row of `one transaction: order, payment, outbox` a verb.
@@ -271,8 +282,9 @@ fn quoted_name(text: &str) -> Option<&str> {
         .nth(1)
         .filter(|name| !name.is_empty() && !name.contains(' '));
     let names = text.split(|c: char| !c.is_alphanumeric() && c != '_');
-    // `event_id` and a name with a value are columns; `IN_PROGRESS` is a status.
-    let names = names.filter(|name| !name.ends_with("_id") && name.contains(char::is_lowercase));
+    // `event_id`, `sent_at` and a name with a value are columns; `IN_PROGRESS` is a status.
+    let names =
+        names.filter(|name| !name.ends_with("_id") && !name.ends_with("_at") && name.contains(char::is_lowercase));
     let has_value = |name: &str| {
         text.split_once(name)
             .is_some_and(|(_, rest)| rest.trim_start().starts_with([':', '=']))

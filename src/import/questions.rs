@@ -98,11 +98,7 @@ impl QuestionKind {
             }
             QuestionKind::Restarted if works => match own.start {
                 // The next run of a job continues what is left.
-                PassStart::Every
-                    if has_new(outline, pass) && !has(|act| matches!(act, Act::Update(..) | Act::Delete(_))) =>
-                {
-                    &[SentOnce, SentUntilAnswered]
-                }
+                PassStart::Every if !finds_its_work_again(outline, pass) => &[SentOnce, SentUntilAnswered],
                 PassStart::Every => &[SentUntilAnswered, SentOnce],
                 PassStart::Request(_) if own.is_resumed => &[SentUntilAnswered, SentOnce],
                 _ => &[],
@@ -266,14 +262,21 @@ impl AnswerKind {
     }
 }
 
-/// A pass does something that counts each time.
-fn has_new(outline: &Outline, pass: usize) -> bool {
+/// A job does nothing that counts each time, or it marks its work as done only afterwards.
+fn finds_its_work_again(outline: &Outline, pass: usize) -> bool {
     let is_new = |act: &Act| match act {
         Act::Insert(table, _) => !outline.tables[*table].is_keyed,
         Act::CallOutside(_) | Act::Publish(_) | Act::Call(_) => true,
         _ => false,
     };
-    outline.passes[pass].steps.iter().any(|step| is_new(&step.act))
+    let steps = &outline.passes[pass].steps;
+    let mark = steps
+        .iter()
+        .position(|step| matches!(step.act, Act::Update(..) | Act::Delete(_)));
+    steps
+        .iter()
+        .position(|step| is_new(&step.act))
+        .is_none_or(|effect| Some(effect) < mark)
 }
 
 /// Inserts a step. It has the line of its neighbour.

@@ -74,7 +74,8 @@ pub(super) fn readings(diagram: &Diagram, outline: &Outline, answers: &[u32], hi
 /// None where the step of the sender says it.
 fn of_start<'o>(outline: &'o Outline, pass: &Pass) -> Option<(ReadingText, &'o str)> {
     Some(match pass.start {
-        PassStart::Request(_) | PassStart::Every => (texts::reading_request, &outline.parties[pass.party].label),
+        PassStart::Every => (texts::reading_job, &outline.parties[pass.party].label),
+        PassStart::Request(_) => (texts::reading_request, &outline.parties[pass.party].label),
         PassStart::Poll(table) => (texts::reading_poll, &outline.tables[table].name),
         PassStart::Follow(table) => (texts::reading_follow, &outline.tables[table].name),
         PassStart::Receive(queue) if outline.queues[queue].kind == QueueKind::Memory => return None,

@@ -104,6 +104,7 @@ impl ImportGuess {
             GuessKind::ArrowLeftOut => texts::guess_arrow_left_out,
             GuessKind::NoteLeftOut => texts::guess_note_left_out,
             GuessKind::BranchLeftOut => texts::guess_branch_left_out,
+            GuessKind::RunsInAnyBranch => texts::guess_runs_in_any_branch,
             GuessKind::OutboxUnread => texts::guess_outbox_unread,
             GuessKind::Table => texts::guess_table,
             GuessKind::BrokenWithoutCrash => texts::guess_broken_without_crash,

@@ -130,7 +130,10 @@ Shop->>Shop: think
 Shop->>Kafka: publish OrderPlaced";
     let import = import(&diagrams(text)[0].read(), &ImportAnswers::new());
     let expected = [
-        (2, "starts Shop, once"),
+        (
+            2,
+            "starts Shop, once; a crash before the flow stores or sends anything is no loss",
+        ),
         (3, "adds a row to orders; a repeat adds another one"),
         (4, "an answer to Shop; it changes nothing"),
         (5, "this note is not used"),

@@ -75,7 +75,13 @@ impl Walk<'_> {
             && self.stacks[from].is_empty()
             && (is_plain || self.outline.queues.iter().any(|queue| queue.owner == to))
             && !said.has(Meaning::Outbox);
-        if fetches || said.has(Meaning::Receive) && !said.has(Meaning::Publish) {
+        // `consume Accepted(push)` sends nothing.
+        let action = names::said_beside_event(self.dictionary, &phrases::without_brackets(text).0);
+        if fetches
+            || [said, action]
+                .iter()
+                .any(|said| said.has(Meaning::Receive) && !said.has(Meaning::Publish))
+        {
             return self.deliver(to, from, text, QueueKind::Stored);
         }
         // Redis holds locks and counters beside its jobs.
@@ -145,7 +151,9 @@ impl Walk<'_> {
     pub(super) fn deliver(&mut self, from: usize, to: usize, text: &str, kind: QueueKind) {
         self.outline.parties[to].acks_on_receipt |= self.dictionary.all(text).affirms(Meaning::AutoAck);
         let event = names::event(self.dictionary, text);
-        let queue = self.outline.queue(self.brokers[from], &event, kind, true);
+        // No arrow has published a web hook in other words, so one with a name of its own is a new event.
+        let is_new_hook = kind == QueueKind::Requests && event.contains('.');
+        let queue = self.outline.queue(self.brokers[from], &event, kind, !is_new_hook);
         let parent = self.outline.queues[queue].sent_by;
         self.begin(to, PassStart::Receive(queue), parent);
     }

@@ -1,6 +1,6 @@
 //! Reads the arrows to and from databases.
 
-use super::{Act, GuessKind, Meanings, OutlineStep, Pass, PassStart, Walk};
+use super::{Act, GuessKind, Meanings, OutlineStep, PartyRole, Pass, PassStart, Walk};
 use crate::import::outline::OutlineTable;
 use crate::import::phrases::{self, SaidStatement, SaidTable};
 use crate::import::words::Meaning;
@@ -10,7 +10,10 @@ impl Walk<'_> {
         self.speakers[database] = Some(from);
         let committed = self.committed_rows(from, database, text);
         let is_commit = committed.is_some();
-        let statements = committed.unwrap_or_else(|| phrases::statements(self.dictionary, text));
+        let mut statements = committed.unwrap_or_else(|| phrases::statements(self.dictionary, text));
+        if !phrases::has_sql(text) {
+            self.use_drawn_inbox(database, &mut statements);
+        }
         match statements.first() {
             Some(SaidStatement::Amount(_)) if said.affirms(Meaning::Seen) => self.knows_repeats(from),
             Some(SaidStatement::Read(table)) => self.begin_poll(from, database, table, text, said),
@@ -58,6 +61,19 @@ impl Walk<'_> {
         }
         if is_together {
             self.end_transactions(|depth| depth == usize::MAX);
+        }
+    }
+
+    /// A participant with the name of an inbox is one table, whatever plain words call its rows.
+    fn use_drawn_inbox(&self, database: usize, statements: &mut [SaidStatement]) {
+        let party = &self.outline.parties[database];
+        if party.role != PartyRole::Database || !self.opens_with(&party.label, &[Meaning::Seen]) {
+            return;
+        }
+        for statement in statements {
+            if let SaidStatement::Read(table) | SaidStatement::Insert(table) = statement {
+                table.is_inbox = true;
+            }
         }
     }
 
