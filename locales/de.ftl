@@ -823,6 +823,7 @@ why = Warum
 findings = Befunde
 in-production = Was im Betrieb zu sehen ist
 program-has-errors = Das Programm hat Fehler. Gezeigt wird die letzte gültige Fassung.
+program-has-not-run = Das Programm hat Fehler und kann deshalb nicht laufen.
 same-crash = Gleicher Absturz, anderer Entwurf
 other-designs = Andere Entwürfe für dasselbe Problem
 heading-survives = Warum es hält

@@ -850,6 +850,7 @@ why = Why
 findings = Findings
 in-production = What you see in production
 program-has-errors = The program has errors. You see the result of the last valid version.
+program-has-not-run = The program has errors, so it cannot run.
 same-crash = Same crash, other design
 other-designs = Other designs of the same problem
 heading-survives = Why it survives

@@ -24,6 +24,18 @@
     return allowed.includes(value) ? value : null;
   };
 
+  // A reload opens the address that it began with. The app writes the last typed keys into the address only after that.
+  if (parent === window) {
+    try {
+      const last = sessionStorage.getItem('crashpoint.address');
+      sessionStorage.removeItem('crashpoint.address');
+      if (last && performance.getEntriesByType('navigation')[0].type === 'reload') history.replaceState(null, '', last);
+      addEventListener('pagehide', () => sessionStorage.setItem('crashpoint.address', location.href));
+    } catch {
+      // Storage is blocked: the address stays.
+    }
+  }
+
   const query = new URLSearchParams(location.search);
   const asked = (name, allowed) => allowed.find((value) => value === query.get(name));
   const themes = ['light', 'dark'];

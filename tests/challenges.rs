@@ -24,8 +24,8 @@ fn opened_with(id: &str, bests: &[(&str, u32)]) -> Model {
         first_drag_done: true,
         bests: bests.iter().map(|(id, best)| ((*id).to_owned(), *best)).collect(),
     };
-    let (mut model, _) = open(&start);
-    let effects = update(&mut model, Command::Open(Opening::Preset(id.into())));
+    let (mut model, mut effects) = open(&start);
+    effects.extend(update(&mut model, Command::Open(Opening::Preset(id.into()))));
     finish(&mut model, effects);
     model
 }

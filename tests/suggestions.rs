@@ -186,6 +186,22 @@ promise one b.placed for each shop.orders matching effect.id = cause.id
     assert_eq!(broken[0].correction, None);
 }
 
+#[test]
+fn swapped_arguments_are_not_hidden_by_another_key() {
+    let text = "\
+scenario swapped
+database shop
+  table orders (id int primary key, total int not null)
+outside bank (order_id int, amount int)
+service Shop on shop
+  at 0s
+    insert into orders (id, total) values (1001, 120)
+    call bank (order_id = 120, amount = 1001)
+promise one bank for each shop.orders matching effect.order_id = cause.id
+";
+    assert_eq!(broken_without_fault(text)[0].correction, None);
+}
+
 /// The worst verdict of a crash, under the promises that are suggested for these services.
 fn worst_with_suggestions(services: &str) -> &'static str {
     let bare = format!(

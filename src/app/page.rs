@@ -13,7 +13,7 @@ use crate::app::library::component::{Header, Notices};
 use crate::app::result::component::Verdict;
 use crate::app::sharing;
 use crate::app::timeline::component::{FaultTools, Faults, Timeline};
-use crate::app::{self, Message, Model, Redraw, View, actions, own, playback, timeline};
+use crate::app::{self, Message, Model, Redraw, View, actions, own, playback, program, timeline};
 use crate::texts;
 use crate::ui::browser;
 use features::Senders;
@@ -244,6 +244,7 @@ impl Page {
             Effect::NextSliceSoon => self.slice = Some(self.send_after(0, Message::NextSlice)),
             Effect::FocusNextPart { backwards } => browser::focus_next_part(backwards),
             Effect::Search(command) => self.search.run_command(command, &self.send.fault_search),
+            Effect::ShowChangedLines => program::component::show_changed_lines(&self.send.ask),
             Effect::PutCaret(line) => browser::put_caret(line),
             Effect::FocusMarker(marker) => timeline::component::focus_marker(marker),
             Effect::FocusCell { lane, point } => timeline::component::focus_cell(lane, point),

@@ -322,6 +322,10 @@ pub fn reveal_line(panel: &NodeRef, line: u32) {
     reveal_within(panel, &format!("[data-line='{line}']"));
 }
 
+pub fn is_shown(selector: &str) -> bool {
+    matches!(document().query_selector(selector), Ok(Some(element)) if element.client_width() > 0)
+}
+
 /// Scrolls the element that a selector names into view within its panel.
 pub fn reveal_within(panel: &NodeRef, selector: &str) {
     let Some(panel) = panel.cast::<Element>() else {

@@ -10,6 +10,11 @@ use crate::expression::Expr;
 use crate::fact::EventId;
 use crate::program::{CAUSE, EFFECT, EffectCount, FindingKind, PromiseKind, Relation, RowSet};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
+
+/// Causes with more than this number of the same effects share one list and one finding. In a run without an end, thousands of
+/// causes can each match thousands of effects.
+const UNSHARED_MAX: usize = 16;
 
 pub(super) fn judge(
     context: &CheckContext<'_>,
@@ -54,8 +59,8 @@ pub(super) fn first_effects(
     let matched = causes.iter().zip(&pairs.effects);
     matched
         .map(|(cause, matched)| {
-            let matched = matched.iter().filter_map(|effect| effects.get(*effect));
-            (cause.since(), matched.map(SetItem::since).min())
+            let first = matched.first().and_then(|effect| effects.get(*effect));
+            (cause.since(), first.map(SetItem::since))
         })
         .collect()
 }
@@ -78,7 +83,7 @@ pub(super) fn ambiguous_causes(context: &CheckContext<'_>, promise: &PromiseKind
     };
     let causes = merge_equal(items_ever(context, cause));
     let pairs = MatchedPairs::find(context, &causes, &items_ever(context, effect), matching);
-    let matches: usize = pairs.effects.iter().map(Vec::len).sum();
+    let matches: usize = pairs.effects.iter().map(|matched| matched.len()).sum();
     (matches > pairs.causes.len()).then_some(cause.relation)
 }
 
@@ -93,7 +98,9 @@ pub(super) fn count(context: &CheckContext<'_>, effect: &RowSet, cause: &RowSet)
 /// Matching causes and effects, by their index.
 struct MatchedPairs {
     /// The effects of each cause, in the order of their first versions.
-    effects: Vec<Vec<usize>>,
+    effects: Vec<Rc<[usize]>>,
+    /// Causes that share the effects of an earlier one, ascending.
+    repeated: Vec<usize>,
     /// The earliest cause of each effect.
     causes: BTreeMap<usize, EarliestCause>,
 }
@@ -120,11 +127,33 @@ impl MatchedPairs {
         let join = Join::new(Some(matching), CAUSE, EFFECT, context.evidence.now(), rows.collect());
         let mut pairs = MatchedPairs {
             effects: Vec::with_capacity(causes.len()),
+            repeated: Vec::new(),
             causes: BTreeMap::new(),
         };
+        let read = |item: &SetItem| {
+            item.versions
+                .iter()
+                .flat_map(|(row, _)| join.values_read(row))
+                .collect::<Vec<_>>()
+        };
+        let mut shared: BTreeMap<Vec<_>, usize> = BTreeMap::new();
         for (cause, item) in causes.iter().enumerate() {
+            let is_earlier = |first: &&usize| {
+                causes[**first]
+                    .versions
+                    .iter()
+                    .zip(&item.versions)
+                    .all(|(one, other)| one.1 <= other.1)
+            };
+            if !shared.is_empty()
+                && let Some(first) = shared.get(&read(item)).filter(is_earlier)
+            {
+                pairs.effects.push(pairs.effects[*first].clone());
+                pairs.repeated.push(cause);
+                continue;
+            }
             let mut matched: BTreeMap<usize, (FactTime, FactTime)> = BTreeMap::new();
-            for (row, committed) in &item.versions {
+            for (row, committed) in join.distinct(item) {
                 let partners = join.partners(row).into_iter();
                 for (effect, made) in partners.filter_map(|partner| versions.get(partner).copied()) {
                     matched
@@ -132,6 +161,9 @@ impl MatchedPairs {
                         .and_modify(|first| *first = (first.0.min(*committed), first.1.min(made)))
                         .or_insert((*committed, made));
                 }
+            }
+            if matched.len() > UNSHARED_MAX {
+                shared.insert(read(item), cause);
             }
             pairs.effects.push(matched.keys().copied().collect());
             for (effect, (committed, made)) in matched {
@@ -195,8 +227,8 @@ impl EachCheck<'_> {
 
     fn duplicates(&self) -> Vec<Violation> {
         let mut violations = Vec::new();
-        for (cause, matched) in self.causes.iter().zip(&self.pairs.effects) {
-            if matched.len() < 2 {
+        for (index, (cause, matched)) in self.causes.iter().zip(&self.pairs.effects).enumerate() {
+            if matched.len() < 2 || self.pairs.repeated.binary_search(&index).is_ok() {
                 continue;
             }
             let effects: Vec<&SetItem> = matched.iter().filter_map(|effect| self.effects.get(*effect)).collect();

@@ -5,10 +5,11 @@
 //! candidate, so an index saves time but never changes the result.
 
 use super::evidence::PromiseRows;
+use super::items::{FactTime, SetItem};
 use crate::expression::{Expr, Function, Operator, Slot, evaluate, is_true};
 use crate::sorting::Sorting;
 use crate::value::{Millis, Row, Value};
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Index of the right rows of a condition.
 pub(super) struct Join<'a> {
@@ -26,6 +27,8 @@ struct JoinAlternative<'a> {
     left_keys: Vec<&'a Expr>,
     /// Its other conditions that depend on the left row only.
     left_filters: Vec<&'a Expr>,
+    /// No other condition depends on both rows.
+    is_indexed: bool,
     /// Positions of the right rows by the values of the equalities' other sides.
     index: BTreeMap<Vec<Value>, Vec<usize>>,
 }
@@ -72,6 +75,30 @@ impl<'a> Join<'a> {
         found
     }
 
+    /// Returns all that the condition reads of a left row. Rows with equal values have the same partners.
+    pub fn values_read(&self, row: &Row) -> Vec<Option<Value>> {
+        if self.alternatives.iter().any(|alternative| !alternative.is_indexed) {
+            return vec![Some(Value::Row(row.clone()))];
+        }
+        let scope = self.scope(self.left, row);
+        let read = self
+            .alternatives
+            .iter()
+            .flat_map(|own| own.left_keys.iter().chain(&own.left_filters));
+        read.map(|expr| evaluate(expr, &scope).ok()).collect()
+    }
+
+    /// Returns the earliest of the versions of a left row that have the same partners. A run without an end makes thousands.
+    pub fn distinct<'i>(&self, item: &'i SetItem) -> Vec<&'i (Row, FactTime)> {
+        let mut versions: Vec<_> = item.versions.iter().collect();
+        if versions.len() > 1 {
+            let mut seen = BTreeSet::new();
+            versions.arrange_by_key(|(_, time)| *time);
+            versions.retain(|(row, _)| seen.insert(self.values_read(row)));
+        }
+        versions
+    }
+
     fn matches(&self, scope: &PromiseRows<'_>, candidate: usize) -> bool {
         let Some(row) = self.rows.get(candidate) else {
             return false;
@@ -88,6 +115,7 @@ impl<'a> Join<'a> {
     fn alternative(&self, conjuncts: &[&'a Expr]) -> JoinAlternative<'a> {
         let (mut left_keys, mut right_keys) = (Vec::new(), Vec::new());
         let (mut left_filters, mut right_filters) = (Vec::new(), Vec::new());
+        let mut is_indexed = true;
         for conjunct in conjuncts {
             if let Some((left, right)) = self.equality(conjunct) {
                 left_keys.push(left);
@@ -96,6 +124,8 @@ impl<'a> Join<'a> {
                 left_filters.push(*conjunct);
             } else if depends_only_on(conjunct, self.right) {
                 right_filters.push(*conjunct);
+            } else {
+                is_indexed = false;
             }
         }
         let mut index: BTreeMap<Vec<Value>, Vec<usize>> = BTreeMap::new();
@@ -110,6 +140,7 @@ impl<'a> Join<'a> {
         JoinAlternative {
             left_keys,
             left_filters,
+            is_indexed,
             index,
         }
     }

@@ -30,7 +30,11 @@ impl<'a> PastHolders<'a> {
     /// Adds the events and messages of all rows and messages that held the cause.
     pub fn add_to(&self, cause: &SetItem, facts: &mut Vec<EventId>, held_by: &mut Vec<(u16, u64)>) {
         for holder in &self.0 {
-            let partners = cause.versions.iter().flat_map(|(row, _)| holder.join.partners(row));
+            let partners = holder
+                .join
+                .distinct(cause)
+                .into_iter()
+                .flat_map(|(row, _)| holder.join.partners(row));
             for identity in partners.filter_map(|partner| holder.identities.get(partner)) {
                 facts.extend(
                     holder

@@ -96,3 +96,48 @@ crash after Greeter#777.publish-greetings.1 restart 5s
     assert_eq!(greeters[20].more, "… and 979 more");
     assert_eq!(timeline.markers.len(), 1);
 }
+
+#[test]
+fn many_causes_with_the_same_many_effects_are_one_finding() {
+    let model = text(
+        "\
+scenario repeats
+outside bank (id int, paid timestamptz)
+outside mail (id int)
+service Worker
+  at 0s
+    repeat 200 times
+      call bank (id = 7, paid = now())
+      call mail (id = 7)
+promise one mail for each bank matching effect.id = cause.id
+",
+    );
+    let kinds: Vec<_> = model
+        .session
+        .loaded
+        .run
+        .findings()
+        .iter()
+        .map(|finding| finding.kind)
+        .collect();
+    assert_eq!(kinds, [FindingKind::Duplicate]);
+}
+
+/// Comparing each of the equal calls with each mail would take hours.
+#[test]
+fn a_worker_that_repeats_two_calls_for_ever_gets_its_verdict() {
+    let mut model = text(
+        "\
+scenario repeats
+outside bank (id int)
+outside mail (id int)
+service Worker
+  every 10s
+    call bank (id = 7)
+    call mail (id = 7)
+promise one mail for each bank matching effect.id = cause.id
+",
+    );
+    finish(&mut model);
+    assert_eq!(verdict(&model), Verdict::Broken(FindingKind::Duplicate));
+}

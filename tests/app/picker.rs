@@ -136,3 +136,9 @@ fn the_picker_filters_by_pattern_system_and_verdict() {
     assert_eq!((all, healthy), (2, 1));
     assert_eq!(ids("outbox", "Oban", None), [""; 0]);
 }
+
+#[test]
+fn an_exact_title_comes_before_one_with_the_same_words() {
+    let best = &search(&["publish, then save"])[0][0];
+    assert_eq!(view(&preset(best)).header.title, "Publish, then save");
+}

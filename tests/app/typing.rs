@@ -47,3 +47,32 @@ proptest! {
         prop_assert_eq!(lines(&shown), lines(&view(&model)));
     }
 }
+
+#[test]
+fn a_text_that_opens_with_errors_has_its_title_and_no_verdict() {
+    let mut model = open_at("");
+    let text = format!("{}prom\n", model.session.text);
+    let link = address(&update(&mut model, Command::EditText(text.into())));
+    let reloaded = view(&open_at(&link));
+    assert_eq!(reloaded.title(), "Unknown: Save, then publish – Crashpoint");
+    assert_eq!(reloaded.verdict.sentence, "The program has errors, so it cannot run.");
+}
+
+#[test]
+fn no_dialog_covers_the_question_about_replacing_a_text_with_errors() {
+    let mut model = open_at("");
+    update(&mut model, Command::Type("broken".into()));
+    update(&mut model, Command::Act("find"));
+    update(&mut model, Command::Open(Opening::Preset("O5".into())));
+    assert_eq!((view(&model).overlay, view(&model).notices.len()), (None, 1));
+}
+
+#[test]
+fn a_failed_insert_is_named_where_a_promise_has_nothing_to_check() {
+    let own = open_at("")
+        .session
+        .text
+        .replace("place(1001, 120)", "place(1001, null)");
+    let findings = view(&text(&own)).findings;
+    assert!(findings.notes[0].text.contains("null"), "{:?}", findings.notes);
+}

@@ -43,12 +43,19 @@ fn a_key_that_is_typed_right_before_a_reload_is_kept() {
     with_page(async |page| {
         page.open("").await;
         page.caret_after("  at 0s place(1001, 120").await;
-        // In one script, so that no pause can come between the two.
-        let script = "document.execCommand('insertText', false, '7');
-            dispatchEvent(new Event('beforeunload'));
-            return Promise.resolve().then(() => Object.values(localStorage).join());";
-        let stored = page.run(script).await.to_string();
-        assert!(stored.contains("place(1001, 1207)"), "{stored}");
+        // The pause after the key never comes.
+        page.run(
+            "const later = setTimeout;
+             window.setTimeout = (work, time) => (time > 0 && time < 1000 ? 0 : later(work, time));
+             document.execCommand('insertText', false, '7');",
+        )
+        .await;
+        page.wait_until("document.querySelector('.program-typing') !== null")
+            .await;
+        page.client.refresh().await.expect("the page to load again");
+        page.wait_until(&format!("{TEXT}.includes('place(1001, 1207)')")).await;
+        page.becomes("Object.values(localStorage).join().includes('place(1001, 1207)')", true)
+            .await;
     });
 }
 

@@ -148,6 +148,8 @@ pub enum Effect {
     Reveal(i32),
     /// Put the caret of the program's field at the beginning of a line (from 1), if the field has the focus.
     PutCaret(u32),
+    /// On a narrow page, open the tab of the program at the lines that have changed.
+    ShowChangedLines,
     /// Say this in the polite live region.
     Announce(String),
     Search(WorkerCommand),

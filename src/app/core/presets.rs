@@ -57,6 +57,13 @@ impl PresetSummary {
         crate::language::parse(text).map_or_else(|_| PresetSummary::default(), PresetSummary::by)
     }
 
+    /// Reads only the first block, with title and description: the rest may have errors.
+    pub fn of_head(text: &str) -> PresetSummary {
+        let mut breaks = text.match_indices('\n').map(|(at, _)| at);
+        let end = breaks.find(|at| !text[at + 1..].starts_with(' '));
+        PresetSummary::of(&text[..end.unwrap_or(text.len())])
+    }
+
     fn by(scenario: Scenario) -> PresetSummary {
         let mut faults: Vec<FaultKind> = scenario.faults.iter().map(|line| line.fault.kind()).collect();
         faults.arrange();

@@ -14,7 +14,8 @@ use words::{is_filler, stems, synonyms};
 /// The texts of scenarios, by word.
 #[derive(Debug, Default, PartialEq)]
 pub struct SearchIndex {
-    ids: Vec<String>,
+    /// Id and title of each entry, in lower case.
+    names: Vec<[String; 2]>,
     words: BTreeMap<String, Weights>,
     /// By group of synonyms.
     meanings: BTreeMap<usize, Weights>,
@@ -40,7 +41,7 @@ impl SearchIndex {
     pub fn of<'a>(entries: impl IntoIterator<Item = &'a PresetEntry>) -> SearchIndex {
         let mut index = SearchIndex::default();
         for (at, entry) in entries.into_iter().enumerate() {
-            index.ids.push(entry.id.to_lowercase());
+            index.names.push([entry.id.to_lowercase(), entry.title.to_lowercase()]);
             index.add(at, &entry.search.names, NAMES);
             index.add(at, &entry.search.facts, FACTS);
             index.add(at, &entry.search.about, ABOUT);
@@ -58,13 +59,17 @@ impl SearchIndex {
         }
     }
 
-    /// Returns the places of the matching entries, best first. The one whose id was typed comes first.
+    /// Returns the places of the matching entries, best first. The one whose id or title was typed comes first.
     pub fn rank(&self, question: &str) -> Vec<usize> {
         let mut scores = self.scores(&stems(question));
         let best = scores.values().copied().fold(0.0, f64::max);
         scores.retain(|_, score| *score >= best * WEAKEST);
         let typed = question.trim().to_lowercase();
-        if let Some(at) = self.ids.iter().position(|id| !id.is_empty() && *id == typed) {
+        if let Some(at) = self
+            .names
+            .iter()
+            .position(|names| !typed.is_empty() && names.contains(&typed))
+        {
             scores.insert(at, f64::INFINITY);
         }
         let mut ranked: Vec<(usize, f64)> = scores.into_iter().collect();
@@ -115,7 +120,7 @@ impl SearchIndex {
         for (at, weight) in found.flatten() {
             keep_best(&mut entries, *at, *weight);
         }
-        let rarity = (1.0 + self.ids.len() as f64 / entries.len() as f64).ln();
+        let rarity = (1.0 + self.names.len() as f64 / entries.len() as f64).ln();
         for (at, weight) in entries {
             keep_best(matches, at, weight * factor * rarity);
         }

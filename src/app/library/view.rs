@@ -59,7 +59,10 @@ pub fn header(context: &ViewContext<'_>) -> Header {
     let session = context.session;
     let scenario = &session.loaded.scenario;
     let text = |texts| in_language(texts, session.language).map_or_else(String::new, |text| text.to_string());
-    let title = text(&scenario.title);
+    let summary = session
+        .has_never_run()
+        .then(|| presets::PresetSummary::of_head(&session.text));
+    let title = text(summary.as_ref().map_or(&scenario.title, |summary| &summary.title));
     Header {
         id: scenario.id.clone(),
         title: if title.is_empty() {

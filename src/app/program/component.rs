@@ -21,6 +21,14 @@ mod errors;
 mod gutter;
 mod suggestions;
 
+/// A wide page always shows the program, and has no tab for it.
+pub fn show_changed_lines(ask: &Callback<Command>) {
+    if browser::is_shown(".tab-program") {
+        ask.emit(Command::SelectTab(view::TAB));
+        browser::after(0, || browser::scroll_to(".code-new")).forget();
+    }
+}
+
 #[derive(PartialEq, Properties)]
 pub struct ProgramProps {
     pub language: Language,
@@ -85,6 +93,12 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
             }
         }
     };
+    let (edited, reveal) = (field.clone(), moved.clone());
+    use_effect_with(program.diagnostics.clone(), move |errors| {
+        if !errors.is_empty() && browser::focused() == edited.cast() {
+            reveal();
+        }
+    });
     let change = {
         let field = field.clone();
         move |change: &TextChange| {

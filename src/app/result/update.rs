@@ -3,7 +3,7 @@
 use super::advice::{AdviceState, Offer};
 use super::alternatives::AlternativesState;
 use super::repairs::RepairState;
-use crate::app::core::command::Command;
+use crate::app::core::command::{Command, Effect};
 use crate::app::core::line_difference::lines_missing_in;
 use crate::app::core::session::Session;
 use crate::app::core::values::LineMark;
@@ -90,7 +90,8 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
                 return Vec::new();
             };
             state.changed = (text.clone(), lines_missing_in(&session.text, &text));
-            vec![Command::Edit(text)]
+            let shown = (offer != Offer::HitWeakPlace).then_some(Command::Do(Effect::ShowChangedLines));
+            [Command::Edit(text)].into_iter().chain(shown).collect()
         }
     }
 }

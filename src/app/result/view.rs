@@ -8,6 +8,7 @@ use crate::app::run_view::event_lines::{EventLine, event_line};
 use crate::describe;
 use crate::program::{Fault, FindingKind, Relation};
 use crate::simulation::trace::Ended;
+use crate::simulation::trace::EventKind;
 use crate::texts::{self, Language, duration, grouped};
 use crate::value::Duration;
 use crate::verdict::{self, Note, Verdict};
@@ -104,7 +105,7 @@ pub struct FindingView {
 const FINDINGS_SHOWN: usize = 24;
 
 pub fn verdict(context: &ViewContext<'_>) -> VerdictView {
-    let verdict = context.run.verdict();
+    let verdict = shown_verdict(context);
     VerdictView {
         verdict,
         symbol: verdict.symbol(),
@@ -115,7 +116,7 @@ pub fn verdict(context: &ViewContext<'_>) -> VerdictView {
             .assessment
             .numbers(&context.loaded.scenario, context.language),
         ended: ended(context),
-        outdated: context.session.is_outdated(),
+        outdated: context.session.is_outdated() && !context.session.has_never_run(),
     }
 }
 
@@ -145,14 +146,24 @@ fn survived(context: &ViewContext<'_>) -> SurvivedView {
     }
 }
 
+fn shown_verdict(context: &ViewContext<'_>) -> Verdict {
+    match context.session.has_never_run() {
+        true => Verdict::Unknown,
+        false => context.run.verdict(),
+    }
+}
+
 fn sentence(context: &ViewContext<'_>) -> String {
+    if context.session.has_never_run() {
+        return texts::program_has_not_run(context.language).to_owned();
+    }
     let assessment = &context.run.assessment;
     assessment.sentence(&context.loaded.scenario, &context.faults, context.language)
 }
 
 /// "Lost. Order 1001 …", with the reason.
 pub fn announcement(context: &ViewContext<'_>) -> String {
-    let word = context.run.verdict().word(context.language);
+    let word = shown_verdict(context).word(context.language);
     let reason = context.run.findings().first().map(|worst| {
         let why = verdict::why(worst, &context.loaded.scenario, &context.run.trace);
         why.conclusion(context.program, context.language)
@@ -169,7 +180,7 @@ fn notes(state: &State, context: &ViewContext<'_>) -> Vec<NoteView> {
         .notes
         .iter()
         .position(|note| note.decides(assessment.verdict));
-    let mut notes: Vec<NoteView> = Vec::new();
+    let mut notes: Vec<NoteView> = first_failure(context).into_iter().collect();
     let mut unmentioned: Vec<Relation> = Vec::new();
     for (index, note) in assessment.notes.iter().enumerate() {
         match note {
@@ -187,7 +198,31 @@ fn notes(state: &State, context: &ViewContext<'_>) -> Vec<NoteView> {
     notes.extend(broken_promises(&advice, language));
     notes.extend(repair(state, context));
     notes.extend(missing_promises(&advice, &unmentioned, context));
+    if context.session.is_outdated() {
+        // They are edits of the last valid text, and would replace what was typed since.
+        notes.iter_mut().for_each(|note| note.offers.clear());
+    }
     notes
+}
+
+/// A promise often has nothing to check because the first insert fails.
+fn first_failure(context: &ViewContext<'_>) -> Option<NoteView> {
+    context
+        .run
+        .assessment
+        .notes
+        .iter()
+        .find(|note| matches!(note, Note::NothingToCheck(_)))?;
+    let failed = context
+        .run
+        .trace
+        .events
+        .iter()
+        .find(|event| matches!(event.kind, EventKind::PassFailed { .. }))?;
+    Some(NoteView {
+        text: context.explain(failed),
+        offers: Vec::new(),
+    })
 }
 
 /// "This design breaks elsewhere: Shop crashes after commit (lost)."

@@ -85,8 +85,10 @@ fn candidates(text: &str, scenario: &Scenario, flow: &Flow, promise: usize, kind
         let observed = flow.observed(effect).zip(flow.observed(cause));
         let between = |(effects, causes): (&Observed, &Observed)| Key::between(effects, causes);
         let keys = observed.map(between).unwrap_or_default().into_iter();
-        // Each effect has one cause.
-        let keys = keys.filter(|(quality, _)| quality.unique == 100).take(KEYS_MAX);
+        // Each effect has one cause. Equal values in unrelated columns are more likely swapped arguments than the key.
+        let keys = keys
+            .filter(|(quality, _)| quality.unique == 100 && quality.has_fitting_names)
+            .take(KEYS_MAX);
         keys.map(|(_, key)| key.text("effect.", "cause.")).collect()
     };
     let mut lines = Vec::new();

@@ -117,6 +117,7 @@ impl Key {
             is_single: self.0.len() == 1,
             names: self.0.iter().map(|part| part.names(effects, causes)).sum(),
             is_equal: self.0.iter().all(|part| part.form == KeyForm::Equal),
+            has_fitting_names: self.0.iter().all(|part| part.has_fitting_names(effects, causes)),
         }
     }
 }
@@ -146,6 +147,15 @@ impl KeyPart {
         }
     }
 
+    /// Both columns have the same name, or both identify something: `order_id` is no `total`.
+    fn has_fitting_names(&self, effects: &Observed, causes: &Observed) -> bool {
+        let identifies = |column: &Name, own: &Observed, other: &Observed| {
+            column.to_lowercase().ends_with("id") || own.is_key(column) || other.is_named_by(column)
+        };
+        self.effect == self.cause
+            || identifies(&self.effect, effects, causes) && identifies(&self.cause, causes, effects)
+    }
+
     /// Rates the columns' names: `order_id` is the `id` of `orders`.
     fn names(&self, effects: &Observed, causes: &Observed) -> u32 {
         let is_same = self.effect == self.cause;
@@ -170,6 +180,7 @@ pub(super) struct KeyQuality {
     is_single: bool,
     names: u32,
     is_equal: bool,
+    pub has_fitting_names: bool,
 }
 
 fn first_rows(observed: &Observed) -> &[ObservedRow] {

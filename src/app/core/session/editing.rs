@@ -11,7 +11,15 @@ use crate::link::{self, Link, LinkError, SharedView};
 use crate::simulation::Trace;
 use std::rc::Rc;
 
+/// Stands for the last valid text of a document that has had none.
+const NOTHING_LOADED: &str = "scenario untitled\n";
+
 impl Session {
+    /// The open text has had errors since it was opened.
+    pub fn has_never_run(&self) -> bool {
+        self.is_outdated() && *self.loaded.text == *NOTHING_LOADED
+    }
+
     // --- Opening ------------------------------------------------------------------------------------------------------
 
     /// Reads the fragment of an address. A link that cannot be opened changes nothing but the notices. Also returns the ids of the
@@ -51,6 +59,8 @@ impl Session {
             return true;
         }
         self.notify(NoticeKind::Replace(opening.clone()));
+        // A dialog would cover the question.
+        self.overlay = None;
         if is_link {
             self.address = Some(AddressChange::Replace);
         }
@@ -100,7 +110,7 @@ impl Session {
         self.document = self.next_document;
         self.next_document += 1;
         // If the new text has errors, the run of another program must not pass for its last valid one.
-        if let Ok(empty) = LoadedScenario::of("scenario untitled\n".into(), EVENTS_AT_ONCE) {
+        if let Ok(empty) = LoadedScenario::of(NOTHING_LOADED.into(), EVENTS_AT_ONCE) {
             (self.loaded, self.long_run) = (Rc::new(empty), None);
         }
     }
