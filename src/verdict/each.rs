@@ -154,7 +154,7 @@ impl MatchedPairs {
             }
             let mut matched: BTreeMap<usize, (FactTime, FactTime)> = BTreeMap::new();
             for (row, committed) in join.distinct(item) {
-                let partners = join.partners(row).into_iter();
+                let partners = join.partners(row, usize::MAX).into_iter();
                 for (effect, made) in partners.filter_map(|partner| versions.get(partner).copied()) {
                     matched
                         .entry(effect)

@@ -21,6 +21,6 @@ impl<'a> Excuses<'a> {
     }
 
     pub fn cover(&self, row: &Row) -> bool {
-        self.0.iter().any(|set| !set.partners(row).is_empty())
+        self.0.iter().any(|set| !set.partners(row, 1).is_empty())
     }
 }

@@ -54,8 +54,8 @@ impl<'a> Join<'a> {
         join
     }
 
-    /// Returns the positions of the right rows that match `row`, ascending.
-    pub fn partners(&self, row: &Row) -> Vec<usize> {
+    /// Returns the positions of the first `limit` right rows that match `row`, ascending.
+    pub fn partners(&self, row: &Row, limit: usize) -> Vec<usize> {
         let scope = self.scope(self.left, row);
         let mut found: Vec<usize> = Vec::new();
         for alternative in &self.alternatives {
@@ -66,11 +66,17 @@ impl<'a> Join<'a> {
             else {
                 continue;
             };
-            found.extend(candidates.iter().filter(|candidate| self.matches(&scope, **candidate)));
+            found.extend(
+                candidates
+                    .iter()
+                    .filter(|candidate| self.matches(&scope, **candidate))
+                    .take(limit),
+            );
         }
         if self.alternatives.len() > 1 {
             found.arrange();
             found.dedup();
+            found.truncate(limit);
         }
         found
     }

@@ -77,7 +77,7 @@ impl<'a> CauseHolders<'a> {
     pub fn holding(&self, cause: &SetItem) -> Option<LeftoverViolation> {
         for holder in &self.holders {
             let mut versions = cause.versions.iter();
-            let first = versions.find_map(|(row, _)| holder.join.partners(row).first().copied());
+            let first = versions.find_map(|(row, _)| holder.join.partners(row, 1).first().copied());
             if let Some(row) = first.and_then(|first| holder.rows.get(first)) {
                 return Some(holder.index.violation(row));
             }

@@ -22,6 +22,9 @@ struct PastHolder<'a> {
     stamps: BTreeMap<u64, Vec<Stamp>>,
 }
 
+/// Rows and messages of one place that explain a finding. A run without an end can have thousands for each cause.
+const HOLDERS_MAX: usize = 32;
+
 impl<'a> PastHolders<'a> {
     pub fn new(context: &CheckContext<'_>, waiting: &'a [RowSet]) -> PastHolders<'a> {
         PastHolders(waiting.iter().map(|set| PastHolder::new(context, set)).collect())
@@ -34,7 +37,7 @@ impl<'a> PastHolders<'a> {
                 .join
                 .distinct(cause)
                 .into_iter()
-                .flat_map(|(row, _)| holder.join.partners(row));
+                .flat_map(|(row, _)| holder.join.partners(row, HOLDERS_MAX));
             for identity in partners.filter_map(|partner| holder.identities.get(partner)) {
                 facts.extend(
                     holder
