@@ -135,5 +135,6 @@ fn a_link_with_errors_does_not_show_the_verdict_of_another_program() {
     let mut model = preset("O3");
     update(&mut model, Command::EditText("scenario mine\nservice\n".into()));
     let shown = view(&open_at(&model.session.link)).verdict;
-    assert_eq!((shown.outdated, shown.verdict), (true, Verdict::NothingPromised));
+    assert_eq!(shown.verdict, Verdict::Unknown);
+    assert_eq!(shown.sentence, "The program has errors, so it cannot run.");
 }
