@@ -169,6 +169,10 @@ pub enum GuessKind {
     /// A participant writes in the transaction of its caller.
     SameTransaction,
     HalfMessage,
+    /// A user pays an outside party directly.
+    PaidByUser,
+    /// A service begins a later flow, and no arrow leads to it.
+    Unconnected,
 }
 
 /// Answers that were chosen; all other questions have their usual one.
@@ -251,12 +255,24 @@ pub fn import(diagram: &Diagram, answers: &ImportAnswers) -> Import {
     let (text, sources, open) = answered.write();
     let (text, outcome) = judged(text);
     let (questions, assumed) = answered.select(answered.try_answers(open, &text, &outcome));
-    guesses.extend(assumed.into_iter().map(ImportQuestion::into_guess));
+    // A call that is asked about is no guess.
+    guesses.retain(|guess| {
+        let is_about =
+            |question: &ImportQuestion| question.id.kind == QuestionKind::Changes && question.line == guess.line;
+        !matches!(guess.kind, GuessKind::OnlyReads | GuessKind::AwaitsHook) || !questions.iter().any(is_about)
+    });
+    let assumed = assumed
+        .into_iter()
+        .filter(|question| question.id.kind != QuestionKind::Changes);
+    guesses.extend(assumed.map(ImportQuestion::into_guess));
     // With an answer of the user, a broken run can be what the answer means.
     if outcome.fails_without_crash && answers.is_empty() && !outline.passes.is_empty() {
         guesses.push(outline.guess(GuessKind::BrokenWithoutCrash, 0));
     }
-    guesses.arrange_by_key(|guess| (guess.kind != GuessKind::BrokenWithoutCrash, guess.line));
+    guesses.arrange_by_key(|guess| {
+        let is_warning = matches!(guess.kind, GuessKind::BrokenWithoutCrash | GuessKind::Unconnected);
+        (!is_warning, guess.line)
+    });
     guesses.dedup();
     Import {
         stores_something: outline.stores_something(),

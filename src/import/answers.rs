@@ -70,6 +70,11 @@ pub(super) fn answers(
             Some(PartyRole::Broker) => before == Some((to, from)) && (message.dotted || !said.has(Meaning::Receive)),
             // A consumer that looks something up, or sends something on, does not answer the broker.
             _ if is_cache(to) && said.has(Meaning::Read) && !message.dotted => false,
+            // Nor does a worker that the database has woken.
+            _ if named[to] == Some(PartyRole::Database) && said.has(Meaning::Read) && !message.dotted => {
+                open.close((to, from));
+                false
+            }
             _ if named[to] == Some(PartyRole::Broker) => !is_publish(dictionary, message, &diagram.items[index..]),
             // A web hook is a request of its own, however it is drawn.
             Some(PartyRole::Outside) => !said.has(Meaning::Hook) || message.dotted && before == Some((to, from)),
@@ -108,7 +113,9 @@ pub(super) fn answers(
 fn is_publish(dictionary: &Dictionary, message: &DrawnMessage, later: &[DiagramItem]) -> bool {
     let said = names::said_beside_event(dictionary, &message.text);
     let delivers = |other: &DrawnMessage| other.from == message.to && other.text == message.text;
+    let is_topic = message.text.contains('/') && !message.text.contains(' ');
     let is_event = names::compound_name(dictionary, &message.text).is_some()
+        || is_topic
         || later.iter().filter_map(DiagramItem::message).any(delivers);
     said.has(Meaning::Publish)
         || is_event && !said.has_any(&[Meaning::Ack, Meaning::Nack, Meaning::Commit, Meaning::Delete])

@@ -2,6 +2,7 @@
 
 use super::outcome::{EVENTS_OF_ANSWERS_MAX, outcome_within};
 use super::outline::Outline;
+use super::pass::Act;
 use super::{AnswerKind, ImportAnswers, ImportOutcome, ImportQuestion, QuestionId, QuestionKind, questions, write};
 use crate::sorting::Sorting;
 use crate::verdict::Verdict;
@@ -55,22 +56,34 @@ impl Answered<'_> {
                 (text, (*answer, outcome))
             });
             let (texts, answers) = tried.unzip();
-            let pass = &self.outline.passes[id.pass];
-            let outside = self
-                .outline
-                .unprotected(id.pass)
-                .filter(|_| id.kind == QuestionKind::Recognised);
-            let about = self.outline.parties[outside.unwrap_or(pass.party)].label.clone();
+            let (party, line) = self.subject(id);
             ImportQuestion {
                 id,
-                about,
-                line: pass.line,
+                about: self.outline.parties[party].label.clone(),
+                line,
                 answers,
                 texts,
                 chosen,
             }
         };
         open.into_iter().map(question).collect()
+    }
+
+    /// The participant and the line that a question is about.
+    fn subject(&self, question: QuestionId) -> (usize, u32) {
+        let pass = &self.outline.passes[question.pass];
+        let doubtful = pass.doubtful_call.as_ref().and_then(|call| match call.act {
+            Act::CallOutside(party) => Some((party, call.line)),
+            _ => None,
+        });
+        let outside = match question.kind {
+            QuestionKind::Changes => doubtful,
+            QuestionKind::Recognised => {
+                (self.outline.unprotected(question.pass).map(|party| (party, pass.line))).or(doubtful)
+            }
+            _ => None,
+        };
+        outside.unwrap_or((pass.party, pass.line))
     }
 
     fn text_with(&self, question: QuestionId, answer: AnswerKind) -> String {
@@ -109,7 +122,7 @@ impl ImportQuestion {
     fn difference(&self) -> usize {
         let weight = match self.id.kind {
             QuestionKind::Repeated | QuestionKind::Restarted => 1,
-            QuestionKind::Recognised => 2,
+            QuestionKind::Recognised | QuestionKind::Changes => 2,
             _ => 20,
         };
         let broken = |outcome: &ImportOutcome| match outcome.verdict {

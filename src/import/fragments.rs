@@ -60,7 +60,7 @@ impl Fragments {
         let mut open: Vec<usize> = Vec::new();
         let branch = |title: &str| FragmentBranch {
             title: title.replace(['\n', '\''], " "),
-            said: dictionary.all(title),
+            said: dictionary.all(without_count(title)),
             size: 0,
             fails: false,
         };
@@ -159,6 +159,11 @@ impl Fragments {
             .any(|(_, fragment, said)| fragment.kind == FragmentKind::Loop && said.has(Meaning::Every))
     }
 
+    pub fn is_in_loop(&self) -> bool {
+        self.titles()
+            .any(|(_, fragment, _)| fragment.kind == FragmentKind::Loop)
+    }
+
     /// The depth of the block whose title says that it is one transaction.
     pub fn transaction(&self) -> Option<usize> {
         let is_one = |said: Meanings| said.has_any(&[Meaning::Together, Meaning::Transaction]);
@@ -232,6 +237,14 @@ impl Fragments {
         self.open.clear();
         self.sync(pass, steps, 0);
     }
+}
+
+/// The number of `500 rows or 10 s` is no HTTP status.
+fn without_count(title: &str) -> &str {
+    let counts = |(number, rest): &(&str, &str)| {
+        number.parse::<u32>().is_ok() && rest.split(' ').next().is_some_and(|noun| noun.ends_with('s'))
+    };
+    title.split_once(' ').filter(counts).map_or(title, |(_, rest)| rest)
 }
 
 /// `paid/failed` and `200 or error` leave the result open.

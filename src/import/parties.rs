@@ -89,12 +89,13 @@ pub(super) fn parties(
     }
     let party = |(index, participant): (usize, &Participant)| {
         let meanings = dictionary.all(&participant.label);
+        let is_actor = participant.declared == DeclaredKind::Actor;
         DrawnParty {
             label: match participant.label.split('(').next().unwrap_or_default().trim() {
                 "" => participant.id.clone(),
                 label => label.to_owned(),
             },
-            role: match role(named[index], &talk[index], meanings.has(Meaning::Timer)) {
+            role: match role(named[index], &talk[index], meanings.has(Meaning::Timer), is_actor) {
                 // A repository without a database behind it is the database.
                 PartyRole::Service if meanings.has(Meaning::Layer) && talk[index].is_asked && !talk[index].acts => {
                     PartyRole::Database
@@ -162,7 +163,19 @@ pub(super) fn named_roles(dictionary: &Dictionary, diagram: &Diagram) -> Vec<Opt
             && calls().any(|call| call.to == party)
             && !calls().any(|call| call.from == party && named[call.to] == Some(Database))
     };
+    // Only an outside party calls a `webhook handler`, whatever its own name says.
+    let calls_hook = |party: usize| {
+        let participants = &diagram.participants;
+        let is_handler = |to: usize| {
+            let first = diagram.messages().find(|own| own.from == to || own.to == to);
+            dictionary.all(&participants[to].label).has(Meaning::Hook)
+                && first.is_some_and(|first| first.from == party)
+                && calls().any(|call| call.from == to && matches!(named[call.to], Some(Database | Broker)))
+        };
+        participants[party].declared == DeclaredKind::Plain && (0..named.len()).any(|to| to != party && is_handler(to))
+    };
     let role = |party: usize| match named[party] {
+        None | Some(Database) if calls_hook(party) => Some(Outside),
         Some(Database) if serves(party) => Some(Service),
         None | Some(Outside) if is_outbox_table(party) => Some(Database),
         role => role,
@@ -260,6 +273,13 @@ struct Talk {
     has_database: bool,
     /// It writes to a database or sends to a broker.
     uses_stores: bool,
+    uses_broker: bool,
+    /// It says something to a service that is no answer.
+    calls_service: bool,
+    /// Participants that have said something to it.
+    askers: Vec<usize>,
+    /// It was asked by one participant, and turns to another one that is no database.
+    hands_on: bool,
     /// A broker delivers to it.
     consumes: bool,
     hears_sql: bool,
@@ -269,8 +289,8 @@ struct Talk {
     holds_work: bool,
     /// Amounts change in it.
     counts: bool,
-    /// It is asked to prepare a transaction, and to commit it.
-    hears_prepare: bool,
+    /// It is asked to begin or prepare a transaction, and to commit it.
+    hears_begin: bool,
     hears_commit: bool,
 }
 
@@ -302,6 +322,11 @@ impl Talk {
         talk[from].uses_stores |= is_store(to);
         talk[from].has_database |= named[to] == Some(PartyRole::Database);
         talk[from].delivers |= talk[from].events.contains(&event);
+        talk[from].calls_service |= matches!(named[to], None | Some(PartyRole::Service));
+        let is_receiver = !matches!(named[to], Some(PartyRole::Database | PartyRole::Origin));
+        talk[from].hands_on |= talk[from].is_asked && is_receiver && !talk[from].askers.contains(&to);
+        talk[to].askers.push(from);
+        talk[from].uses_broker |= named[to] == Some(PartyRole::Broker);
         // A mail to somebody who has begun the flow is no request.
         talk[to].is_asked |= !(talk[to].acts && named[to].is_none() && said.has(Meaning::Effect));
         talk[to].holds_work |= said.has(Meaning::Read) && said.has(Meaning::Unsent);
@@ -309,7 +334,7 @@ impl Talk {
         talk[to].hears_sql |= has_sql(&message.text);
         let (action, _) = without_brackets(&message.text);
         talk[to].counts |= dictionary.all(&action).has(Meaning::Amount) && named[from] != Some(PartyRole::Origin);
-        talk[to].hears_prepare |= said.has(Meaning::Prepare);
+        talk[to].hears_begin |= said.has_any(&[Meaning::Begin, Meaning::Prepare]);
         talk[to].hears_commit |= said.has(Meaning::Commit);
         if said.has(Meaning::Publish) && !event.is_empty() && named[from] != Some(PartyRole::Origin) {
             talk[to].events.push(event);
@@ -317,24 +342,26 @@ impl Talk {
     }
 }
 
-fn role(named: Option<PartyRole>, talk: &Talk, is_timer: bool) -> PartyRole {
+fn role(named: Option<PartyRole>, talk: &Talk, is_timer: bool, is_actor: bool) -> PartyRole {
     match named {
         Some(PartyRole::Service) if is_timer && !talk.uses_stores && !talk.is_asked => PartyRole::Origin,
         Some(PartyRole::Service) if talk.hears_sql && !talk.acts => PartyRole::Database,
+        // A user who uploads a file to an address from the service.
+        Some(PartyRole::Origin) if is_actor && talk.calls_service && !talk.uses_broker => PartyRole::Origin,
         // A client that writes to a queue itself can crash like any other service.
         Some(PartyRole::Origin) if talk.uses_stores => PartyRole::Service,
         Some(PartyRole::Outside) if talk.uses_stores || talk.consumes && talk.writes_itself => PartyRole::Service,
         Some(PartyRole::Broker) if talk.has_database => PartyRole::Service,
         // Redis can be a cache, or a list of jobs.
-        Some(PartyRole::Cache) if talk.delivers || !talk.events.is_empty() => PartyRole::Broker,
+        Some(PartyRole::Cache) if talk.delivers || !talk.events.is_empty() || talk.hands_on => PartyRole::Broker,
         // No other store knows the stock that it counts, or the work that is due.
         Some(PartyRole::Cache) if talk.counts || talk.holds_work => PartyRole::Database,
-        Some(PartyRole::Service) | None if talk.hears_prepare && talk.hears_commit && !talk.acts => PartyRole::Database,
+        Some(PartyRole::Service) | None if talk.hears_begin && talk.hears_commit && !talk.acts => PartyRole::Database,
         Some(role) => role,
         None if talk.hears_sql && !talk.acts => PartyRole::Database,
         None if talk.delivers && !talk.uses_stores => PartyRole::Broker,
         None if talk.has_hooks && !talk.acts && !talk.consumes => PartyRole::Outside,
-        None if !talk.is_asked && talk.acts && !talk.uses_stores => PartyRole::Origin,
+        None if !talk.is_asked && talk.calls_service && !talk.uses_stores => PartyRole::Origin,
         None => PartyRole::Service,
     }
 }

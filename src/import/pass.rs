@@ -15,6 +15,8 @@ pub(super) struct Pass {
     pub parent: Option<usize>,
     pub line: u32,
     pub steps: Vec<OutlineStep>,
+    /// The first call that is taken to change nothing, although its words do not say so.
+    pub doubtful_call: Option<OutlineStep>,
     /// A note says that a repeated message does nothing.
     pub is_idempotent: bool,
     /// A note says that a restart continues its work.

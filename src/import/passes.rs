@@ -27,6 +27,8 @@ pub(super) struct Walk<'d> {
     pub hint_lines: Vec<u32>,
     /// Service and text of a half message that waits for its commit.
     half_message: Option<(usize, String)>,
+    /// A payment of the user that the next request tells of.
+    payment: Option<OutlineStep>,
     /// By participant: its open passes, the current one last. `None`: what is told again is not written again.
     stacks: Vec<Vec<Option<usize>>>,
     fragments: Fragments,
@@ -70,6 +72,7 @@ impl<'d> Walk<'d> {
             answer_lines: Vec::new(),
             hint_lines: Vec::new(),
             half_message: None,
+            payment: None,
             stacks: vec![Vec::new(); count],
             fragments,
             calls: Vec::new(),
@@ -235,6 +238,7 @@ impl<'d> Walk<'d> {
                 self.deliver(from, to, text, QueueKind::Requests);
             }
             (PartyRole::Origin, PartyRole::Service) => self.request(from, to, text),
+            (PartyRole::Origin, PartyRole::Outside) if said.has(Meaning::Effect) => self.pay_outside(to),
             (PartyRole::Service, PartyRole::Service | PartyRole::Outside) => self.call(message, said),
             _ => {}
         }
@@ -295,6 +299,7 @@ impl<'d> Walk<'d> {
                     parent,
                     line: self.line,
                     steps: Vec::new(),
+                    doubtful_call: None,
                     is_resumed: false,
                 });
                 Some(self.outline.passes.len() - 1)
@@ -317,7 +322,12 @@ impl<'d> Walk<'d> {
             Some(outbox) if self.outline.parties[party].follows => PassStart::Follow(outbox),
             Some(outbox) => PassStart::Poll(outbox),
             None if self.outline.parties[party].is_timer || self.fragments.is_timer() => PassStart::Every,
-            None => self.next_request(),
+            None => {
+                if !self.outline.passes.is_empty() {
+                    self.guess(GuessKind::Unconnected, party);
+                }
+                self.next_request()
+            }
         };
         let parent = self.writer_of(&start);
         self.begin(party, start, parent)

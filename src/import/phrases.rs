@@ -104,9 +104,10 @@ struct Segment<'t> {
 /// Reads ordinary words: `Verify stock & create order rows`, `保存订单`.
 fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
     // The sign of `balance += amount` joins no two statements.
-    let text = with_last_status(text)
+    let text = with_last_status(dictionary, text)
         .replace("+=", " increase ")
         .replace("-=", " decrease ");
+    let text = without_signs_of_numbers(&text);
     let (main, detail) = without_brackets(&text);
     let is_question = main.trim_end().ends_with(['?', '？']) && !main.contains('=');
     let clauses = |text: &str| {
@@ -114,7 +115,7 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
             .map(|clause| segments(dictionary, clause).len())
             .sum::<usize>()
     };
-    let text = if !says_verb(dictionary, &main) && says_verb(dictionary, &detail) {
+    let text = if !says_verb(dictionary, &main) && !main.contains('=') && says_verb(dictionary, &detail) {
         &detail
     } else {
         &main
@@ -125,11 +126,14 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
         let segments = segments(dictionary, clause);
         // A segment without a verb has that of the one before, or of the next one: Japanese and Turkish name it last.
         let mut verb = segments.iter().find_map(|segment| segment.verb);
-        if verb.is_none() && !is_single && !said.is_empty() {
+        let is_detail = verb.is_none() || assigned_column(dictionary, clause).is_some();
+        if is_detail && !is_single && !said.is_empty() {
             continue;
         }
         for segment in &segments {
-            if segment.verb.is_none() && verb == Some(Meaning::Read) || segment.words.iter().all(is_filler) {
+            if segment.verb.is_none() && verb == Some(Meaning::Read)
+                || segment.words.iter().all(is_filler) && status(dictionary, clause).is_none()
+            {
                 continue;
             }
             verb = if is_question {
@@ -148,19 +152,28 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
             table.is_inbox &= verb != Some(Meaning::Update)
                 || !segment.words[0].is(Meaning::Seen)
                 || dictionary.all(&name).has(Meaning::Seen);
+            table.is_keyed |=
+                is_single && dictionary.all(&detail).affirms(Meaning::Keyed) || clause.starts_with("PUT /");
             if table.is_inbox && quoted.is_none() {
                 table.name = "inbox".to_owned();
             }
             let status = status(dictionary, text)
                 .or_else(|| status(dictionary, &detail))
-                .or_else(|| capitals(&segment.words))
+                .or_else(|| capitals(clause).filter(|_| segments.len() == 1))
+                .or_else(|| segment.words.iter().find_map(|word| capitals(word.text)))
+                .or_else(|| bracketed_status(dictionary, &detail))
                 .or_else(|| last_value(&segment.words).filter(|_| verb == Some(Meaning::Update)));
+            if table.is_outbox && !dictionary.all(&table.name).has(Meaning::Outbox) && table.name.chars().count() < 2 {
+                table.name = "outbox".to_owned();
+            }
             table.set_status(dictionary, status);
+            let assigned = assigned_column(dictionary, clause).filter(|_| said.is_empty() && !is_question);
             // `bike.status = FREE`, also if the value looks like a verb.
-            let is_assignment = is_single
-                && text.split_once('=').is_some_and(|(name, _)| {
-                    !says_verb(dictionary, name) && (table.status.is_some() || name.contains('.'))
-                });
+            let is_assignment = assigned.is_some_and(|name| table.status.is_some() || name.contains(['.', '_']));
+            if is_assignment && table.status.is_none() && assigned.is_some_and(|name| !name.contains(['.', ' '])) {
+                // `delivered_at = now` names a column of the row at hand.
+                table.name.clear();
+            }
             let verb = if is_assignment { Some(Meaning::Update) } else { verb };
             said.push(statement(verb, table, &segment.words));
         }
@@ -168,8 +181,40 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
     said
 }
 
-/// Rewrites `job PENDING → RUNNING` and `status → RUNNING` with `status = RUNNING`.
-fn with_last_status(text: &str) -> String {
+/// The left side of `sent_at = now`. A comparison, and a text with a verb in front, assign nothing.
+fn assigned_column<'t>(dictionary: &Dictionary, clause: &'t str) -> Option<&'t str> {
+    let (name, _) = clause.split_once('=')?;
+    let name = name.trim();
+    let is_plain = !name.contains(' ') && name.ends_with("_at") || !says_verb(dictionary, name);
+    (is_plain && !name.ends_with(['<', '>', '!']) && !name.to_lowercase().contains("where")).then_some(name)
+}
+
+/// The signs of `+500` and `1,000` separate no statements.
+fn without_signs_of_numbers(text: &str) -> String {
+    let letters = text.char_indices().filter(|(at, letter)| {
+        let is_separator = *letter == '+' || *letter == ',' && text[..*at].ends_with(|c: char| c.is_ascii_digit());
+        !(is_separator && text[at + 1..].starts_with(|next: char| next.is_ascii_digit()))
+    });
+    letters.map(|(_, letter)| letter).collect()
+}
+
+/// Rewrites `job PENDING → RUNNING`, `job → running` and `「処理中」に更新` with `status = …`.
+fn with_last_status(dictionary: &Dictionary, text: &str) -> String {
+    if let Some((before, rest)) = text.split_once('「')
+        && let Some((value, behind)) = rest.split_once("」に")
+        && !dictionary.all(behind).has(Meaning::Insert)
+    {
+        return format!("update {before} status = {value}");
+    }
+    if let [subject, "→" | "->", value] = text.split(' ').collect::<Vec<_>>()[..] {
+        return format!("{subject} status = {value}");
+    }
+    // `add document, INDEXING`.
+    if let Some((row, value)) = text.rsplit_once(", ").filter(|(_, value)| is_status(value))
+        && dictionary.all(row).has_any(&[Meaning::Insert, Meaning::Update])
+    {
+        return format!("{row} status = {value}");
+    }
     let is_value = |word: &str| is_status(&word.replace(|sign: char| !sign.is_alphanumeric(), ""));
     let change = ["→", "->", "=>", " to "].iter().find_map(|arrow| {
         let (before, behind) = text.rsplit_once(arrow)?;
@@ -337,8 +382,10 @@ fn noun(words: &[Word<'_>]) -> String {
 
 /// `PENDING`: a status, if it is no word of SQL.
 fn is_status(word: &str) -> bool {
-    const NONE: [&str; 7] = ["UPSERT", "BEGIN", "COMMIT", "POST", "PATCH", "NULL", "JSON"];
-    word.len() > 3 && word.chars().all(|letter| letter.is_ascii_uppercase()) && !NONE.contains(&word)
+    const NONE: [&str; 9] = [
+        "UPSERT", "BEGIN", "COMMIT", "POST", "PATCH", "NULL", "JSON", "COPY", "OUTBOX",
+    ];
+    word.chars().count() > 3 && word.chars().all(char::is_uppercase) && !NONE.contains(&word)
 }
 
 fn table(dictionary: &Dictionary, name: &str, words: &[Word<'_>]) -> SaidTable {
@@ -363,9 +410,11 @@ impl SaidTable {
     }
 
     fn set_status(&mut self, dictionary: &Dictionary, status: Option<String>) {
-        self.is_working = status
-            .as_deref()
-            .is_some_and(|status| dictionary.all(status).has(Meaning::Working));
+        self.is_working = status.as_deref().is_some_and(|status| {
+            let said = dictionary.all(status);
+            let is_progressive = status.ends_with("ing") && status != "waiting" || status.ends_with(['中', '중']);
+            said.has(Meaning::Working) || is_progressive && !said.has(Meaning::Unsent)
+        });
         self.status = status;
     }
 }
@@ -420,10 +469,15 @@ fn last_value(words: &[Word<'_>]) -> Option<String> {
     (1..=3).contains(&value.len()).then(|| value.join("_"))
 }
 
-/// A word in capitals: `mark PAID`.
-fn capitals(words: &[Word<'_>]) -> Option<String> {
-    words
-        .iter()
-        .find(|word| is_status(word.text))
-        .map(|word| word.text.to_lowercase())
+/// A word in capitals: `mark PAID`, `SEAT_HELD`.
+fn capitals(text: &str) -> Option<String> {
+    let mut names = text.split(|letter: char| !letter.is_alphanumeric() && letter != '_');
+    let is_value = |name: &&str| is_status(&name.replace('_', "")) && !name.contains("OUTBOX");
+    names.find(is_value).map(str::to_lowercase)
+}
+
+/// The only word in the brackets of `insert export (running)` or `save order (NEW)`.
+fn bracketed_status(dictionary: &Dictionary, detail: &str) -> Option<String> {
+    let is_state = dictionary.all(detail).has_any(&[Meaning::Working, Meaning::Unsent]) || is_status(detail);
+    (is_state && detail.chars().all(|letter| letter.is_alphabetic() || letter == '_')).then(|| detail.to_lowercase())
 }

@@ -214,10 +214,11 @@ fn message(reader: &mut Reader, text: &str) -> bool {
     true
 }
 
-/// An arrow from or to the edge of the diagram (`[`, `]`, `?`) has somebody outside at its end.
+/// An arrow from or to the edge of the diagram (`[`, `]`, `?`, or no name) has somebody outside at its end.
 fn outside(name: &str) -> &str {
     match name.trim_matches(['x', 'o']) {
         "[" | "]" | "?" => "Client",
+        _ if name.is_empty() => "Client",
         _ => name,
     }
 }
@@ -240,6 +241,7 @@ fn split_arrow(text: &str) -> Option<(&str, &str, &str)> {
     // `->x B` and `->o B`: the message gets lost, or the arrow has a circle.
     let end = end + usize::from(head[end..].starts_with("x ") || head[end..].starts_with("o "));
     let (from, arrow, to) = (text[..start].trim(), &head[start..end], text[end..].trim());
-    let is_arrow = arrow.contains(['<', '>', '\\', '/']) || arrow.len() > 1 && after_name == 0 && !from.contains(' ');
-    (is_arrow && !from.is_empty() && !to.is_empty()).then_some((from, arrow, to))
+    let is_line = arrow.len() > 1 && after_name == 0 && !from.is_empty() && !from.contains(' ');
+    let is_arrow = arrow.contains(['<', '>', '\\', '/']) || is_line;
+    (is_arrow && !to.is_empty()).then_some((from, arrow, to))
 }

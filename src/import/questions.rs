@@ -8,6 +8,8 @@ use std::ops::Range;
 /// The rules, in the order in which they change an outline.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum QuestionKind {
+    /// Does a call change something at its receiver?
+    Changes,
     /// Who continues work that only a process knew?
     Resumed,
     /// Is a request repeated until it is answered?
@@ -30,6 +32,8 @@ pub enum QuestionKind {
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum AnswerKind {
+    ChangesNothing,
+    HasEffect,
     Nobody,
     AfterRestart,
     SentOnce,
@@ -55,7 +59,8 @@ pub enum AnswerKind {
 
 use AnswerKind::*;
 
-pub(super) const RULES: [QuestionKind; 8] = [
+pub(super) const RULES: [QuestionKind; 9] = [
+    QuestionKind::Changes,
     QuestionKind::Resumed,
     QuestionKind::Repeated,
     QuestionKind::Restarted,
@@ -84,6 +89,9 @@ impl QuestionKind {
             )
         });
         match self {
+            QuestionKind::Changes if own.doubtful_call.is_some() && outline.stores_something() => {
+                &[ChangesNothing, HasEffect]
+            }
             QuestionKind::Resumed if queue == Some(QueueKind::Memory) => match own.is_resumed {
                 true => &[AfterRestart, Nobody],
                 false => &[Nobody, AfterRestart],
@@ -167,8 +175,16 @@ impl AnswerKind {
         let start = outline.passes[pass].start.clone();
         let count = outline.passes[pass].steps.len();
         match self {
-            Nobody | SentOnce | EachByItself | MarkedNever | NotRecognised | NotSent | SentAfterCommit
-            | SentBeforeCommit => {}
+            HasEffect => {
+                let own = &mut outline.passes[pass];
+                if let Some(call) = own.doubtful_call.take() {
+                    let is_later = |step: &OutlineStep| step.line > call.line && step.act != Act::End;
+                    own.steps
+                        .insert(own.steps.iter().position(is_later).unwrap_or(count), call);
+                }
+            }
+            ChangesNothing | Nobody | SentOnce | EachByItself | MarkedNever | NotRecognised | NotSent
+            | SentAfterCommit | SentBeforeCommit => {}
             AfterRestart => {
                 if let PassStart::Receive(queue) = start {
                     outline.queues[queue].kind = QueueKind::Stored;

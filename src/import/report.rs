@@ -24,6 +24,7 @@ impl ImportQuestion {
 impl QuestionKind {
     fn text(self, about: &str, language: Language) -> String {
         let ask = match self {
+            QuestionKind::Changes => texts::ask_changes,
             QuestionKind::Resumed => texts::ask_resumed,
             QuestionKind::Repeated => texts::ask_repeated,
             QuestionKind::Restarted => texts::ask_restarted,
@@ -41,6 +42,8 @@ impl QuestionKind {
 impl AnswerKind {
     pub fn text(self, language: Language) -> &'static str {
         let text = match self {
+            AnswerKind::ChangesNothing => texts::answer_changes_nothing,
+            AnswerKind::HasEffect => texts::answer_has_effect,
             AnswerKind::Nobody => texts::answer_nobody,
             AnswerKind::AfterRestart => texts::answer_after_restart,
             AnswerKind::SentOnce | AnswerKind::NotRecognised => texts::answer_no,
@@ -114,6 +117,8 @@ impl ImportGuess {
             GuessKind::AnsweredFirst => texts::guess_answered_first,
             GuessKind::SameTransaction => texts::guess_same_transaction,
             GuessKind::HalfMessage => texts::guess_half_message,
+            GuessKind::PaidByUser => texts::guess_paid_by_user,
+            GuessKind::Unconnected => texts::guess_unconnected,
             GuessKind::AwaitsHook => texts::guess_awaits_hook,
             GuessKind::Layer => texts::guess_layer,
             GuessKind::KnowsRepeats => texts::guess_knows_repeats,

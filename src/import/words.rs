@@ -20,7 +20,7 @@ macro_rules! meanings {
 
 meanings! {
     Begin Commit Rollback Prepare Together Transaction Starts Ends
-    Insert Update Amount Delete Read Keyed Working Lock Claims
+    Insert Update Amount Delete Read Keyed Working Lock Lease Claims
     Publish Receive Ack AutoAck LateAck Nack Answer Accepted Half
     Seen Unseen Processed Persist Resumes Outbox Unsent Hook Fail Not Retry Every Async Effect External Compute
     User Database Layer Broker Outside Agent Acting Cache Follows Relays Timer

@@ -137,8 +137,13 @@ impl<'o> Writer<'o> {
             matches!(pass.start, PassStart::Handle(_))
                 && !self.outline.passes.iter().flat_map(|other| &other.steps).any(calls_it)
         };
+        // A user who asks for the result of the work above.
+        let only_asks = || {
+            let works = |other: &Pass| other.party == pass.party && !other.steps.is_empty();
+            matches!(pass.start, PassStart::Request(_)) && self.outline.passes.iter().any(works)
+        };
         pass.steps.iter().all(|step| step.act == Act::Ack)
-            && (is_user || pass.start == PassStart::Every || is_uncalled())
+            && (is_user || pass.start == PassStart::Every || is_uncalled() || only_asks())
     }
 
     fn line(&mut self, text: &str) {

@@ -1,6 +1,6 @@
 //! Requests, calls, answers, and what services do by themselves.
 
-use super::{Act, DrawnMessage, GuessKind, Meanings, PartyRole, Pass, PassStart, QueueKind, Walk, names};
+use super::{Act, DrawnMessage, GuessKind, Meanings, OutlineStep, PartyRole, Pass, PassStart, QueueKind, Walk, names};
 
 use crate::import::parties::WRITES;
 use crate::import::phrases::{self, SaidStatement, has_sql};
@@ -24,8 +24,18 @@ impl Walk<'_> {
         if is_said {
             self.guess(GuessKind::ToldAgain, to);
             self.stacks[to].push(None);
-        } else {
-            self.begin(to, start, None);
+        } else if let Some(pass) = self.begin(to, start, None)
+            && let Some(payment) = self.payment.take()
+        {
+            self.outline.passes[pass].steps.push(payment);
+        }
+    }
+
+    /// A user pays at the provider, and then tells the service: the money is gone when that request begins.
+    pub(super) fn pay_outside(&mut self, provider: usize) {
+        if !self.outline.parties[provider].has_hooks {
+            self.guess(GuessKind::PaidByUser, provider);
+            self.payment = Some(OutlineStep::unnamed(self.line, Act::CallOutside(provider)));
         }
     }
 
@@ -40,24 +50,34 @@ impl Walk<'_> {
         let is_awaited = text
             .split_once("Async")
             .is_some_and(|(name, _)| name.ends_with(char::is_alphabetic));
-        let is_async =
-            std::mem::take(&mut self.is_async) || message.asynchronous || said.has(Meaning::Async) && !is_awaited;
         let party = &self.outline.parties[to];
+        let is_async = std::mem::take(&mut self.is_async)
+            || message.asynchronous
+            || said.has(Meaning::Async) && !is_awaited
+            || self.dictionary.all(&party.label).has(Meaning::Async);
+        // A worker has no user who could open a checkout session.
+        let is_worker = caller
+            .is_some_and(|caller| matches!(self.outline.passes[caller].start, PassStart::Poll(_) | PassStart::Every));
         let awaits_hook = party.has_hooks
+            && !is_worker
             && self.later_arrows().any(|later| {
                 later.from == to && (!later.dotted || self.dictionary.all(&later.text).has(Meaning::Hook))
             });
         // `create a checkout session` has no effect until the web hook tells of it.
         if awaits_hook && party.role == PartyRole::Outside {
+            self.doubt(caller, message);
             return self.guess(GuessKind::AwaitsHook, to);
         }
         if (party.role == PartyRole::Outside || party.is_leaf) && !awaits_hook && self.stacks[to].is_empty() {
             if self.is_reading(text) {
+                if !self.opens_with(text, &[Meaning::Read]) {
+                    self.doubt(caller, message);
+                }
                 return self.guess(GuessKind::OnlyReads, to);
             }
             let party = &mut self.outline.parties[to];
             party.role = PartyRole::Outside;
-            if said.affirms(Meaning::Seen) {
+            if said.affirms(Meaning::Seen) || said.affirms(Meaning::Keyed) {
                 party.knows_repeats = true;
                 self.guess(GuessKind::KnowsRepeats, to);
             }
@@ -82,6 +102,17 @@ impl Walk<'_> {
         let begun = self.begin(to, start, caller);
         if let Some(callee) = begun.or(known) {
             self.add(from, Act::Call(callee), text);
+        }
+    }
+
+    /// Keeps a call that is left out, to ask about it.
+    fn doubt(&mut self, caller: Option<usize>, call: &DrawnMessage) {
+        if let Some(caller) = caller.filter(|_| !self.fragments.is_left_out()) {
+            self.outline.passes[caller].doubtful_call.get_or_insert(OutlineStep {
+                line: self.line,
+                label: names::label(self.dictionary, &call.text),
+                act: Act::CallOutside(call.to),
+            });
         }
     }
 
@@ -116,11 +147,13 @@ impl Walk<'_> {
     /// Without a store in the diagram, unknown words say nothing that a crash could spoil.
     fn is_reading(&self, text: &str) -> bool {
         const READS: [Meaning; 3] = [Meaning::Read, Meaning::Compute, Meaning::Answer];
-        let words = self.dictionary.words(text);
-        if words
-            .first()
-            .is_some_and(|poll| poll.is(Meaning::Every) && poll.is(Meaning::Receive))
-        {
+        // `sale(token, amount)` does not compute a token.
+        let (action, _) = phrases::without_brackets(text);
+        // Further lines list fields and headers.
+        let action = action.lines().next().unwrap_or_default();
+        let words = self.dictionary.words(action);
+        let is_poll = |word: &Word<'_>| word.is(Meaning::Every) && word.is(Meaning::Receive);
+        if words.first().is_some_and(is_poll) || action.trim_end().ends_with(['?', '？']) {
             return true;
         }
 
@@ -187,6 +220,7 @@ impl Walk<'_> {
                 if (self.opens_with(text, &[Meaning::Publish])
                     || self.opens_with(text, &[Meaning::Receive, Meaning::Effect]) && said.has(Meaning::Publish))
                     && self.is_writing(text)
+                    && (said.has(Meaning::Effect) || !said.has(Meaning::Insert))
                     && self.uses_broker(party)
                     && self.next_arrow().is_none_or(|next| {
                         next.from != party || next.dotted || self.dictionary.all(&next.text).has(Meaning::Ack)
@@ -201,7 +235,8 @@ impl Walk<'_> {
                 let may_store = self.uses_broker(party)
                     || has_sql(text)
                     || said.has_any(&[Meaning::Persist, Meaning::Amount, Meaning::Database]);
-                match may_store && (self.is_writing(text) || said.has(Meaning::Seen) || is_transaction) {
+                let stores = may_store && (self.is_writing(text) || said.has(Meaning::Seen) || is_transaction);
+                match stores || self.is_last_work(party, said) {
                     true => self.store_in_database(party, party, text, said),
                     false => self.guess(GuessKind::NotStored, party),
                 }
@@ -212,6 +247,23 @@ impl Walk<'_> {
             },
             _ => {}
         }
+    }
+
+    /// True for unknown words that are all that a receiver does with a message. Nobody sends a message that has no effect.
+    fn is_last_work(&self, party: usize, said: Meanings) -> bool {
+        let Some(Some(pass)) = self.stacks[party].last() else {
+            return false;
+        };
+        let pass = &self.outline.passes[*pass];
+        let is_stored =
+            matches!(pass.start, PassStart::Receive(queue) if self.outline.queues[queue].kind == QueueKind::Stored);
+        let ends = |next: &DrawnMessage| {
+            next.to != party && (next.dotted || self.dictionary.all(&next.text).has(Meaning::Ack))
+        };
+        is_stored
+            && pass.steps.iter().all(|step| step.act == Act::Ack)
+            && !said.has_any(&[Meaning::Read, Meaning::Compute, Meaning::Fail])
+            && self.later_arrows().filter(|next| next.from == party).all(ends)
     }
 
     /// True for a service that sends to a broker, or that has a message or a web hook.

@@ -1,6 +1,6 @@
 //! Reads the arrows to and from databases.
 
-use super::{Act, GuessKind, Meanings, OutlineStep, PartyRole, Pass, PassStart, Walk};
+use super::{Act, DrawnMessage, GuessKind, Meanings, OutlineStep, PartyRole, Pass, PassStart, Walk};
 use crate::import::outline::OutlineTable;
 use crate::import::phrases::{self, SaidStatement, SaidTable};
 use crate::import::words::Meaning;
@@ -14,7 +14,22 @@ impl Walk<'_> {
         if !phrases::has_sql(text) {
             self.use_drawn_inbox(database, &mut statements);
         }
-        match statements.first() {
+        // `subscriptions where paid_until <= today`, answered with rows.
+        if let [SaidStatement::Unknown(table), ..] = &statements[..]
+            && !said.has_any(&[Meaning::Insert, Meaning::Update, Meaning::Prepare, Meaning::Commit])
+            && self.is_answered_with_data(database)
+        {
+            let is_work = self.begins_by_itself(from, database);
+            statements = Vec::from_iter(is_work.then(|| SaidStatement::Read(table.clone())));
+        }
+        // A lease ends by itself, so a row that has one is taken again after a crash.
+        if let [SaidStatement::Read(table) | SaidStatement::Update(table), ..] = &statements[..]
+            && said.has(Meaning::Lease)
+            && !said.has(Meaning::Not)
+        {
+            statements = vec![SaidStatement::Read(table.clone())];
+        }
+        match statements.iter().find(|statement| **statement != SaidStatement::Begin) {
             Some(SaidStatement::Amount(_)) if said.affirms(Meaning::Seen) => self.knows_repeats(from),
             Some(SaidStatement::Read(table)) => self.begin_poll(from, database, table, text, said),
             // `update jobs set status = 'running' where status = 'pending'` takes a row, too.
@@ -62,6 +77,20 @@ impl Walk<'_> {
         if is_together {
             self.end_transactions(|depth| depth == usize::MAX);
         }
+    }
+
+    /// True for a worker that nobody has asked: it runs in a loop, or it passes on rows that another service has written.
+    fn begins_by_itself(&self, party: usize, database: usize) -> bool {
+        let has_rows = |table: &OutlineTable| table.owner == database && table.is_inserted;
+        let passes_on = || {
+            let mut own = self.later_arrows().filter(|later| later.from == party);
+            own.any(|later| {
+                let role = self.outline.parties[later.to].role;
+                later.to != party && matches!(role, PartyRole::Broker | PartyRole::Outside | PartyRole::Service)
+            })
+        };
+        self.stacks[party].is_empty()
+            && (self.fragments.is_in_loop() || self.outline.tables.iter().any(has_rows) && passes_on())
     }
 
     /// A participant with the name of an inbox is one table, whatever plain words call its rows.
@@ -126,6 +155,12 @@ impl Walk<'_> {
         let is_received = pass.is_some_and(|pass| !matches!(pass.start, PassStart::Every | PassStart::Poll(_)));
         let polled = pass.and_then(Pass::polled);
         let is_taking = polled.is_some() && pass.is_some_and(|pass| pass.steps.is_empty());
+        let is_marking = pass.zip(polled).is_some_and(|(pass, table)| {
+            let has_sent = |step: &OutlineStep| matches!(step.act, Act::Publish(_) | Act::CallOutside(_));
+            self.outline.tables[table].owner == database && !pass.marks(table) && pass.steps.iter().any(has_sent)
+        }) && !self.is_answered_with_data(database);
+        let has_status = (self.outline.tables.iter()).any(|table| table.owner == database && table.has_status);
+        let names_row = |said: &SaidTable| !said.name.is_empty() && said.status.as_ref() != Some(&said.name);
         let is_known = |said: &SaidTable| self.outline.find_table(database, said).is_some();
         let is_polled = |said: &SaidTable| {
             polled.is_some_and(|polled| match self.outline.find_table(database, said) {
@@ -137,6 +172,19 @@ impl Walk<'_> {
             // `record the time of sending in the outbox` marks the row that the relay has taken.
             SaidStatement::Insert(said) | SaidStatement::Unknown(said) if is_polled(&said) && !is_taking => {
                 Act::Update(polled?, None)
+            }
+            // Unknown words of a relay that has sent its row, to the database of that row.
+            SaidStatement::Unknown(said) if is_marking && !is_known(&said) => {
+                self.guess(GuessKind::TakenAsWrite, from);
+                Act::Update(polled?, None)
+            }
+            // `SEAT_HELD` after `STARTED` is the next status of the same row.
+            SaidStatement::Unknown(said) if said.status.is_some() && has_status && !names_row(&said) => {
+                let said = SaidTable {
+                    name: String::new(),
+                    ..said
+                };
+                Act::Update(self.outline.table(database, &said, false), said.status)
             }
             SaidStatement::Begin => Act::Begin(database),
             SaidStatement::Prepare => Act::Prepare(database),
@@ -203,8 +251,9 @@ impl Walk<'_> {
         let has_message =
             current.is_some_and(|pass| self.outline.passes[pass].is_delivered()) && !self.fragments.is_timer();
         let is_unsent = meanings.has(Meaning::Unsent) && !has_message;
-        let is_timer =
-            current.is_none_or(|pass| self.outline.passes[pass].start == PassStart::Every) && self.fragments.is_timer();
+        let is_timer = current.is_none_or(|pass| self.outline.passes[pass].start == PassStart::Every)
+            && self.fragments.is_timer()
+            || self.begins_by_itself(from, database);
         // A service that begins by itself with a read is the relay, whatever it calls the rows.
         let is_relay = self.stacks[from].is_empty()
             && self
@@ -230,7 +279,9 @@ impl Walk<'_> {
                 let mut tables = self.outline.tables.iter();
                 tables
                     .rposition(|table| table.owner == database && table.is_inserted)
-                    .filter(|_| is_unsent && is_timer)
+                    .filter(|_| {
+                        is_timer && (is_unsent || said.name.is_empty() || self.begins_by_itself(from, database))
+                    })
             });
         if known.is_none() && !said.is_outbox && !is_unsent {
             return;
@@ -323,7 +374,13 @@ impl Walk<'_> {
             .or_else(|| last(|table| table.is_inserted && !table.is_inbox));
         let table = known.or_else(|| Some(self.outline.table(from, &said_table?, false)));
         if let Some(table) = table {
-            let is_fetched = self.outline.tables[table].is_outbox || said.has_any(&[Meaning::Read, Meaning::Unsent]);
+            // `NOTIFY` only wakes a worker, which then takes the row.
+            let takes_row = |next: &DrawnMessage| {
+                (next.from, next.to) == (to, from) && self.dictionary.all(&next.text).has(Meaning::Claims)
+            };
+            let is_fetched = self.outline.tables[table].is_outbox
+                || said.has_any(&[Meaning::Read, Meaning::Unsent])
+                || self.next_arrow().is_some_and(takes_row);
             let start = match self.outline.parties[to].follows || said.has(Meaning::Follows) || !is_fetched {
                 true => PassStart::Follow(table),
                 false => PassStart::Poll(table),

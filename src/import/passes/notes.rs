@@ -68,7 +68,9 @@ impl Walk<'_> {
             self.knows_repeats(party);
         }
         if let Some(pass) = self.stacks[party].last().copied().flatten() {
-            self.outline.passes[pass].is_resumed |= said.affirms(Meaning::Resumes);
+            // `a scheduler sends again what is left`.
+            let is_swept = said.affirms(Meaning::Timer) && said.has(Meaning::Retry);
+            self.outline.passes[pass].is_resumed |= said.affirms(Meaning::Resumes) || is_swept;
         }
     }
 

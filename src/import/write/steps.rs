@@ -79,7 +79,7 @@ impl Writer<'_> {
             ),
             Act::CallOutside(party) if part.is_some() => ("%lcall %v (id = %i, part = %p)", &*self.names[*party], ""),
             Act::CallOutside(party) => ("%lcall %v (id = %i)", &*self.names[*party], ""),
-            Act::If { title, chosen } => ("happens = '%v'\nif happens = '%s'", &**chosen, &**title),
+            Act::If { title, chosen } => ("happens = '%v'\nif happens = '%s'", titled(chosen), titled(title)),
             Act::Else(title) if title.is_empty() => ("else", "", ""),
             Act::Else(title) => ("else if happens = '%s'", "", &**title),
             Act::IfKnown(true) => ("if known", "", ""),
@@ -154,6 +154,10 @@ impl Writer<'_> {
         !self.outline.passes[pass].state_before(step).in_transaction
             && self.outline.passes.iter().any(|pass| pass.steps.iter().any(prepares))
     }
+}
+
+fn titled(branch: &str) -> &str {
+    if branch.is_empty() { "else" } else { branch }
 }
 
 /// Replaces each `%` and the letter behind it.
