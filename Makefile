@@ -7,15 +7,21 @@ URL ?=
 WITH := tools/with
 # Tests that also run in Wasm. The other files under tests/ are native.
 WASM_TESTS := --test determinism
+# Tests that `cargo test` runs only by name.
+NAMED_TESTS := --test browser --test mermaid --test conformance
+# LLVM inlines a function into its only caller. With these costs it does so only for small ones: the module gets smaller, and
+# tools/split.mjs can leave more functions out of the first part. The paths of the builder's home folder are removed, too.
+RELEASE_FLAGS := -C llvm-args=-inline-instr-cost=400 -C llvm-args=-inline-call-penalty=2000 --remap-path-prefix=$(HOME)=~
+TRUNK_RELEASE := CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS="$(RELEASE_FLAGS)" $(WITH) trunk --offline=true build --release
 # Arguments of the conformance tests. REALITY is the former name.
 CONFORMANCE ?= $(REALITY)
 
-.PHONY: help serve test check native wasm page browser diagrams conformance reality dist bench
-.PHONY: tools-rust tools-page tools-browser tools-diagrams tools-conformance tools-release
+.PHONY: help serve test check native wasm page browser diagrams parts conformance reality dist bench
+.PHONY: tools-rust tools-page tools-browser tools-diagrams tools-conformance tools-release tools-binaryen
 
 help:
 	@echo "make serve        build the page and serve it on 127.0.0.1:$(PORT) (PORT=... for another port)"
-	@echo "make test         run all tests: checks, native, Wasm, browser, diagrams, conformance"
+	@echo "make test         run all tests: checks, native, Wasm, browser, diagrams, module parts, conformance"
 	@echo "make check        run the formatter, lints and the documentation build"
 	@echo "make conformance  compare the engine with real PostgreSQL, RabbitMQ and NATS servers;"
 	@echo "                  CONFORMANCE='database --seed 7' runs a part of it"
@@ -28,16 +34,17 @@ serve: tools-page
 	@$(WITH) trunk --offline=true serve --port $(PORT)
 
 # Fast tests first. Tools for the later ones are installed only after the earlier ones passed.
-test: check native wasm browser diagrams conformance
+test: check native wasm browser diagrams parts conformance
 
 check: tools-rust
 	cargo fmt --check
-	$(WITH) cargo clippy -q --locked --all-targets --all-features -- -D warnings
+	$(WITH) cargo clippy -q --locked --all-targets $(NAMED_TESTS) --all-features -- -D warnings
 	$(WITH) cargo clippy -q --locked --target wasm32-unknown-unknown --lib --bins $(WASM_TESTS) --bench wasm --example minimal -- -D warnings
 	RUSTDOCFLAGS="-D warnings" $(WITH) cargo doc -q --locked --no-deps --document-private-items
 
+# `--all-features` here and below: each other set of features would compile the library again.
 native: tools-rust
-	$(WITH) cargo test -q --locked --features oracle
+	$(WITH) cargo test -q --locked --all-features
 
 wasm: tools-browser
 	WASM_BINDGEN_TEST_TIMEOUT=120 $(WITH) cargo test --locked --target wasm32-unknown-unknown $(WASM_TESTS)
@@ -45,13 +52,16 @@ wasm: tools-browser
 page: tools-page
 	$(WITH) trunk --offline=true build
 
-# `--all-features` here and below: each other set of features would compile the library again.
 browser: tools-browser page
 	$(WITH) cargo test -q --locked --all-features --test browser
 
 # Mermaid's own parser reads the diagrams that the program writes.
 diagrams: tools-diagrams
 	$(WITH) cargo test -q --locked --all-features --test mermaid
+
+# The tool that splits the Wasm module of a release.
+parts: tools-binaryen
+	$(WITH) node --test tests/wasm_parts.mjs
 
 # Starts its own servers on loopback with temporary data folders. Without a server, its tests are skipped with a message.
 conformance: tools-conformance
@@ -63,7 +73,8 @@ reality: conformance
 # `crashpoint share` reads the address when it is compiled.
 dist: export CRASHPOINT_URL := $(URL)
 dist: tools-release
-	$(WITH) trunk --offline=true build --release
+	$(TRUNK_RELEASE)
+	$(WITH) node tools/split.mjs dist
 	$(WITH) node tools/first-content.mjs dist
 	$(WITH) node tools/finish.mjs dist $(URL)
 	$(WITH) cargo run -q --locked -- pages dist $(if $(URL),--url $(URL))
@@ -75,9 +86,10 @@ bench: tools-browser tools-release
 	$(WITH) cargo bench -q --locked --bench engine
 	$(WITH) cargo bench -q --locked --features oracle --bench search
 	WASM_BINDGEN_TEST_TIMEOUT=1200 $(WITH) cargo test --locked --release --target wasm32-unknown-unknown --bench wasm -- --nocapture
-	$(WITH) trunk --offline=true build --release --dist $(BENCH)
-	$(WITH) trunk --offline=true build --release --dist $(BENCH)/minimal --example minimal benches/minimal/index.html
+	$(TRUNK_RELEASE) --dist $(BENCH)
+	$(TRUNK_RELEASE) --dist $(BENCH)/minimal --example minimal benches/minimal/index.html
 	$(WITH) node tools/weigh.mjs $(BENCH) $(BENCH)/minimal
+	$(WITH) node tools/split.mjs $(BENCH)
 	$(WITH) node tools/first-content.mjs $(BENCH)
 	$(WITH) node benches/loading.mjs $(BENCH)
 	$(WITH) node benches/typing.mjs $(BENCH)
@@ -98,6 +110,9 @@ tools-diagrams:
 # A failed installation is ignored: tests without their server are skipped.
 tools-conformance: tools-rust
 	-@tools/setup conformance
+
+tools-binaryen:
+	@tools/setup binaryen
 
 tools-release:
 	@tools/setup release

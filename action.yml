@@ -19,7 +19,7 @@ runs:
       shell: bash
       run: |
         cd "$GITHUB_ACTION_PATH"
-        cargo build --quiet --locked --bin crashpoint --target-dir "$RUNNER_TEMP/crashpoint"
+        cargo build --quiet --locked --bin crashpoint --profile action --target-dir "$RUNNER_TEMP/crashpoint"
     # The matcher turns each finding into an annotation of the pull request.
     - name: Check scenarios
       shell: bash
@@ -28,7 +28,7 @@ runs:
         BASELINE: ${{ inputs.baseline }}
       run: |
         echo "::add-matcher::$GITHUB_ACTION_PATH/tools/problem-matcher.json"
-        check=("$RUNNER_TEMP/crashpoint/debug/crashpoint" check $PATHS)
+        check=("$RUNNER_TEMP/crashpoint/action/crashpoint" check $PATHS)
         if [ -n "$BASELINE" ]; then check+=(--baseline "$BASELINE"); fi
         status=0
         "${check[@]}" || status=$?

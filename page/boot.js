@@ -4,6 +4,7 @@
 //   localStorage `crashpoint.language` (a code; otherwise the browser's)      -> <html lang>
 //   events on window, sent by the app, with a list of texts as detail:
 //     `crashpoint-panic` [message], `crashpoint-save-png` [file name, SVG], `crashpoint-share` [title, address]
+//     `crashpoint-incomplete` [message]: the second part of the Wasm module is needed and did not load (page/split.js)
 //   <html data-can-share>, where the browser has a menu for sharing
 //   address `?theme=dark&lang=de`                                             -> the same, instead of the stored values
 //   address `?embed=1`                                                        -> <html data-embed>; see docs/embed.md
@@ -87,7 +88,8 @@
   if (offline) {
     const folder = new URL('.', document.baseURI).href;
     const isOutdated = (html) => document.head.innerHTML.match(/[\w-]+-[0-9a-f]{12,16}\w*\.\w+/g).some((file) => !html.includes(file));
-    offline.register(`${folder}sw.js`).catch(() => {});
+    // It downloads all files, which would slow down those that the start needs.
+    addEventListener('TrunkApplicationStarted', () => offline.register(`${folder}sw.js`).catch(() => {}));
     offline.addEventListener('message', ({ data }) => {
       if (isOutdated(data)) dispatchEvent(new Event('crashpoint-new-version'));
     });
@@ -153,6 +155,7 @@
 
   addEventListener('TrunkApplicationStarted', () => { page.dataset.started = ''; });
   addEventListener('crashpoint-panic', (event) => fail('boot-panic', event.detail[0]));
+  addEventListener('crashpoint-incomplete', (event) => fail('boot-load', event.detail[0]));
   addEventListener('unhandledrejection', (event) => handleError(event.reason, String(event.reason)));
   addEventListener('error', (event) => {
     // A script that cannot be loaded reports the error to its element only; the capturing phase sees it.

@@ -57,3 +57,8 @@ for (const name of readdirSync(folder).sort()) {
   row(name, bytes.length, packed);
 }
 row('total of Wasm, scripts and styles', sum.raw, sum.brotli);
+
+// Styles and `boot.js` are inside the page by now.
+const first = readdirSync(folder).filter((name) => /^(index\.html|crashpoint-.*)$/.test(name)).map((name) => readFileSync(join(folder, name)));
+const total = (size) => first.reduce((bytes, file) => bytes + size(file), 0);
+row('before the first drag: page and first part', total((file) => file.length), total(brotli));

@@ -33,6 +33,8 @@ pub fn run() {
 pub struct Page {
     model: Model,
     view: View,
+    /// The text of the browser's tab.
+    title: String,
     send: Senders,
     /// Asked for by the last updates, carried out once the page shows their result.
     effects: Vec<Effect>,
@@ -68,6 +70,7 @@ impl Component for Page {
         let send = Senders::of(ctx.link());
         Page {
             _listeners: listeners(&model, &send),
+            title: view.title(),
             model,
             view,
             send,
@@ -107,8 +110,10 @@ impl Component for Page {
         if (view.language, view.theme) != (self.view.language, self.view.theme) {
             storage::apply(view.language, view.theme);
         }
-        if view.title() != self.view.title() {
-            browser::set_title(&view.title());
+        // A new title costs a twelfth of the script of a drag step, so it waits until the marker rests.
+        if update.redraw != Redraw::Drag && view.title() != self.title {
+            self.title = view.title();
+            browser::set_title(&self.title);
         }
         if is_changed && !matches!(update.redraw, Redraw::Drag | Redraw::Typing) {
             self.focus.get_or_insert_with(browser::FocusPath::now);

@@ -677,7 +677,10 @@ fn a_design_with_errors_shows_them_in_its_column() {
     assert!(broken.sentence.starts_with("line 2: "), "{}", broken.sentence);
     assert!(row(&model, "Broken").cells.iter().all(|cell| !cell.present));
     update(&mut model, Comparison::OpenDesign { design: 1, crash: None });
-    assert_eq!(view(&model).verdict.sentence, "The program has errors, so it cannot run.");
+    assert_eq!(
+        view(&model).verdict.sentence,
+        "The program has errors, so it cannot run."
+    );
     let Ok(Link::Comparison(again)) = link::read(&model.session.link).map(|decoded| decoded.content) else {
         panic!("{}", model.session.link)
     };

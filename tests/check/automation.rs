@@ -25,7 +25,7 @@ fn scripts() -> Vec<String> {
 fn run(script: &str, folder: &Folder, baseline: &str) -> Output {
     let temporary = folder.0.join(".runner");
     fs::create_dir_all(&temporary).expect("a folder can be made");
-    // The target folder of this test, so that the program is not built again from the start.
+    // The target folder of this test, so that a second run of the tests does not build the program again.
     let program = PathBuf::from(env!("CARGO_BIN_EXE_crashpoint"));
     let target = program.ancestors().nth(2).expect("the target folder");
     let _ = symlink(target, temporary.join("crashpoint"));
