@@ -219,7 +219,7 @@ fn handle(model: &mut Model, message: Message) -> Update {
 }
 
 impl Model {
-    /// Something is being computed in slices, and no marker is dragged: under the pointer nothing else may change.
+    /// True while slices are left to compute, and no marker is dragged: under the pointer nothing else may change.
     pub fn has_more_to_do(&self) -> bool {
         let is_computing = self.session.long_run.is_some()
             || self.timeline.preview_queue.is_some()
@@ -487,7 +487,7 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
     }
 }
 
-/// Another scenario begins with previews of crashes.
+/// A newly opened scenario begins with previews of crashes.
 fn open_text(model: &mut Model, text: Rc<str>) {
     if text != model.session.text {
         model.timeline.fault_filter = FaultFilter::CRASH;

@@ -44,7 +44,7 @@ pub struct PendingRequest {
     pub delivery: Option<(u16, u32)>,
 }
 
-/// Something a queue did by itself, in sequence.
+/// An event that a queue caused by itself.
 #[derive(Clone, Debug, PartialEq)]
 pub enum BrokerEvent {
     /// A waiting receiver got a message. `lease_ends` is `None` for a connection-bound delivery.

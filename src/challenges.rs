@@ -23,6 +23,7 @@
 mod parse;
 
 use crate::sorting::Sorting;
+use crate::texts;
 use std::sync::LazyLock;
 
 /// A broken design and the faults that it must survive.
@@ -48,7 +49,7 @@ pub struct Challenge {
 /// Part of the task that must stay as it is while the design changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum TaskPart {
-    /// How long a run lasts.
+    /// Duration of a run.
     Until,
     /// The rows at the start.
     Rows,
@@ -76,8 +77,7 @@ pub struct LocalizedText(Vec<(&'static str, &'static str)>);
 impl LocalizedText {
     /// The text in a language; in English if there is none.
     pub fn text(&self, language: &str) -> &'static str {
-        let translated = self.0.iter().find(|(code, _)| *code == language);
-        translated.or(self.0.first()).map_or("", |(_, text)| text)
+        texts::translation(&self.0, language).copied().unwrap_or_default()
     }
 }
 

@@ -192,7 +192,7 @@ impl TimelineColumns {
         }
     }
 
-    /// Where the request of an event was sent: the left edge of its column, or further left if it took long.
+    /// Position of the request of an event: the left edge of its column, or further left if it took long.
     pub fn sent(&self, id: EventId, event: &Event) -> HalfColumns {
         let own = self.before(id);
         if event.at - event.sent_at <= USUAL_WAY {
@@ -207,7 +207,7 @@ impl TimelineColumns {
         if sent < self.before(id) { sent } else { self.middle(id) }
     }
 
-    /// Where its reply was received: the right edge of its column, or further right if it took long.
+    /// Position of its reply: the right edge of its column, or further right if it took long.
     pub fn replied(&self, id: EventId, event: &Event) -> HalfColumns {
         let own = self.after(Some(id));
         match event.replied_at {

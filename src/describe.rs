@@ -11,19 +11,18 @@ pub use fault::{fault, fault_filter, fault_kind, marker, missing_fault, missing_
 use crate::program::{FindingKind, Note, Point, Side};
 use crate::texts::{self, Language};
 
-/// The name of a verdict; no finding is healthy.
-pub fn verdict(kind: Option<FindingKind>, language: Language) -> &'static str {
+/// The name of a broken promise: "Lost".
+pub fn finding_kind(kind: FindingKind, language: Language) -> &'static str {
     match kind {
-        None => texts::verdict_healthy(language),
-        Some(FindingKind::Phantom) => texts::verdict_phantom(language),
-        Some(FindingKind::Lost) => texts::verdict_lost(language),
-        Some(FindingKind::Duplicate) => texts::verdict_duplicate(language),
-        Some(FindingKind::WrongValue) => texts::verdict_wrong_value(language),
-        Some(FindingKind::OutOfOrder) => texts::verdict_out_of_order(language),
-        Some(FindingKind::Stuck) => texts::verdict_stuck(language),
-        Some(FindingKind::Blocked) => texts::verdict_blocked(language),
-        Some(FindingKind::DeadLettered) => texts::verdict_dead_lettered(language),
-        Some(FindingKind::Growth) => texts::verdict_growth(language),
+        FindingKind::Phantom => texts::verdict_phantom(language),
+        FindingKind::Lost => texts::verdict_lost(language),
+        FindingKind::Duplicate => texts::verdict_duplicate(language),
+        FindingKind::WrongValue => texts::verdict_wrong_value(language),
+        FindingKind::OutOfOrder => texts::verdict_out_of_order(language),
+        FindingKind::Stuck => texts::verdict_stuck(language),
+        FindingKind::Blocked => texts::verdict_blocked(language),
+        FindingKind::DeadLettered => texts::verdict_dead_lettered(language),
+        FindingKind::Growth => texts::verdict_growth(language),
     }
 }
 

@@ -99,7 +99,7 @@ pub struct Import {
     pub guesses: Vec<ImportGuess>,
     pub readings: Vec<LineReading>,
     pub unread: Vec<UnreadLine>,
-    /// Something is stored, sent or done outside: a crash can lose or repeat it.
+    /// True if the flow stores, sends or calls: a crash can lose or repeat that.
     pub stores_something: bool,
 }
 
@@ -125,7 +125,7 @@ pub struct ImportQuestion {
     pub chosen: usize,
 }
 
-/// Something that was decided without asking.
+/// A decision that was made without asking.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ImportGuess {
     pub line: u32,

@@ -184,7 +184,7 @@ impl QueueRules {
     }
 }
 
-/// How long a queue remembers the ids of accepted messages.
+/// Deduplication window: the time for which a queue remembers the ids of accepted messages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Dedupe {
     /// For this time after the first message, even if that has left the queue.
@@ -397,7 +397,7 @@ pub enum Instruction {
     },
 }
 
-/// How long the caller of a step waits for the reply, whatever delays it.
+/// Client timeout of a step, whatever delays the reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ReplyTimeout {
     After(Millis),

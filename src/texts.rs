@@ -26,6 +26,13 @@ impl Language {
     }
 }
 
+/// Returns the text with this language code from a data file. If it is missing: the English text, then the first one.
+pub fn translation<'t, C: AsRef<str>, T>(texts: &'t [(C, T)], code: &str) -> Option<&'t T> {
+    let of = |code: &str| texts.iter().find(|(own, _)| own.as_ref() == code);
+    let found = of(code).or_else(|| of(Language::En.code())).or(texts.first());
+    found.map(|(_, text)| text)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -37,6 +44,14 @@ mod tests {
         assert_eq!(Language::from_code("en"), Some(Language::En));
         assert_eq!(Language::from_code("xx"), None);
         assert_eq!(Language::from_code(""), None);
+    }
+
+    #[test]
+    fn a_missing_translation_falls_back_to_english_and_then_to_the_first() {
+        let texts = [("fr", "oui"), ("de", "ja"), ("en", "yes")];
+        assert_eq!(translation(&texts, "de"), Some(&"ja"));
+        assert_eq!(translation(&texts, "pl"), Some(&"yes"));
+        assert_eq!(translation(&texts[..2], "pl"), Some(&"oui"));
     }
 
     #[test]

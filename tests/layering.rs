@@ -15,7 +15,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("sorting", &[]),
     ("expression", &["value", "sql"]),
     ("sql", &["expression", "value"]),
-    ("program", &["expression", "sql", "value"]),
+    ("program", &["expression", "sql", "texts", "value"]),
     (
         "language",
         &["sorting", "expression", "program", "sql", "texts", "value"],
@@ -57,7 +57,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ),
     ("scenarios", &["sorting"]),
     ("conformance", &["scenarios"]),
-    ("challenges", &["sorting"]),
+    ("challenges", &["sorting", "texts"]),
     (
         "verdict",
         &[

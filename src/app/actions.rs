@@ -6,7 +6,7 @@ use crate::app::core::session::{Overlay, Session};
 use crate::app::playback::Message as Playback;
 use crate::app::run_view::{Button, KeyGroup, Place, icons};
 use crate::app::timeline::Message as Timeline;
-use crate::app::{fault_search, program, sharing, timeline};
+use crate::app::{comparison, fault_search, program, sharing, timeline};
 use crate::texts::{self, Language};
 
 /// `M` is the root's message.
@@ -72,7 +72,9 @@ where
     vec![
         action("next-part", texts::next_part, focus(false)).keys(&["F6"]),
         action("previous-part", texts::previous_part, focus(true)).keys(&["Shift+F6"]),
-        action("find", texts::choose_scenario, show(Overlay::Picker)).keys(&["Ctrl+K"]),
+        action("find", texts::choose_scenario, show(Overlay::Picker))
+            .button(Place::Scenario, "")
+            .keys(&["Ctrl+K"]),
         action("new", texts::new_scenario, show(Overlay::New)).button(Place::HeaderStart, "M8 3v10M3 8h10"),
         action(
             "search",
@@ -145,6 +147,14 @@ pub fn help<M>(language: Language, actions: &[Action<M>]) -> Vec<KeyGroup> {
         (
             texts::keys_on_cell(language),
             keys::help(timeline::keys::CELL, language),
+        ),
+        (
+            texts::keys_in_matrix(language),
+            keys::help(comparison::keys::MATRIX, language),
+        ),
+        (
+            texts::keys_in_pairs(language),
+            keys::help(fault_search::keys::PAIRS, language),
         ),
         (texts::keys_everywhere(language), lines.chain([wheel]).collect()),
     ]

@@ -4,6 +4,7 @@
 pub mod component;
 pub mod crash_sweep;
 pub mod design;
+pub mod keys;
 mod state;
 mod update;
 pub mod view;

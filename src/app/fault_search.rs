@@ -2,6 +2,7 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+pub mod keys;
 mod pairs;
 mod state;
 mod update;

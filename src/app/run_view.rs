@@ -111,9 +111,11 @@ pub struct Button {
     pub enabled: bool,
 }
 
-/// Where a button is drawn.
+/// Position of a button on the page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Place {
+    /// The name of the open scenario.
+    Scenario,
     /// In the header, beside the open scenario, with its label in words.
     HeaderStart,
     /// In the header, before the language and the theme.

@@ -117,7 +117,7 @@ impl Answered<'_> {
 }
 
 impl ImportQuestion {
-    /// How much the answers differ: another verdict counts more than other numbers. Whether somebody outside repeats a request says less
+    /// Difference between the answers: another verdict counts more than other numbers. Whether somebody outside repeats a request says less
     /// about a design than what it does itself.
     fn difference(&self) -> usize {
         let weight = match self.id.kind {

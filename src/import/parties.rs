@@ -266,7 +266,7 @@ struct Talk {
     has_hooks: bool,
     /// Events that it was sent, for those that it sends on.
     events: Vec<String>,
-    /// Something is said to it that is no answer.
+    /// It gets an arrow that is no answer.
     is_asked: bool,
     /// An arrow to itself says that it stores something.
     writes_itself: bool,

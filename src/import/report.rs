@@ -151,7 +151,7 @@ impl Import {
         }
     }
 
-    /// How the lines of the diagram were read, by line.
+    /// Returns the reading of each line of the diagram.
     pub fn read_lines(&self, language: Language) -> Vec<(u32, String)> {
         let lines = self
             .readings

@@ -55,7 +55,7 @@ impl Meanings {
 pub(super) struct Word<'t> {
     pub text: &'t str,
     pub meanings: Meanings,
-    /// Where it begins in the text, in bytes.
+    /// Offset in the text, in bytes.
     pub at: usize,
 }
 

@@ -297,7 +297,7 @@ pub enum Problem {
     FreshInSql,
     /// `$1` or `?`, which have no value here.
     Placeholder(String),
-    /// Something of PostgreSQL's that this SQL lacks, as it is written.
+    /// An unsupported feature of PostgreSQL, as it is written.
     NotInSql(String),
     // The program.
     SelectInProgram,

@@ -194,7 +194,7 @@ impl<'a> Article<'a> {
         )
     }
 
-    /// Where the scenario comes from, and where it was compared with real servers.
+    /// Sources of the scenario, and its comparison with real servers.
     fn sources(&self) -> String {
         let language = self.language;
         let mut html = String::new();

@@ -11,7 +11,7 @@ pub struct StepName {
     /// From 1.
     pub instance: u16,
     pub step: Name,
-    /// How often this instance has done the step, from 1.
+    /// Number of this execution of the step by this instance, from 1.
     pub visit: u32,
 }
 
@@ -190,6 +190,15 @@ impl FaultKind {
         }
     }
 
+    /// A sweep leaves it out: the crash at each crash point takes its place.
+    pub fn is_replaced_in_sweeps(self) -> bool {
+        use FaultKind::{Crash, Cut, Delay, Down, LoseReply, LoseRequest, Pause, Refuse, Stop};
+        match self {
+            Crash | Pause => true,
+            Stop | LoseRequest | LoseReply | Refuse | Delay | Down | Cut => false,
+        }
+    }
+
     /// Concerns a party beside the process whose step it is named after.
     pub fn names_party(self) -> bool {
         matches!(self, FaultKind::Down | FaultKind::Cut)
@@ -220,7 +229,7 @@ impl FaultKind {
     }
 }
 
-/// Where a fault strikes.
+/// Location of a fault.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum FaultLocation {
     /// Between two steps, or while a request is in flight.

@@ -21,6 +21,7 @@ mod clause;
 mod collect;
 
 use super::{Dedupe, QueueRules, StaleHandle, Unroutable};
+use crate::texts;
 use crate::value::Millis;
 pub use clause::Clause;
 use std::sync::LazyLock;
@@ -85,8 +86,9 @@ impl Product {
 impl DocumentedRule {
     /// The sentence in a language; in English if there is none.
     pub fn sentence(&self, language: &str) -> &'static str {
-        let translated = self.sentences.iter().find(|(code, _)| *code == language);
-        translated.or(self.sentences.first()).map_or("", |(_, text)| text)
+        texts::translation(self.sentences, language)
+            .copied()
+            .unwrap_or_default()
     }
 }
 

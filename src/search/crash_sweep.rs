@@ -12,7 +12,7 @@ use std::rc::Rc;
 
 /// Returns the faults that a sweep keeps: all but crashes and pauses.
 pub fn kept_in_sweeps(faults: &[Fault]) -> Vec<Fault> {
-    let is_kept = |fault: &&Fault| !matches!(fault, Fault::Crash(..) | Fault::Pause(..));
+    let is_kept = |fault: &&Fault| !fault.kind().is_replaced_in_sweeps();
     faults.iter().filter(is_kept).cloned().collect()
 }
 
@@ -93,8 +93,12 @@ impl CrashSweep {
 
     /// Tries all crashes if their runs together have at most about this number of events. Returns false if they would have more.
     pub fn finish_within(&mut self, events_max: usize) -> bool {
-        let is_small = self.ended != Ended::Bound && self.points.len().saturating_mul(self.cost) <= events_max;
-        is_small && self.advance(u64::MAX)
+        self.is_within(events_max) && self.advance(u64::MAX)
+    }
+
+    /// True if the runs of all crashes together have at most about this number of events.
+    pub fn is_within(&self, events_max: usize) -> bool {
+        self.ended != Ended::Bound && self.points.len().saturating_mul(self.cost) <= events_max
     }
 
     /// Continues for about this much work, in the units of [`Search::advance`]. Returns true when all crashes have been tried.

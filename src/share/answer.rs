@@ -10,7 +10,6 @@ use crate::simulation::{Trace, run};
 use crate::sorting::Sorting;
 use crate::text_error;
 use crate::texts::{self, Language};
-use crate::value::Name;
 use crate::verdict::{self, Assessment, Finding, Verdict};
 use std::rc::Rc;
 
@@ -62,7 +61,7 @@ impl Answer {
         let crashed = worst.and_then(|point| {
             let crash = Fault::Crash(point, Some(RESTART_DEFAULT));
             let own = self.scenario.faults.iter();
-            let mut own = own.filter(|line| matches!(line.fault, Fault::Crash(..) | Fault::Pause(..)));
+            let mut own = own.filter(|line| line.fault.kind().is_replaced_in_sweeps());
             // In the same line the link stays short.
             let text = match own.next() {
                 Some(first) => {
@@ -115,7 +114,8 @@ impl Answer {
 
     /// Description of the scenario, in one or two sentences; may be empty.
     pub fn about(&self, language: Language) -> String {
-        in_language(&self.scenario.about, language)
+        texts::translation(&self.scenario.about, language.code())
+            .map(|about| &**about)
             .unwrap_or_default()
             .to_owned()
     }
@@ -223,16 +223,6 @@ fn worst_point(sweep: &CrashSweep) -> Option<Point> {
 
 /// The title; without any, the id.
 fn title(scenario: &Scenario, language: Language) -> String {
-    in_language(&scenario.title, language)
-        .unwrap_or(&scenario.id)
-        .to_owned()
-}
-
-/// The text in this language, else in English, else in the first one.
-fn in_language(texts: &[(Name, Rc<str>)], language: Language) -> Option<&str> {
-    let of = |code: &str| texts.iter().find(|(own, _)| &**own == code);
-    let found = of(language.code())
-        .or_else(|| of(Language::En.code()))
-        .or(texts.first());
-    found.map(|(_, text)| &**text)
+    let title = texts::translation(&scenario.title, language.code());
+    title.map_or_else(|| scenario.id.to_string(), |title| title.to_string())
 }

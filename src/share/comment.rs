@@ -7,7 +7,7 @@ use crate::mermaid::RunDiagram;
 use crate::repair::Repair;
 use crate::texts::{self, Language};
 
-/// How a reader opens the run.
+/// The way to open the run from a comment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CommentLink {
     Address(String),

@@ -11,7 +11,7 @@ use crate::expression::{ErrorClass, Failure};
 use crate::fact::EventId;
 use crate::fingerprint::Fingerprint;
 use crate::program::{Fault, FaultKind, FaultLocation, InstanceId, Party, Point, Program, Side, StepId, TriggerKind};
-use crate::value::Millis;
+use crate::value::{Millis, Name};
 use rpds::{Queue as Fifo, Vector};
 use std::rc::Rc;
 
@@ -50,11 +50,9 @@ impl ArmedFault {
                 .step_id(&step)
                 .map(|step| ArmedSite::Visits { step, and_all_later }),
         };
-        let parties = match fault {
-            Fault::Down(name, ..) => program.party(name).map(|party| (party, party)),
-            Fault::Cut(one, other, ..) => program.party(one).zip(program.party(other)),
-            _ => None,
-        };
+        let named = fault.parties();
+        let party = |name: Option<&&Name>| program.party(name?);
+        let parties = party(named.first()).zip(party(named.last()));
         let process = match fault {
             Fault::Stop(process, ..) => program.instance(&process.service, process.instance),
             _ => None,
@@ -215,7 +213,7 @@ impl Kernel<'_> {
         self.world.armed[usize::from(fault)].time
     }
 
-    /// When a caller without an answer gives up; not before now.
+    /// Time at which a caller without an answer gives up; not before now.
     pub(super) fn timeout_at(&self, sent_at: Millis) -> Millis {
         sent_at.saturating_add(TIMEOUT).max(self.world.now + TRAVEL)
     }
@@ -572,7 +570,7 @@ impl Kernel<'_> {
         self.cuts_between(instance, party).next().map(|cut| cut.fault)
     }
 
-    /// When an instance can reach a party again, if it is cut off.
+    /// Time at which an instance can reach a party again, if it is cut off.
     pub(super) fn cut_off_until(&self, instance: InstanceId, party: Party) -> Option<Millis> {
         self.cuts_between(instance, party).map(|cut| cut.until).max()
     }

@@ -90,7 +90,7 @@ pub struct UsedStatement<'a> {
     pub instance: InstanceId,
     pub step: u16,
     pub statement: &'a Statement,
-    /// When it was last used.
+    /// Time of its last use.
     pub at: Millis,
     /// Conditions that keep the row from it at the end of the run. Empty: it finds the row.
     pub unmet: Vec<UnmetCondition>,

@@ -7,7 +7,7 @@ use super::trace::{CrashPoint, Injectable, StepOccurrence};
 use crate::program::{Fault, FaultKind, FaultLocation, Party, Point, Program, Side, StepName};
 use crate::value::Name;
 
-/// Where a kind of fault strikes.
+/// Sites of a kind of fault.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum InjectionSite {
     /// At a crash point.

@@ -415,7 +415,7 @@ impl Kernel<'_> {
         id
     }
 
-    /// Something has changed: a poll may find work now.
+    /// Records a change: a poll may find work now.
     pub(super) fn end_idle_stretch(&mut self) {
         self.world.idle_pollers = IdlePollers {
             epoch: self.world.idle_pollers.epoch + 1,

@@ -20,7 +20,7 @@ mod transaction;
 
 type StepAnswer = Result<Value, Failure>;
 
-/// When a request shows that a poll has found work. Polls without work are recorded as idle.
+/// Condition under which a request shows that a poll has found work. Polls without work are recorded as idle.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum PollActivity {
     /// Neither reads nor changes data (begin, commit, sleep…).

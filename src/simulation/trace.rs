@@ -11,9 +11,9 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Event {
     pub at: Millis,
-    /// When the request of a step left its process. For all other events equal to `at`.
+    /// Time at which the request of a step left its process. For all other events equal to `at`.
     pub sent_at: Millis,
-    /// When the reply was received; none if it was lost, the process crashed, or the run ended.
+    /// Time of the reply; none if it was lost, the process crashed, or the run ended.
     pub replied_at: Option<Millis>,
     /// The event that caused this one: the step before, the publish before a delivery, the crash before a restart.
     pub cause: Option<EventId>,

@@ -209,7 +209,7 @@ pub(super) struct SentRequest {
     pub arrived: bool,
     /// The reply is lost; the caller gets a timeout.
     pub unanswered: bool,
-    /// When the caller gives up, if the text says so.
+    /// Deadline of the caller, if the text sets one.
     pub within: Option<ReplyTimeout>,
 }
 

@@ -30,7 +30,7 @@ pub struct Assessment {
     pub counts: Vec<PromiseCount>,
 }
 
-/// Something that a reader must know beside the verdict. `fault` is an index into the faults of the run.
+/// A remark beside the verdict. `fault` is an index into the faults of the run.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Note {
     /// The text has no promise.

@@ -12,8 +12,8 @@ impl Verdict {
     /// "Lost", "Not hit".
     pub fn word(self, language: Language) -> &'static str {
         match self {
-            Verdict::Broken(kind) => describe::verdict(Some(kind), language),
-            Verdict::Healthy => describe::verdict(None, language),
+            Verdict::Broken(kind) => describe::finding_kind(kind, language),
+            Verdict::Healthy => texts::verdict_healthy(language),
             Verdict::NotHit => texts::verdict_not_hit(language),
             Verdict::NothingPromised => texts::verdict_nothing_promised(language),
             Verdict::Unknown => texts::verdict_unknown(language),

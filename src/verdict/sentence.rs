@@ -3,8 +3,7 @@
 use super::evidence::PromiseRows;
 use super::label::{quoted, subject_name};
 use super::signature::sequence;
-use super::{Finding, FindingDetails, Leftover, Subject};
-use crate::describe;
+use super::{Finding, FindingDetails, Leftover, Subject, Verdict};
 use crate::expression::evaluate;
 use crate::program::{FindingKind, Program, Promise, PromiseKind, Relation, Scenario, SentencePart};
 use crate::texts::{self, Language};
@@ -26,7 +25,10 @@ pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> S
 
 /// The verdict in one line: the kind and the sentence of the worst finding, or that all promises hold.
 pub fn headline(findings: &[Finding], scenario: &Scenario, language: Language) -> String {
-    let verdict = describe::verdict(findings.first().map(|finding| finding.kind), language);
+    let verdict = findings
+        .first()
+        .map_or(Verdict::Healthy, |worst| Verdict::Broken(worst.kind))
+        .word(language);
     let sentence = match findings.first() {
         Some(worst) => sentence(worst, scenario, language),
         None => healthy(scenario, language),
@@ -168,7 +170,7 @@ impl SentenceWriter<'_> {
         }
     }
 
-    /// Something that a promise wants gone.
+    /// A leftover that a promise forbids.
     fn left(&self, kind: FindingKind, held: &Leftover) -> String {
         let (about, place) = (&self.subject(&held.subject), &self.relation(held.subject.relation));
         match kind {

@@ -1,4 +1,4 @@
-//! Whatever is pressed in whatever sequence: nothing panics, the text stays the source of everything, the address its link.
+//! Random input: nothing panics, the page always shows the run of its text, and the address is always its link.
 
 use super::*;
 use crashpoint::app::challenge::Message as ChallengeMessage;

@@ -268,7 +268,7 @@ fn broken_by(context: &ViewContext<'_>, trial: &Trial) -> String {
         Some(finding) => format!(
             "{} {}: {}",
             Verdict::Broken(finding.kind).symbol(),
-            describe::verdict(Some(finding.kind), language),
+            describe::finding_kind(finding.kind, language),
             verdict::sentence(finding, trial.scenario(), language)
         ),
     };

@@ -3,6 +3,7 @@
 //! Computed by a sweep that is bounded as the previews are. What would take too long is left open and shown as such.
 
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
+use crate::app::core::slices::{Job, SLICE};
 use crate::program::{Fault, Point, Side};
 use crate::search::{CrashSweep, SweptPoint, kept_in_sweeps};
 use crate::value::Name;
@@ -24,16 +25,19 @@ pub struct DesignSweep {
 }
 
 impl DesignSweep {
-    pub fn of(loaded: &LoadedScenario) -> DesignSweep {
-        let mut sweep = CrashSweep::new(&loaded.scenario, &loaded.bare_faults(), EVENTS_AT_ONCE);
-        if sweep.points.len() <= KEPT_MAX {
-            sweep.finish_within(WORK_MAX);
-        }
-        DesignSweep {
+    pub fn start(loaded: &LoadedScenario) -> Job<CrashSweep> {
+        Job::new(CrashSweep::new(&loaded.scenario, &loaded.bare_faults(), EVENTS_AT_ONCE))
+    }
+
+    /// Computes one slice of the sweep of this design. Returns the result at its end.
+    pub fn advance(job: &Job<CrashSweep>, loaded: &LoadedScenario) -> Option<DesignSweep> {
+        let mut sweep = job.borrow_mut();
+        let is_small = sweep.points.len() <= KEPT_MAX && sweep.is_within(WORK_MAX);
+        (!is_small || sweep.advance(SLICE)).then(|| DesignSweep {
             others: others(loaded),
             more: sweep.points.len().saturating_sub(KEPT_MAX),
-            crashes: sweep.points.into_iter().take(KEPT_MAX).collect(),
-        }
+            crashes: sweep.points.iter().take(KEPT_MAX).cloned().collect(),
+        })
     }
 
     /// It was computed with the same faults. The caller checks that the design is the same.

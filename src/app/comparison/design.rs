@@ -37,7 +37,7 @@ impl Design {
         }
     }
 
-    /// Another one, under the open one's faults. An earlier run of the same text is used again.
+    /// Runs a design with the faults of the open one. An earlier run of the same text is used again.
     pub fn compared(source: &Rc<str>, open: &LoadedScenario, before: &[Rc<Design>]) -> Rc<Design> {
         let text: Rc<str> = with_faults_of(&open.text, source).into();
         if let Some(known) = before.iter().find(|design| *design.text == *text) {
@@ -90,12 +90,6 @@ impl Design {
 
     pub fn is_unswept(&self) -> bool {
         self.swept.is_none() && self.loaded.is_ok()
-    }
-
-    pub fn sweep(&mut self) {
-        if let Ok(loaded) = &self.loaded {
-            self.swept = Some(Rc::new(DesignSweep::of(loaded)));
-        }
     }
 
     /// The faults that its run does not reach, each with the reason.

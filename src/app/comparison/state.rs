@@ -1,9 +1,9 @@
 //! The compared designs and what they do.
 //!
 //! The open text is always one of them and stays in its place when another is opened. Designs are read and run only while the panel
-//! is shown, and the result of a crash at each point is computed one design at a time.
+//! is shown, and the result of a crash at each point is computed in slices, one design after the other.
 
-use super::crash_sweep::CrashPointGroups;
+use super::crash_sweep::{CrashPointGroups, DesignSweep};
 use super::design::Design;
 use crate::app::core::command::Command;
 use crate::app::core::design_text::{as_written, same_design, scenario_id};
@@ -12,7 +12,9 @@ use crate::app::core::play_head::PlayHead;
 use crate::app::core::presets::other_designs;
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::{Session, Tab};
+use crate::app::core::slices::Job;
 use crate::link::SharedComparison;
+use crate::search::CrashSweep;
 use std::rc::Rc;
 
 pub const TAB: Tab = Tab("designs");
@@ -41,6 +43,7 @@ pub struct ComparedRuns {
     pub open: usize,
     pub lockstep: Lockstep,
     pub crash_points: CrashPointGroups,
+    sweeping: Option<Job<CrashSweep>>,
 }
 
 impl State {
@@ -208,7 +211,7 @@ impl State {
         }
     }
 
-    /// Something is left to compute for the matrix.
+    /// True while the matrix is incomplete.
     pub fn is_pending(&self, session: &Session) -> bool {
         let runs = self
             .runs
@@ -255,6 +258,7 @@ impl ComparedRuns {
             lockstep: Lockstep::of(list.iter().filter_map(|design| design.loaded.as_ref().ok())),
             crash_points: crash_points(&list),
             open: state.open,
+            sweeping: None,
             list,
         }
     }
@@ -265,11 +269,18 @@ impl ComparedRuns {
         same && self.open == open && self.list.len() == texts.len() && opened.is_some_and(|own| Rc::ptr_eq(own, loaded))
     }
 
+    /// Computes one slice of the first design that has no sweep yet.
     fn sweep_next(&mut self) {
         let Some(next) = self.list.iter_mut().find(|design| design.is_unswept()) else {
             return;
         };
-        Rc::make_mut(next).sweep();
+        let Ok(loaded) = &next.loaded else { return };
+        let job = self.sweeping.get_or_insert_with(|| DesignSweep::start(loaded));
+        let Some(swept) = DesignSweep::advance(job, loaded) else {
+            return;
+        };
+        Rc::make_mut(next).swept = Some(Rc::new(swept));
+        self.sweeping = None;
         self.crash_points = crash_points(&self.list);
     }
 }

@@ -43,7 +43,7 @@ pub fn as_written(text: &Rc<str>) -> Rc<str> {
     }
 }
 
-/// Another design with the reader's fault lines in place of its own.
+/// Returns a design with the reader's fault lines in place of its own.
 pub fn with_faults_of(own: &str, other: &str) -> String {
     let own = fault_lines::split(own).faults;
     let lines: Vec<String> = own.iter().map(|(_, line)| (*line).to_owned()).collect();

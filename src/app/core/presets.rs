@@ -168,7 +168,7 @@ impl SearchTexts {
         for language in Language::ALL {
             facts.extend(summary.faults.iter().map(|kind| describe::fault_kind(*kind, language)));
             let findings = summary.findings.iter();
-            facts.extend(findings.map(|kind| describe::verdict(Some(*kind), language)));
+            facts.extend(findings.map(|kind| describe::finding_kind(*kind, language)));
         }
         SearchTexts {
             names: [id, &joined(&summary.title), &summary.kind].join(" "),
@@ -198,11 +198,7 @@ pub fn other_designs(scenario: &Scenario) -> Vec<(&'static Preset, Option<Design
     designs
 }
 
-/// The text in a language. If it is missing: the English text, then the first text.
+/// Returns a title or a description of a scenario in this language.
 pub fn in_language(texts: &[(Name, Rc<str>)], language: Language) -> Option<Rc<str>> {
-    let of = |code: &str| texts.iter().find(|(name, _)| &**name == code);
-    let found = of(language.code())
-        .or_else(|| of(Language::En.code()))
-        .or(texts.first());
-    found.map(|(_, text)| text.clone())
+    crate::texts::translation(texts, language.code()).cloned()
 }

@@ -22,7 +22,7 @@ mod editing;
 pub struct Session {
     /// As typed: the source of everything.
     pub text: Rc<str>,
-    /// Another one with each text that is opened; edits keep it.
+    /// Changes with each opened text; edits keep it.
     pub document: DocumentId,
     next_document: DocumentId,
     /// Errors of the text. Then `loaded` belongs to the last text without errors.
@@ -38,7 +38,7 @@ pub struct Session {
     /// Scenario and play head before the drag.
     before_drag: Option<(Rc<LoadedScenario>, PlayHead)>,
     pub history: History,
-    /// Typed edits that were neither kept by the browser, nor shared, nor put aside knowingly.
+    /// Typed edits that were neither kept by the browser, nor shared, nor discarded.
     pub unsaved: bool,
     pub notices: Vec<Notice>,
     next_notice: NoticeId,
@@ -56,7 +56,7 @@ pub struct Session {
     pub presets: Rc<[PresetListing]>,
     /// The address no longer holds what is open; the root writes it at the end of an update.
     pub address: Option<AddressChange>,
-    /// Another run is shown whose verdict has not been announced.
+    /// The verdict of the shown run has not been announced.
     pub unannounced: bool,
 }
 

@@ -4,7 +4,7 @@ use crate::link::{LinkError, SharedComparison, SharedScenario};
 use crate::value::Name;
 use std::rc::Rc;
 
-/// Something that can be opened in place of the present text.
+/// A scenario or comparison to open in place of the current text.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Opening {
     /// A preset or a challenge as it is written.
@@ -19,7 +19,7 @@ pub enum Opening {
     Comparison(SharedComparison),
 }
 
-/// Something to read that waits to be dismissed or answered.
+/// A message that stays until it is dismissed or answered.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Notice {
     pub id: NoticeId,
@@ -51,7 +51,7 @@ pub enum NoticeKind {
 /// Number of a fault line among the text's fault lines, from 0: a marker is its line.
 pub type MarkerId = usize;
 
-/// Something to say about a line of the program, beside it.
+/// A mark beside a line of the program.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LineMark {
     /// From 1.

@@ -177,7 +177,7 @@ impl State {
     }
 
     fn base(&self, text: &str) -> String {
-        let moves = |fault: &Fault| matches!(fault, Fault::Crash(..) | Fault::Pause(..)) || self.placed.contains(fault);
+        let moves = |fault: &Fault| fault.kind().is_replaced_in_sweeps() || self.placed.contains(fault);
         let lines = edit::fault_lines(text);
         let out = lines.iter().rev().filter(|line| moves(&line.fault));
         out.fold(text.to_owned(), |text, line| edit::remove(&text, line.line))

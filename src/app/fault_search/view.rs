@@ -65,7 +65,7 @@ pub struct PairGroup {
     pub slug: &'static str,
     pub symbol: char,
     pub word: String,
-    /// How many there are.
+    /// Number of these pairs.
     pub count: usize,
     pub stretches: Vec<PairStretch>,
 }
@@ -205,7 +205,7 @@ fn is_of_order(fault: &Fault) -> bool {
 /// "Lost. Order 1001 is saved, but its event was never sent."
 fn finding_text(search: &StartedSearch, language: Language) -> String {
     search.finding.as_ref().map_or_else(String::new, |finding| {
-        let word = describe::verdict(Some(finding.kind), language);
+        let word = describe::finding_kind(finding.kind, language);
         format!("{word}. {}", verdict::sentence(finding, &search.scenario, language))
     })
 }

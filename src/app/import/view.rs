@@ -33,7 +33,7 @@ pub struct DiagramPanel {
     pub questions: Vec<QuestionView>,
     /// Guesses of the import, each with its line.
     pub guesses: Vec<(u32, String)>,
-    /// How the lines were read, by line.
+    /// The reading of each line.
     pub readings: Vec<(u32, String)>,
     /// Whether a log keeps its values; nothing for a diagram.
     pub keeps_values: Option<bool>,

@@ -1,7 +1,7 @@
 //! The top line: the open scenario, undo and redo, the link, help and preferences.
 
 use crate::app::core::command::Command;
-use crate::app::core::session::{Overlay, Theme};
+use crate::app::core::session::Theme;
 use crate::app::library::view::{self, LinkClass};
 use crate::app::run_view::{Place, component};
 use crate::link;
@@ -49,12 +49,14 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </svg>
                 <span>{ "Crashpoint" }</span>
             </h1>
-            <button type="button" class="header-scenario" data-scenario={header.id.to_string()} aria-haspopup="dialog" title={texts::choose_scenario(*language)}
-                onclick={sends(ask, Command::Show(Some(Overlay::Picker)))}>
-                <span class="header-title">{ &header.title }</span>
-                <span class="header-edited" hidden={!header.edited}>{ texts::edited(*language) }</span>
-                <Icon drawing={icon::DOWN} />
-            </button>
+            { for header.buttons.iter().filter(|button| button.place == Place::Scenario).map(|find| html! {
+                <button type="button" class="header-scenario" data-scenario={header.id.to_string()} aria-haspopup="dialog"
+                    title={find.tooltip.clone()} onclick={sends(ask, Command::Act(find.id))}>
+                    <span class="header-title">{ &header.title }</span>
+                    <span class="header-edited" hidden={!header.edited}>{ texts::edited(*language) }</span>
+                    <Icon drawing={icon::DOWN} />
+                </button>
+            }) }
             { buttons(header, Place::HeaderStart, ask) }
             <p class="header-note" hidden={!matches!(share.class, LinkClass::Long | LinkClass::None)}>{ &share.text }</p>
             <div class="header-actions">

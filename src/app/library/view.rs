@@ -83,6 +83,7 @@ pub fn header(context: &ViewContext<'_>) -> Header {
         can_undo: session.history.can_undo(),
         can_redo: session.history.can_redo(),
         buttons: [
+            Place::Scenario,
             Place::HeaderStart,
             Place::Header,
             Place::HeaderInWords,

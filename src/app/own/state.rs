@@ -1,4 +1,4 @@
-//! Which text is kept where, and when it must be written again.
+//! Tracks the saved scenarios, and the changes that are not written yet.
 
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::design_text::same_design;

@@ -104,12 +104,13 @@ fn panel(view: &View, send: &Senders) -> Html {
                 { for view.diagram.iter().map(|diagram| html! { <Diagram {language} diagram={diagram.clone()} send={&send.import} /> }) }
             </div>
         },
-        _ => html! {
+        state::TAB | program::TAB => html! {
             <div key="state">
                 <State {language} state={view.state.clone()} brokers={view.brokers.clone()} send={&send.state} />
                 { alternatives(&view.alternatives, ask) }
             </div>
         },
+        Tab(other) => unreachable!("the tab {other} has no panel"),
     }
 }
 

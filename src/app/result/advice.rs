@@ -55,7 +55,7 @@ impl AdviceState {
         (Rc::ptr_eq(scenario, &loaded.scenario) && *verdict == loaded.run.verdict()).then_some(advice)
     }
 
-    /// Something is to be computed. During a drag the markers move, and a long run has no verdict yet.
+    /// True if the advice can be computed now. During a drag the markers move, and a long run has no verdict yet.
     pub fn is_pending(&self, session: &Session) -> bool {
         let is_settled = !session.is_dragging() && !session.is_outdated() && session.long_run.is_none();
         is_settled && self.current(session).is_none()

@@ -27,7 +27,7 @@ impl RepairState {
         text.is_some_and(|text| Rc::ptr_eq(text, &session.loaded.text))
     }
 
-    /// Something is to be computed. To find the repair is the task of an exercise, so none is offered there.
+    /// True while the search for a repair has work. To find the repair is the task of an exercise, so none is offered there.
     pub fn is_pending(&self, session: &Session) -> bool {
         let is_settled = !session.is_dragging() && !session.is_outdated() && session.long_run.is_none();
         let is_broken = matches!(session.loaded.run.verdict(), Verdict::Broken(_));

@@ -43,7 +43,7 @@ impl Default for State {
 }
 
 impl State {
-    /// Something is to be computed before the previews.
+    /// True while work is left that comes before the previews.
     pub fn is_pending(&self, session: &Session) -> bool {
         self.advice.is_pending(session) || self.alternatives.is_pending(session)
     }
@@ -66,7 +66,7 @@ impl State {
         lines.iter().filter(|_| *text == session.text).map(mark).collect()
     }
 
-    /// Another text begins with its worst finding.
+    /// A changed text begins with its worst finding.
     pub fn sync(&mut self, session: &Session) {
         if !Rc::ptr_eq(&self.text, &session.loaded.text) {
             self.text = session.loaded.text.clone();

@@ -40,7 +40,7 @@ pub struct Findings {
     /// Worst first; the sentence is about the first. Empty when healthy.
     pub list: Vec<FindingView>,
     pub more: usize,
-    /// Which finding's chain is open.
+    /// Index of the finding whose causal chain is open.
     pub selected: usize,
     /// Explains why a healthy run survived its faults.
     pub survived: Option<SurvivedView>,
@@ -53,7 +53,7 @@ pub struct SurvivedView {
     pub why: Rc<[EventLine]>,
 }
 
-/// Something to know beside the verdict, with the changes of the text that would answer it.
+/// A remark beside the verdict, with the edits that would resolve it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct NoteView {
     pub text: String,
@@ -319,7 +319,7 @@ fn finding(context: &ViewContext<'_>, finding: &verdict::Finding, is_worst: bool
     FindingView {
         kind: finding.kind,
         symbol: Verdict::Broken(finding.kind).symbol(),
-        word: describe::verdict(Some(finding.kind), context.language).to_owned(),
+        word: describe::finding_kind(finding.kind, context.language).to_owned(),
         sentence: verdict::sentence(finding, scenario, context.language),
         subject: verdict::subject_name(&finding.subject, context.program, context.language),
         signature,

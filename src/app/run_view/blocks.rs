@@ -188,7 +188,7 @@ fn step_name<'a>(context: &'a ViewContext<'_>, event: &Event, step: u16) -> &'a 
         .map_or("", |name| name)
 }
 
-/// How a step is drawn, and an event line with it.
+/// Style of a step and of its event line.
 fn class(outcome: &StepOutcome, kind: StepKind) -> BlockClass {
     match outcome {
         StepOutcome::Failed(failure) => match failure.class {

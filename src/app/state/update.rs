@@ -1,4 +1,4 @@
-//! Another product for a broker: an edit of its line in the text.
+//! Changes the product of a broker by editing its line in the text.
 
 use crate::app::core::command::Command;
 use crate::app::core::session::{NoticeKind, Session};

@@ -128,7 +128,7 @@ fn condition(context: &ViewContext<'_>, world: &World, id: InstanceId) -> (Proce
     (ProcessState::Up, text)
 }
 
-/// When a process that is down will be started again.
+/// Restart time of a process that is down.
 fn restart_at(context: &ViewContext<'_>, world: &World, id: InstanceId) -> Option<i64> {
     let happened = context
         .run

@@ -27,7 +27,7 @@ pub struct LaneLayout {
     pub opened: Option<usize>,
 }
 
-/// Where the parts of one lane are, measured from the lane's own top edge. Parts that a lane lacks have no height.
+/// Positions of the parts of one lane, measured from the lane's own top edge. Parts that a lane lacks have no height.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LaneShape {
     /// Distance of the lane's top edge from the top of the axis.
@@ -42,7 +42,7 @@ pub struct LaneShape {
     pub bars: i32,
     /// Top edge of the strip, or of where it would be.
     pub strip: i32,
-    /// Where arrows touch the lane from above and from below.
+    /// Ends of the arrows from above and from below.
     pub touch: (i32, i32),
 }
 

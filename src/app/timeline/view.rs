@@ -286,7 +286,7 @@ fn struck(context: &TimelineContext<'_>, id: MarkerId) -> Option<u32> {
     context.run.trace.struck.get(id).copied().flatten()
 }
 
-/// Where a fault that is on no snap point struck in the run.
+/// Position of a fault that is on no snap point.
 fn fallback(context: &TimelineContext<'_>, fault: &Fault, struck: u32) -> HalfColumns {
     match fault.location() {
         FaultLocation::Step(_) | FaultLocation::Point(Point { side: Side::During, .. }) => {

@@ -8,7 +8,7 @@ use crate::language::lexer::{Token, TokenKind};
 use crate::program::{Program, Service};
 use crate::value::{Duration, Millis};
 
-/// How long a fault lasts, if the line does not say it.
+/// Duration of a fault whose line has none.
 const TIME_DEFAULT: Millis = 5_000;
 
 pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
@@ -220,7 +220,7 @@ impl FaultParts {
         among(word, "at from") || (self.step.is_none() && among(word, "after in"))
     }
 
-    /// When it begins.
+    /// Start time.
     fn start(&self) -> Option<Millis> {
         let named = self.times.iter().find(|(word, _)| self.begins(word));
         // `down rabbit 5s 10s`
@@ -228,7 +228,7 @@ impl FaultParts {
         named.or(first).map(|(_, time)| *time)
     }
 
-    /// How long it lasts.
+    /// Duration.
     fn lasting(&self) -> Option<Millis> {
         let (word, time) = self.times.iter().rfind(|(word, _)| !self.begins(word))?;
         match among(word, "to until till") {

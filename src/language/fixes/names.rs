@@ -157,7 +157,7 @@ fn reserved(context: &ErrorContext<'_, '_>, name: &str) -> Option<Correction> {
     names_variable.then(|| Correction::edit(renamed(context, name)))
 }
 
-/// Another name for a variable, in its whole block.
+/// Renames a variable in its whole block.
 fn renamed(context: &ErrorContext<'_, '_>, name: &str) -> Option<Fix> {
     let source = context.source;
     let new = format!("this_{name}");

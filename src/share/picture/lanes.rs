@@ -3,7 +3,7 @@
 use super::drawing::{Align, Area, Drawing, Font};
 use super::selection::{Cell, CellState, Item, Strike};
 use super::{GAP, Layout, MARGIN, RIGHT, STEPS};
-use crate::program::{Fault, FaultKind, InstanceId, Point, Side, StepId};
+use crate::program::{Fault, InstanceId, Point, Side, StepId};
 use crate::share::{Answer, icons};
 use crate::sorting::Sorting;
 use crate::texts::{self, Language, rough_duration};
@@ -121,7 +121,7 @@ fn alive(answer: &Answer, layout: &Layout, instance: InstanceId) -> Vec<(i32, i3
     let faults = answer.faults();
     let is_end = |strike: &&Strike| {
         let fault = faults.get(strike.fault);
-        strike.instance == Some(instance) && matches!(fault, Some(Fault::Crash(..) | Fault::Stop(..)))
+        strike.instance == Some(instance) && fault.and_then(Fault::restart).is_some()
     };
     let ends = layout
         .strikes
@@ -282,7 +282,7 @@ fn bolt(
         drawing.torn_line(x, top - 6, y - BOLT);
     }
     drawing.circle((x, y), BOLT, colours.bolt_ground);
-    let is_filled = matches!(fault.kind(), FaultKind::Crash | FaultKind::Stop);
+    let is_filled = fault.restart().is_some();
     drawing.icon((x, y), 24, icons::fault(fault.kind()), colours.bolt, is_filled);
     // The result of the run, if this fault alone makes it.
     if let (Fault::Crash(..), [_]) = (fault, &*faults) {

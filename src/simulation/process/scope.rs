@@ -27,6 +27,7 @@ pub(in crate::simulation) struct LifeScope<'a> {
     pub fresh: RefCell<RedBlackTreeMap<Rc<str>, i64>>,
 }
 
+/// Always with the number, unlike the labels of the page: released scenarios store and compare this value.
 fn me(program: &Program, world: &World, instance: InstanceId) -> Value {
     let state = world.instance(instance);
     let service = &program.services[usize::from(state.service)].name;

@@ -104,7 +104,7 @@ impl Kernel<'_> {
         }
     }
 
-    /// When a request arrives, or a local step ends. None: `confirm` waits for a result.
+    /// Time at which a request arrives, or a local step ends. None: `confirm` waits for a result.
     fn reaches(&self, sent: &SentRequest, delay: Millis) -> Option<Millis> {
         let now = self.world.now;
         match &sent.payload {

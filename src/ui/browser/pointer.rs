@@ -95,7 +95,7 @@ pub fn hit_itself(event: &MouseEvent) -> bool {
     event.target().is_some() && event.target() == event.current_target()
 }
 
-/// How far right in an element a pointer is: 0 at its left end, 1 at its right.
+/// Horizontal position of a pointer in an element: 0 at its left end, 1 at its right.
 pub fn share_of_width(event: &PointerEvent, element: &NodeRef) -> f64 {
     let place = element
         .cast::<Element>()

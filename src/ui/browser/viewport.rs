@@ -21,7 +21,7 @@ pub struct Viewport {
     top: f64,
     /// Pixels of the screen for one of the drawing.
     enlarged: f64,
-    /// How far it is scrolled.
+    /// Scroll offset.
     scrolled: Rc<Cell<i32>>,
     /// Width of the visible part, without the names.
     pub seen: i32,

@@ -16,7 +16,7 @@ struct ProgramBlock {
     calls: Vec<(u16, u16)>,
 }
 
-/// Which relation can bring about which.
+/// Pairs of relations of which the first can cause the second.
 pub(super) struct Blocks {
     /// Queues with a receiver, and tables that a service follows or selects from.
     pub read: BTreeSet<Relation>,

@@ -1,8 +1,9 @@
 //! The matrix: a row for each design, a column for each crash point, in each cell the result of a crash there. Arrow keys go from cell
 //! to cell, Enter or a click opens the design with that crash.
 
-use crate::app::comparison::Message;
 use crate::app::comparison::view::{self, MatrixCell, MatrixPlace, MatrixRow};
+use crate::app::comparison::{Message, keys};
+use crate::app::core::keys::meaning;
 use crate::texts;
 use crate::texts::Language;
 use crate::ui::browser;
@@ -142,12 +143,8 @@ fn inside(
 
 /// An arrow key goes to the next cell that way in which a crash can fall.
 fn go(event: KeyboardEvent) {
-    let (right, down) = match event.key().as_str() {
-        "ArrowRight" => (1, 0),
-        "ArrowLeft" => (-1, 0),
-        "ArrowDown" => (0, 1),
-        "ArrowUp" => (0, -1),
-        _ => return,
+    let Some((right, down)) = meaning(keys::MATRIX, &browser::key_name(&event)) else {
+        return;
     };
     event.prevent_default();
     browser::focus_in_table(&event, right, down);

@@ -100,7 +100,7 @@ impl Session {
         self.unannounced = true;
     }
 
-    /// Something else is open now, so notices that speak of what is "still open" are wrong.
+    /// The document has changed, so notices about the one that is "still open" are wrong.
     fn forget_failed_openings(&mut self) {
         let is_over = |kind: &NoticeKind| matches!(kind, NoticeKind::BrokenLink(_) | NoticeKind::UnknownPreset(_));
         self.notices.retain(|notice| !is_over(&notice.kind));

@@ -1,7 +1,9 @@
 //! The map of pairs: a triangle of cells, one outline for all that are alike. Arrow keys go from pair to pair; Enter or a click puts both
 //! faults on the timeline.
 
+use crate::app::core::keys::meaning;
 use crate::app::fault_search::Message;
+use crate::app::fault_search::keys::{self, PairKey};
 use crate::app::fault_search::view::{PairGroup, PairMapView, PairStretch};
 use crate::texts::{self, Language};
 use crate::ui::browser;
@@ -39,7 +41,7 @@ pub fn Pairs(PairsProps { language, map, send }: &PairsProps) -> Html {
     let onkeydown = {
         let send = send.clone();
         Callback::from(move |event: KeyboardEvent| {
-            let Some(message) = pressed(&event.key(), selected, size) else {
+            let Some(message) = pressed(&browser::key_name(&event), selected, size) else {
                 return;
             };
             event.prevent_default();
@@ -93,17 +95,16 @@ fn hit(event: &MouseEvent, drawing: &NodeRef, cell: usize, size: usize) -> Optio
 fn pressed(key: &str, (row, column): (usize, usize), size: usize) -> Option<Message> {
     let last = size.checked_sub(1)?;
     let selected = |row: usize, column: usize| Some(Message::SelectPair(row, column.min(row)));
-    match key {
-        "ArrowLeft" => selected(row, column.saturating_sub(1)),
-        "ArrowRight" => selected(row, column + 1),
-        "ArrowUp" => selected(row.saturating_sub(1).max(column), column),
-        "ArrowDown" => selected((row + 1).min(last), column),
-        "Home" => selected(row, 0),
-        "End" => selected(row, row),
-        "PageUp" => selected(column, column),
-        "PageDown" => selected(last, column),
-        "Enter" | " " => Some(Message::PlacePair(row, column)),
-        _ => None,
+    match meaning(keys::PAIRS, key)? {
+        PairKey::Left => selected(row, column.saturating_sub(1)),
+        PairKey::Right => selected(row, column + 1),
+        PairKey::Up => selected(row.saturating_sub(1).max(column), column),
+        PairKey::Down => selected((row + 1).min(last), column),
+        PairKey::RowStart => selected(row, 0),
+        PairKey::RowEnd => selected(row, row),
+        PairKey::ColumnStart => selected(column, column),
+        PairKey::ColumnEnd => selected(last, column),
+        PairKey::Put => Some(Message::PlacePair(row, column)),
     }
 }
 

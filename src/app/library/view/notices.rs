@@ -9,7 +9,7 @@ use crate::link;
 use crate::texts;
 use std::rc::Rc;
 
-/// Something to read; an error never takes away what was open.
+/// A notice as shown. An error never closes the open scenario.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NoticeView {
     pub id: NoticeId,

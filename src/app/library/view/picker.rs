@@ -5,7 +5,6 @@ use crate::app::core::design_text::scenario_id;
 use crate::app::core::presets::{Facets, PickerGroup, PresetEntry, PresetListing, SearchTexts, in_language};
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::values::Opening;
-use crate::describe;
 use crate::scenarios::{self, DesignNumber};
 use crate::sorting::Sorting;
 use crate::texts;
@@ -80,7 +79,7 @@ fn preset_entry(
                 .or_else(|| folder_pattern(listing.preset.folder)),
             ..summary.facets.clone()
         },
-        verdict: format!("{} {}", verdict.symbol(), describe::verdict(worst, language)),
+        verdict: format!("{} {}", verdict.symbol(), verdict.word(language)),
         expected: Some(verdict),
         number: number.map_or_else(String::new, |number| {
             texts::crash_points_hold(language, &number.holding, &number.points)

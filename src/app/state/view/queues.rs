@@ -35,7 +35,7 @@ pub(super) fn queues(context: &ViewContext<'_>, instants: &Instants) -> Vec<Queu
     program.queues.iter().enumerate().map(queue).collect()
 }
 
-/// How far each consumer group has read, and who reads for it.
+/// Offsets and members of each consumer group.
 fn groups(context: &ViewContext<'_>, world: &World, queue: u16, schema: &crate::program::QueueSchema) -> Vec<String> {
     let language = context.language;
     let groups = schema.groups.iter().zip(world.groups(queue));

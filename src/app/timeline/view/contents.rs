@@ -132,7 +132,7 @@ pub(super) struct Breaches {
     /// Events that made an effect without a cause, or one too many.
     events: BTreeSet<EventId>,
     messages: BTreeSet<(u16, u64)>,
-    /// Something is left that must not be, or too much.
+    /// A promise forbids these rows, or their number.
     is_left: bool,
 }
 

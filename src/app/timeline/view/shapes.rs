@@ -90,9 +90,9 @@ pub struct Lane {
 pub struct Block {
     pub event: EventId,
     pub column: u32,
-    /// Where its request was sent, `2 * column` at most: further left if it waited or took long.
+    /// Position of its request, `2 * column` at most: further left if it waited or took long.
     pub from: HalfColumns,
-    /// Where its answer was received, `2 * column + 2` at least; equal to it if it never was.
+    /// Position of its reply, `2 * column + 2` at least; equal to it if it never was.
     pub to: HalfColumns,
     /// "commit", "publish", "↻".
     pub label: String,

@@ -206,9 +206,8 @@ pub(super) fn count(context: &TimelineContext<'_>, strips: &[&PreviewStrip], who
 fn condition(context: &TimelineContext<'_>) -> Option<String> {
     let (language, moved) = (context.language, context.state.previews.marker);
     let faults = || context.faults.iter().enumerate();
-    let is_other = |(marker, fault): &(MarkerId, &Fault)| {
-        Some(*marker) != moved && matches!(fault, Fault::Crash(..) | Fault::Pause(..))
-    };
+    let is_other =
+        |(marker, fault): &(MarkerId, &Fault)| Some(*marker) != moved && fault.kind().is_replaced_in_sweeps();
     let others: Vec<String> = faults()
         .filter(is_other)
         .map(|(_, fault)| context.describe_fault(fault))

@@ -132,7 +132,7 @@ impl Scheduler<'_> {
         answer.ok_or_else(|| HarnessError::new("a buffered message has no answer"))
     }
 
-    /// Sends the message. With `hold` the process only prepares it; the result is none.
+    /// Sends the message. With `hold` the process only prepares it, and `None` is returned.
     fn send_buffered(&mut self, number: u32, hold: bool) -> Result<Option<Answer>, HarnessError> {
         let (instance, task) = (
             self.async_publishes[&number].instance,
