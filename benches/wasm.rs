@@ -231,6 +231,7 @@ fn opened(preset: &Preset) -> Model {
         theme: Theme::System,
         fragment: String::new(),
         bests: std::collections::BTreeMap::new(),
+        invalid_edit: None,
         first_drag_done: true,
     };
     let (mut model, _) = app::open(&start);

@@ -1208,8 +1208,8 @@ search-parts = { $faults ->
    *[other] { $runs } Läufe
 }.
 search-known-states = { $runs ->
-    [one] 1 weiterer Lauf endete früh in einem bekannten Zustand.
-   *[other] { $runs } weitere Läufe endeten früh in bekannten Zuständen.
+    [one] 1 weiterer Lauf wurde abgekürzt: Sein Zustand war schon geprüft.
+   *[other] { $runs } weitere Läufe wurden abgekürzt: Ihre Zustände waren schon geprüft.
 }
 search-broken = { $count ->
     [0] Dazu braucht es keine Störung.

@@ -1245,8 +1245,8 @@ search-parts = { $faults ->
    *[other] { $runs } runs
 }.
 search-known-states = { $runs ->
-    [one] 1 more run ended early in a known state.
-   *[other] { $runs } more runs ended early in known states.
+    [one] 1 more run was cut short: its state had been checked before.
+   *[other] { $runs } more runs were cut short: their states had been checked before.
 }
 search-broken = { $count ->
     [0] It takes no fault.

@@ -110,7 +110,7 @@ pub fn open(start: &StartOptions) -> (Model, Vec<Effect>) {
         comparison: comparison::State::default(),
         fault_search: fault_search::State::default(),
         challenge: challenge::State::new(start.bests.clone()),
-        own: own::State::default(),
+        own: own::State::new(start.invalid_edit.clone()),
         import: import::State::default(),
         sharing: sharing::State::default(),
         typed: None,

@@ -211,8 +211,11 @@ impl RepairSearch {
         let work = u64::from(events) * WORK_OF_EVENT * 2 + 1;
         let counts = assessment.counts.iter().map(causes);
         let has_causes = counts.zip(&self.causes).all(|(count, before)| count >= *before);
+        // A text that saves nothing has nothing to lose, and is no repair.
+        let is_idle =
+            assessment.verdict == Verdict::NothingPromised && assessment.counts.iter().all(|count| causes(count) == 0);
         let events_max = events_with_fault(events).min(CRASHED_EVENTS_MAX);
-        let text = match has_causes && is_kept(assessment.verdict) {
+        let text = match has_causes && !is_idle && is_kept(assessment.verdict) {
             true => with_own_faults(&proposal.repair.text, &scenario, &trace, events_max),
             false => None,
         };

@@ -23,6 +23,7 @@ fn opened_with(id: &str, bests: &[(&str, u32)]) -> Model {
         fragment: String::new(),
         first_drag_done: true,
         bests: bests.iter().map(|(id, best)| ((*id).to_owned(), *best)).collect(),
+        invalid_edit: None,
     };
     let (mut model, mut effects) = open(&start);
     effects.extend(update(&mut model, Command::Open(Opening::Preset(id.into()))));

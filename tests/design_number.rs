@@ -39,7 +39,11 @@ fn sweep_matrix_and_timeline_agree_for_every_preset() {
     let (mut compared, mut counted) = (0, 0);
     for preset in scenarios::all() {
         let loaded = LoadedScenario::of(preset.text.into(), EVENTS_AT_ONCE).expect("a valid preset");
-        let sweep = DesignSweep::of(&loaded);
+        let job = DesignSweep::start(&loaded);
+        let sweep = std::iter::repeat_with(|| DesignSweep::advance(&job, &loaded))
+            .flatten()
+            .next()
+            .expect("an end");
         let verdicts = swept_by_command_line(preset.id);
         assert_eq!(sweep.crashes.len() + sweep.more, verdicts.len(), "{}", preset.id);
         for (cell, (point, verdict)) in sweep.crashes.iter().zip(&verdicts) {
@@ -68,6 +72,7 @@ fn summary_of_timeline(id: &str) -> Option<String> {
         fragment: String::new(),
         first_drag_done: true,
         bests: BTreeMap::new(),
+        invalid_edit: None,
     };
     let (mut model, _) = app::open(&start);
     app::update(&mut model, Command::Open(Opening::Preset(id.into())));

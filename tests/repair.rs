@@ -114,3 +114,46 @@ fn more_than_half_of_the_broken_presets_have_a_known_repair() {
         .collect();
     assert!(without.len() * 2 < broken().count(), "no repair for {without:?}");
 }
+
+/// Saves, charges, then sends a mail.
+const CHECKOUT: &str = "\
+scenario own
+
+database shop
+  table orders (id int primary key)
+outside card (order_id int, amount int)
+outside mail (order_id int, amount int)
+
+service Shop on shop
+  at 0s
+    begin
+    insert into orders (id) values (7)
+    commit
+    call card (order_id = 7, amount = 50)
+    call mail (order_id = 7, amount = 0)
+
+crash after Shop.commit.1 restart 5s
+
+promise one card for each shop.orders matching effect.order_id = cause.id
+promise one mail for each shop.orders matching effect.order_id = cause.id
+";
+
+#[test]
+fn an_outbox_keeps_the_order_of_the_requests() {
+    let repair = repaired(CHECKOUT).expect("a repair");
+    let relayed = "
+      call card (order_id = row.order_id, amount = row.amount)
+      call mail (order_id = row.order_id, amount = row.amount2)
+      mark: ";
+    assert!(repair.text.contains(relayed), "{}", repair.text);
+    let (verdict, (holding, points)) = tried(&repair.text);
+    assert_eq!((verdict, holding), (Verdict::Healthy, points));
+}
+
+#[test]
+fn a_text_that_saves_and_sends_nothing_is_no_repair() {
+    let uncommitted = CHECKOUT
+        .replace("    commit\n", "")
+        .replace("crash after Shop.commit.1 restart 5s\n", "");
+    assert_eq!(repaired(&uncommitted), None);
+}

@@ -93,7 +93,7 @@ impl Component for Page {
             match effect {
                 Effect::Announce(text) => self.announcement = (text, said.wrapping_add(1)),
                 // The page may be closing, and would not be drawn again.
-                Effect::Storage(_) | Effect::ReplaceFragment(_) | Effect::PushFragment(_)
+                Effect::Store(_) | Effect::Storage(_) | Effect::ReplaceFragment(_) | Effect::PushFragment(_)
                     if self.view.program.is_typing =>
                 {
                     self.run_effect(effect)

@@ -21,9 +21,11 @@ pub fn outbox(draft: &Draft<'_>) -> Vec<String> {
 /// `unknown` is the type of the columns whose values do not show theirs.
 fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, send: &Statement<'_>, unknown: &str) -> Option<String> {
     let database = body.database()?;
-    let request = request(&send.block.text);
-    let (head, _) = request.split_once('(')?;
-    let fields = fields(request);
+    // Requests that follow go with it, or they would overtake it.
+    let is_send = |statement: &&Statement<'_>| statement.kind == StatementKind::Send;
+    let sends: Vec<&Statement<'_>> = body.statements[at..].iter().take_while(is_send).collect();
+    let moved = send.lines.start..sends.last()?.lines.end;
+    let (fields, requests) = relayed(&sends)?;
     let home = draft
         .declared("database")
         .find(|block| block.text == format!("database {database}"))?;
@@ -41,18 +43,17 @@ fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, send: &Statement<'_
     let relay = free("Relay", is_service)?;
 
     let join = |parts: Vec<String>| parts.join(", ");
-    let names = || fields.iter().map(|(name, _)| (*name).to_owned()).collect();
+    let names = || fields.iter().map(|(name, _)| name.clone()).collect();
     let columns = fields
         .iter()
         .map(|(name, value)| format!("{name} {}", type_of(value, unknown)));
     let values = fields.iter().map(|(_, value)| in_sql(value)).collect();
-    let sent = fields.iter().map(|(name, _)| format!("{name} = row.{name}")).collect();
     let create = format!(
         "table {table} (position serial primary key, {}, sent boolean not null default false)",
         join(columns.collect())
     );
     let insert = format!("insert into {table} ({}) values ({})", join(names()), join(values));
-    let service = [
+    let mut service = vec![
         String::new(),
         format!("service {relay} on {database}"),
         "  every 10s".to_owned(),
@@ -61,12 +62,14 @@ fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, send: &Statement<'_
             join(names())
         ),
         "    for row in rows".to_owned(),
-        format!("      {head}({})", join(sent)),
-        format!("      mark: update {table} set sent = true where position = :row.position"),
     ];
+    service.extend(requests.iter().map(|request| format!("      {request}")));
+    service.push(format!(
+        "      mark: update {table} set sent = true where position = :row.position"
+    ));
 
     let like = send.lines.start;
-    let mut edits = vec![(send.lines.clone(), String::new())];
+    let mut edits = vec![(moved.clone(), String::new())];
     let before = |kind| body.of_kind(kind).rfind(|(index, _)| *index < at);
     let insert = draft.indented(like, &[insert]);
     match (before(StatementKind::Begin), before(StatementKind::Commit)) {
@@ -74,7 +77,7 @@ fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, send: &Statement<'_
         (Some((begin, _)), Some((end, commit))) if begin < end => {
             edits.push((commit.lines.start..commit.lines.start, insert))
         }
-        (Some(_), _) => edits = vec![(send.lines.clone(), insert)],
+        (Some(_), _) => edits = vec![(moved.clone(), insert)],
         (None, _) => match body
             .next(StatementKind::Begin, at)
             .and_then(|begin| body.statements.get(begin))
@@ -86,7 +89,7 @@ fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, send: &Statement<'_
                     .next()
                     .map_or(like, |(_, write)| write.lines.start.min(like));
                 let line = |text: &str| draft.indented(like, &[text.to_owned()]);
-                edits = vec![(send.lines.clone(), format!("{insert}{}", line("commit")))];
+                edits = vec![(moved.clone(), format!("{insert}{}", line("commit")))];
                 edits.push((first..first, line("begin")));
             }
         },
@@ -101,6 +104,30 @@ fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, send: &Statement<'_
         draft.indented(body.service.line as usize - 1, &service),
     ));
     Some(draft.edited(edits))
+}
+
+/// Columns of the outbox, each with its value.
+type Columns<'t> = Vec<(String, &'t str)>;
+
+/// Returns the columns for the fields of these requests, and the requests as the relay makes them. Equal fields share a column.
+fn relayed<'t>(sends: &[&Statement<'t>]) -> Option<(Columns<'t>, Vec<String>)> {
+    let (mut columns, mut requests) = (Columns::new(), Vec::new());
+    for send in sends {
+        let request = request(&send.block.text);
+        let (head, _) = request.split_once('(')?;
+        let mut sent = Vec::new();
+        for (name, value) in fields(request) {
+            let column = free(name, |name| {
+                columns.iter().any(|(own, other)| own == name && *other != value)
+            })?;
+            sent.push(format!("{name} = row.{column}"));
+            if columns.iter().all(|(own, _)| *own != column) {
+                columns.push((column, value));
+            }
+        }
+        requests.push(format!("{head}({})", sent.join(", ")));
+    }
+    Some((columns, requests))
 }
 
 /// The name, or the name with a number.

@@ -39,15 +39,19 @@ fn update(model: &mut Model, message: impl Into<Message>) -> Vec<Effect> {
 }
 
 /// The page as it opens with an address.
-fn open_at(fragment: &str) -> Model {
-    let start = StartOptions {
+fn start_at(fragment: &str) -> StartOptions {
+    StartOptions {
         language: Language::En,
         theme: Theme::System,
         fragment: fragment.to_owned(),
         first_drag_done: false,
         bests: BTreeMap::new(),
-    };
-    open(&start).0
+        invalid_edit: None,
+    }
+}
+
+fn open_at(fragment: &str) -> Model {
+    open(&start_at(fragment)).0
 }
 
 /// Computes everything that is computed in slices.

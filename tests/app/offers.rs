@@ -52,6 +52,19 @@ fn an_exercise_does_not_offer_its_solution() {
 }
 
 #[test]
+fn an_alternative_has_the_number_that_it_shows_when_it_is_opened() {
+    let mut model = preset("O1");
+    finish(&mut model);
+    let shown = view(&model).alternatives.clone();
+    let retry = shown
+        .list
+        .iter()
+        .find(|design| design.title.contains("in-memory retry"));
+    // Its own text has an outage, and the retries add crash points. Without it, it has the steps of the open design.
+    assert_eq!(retry.expect("the design").number, "4 of 5 crash points hold");
+}
+
+#[test]
 fn alternatives_have_each_other_design_once_with_its_result_under_the_same_crash() {
     let mut model = open_at("");
     finish(&mut model);

@@ -38,6 +38,7 @@ fn missing_promises_are_offered_on_the_page_as_it_opens() {
         fragment: link.expect("a short text"),
         first_drag_done: false,
         bests: BTreeMap::new(),
+        invalid_edit: None,
     };
     let (mut model, mut effects) = open(&start);
     while effects.contains(&Effect::NextSliceSoon) {

@@ -1,6 +1,7 @@
 //! The reader's own scenarios: kept by the browser, shared by tabs, opened from files and saved to them.
 
 use super::*;
+use crashpoint::app::core::command::Preference;
 use crashpoint::app::core::kept::{self, KeptKey, Storage, StorageRequest};
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::own::Message as Own;
@@ -104,6 +105,29 @@ impl Tab<'_> {
 
 fn texts(browser: &RefCell<Browser>) -> Vec<String> {
     browser.borrow().texts.values().cloned().collect()
+}
+
+#[test]
+fn a_reload_with_errors_continues_the_kept_scenario() {
+    let browser = browser(9);
+    let mut tab = Tab::open(&browser, "");
+    tab.replace("120", "121");
+    let mistyped = format!("{}xx\n", tab.model.session.text);
+    let stored = tab
+        .send(Command::EditText(mistyped.into()))
+        .into_iter()
+        .find_map(|effect| match effect {
+            Effect::Store(Preference::InvalidEdit(edit)) => edit,
+            _ => None,
+        });
+    let start = StartOptions {
+        invalid_edit: stored,
+        ..start_at(&tab.model.session.link)
+    };
+    tab.model = open(&start).0;
+    tab.answer(StorageRequest::List);
+    tab.replace("xx\n", "-- mended\n");
+    assert_eq!(texts(&browser), [&*tab.model.session.text]);
 }
 
 #[test]

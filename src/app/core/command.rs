@@ -1,6 +1,6 @@
 //! Commands: what a feature or one of its components asks of the root. Effects: what the root asks of the browser.
 
-use crate::app::core::kept::StorageRequest;
+use crate::app::core::kept::{InvalidEdit, StorageRequest};
 use crate::app::core::lockstep::Lockstep;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::scenario::LoadedScenario;
@@ -156,11 +156,12 @@ pub enum Effect {
 }
 
 /// Remembered between visits.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Preference {
     Language(Language),
     Theme(Theme),
     FirstDragDone,
     /// Fewest changes with which a challenge was solved: its id, and the number.
     Best(&'static str, u32),
+    InvalidEdit(Option<InvalidEdit>),
 }

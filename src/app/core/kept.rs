@@ -17,6 +17,14 @@ pub struct KeptScenario {
     pub text: Rc<str>,
 }
 
+/// An edit of a kept scenario that has errors. The address has it, and a reload must know which scenario it belongs to.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct InvalidEdit {
+    /// The kept text.
+    pub before: Rc<str>,
+    pub text: Rc<str>,
+}
+
 /// A request to the browser's storage; [`answer`] carries it out.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum StorageRequest {

@@ -1,7 +1,7 @@
 //! The open text and how it is looked at. Features read it; the root changes it by their commands.
 
 use crate::app::core::history::History;
-use crate::app::core::kept::DocumentId;
+use crate::app::core::kept::{DocumentId, InvalidEdit};
 use crate::app::core::lockstep::Lockstep;
 use crate::app::core::long_run::LongRun;
 use crate::app::core::play_head::PlayHead;
@@ -207,4 +207,5 @@ pub struct StartOptions {
     pub first_drag_done: bool,
     /// Fewest changes with which each challenge was solved.
     pub bests: BTreeMap<String, u32>,
+    pub invalid_edit: Option<InvalidEdit>,
 }

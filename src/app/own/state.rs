@@ -1,8 +1,8 @@
 //! Tracks the saved scenarios, and the changes that are not written yet.
 
-use crate::app::core::command::{Command, Effect};
+use crate::app::core::command::{Command, Effect, Preference};
 use crate::app::core::design_text::same_design;
-use crate::app::core::kept::{DocumentId, KeptKey, KeptScenario, StorageAnswer, StorageRequest};
+use crate::app::core::kept::{DocumentId, InvalidEdit, KeptKey, KeptScenario, StorageAnswer, StorageRequest};
 use crate::app::core::presets::PresetSummary;
 use crate::app::core::session::{NoticeKind, Overlay, Session};
 use std::cell::OnceCell;
@@ -19,6 +19,8 @@ pub struct State {
     is_picker_open: bool,
     /// The reader has been told that the storage refuses texts.
     is_refused: bool,
+    /// As the browser has stored it.
+    invalid_edit: Option<InvalidEdit>,
 }
 
 #[derive(Clone, Debug)]
@@ -57,6 +59,13 @@ struct Document {
 }
 
 impl State {
+    pub fn new(invalid_edit: Option<InvalidEdit>) -> State {
+        State {
+            invalid_edit,
+            ..State::default()
+        }
+    }
+
     /// Keeps the open text after each valid edit.
     pub fn sync(&mut self, session: &Session) -> Vec<Command> {
         if session.is_dragging() {
@@ -69,19 +78,33 @@ impl State {
         let list = is_listed.then_some(StorageRequest::List);
         let write = self.sync_document(session);
         let requests = list.into_iter().chain(write);
-        requests.map(|request| Command::Do(Effect::Storage(request))).collect()
+        let effects = requests.map(Effect::Storage).chain(self.sync_invalid_edit(session));
+        effects.map(Command::Do).collect()
+    }
+
+    fn sync_invalid_edit(&mut self, session: &Session) -> Option<Effect> {
+        let document = self.documents.get(&session.document)?;
+        document.kept.as_ref()?;
+        let edit = session.is_outdated().then(|| InvalidEdit {
+            before: document.last.clone(),
+            text: session.text.clone(),
+        });
+        let before = std::mem::replace(&mut self.invalid_edit, edit.clone());
+        (before != edit).then_some(Effect::Store(Preference::InvalidEdit(edit)))
     }
 
     fn sync_document(&mut self, session: &Session) -> Option<StorageRequest> {
         let text = &session.text;
         let scenarios = &self.scenarios;
+        let edit = self.invalid_edit.as_ref().filter(|edit| edit.text == *text);
+        let valid = edit.map_or(text, |edit| &edit.before);
         let document = self.documents.entry(session.document).or_insert_with(|| Document {
-            opened: text.clone(),
-            last: text.clone(),
+            opened: valid.clone(),
+            last: valid.clone(),
             kept: scenarios
                 .iter()
                 .map(|own| &own.kept)
-                .find(|kept| kept.text == *text)
+                .find(|kept| kept.text == *valid)
                 .cloned(),
             is_new: false,
             is_writing: false,

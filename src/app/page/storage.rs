@@ -2,7 +2,7 @@
 //! the styles read.
 
 use crate::app::core::command::Preference;
-use crate::app::core::kept::{KeptKey, Storage};
+use crate::app::core::kept::{InvalidEdit, KeptKey, Storage};
 use crate::app::core::session::{StartOptions, Theme};
 use crate::texts::Language;
 use crate::ui::browser;
@@ -15,10 +15,14 @@ const FIRST_DRAG_DONE: &str = "crashpoint.first-drag-done";
 const BEST: &str = "crashpoint.best.";
 /// Followed by the number of a scenario.
 const OWN: &str = "crashpoint.own.";
+/// The two texts of an [`InvalidEdit`].
+const INVALID_EDIT: [&str; 2] = ["crashpoint.invalid-edit.before", "crashpoint.invalid-edit.text"];
 
 pub fn start() -> StartOptions {
     let bests = browser::all_stored(BEST).into_iter();
+    let [before, text] = INVALID_EDIT.map(|key| browser::stored(key).map(Into::into));
     StartOptions {
+        invalid_edit: before.zip(text).map(|(before, text)| InvalidEdit { before, text }),
         // boot.js has chosen among the stored language and those of the browser.
         language: browser::page_attribute("lang")
             .and_then(|code| Language::from_code(&code))
@@ -40,6 +44,10 @@ pub fn store(preference: Preference) {
         Preference::Theme(theme) => browser::store(THEME, slug(theme)),
         Preference::FirstDragDone => browser::store(FIRST_DRAG_DONE, Some("1")),
         Preference::Best(id, changes) => browser::store(&format!("{BEST}{id}"), Some(&changes.to_string())),
+        Preference::InvalidEdit(edit) => {
+            let (before, text) = edit.as_ref().map(|edit| (&*edit.before, &*edit.text)).unzip();
+            browser::store(INVALID_EDIT[0], before) && browser::store(INVALID_EDIT[1], text)
+        }
     };
 }
 

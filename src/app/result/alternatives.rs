@@ -4,8 +4,10 @@ use crate::app::core::design_text::with_faults_of;
 use crate::app::core::presets::{in_language, other_designs};
 use crate::app::core::scenario::{EVENTS_AT_ONCE, bare};
 use crate::app::core::session::Session;
-use crate::program::{FaultKind, Scenario};
+use crate::language::edit;
+use crate::program::{Fault, FaultKind, Scenario};
 use crate::scenarios::{DesignNumber, Preset};
+use crate::search::{CrashSweep, kept_in_sweeps};
 use crate::simulation;
 use crate::sorting::Sorting;
 use crate::text_error;
@@ -13,6 +15,9 @@ use crate::texts::{self, Language};
 use crate::value::Name;
 use crate::verdict::{self, PromiseCount, Verdict};
 use std::rc::Rc;
+
+/// Events of all runs of one sweep: about the work of a slice. A larger design is shown without its number.
+const SWEEP_EVENTS_MAX: usize = 1_000;
 
 /// The designs that the open text names as its variants, with their results under its faults.
 #[derive(Clone, Debug, Default)]
@@ -24,7 +29,7 @@ pub struct AlternativesState {
 #[derive(Clone, Debug)]
 struct Alternative {
     preset: &'static Preset,
-    scenario: Scenario,
+    scenario: Rc<Scenario>,
     verdict: Verdict,
     counts: Vec<PromiseCount>,
     number: Option<DesignNumber>,
@@ -104,12 +109,29 @@ fn alternative(own: &str, preset: &'static Preset, number: Option<DesignNumber>)
     let faults = bare(&scenario.faults);
     let (world, ended) = simulation::end_of(&scenario.program, &faults, EVENTS_AT_ONCE);
     let assessment = verdict::assess(&scenario, &faults, &world, ended);
+    let scenario = Rc::new(scenario);
+    let written = bare(&edit::fault_lines(preset.text));
+    let number = match kept_in_sweeps(&faults) == kept_in_sweeps(&written) {
+        true => number,
+        false => number.and_then(|number| with_other_faults(number, &scenario, &faults)),
+    };
     Some(Alternative {
         preset,
         scenario,
         verdict: assessment.verdict,
         counts: assessment.counts,
         number,
+    })
+}
+
+/// The known number is that with the preset's own faults. The reader gets the design with those of the open text.
+fn with_other_faults(known: DesignNumber, scenario: &Rc<Scenario>, faults: &[Fault]) -> Option<DesignNumber> {
+    let mut sweep = CrashSweep::new(scenario, faults, EVENTS_AT_ONCE);
+    let (holding, points) = sweep.finish_within(SWEEP_EVENTS_MAX).then(|| sweep.holding())?;
+    Some(DesignNumber {
+        holding: holding.try_into().ok()?,
+        points: points.try_into().ok()?,
+        ..known
     })
 }
 

@@ -71,8 +71,8 @@ pub fn Picker(
     html! {
         <div class="picker" {onkeydown}>
             <div class="picker-head">
-                <input type="search" class="picker-search" autofocus=true autocomplete="off" aria-label={label} placeholder={label}
-                    value={(*question).clone()} {oninput} />
+                // Without `value`: a redraw with an older question would take away the last letters.
+                <input type="search" class="picker-search" autofocus=true autocomplete="off" aria-label={label} placeholder={label} {oninput} />
                 <div class="picker-filters">{ facets(*language, groups, &filter) }{ verdicts(*language, groups, &filter) }</div>
             </div>
             <div hidden={is_searched || *filter != PickerFilter::default()}>{ children.clone() }</div>

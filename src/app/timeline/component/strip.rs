@@ -53,18 +53,27 @@ pub fn Strip(props: &StripProps) -> Html {
     let seen = seen(strip, folds);
     let places: Vec<i32> = seen.iter().map(|cell| scale.x(cell.position)).collect();
     let is_tight = places.windows(2).any(|pair| pair[1] - pair[0] < PILL + HANDLE);
+    let marker = strip
+        .current
+        .and_then(|current| seen.iter().position(|cell| cell.point == strip.cells[current].point));
     html! {
         <g class={classes!("strip", strip.marker.map(|_| "strip-own"))} role="group"
             aria-label={format!("{}: {}. {}", name, texts::results_by_point(*language), strip.summary)}
             transform={format!("translate(0 {})", shape.strip)}>
             <path key="rail" class="strip-rail" d={rail(&places)} />
             { for seen.into_iter().enumerate().map(|(index, cell)| {
-                let is_current = strip.current.is_some_and(|current| strip.cells[current].point == cell.point);
+                let is_current = marker == Some(index);
                 // One cell can be reached with the Tab key: the marker's, or the first.
                 let reachable = if strip.current.is_some() { is_current } else { index == 0 };
+                let (left, right) = edges(&places, index);
+                // The result beside the marker reaches into the next cell.
+                let left = match marker.filter(|marker| marker + 1 == index) {
+                    Some(marker) => left.max(places[marker] + beside(&places, marker) + BETWEEN),
+                    None => left,
+                };
                 let (key, covered) = (cell.point, strip.covered.contains(&cell.position));
                 html! {
-                    <StripCell {key} lane={*lane} edges={edges(&places, index)} beside={beside(&places, index)} {cell} current={is_current} {covered} {is_tight} {reachable} {send} {point} />
+                    <StripCell {key} lane={*lane} edges={(left, right)} middle={places[index]} beside={beside(&places, index)} {cell} current={is_current} {covered} {is_tight} {reachable} {send} {point} />
                 }
             }) }
         </g>
@@ -123,6 +132,7 @@ fn beside(places: &[i32], index: usize) -> i32 {
 struct CellProps {
     lane: usize,
     edges: (i32, i32),
+    middle: i32,
     beside: i32,
     cell: ListItem<PreviewCell>,
     current: bool,
@@ -140,6 +150,7 @@ fn StripCell(
     CellProps {
         lane,
         edges: (left, right),
+        middle,
         beside,
         cell,
         current,
@@ -175,15 +186,15 @@ fn StripCell(
         click.emit(if event.shift_key() { add.clone() } else { put.clone() });
     });
     let title = AttrValue::from(cell.title.clone());
-    let middle = left.midpoint(*right);
+    let middle = *middle;
     // The marker covers the middle of its cell, so the result stands right of it.
     let (left, right, center) = match current {
         true => (middle, middle + beside, middle + (HANDLE / 2 + beside) / 2),
-        false => (
-            *left.max(&(middle - PILL / 2)),
-            *right.min(&(middle + PILL / 2)),
-            middle,
-        ),
+        false => {
+            // The same room on both sides, and inside the drawing.
+            let half = (middle - left).min(right - middle).min(middle).max(1);
+            (middle - half, middle + half, middle)
+        }
     };
     let room = if *current { beside - HANDLE / 2 } else { right - left };
     let is_quiet = *is_tight && cell.verdict.is_none_or(Verdict::is_healthy);
