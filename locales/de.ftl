@@ -1447,6 +1447,7 @@ guess-outbox-unread = kein Pfeil liest die Outbox von { $party }; zeichne das Re
 guess-assumed = nicht gefragt: { $question } Angenommen: { $answer }
 guess-answered-first = { $party } erhält die Zusage, bevor etwas gespeichert ist; ab hier ist die Arbeit geschuldet
 guess-same-transaction = { $party } arbeitet im Prozess und in der Transaktion seines Aufrufers
+guess-stays-prepared = nach einem Absturz hier hält die vorbereitete Transaktion ihre Sperren in { $party }, bis jemand über sie entscheidet; kein Versprechen prüft das
 guess-paid-by-user = der Benutzer zahlt bei { $party }, also muss die Arbeit der nächsten Anfrage erledigt werden
 guess-unconnected = kein Pfeil führt zu { $party }, also wird ein Verlust zwischen dem Ablauf darüber und diesem nicht geprüft; zeichne ein, was ihn startet
 guess-half-message = { $party } fragt nach einem Absturz nach; die Half-Message wirkt daher wie eine Outbox-Zeile

@@ -1484,6 +1484,7 @@ guess-outbox-unread = no arrow reads the outbox of { $party }; draw the relay if
 guess-assumed = not asked: { $question } Assumed: { $answer }
 guess-answered-first = { $party } is told “accepted” before anything is stored, so the work is owed from here on
 guess-same-transaction = { $party } is taken to work in the process and the transaction of its caller
+guess-stays-prepared = after a crash here the prepared transaction keeps its locks in { $party } until somebody decides it; no promise checks that
 guess-paid-by-user = the user pays at { $party }, so the work of the next request is owed
 guess-unconnected = no arrow leads to { $party }, so a loss between the flow above and this one is not checked; draw what starts it
 guess-half-message = { $party } is taken to check back after a crash, so the half message works like an outbox row

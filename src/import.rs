@@ -169,6 +169,8 @@ pub enum GuessKind {
     /// A participant writes in the transaction of its caller.
     SameTransaction,
     HalfMessage,
+    /// No promise finds a prepared transaction that nobody decides.
+    StaysPrepared,
     /// A user pays an outside party directly.
     PaidByUser,
     /// A service begins a later flow, and no arrow leads to it.

@@ -36,6 +36,9 @@
 //!
 //! Scenarios, challenges, broker products and texts are data files, collected by `build.rs`.
 //!
+//! A release splits the Wasm module by the functions that a first visit calls (`tools/split.mjs`), so that the page starts with half
+//! of the download. The source has no part in this: a split by features would leave the language and the engine in the first half.
+//!
 //! ## Rules that must always hold
 //!
 //! 1. The same text gives the same trace, byte for byte, natively and in Wasm: no clock, thread, hash order, float or

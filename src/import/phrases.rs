@@ -294,8 +294,16 @@ fn segments<'t>(dictionary: &Dictionary, text: &'t str) -> Vec<Segment<'t>> {
         {
             // `read model UPSERT`.
             let upsert = || words.iter().filter(|word| word.text == "UPSERT").find_map(verb);
+            // `orders.insertOne(…)`: the name of the table may look like a verb.
+            let method = || {
+                words
+                    .iter()
+                    .filter(|word| part[..word.at].ends_with('.'))
+                    .find_map(verb)
+            };
             let verb = transaction(words)
                 .or_else(upsert)
+                .or_else(method)
                 .or_else(|| words.iter().find_map(verb));
             segments.push(Segment {
                 words: words.to_vec(),

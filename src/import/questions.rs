@@ -109,6 +109,10 @@ impl QuestionKind {
                 PassStart::Every if !finds_its_work_again(outline, pass) => &[SentOnce, SentUntilAnswered],
                 PassStart::Every => &[SentUntilAnswered, SentOnce],
                 PassStart::Request(_) if own.is_resumed => &[SentUntilAnswered, SentOnce],
+                // A job without a timer: it begins by itself with the rows to work on.
+                PassStart::Request(_) if own.caller == own.party && matches!(own.steps[0].act, Act::Read(_)) => {
+                    &[SentOnce, SentUntilAnswered]
+                }
                 _ => &[],
             },
             QuestionKind::Together if !has(|act| matches!(act, Act::Begin(_))) => match writes(outline, pass) {

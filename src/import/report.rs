@@ -117,6 +117,7 @@ impl ImportGuess {
             GuessKind::AnsweredFirst => texts::guess_answered_first,
             GuessKind::SameTransaction => texts::guess_same_transaction,
             GuessKind::HalfMessage => texts::guess_half_message,
+            GuessKind::StaysPrepared => texts::guess_stays_prepared,
             GuessKind::PaidByUser => texts::guess_paid_by_user,
             GuessKind::Unconnected => texts::guess_unconnected,
             GuessKind::AwaitsHook => texts::guess_awaits_hook,

@@ -235,7 +235,10 @@ impl Walk<'_> {
                 let may_store = self.uses_broker(party)
                     || has_sql(text)
                     || said.has_any(&[Meaning::Persist, Meaning::Amount, Meaning::Database]);
-                let stores = may_store && (self.is_writing(text) || said.has(Meaning::Seen) || is_transaction);
+                let statements = phrases::statements(self.dictionary, text);
+                let sets_status = matches!(&statements[..], [SaidStatement::Update(table)] if table.status.is_some());
+                let stores =
+                    may_store && (self.is_writing(text) || sets_status || said.has(Meaning::Seen) || is_transaction);
                 match stores || self.is_last_work(party, said) {
                     true => self.store_in_database(party, party, text, said),
                     false => self.guess(GuessKind::NotStored, party),

@@ -323,6 +323,7 @@ impl Walk<'_> {
             self.add(from, Act::Begin(database), "");
             self.add(from, Act::Insert(table, None), "");
         }
+        self.guess(GuessKind::StaysPrepared, database);
         self.add(from, Act::Prepare(database), "");
     }
 
