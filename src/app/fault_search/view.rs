@@ -317,11 +317,11 @@ mod tests {
         };
         assert_eq!(
             progress(&pairs, false, Language::En),
-            "Pairs of faults: 412 of 1,225 parts, 3,310 runs. 240 more runs ended early in known states."
+            "Pairs of faults: 412 of 1,225 parts, 3,310 runs. 240 more runs were cut short: their states had been checked before."
         );
         assert_eq!(
             progress(&pairs, true, Language::De),
-            "Paare von Störungen: 3.310 Läufe. 240 weitere Läufe endeten früh in bekannten Zuständen."
+            "Paare von Störungen: 3.310 Läufe. 240 weitere Läufe wurden abgekürzt: Ihre Zustände waren schon geprüft."
         );
     }
 }
