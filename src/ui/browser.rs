@@ -277,22 +277,6 @@ fn elements(list: &web_sys::NodeList) -> impl Iterator<Item = Element> + use<> {
     (0..list.length()).filter_map(move |index| list.get(index)?.dyn_into::<Element>().ok())
 }
 
-/// Keeps an element as high as it is, whatever its content does, until it is released.
-pub fn hold_height(id: &str, hold: bool) {
-    let Some(element) = document()
-        .get_element_by_id(id)
-        .and_then(|element| element.dyn_into::<HtmlElement>().ok())
-    else {
-        return;
-    };
-    let height = match hold {
-        true => format!("{}px", element.offset_height()),
-        false => String::new(),
-    };
-    // Without a style the browser's own height applies; setting one cannot fail.
-    let _ = element.style().set_property("height", &height);
-}
-
 /// Puts a small panel beside an element, within the page. The style goes through the object model: style attributes are
 /// forbidden by the page's policy.
 pub fn place_beside(panel: &NodeRef, id: &str) {

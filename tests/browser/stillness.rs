@@ -31,8 +31,12 @@ const drag = async (id, moved) => {
         await until(marker);
     }
     const start = middle(marker().querySelector('.marker-handle'));
+    const height = () => document.querySelector('.timeline-scroller').offsetHeight;
+    const unpressed = height();
     send(marker().querySelector('.marker-target'), 'pointerdown', start);
     await until(() => document.querySelector('.marker-dragging'));
+    await frame();
+    if (height() !== unpressed) moved.add(`${id}: the press changes the height of the timeline`);
     const outside = [...document.querySelectorAll('#app *')].filter((element) => !element.closest('.timeline-scroller, .overview, .verdict > *, .panel > *'));
     const before = outside.map((element) => [element, element.getBoundingClientRect()]);
     for (const strip of document.querySelectorAll('.strip')) {

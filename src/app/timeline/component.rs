@@ -73,9 +73,6 @@ pub fn Timeline(
         ask,
     }: &TimelineProps,
 ) -> Html {
-    use_effect_with(timeline.dragging, |dragging| {
-        browser::hold_height(browser::SCROLLER, *dragging)
-    });
     let room = use_state_eq(browser::timeline_room);
     let (seen, is_narrow) = *room;
     let opened = use_state_eq(|| None::<usize>);

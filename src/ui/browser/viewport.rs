@@ -10,7 +10,8 @@ use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
-use web_sys::{Element, PointerEvent};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement, PointerEvent};
 
 /// The timeline as measured.
 pub struct Viewport {
@@ -66,6 +67,16 @@ impl Viewport {
         })
     }
 
+    /// Sets the style of the scroller's height, given the present one. With an empty style the content decides.
+    fn set_height(&self, height: fn(i32) -> String) {
+        if let Some(scroller) = self.scroller.dyn_ref::<HtmlElement>() {
+            // Setting a style cannot fail.
+            let _ = scroller
+                .style()
+                .set_property("height", &height(scroller.offset_height()));
+        }
+    }
+
     /// Scale of the drawing, from its attributes.
     pub fn edges(&self) -> String {
         self.overlay.get_attribute("data-edges").unwrap_or_default()
@@ -117,10 +128,19 @@ struct MeasuredViewport {
     _scrolls: EventListener,
 }
 
+impl Drop for MeasuredViewport {
+    fn drop(&mut self) {
+        self.viewport.set_height(|_| String::new());
+    }
+}
+
 impl Viewports {
-    /// A pointer comes down: measures.
+    /// A pointer comes down: measures, and keeps the height whatever the content does. An effect after the next drawing would be too
+    /// late: on a slow machine the browser paints between the components.
     pub fn hold(&self) {
+        self.release();
         *self.0.borrow_mut() = Viewport::measured().map(|viewport| {
+            viewport.set_height(|now| format!("{now}px"));
             let (scroller, scrolled) = (viewport.scroller.clone(), viewport.scrolled.clone());
             let follow = move |_: &_| scrolled.set(scroller.scroll_left());
             MeasuredViewport {
