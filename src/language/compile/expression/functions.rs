@@ -60,8 +60,46 @@ impl Compiler<'_> {
                 return self.argument_count(name, 1, arguments.len());
             }
             (Function::SplitPart, _) => return self.argument_count(name, 3, arguments.len()),
-            // All others are compiled by their signature. One without it is an error, not a wrong value.
-            _ => return self.report(name.span, Problem::NotInSql(format!("{}()", name.text))),
+            // These are compiled by their signature. One without it is an error, not a wrong value.
+            (
+                Function::Clock
+                | Function::Uuid
+                | Function::Epoch
+                | Function::MakeInterval
+                | Function::Round
+                | Function::Floor
+                | Function::Ceiling
+                | Function::Absolute
+                | Function::Power
+                | Function::Least
+                | Function::Greatest
+                | Function::NullIf
+                | Function::Lower
+                | Function::Upper
+                | Function::Concat
+                | Function::Like
+                | Function::ILike
+                | Function::Array
+                | Function::ToArray
+                | Function::ArrayAppend
+                | Function::ArrayRemove
+                | Function::Cardinality
+                | Function::Hash
+                | Function::Md5
+                | Function::JsonType
+                | Function::Substring
+                | Function::Bits
+                | Function::Exponential
+                | Function::AdvisoryLock(_)
+                | Function::AdvisoryUnlock
+                | Function::TransactionId
+                | Function::Snapshot
+                | Function::SnapshotXmin
+                | Function::SnapshotXmax
+                | Function::VisibleInSnapshot
+                | Function::RowXmin,
+                _,
+            ) => return self.report(name.span, Problem::NotInSql(format!("{}()", name.text))),
         };
         typed(Expr::Call(function, exprs), kind)
     }
