@@ -163,7 +163,7 @@ fn in_words(dictionary: &Dictionary, text: &str) -> Vec<SaidStatement> {
                 .or_else(|| segment.words.iter().find_map(|word| capitals(word.text)))
                 .or_else(|| bracketed_status(dictionary, &detail))
                 .or_else(|| last_value(&segment.words).filter(|_| verb == Some(Meaning::Update)));
-            if table.is_outbox && !dictionary.all(&table.name).has(Meaning::Outbox) && table.name.chars().count() < 2 {
+            if table.is_outbox && table.name.chars().count() < 2 {
                 table.name = "outbox".to_owned();
             }
             table.set_status(dictionary, status);

@@ -24,8 +24,7 @@ impl Walk<'_> {
         }
         // A lease ends by itself, so a row that has one is taken again after a crash.
         if let [SaidStatement::Read(table) | SaidStatement::Update(table), ..] = &statements[..]
-            && said.has(Meaning::Lease)
-            && !said.has(Meaning::Not)
+            && said.affirms(Meaning::Lease)
         {
             statements = vec![SaidStatement::Read(table.clone())];
         }
@@ -251,9 +250,10 @@ impl Walk<'_> {
         let has_message =
             current.is_some_and(|pass| self.outline.passes[pass].is_delivered()) && !self.fragments.is_timer();
         let is_unsent = meanings.has(Meaning::Unsent) && !has_message;
+        let is_worker = self.begins_by_itself(from, database);
         let is_timer = current.is_none_or(|pass| self.outline.passes[pass].start == PassStart::Every)
             && self.fragments.is_timer()
-            || self.begins_by_itself(from, database);
+            || is_worker;
         // A service that begins by itself with a read is the relay, whatever it calls the rows.
         let is_relay = self.stacks[from].is_empty()
             && self
@@ -279,9 +279,7 @@ impl Walk<'_> {
                 let mut tables = self.outline.tables.iter();
                 tables
                     .rposition(|table| table.owner == database && table.is_inserted)
-                    .filter(|_| {
-                        is_timer && (is_unsent || said.name.is_empty() || self.begins_by_itself(from, database))
-                    })
+                    .filter(|_| is_worker || is_timer && (is_unsent || said.name.is_empty()))
             });
         if known.is_none() && !said.is_outbox && !is_unsent {
             return;
