@@ -1,5 +1,5 @@
 //! Collects the scenarios, challenges and broker products under `src/` into tables, and turns the texts under `locales/` into
-//! functions, so that a new scenario, challenge, product or language is a new file and nothing else.
+//! functions, so that a new scenario, challenge, product or language is new data and nothing else.
 
 #[path = "src/scenarios/collect.rs"]
 mod collect;
@@ -63,10 +63,11 @@ fn generate_products() -> Result<(), Vec<String>> {
 }
 
 fn generate_texts() -> Result<(), Vec<String>> {
-    let found = read_folder(Path::new(LOCALES), "", ".ftl").map_err(|error| vec![error])?;
+    let mut found = read_folder(Path::new(LOCALES), "", ".ftl").map_err(|error| vec![error])?;
+    found.sort_by(|a, b| a.id.cmp(&b.id));
     let files: Vec<(String, String)> = found
         .into_iter()
-        .map(|file| (file.id, file.text.replace("\r\n", "\n")))
+        .map(|file| (format!("{}/{}", file.folder, file.id), file.text.replace("\r\n", "\n")))
         .collect();
     write("texts.rs", &generate::source(&files)?)
 }

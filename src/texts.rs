@@ -1,4 +1,4 @@
-//! The texts of the program in every language: one function for each message of `locales/*.ftl`, written by the build script.
+//! The texts of the program in every language: one function for each message of `locales/*/*.ftl`, written by the build script.
 //!
 //! Must not depend on other modules. Arguments are in alphabetical order.
 
@@ -70,12 +70,12 @@ mod tests {
         assert_eq!(step_again(Language::De, &2u32, &"ack"), "ack (2. Versuch)");
     }
 
-    fn read_sources(folder: &Path, sources: &mut String) {
+    fn read_sources(folder: &Path, ending: &str, sources: &mut String) {
         for entry in std::fs::read_dir(folder).expect("a folder of src") {
             let path = entry.expect("an entry").path();
             if path.is_dir() {
-                read_sources(&path, sources);
-            } else if path.extension().is_some_and(|ending| ending == "rs") {
+                read_sources(&path, ending, sources);
+            } else if path.extension().is_some_and(|own| own == ending) {
                 sources.push_str(&std::fs::read_to_string(&path).expect("a source file is text"));
             }
         }
@@ -85,8 +85,9 @@ mod tests {
     fn every_message_is_used() {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));
         let mut sources = String::new();
-        read_sources(&root.join("src"), &mut sources);
-        let english = std::fs::read_to_string(root.join("locales/en.ftl")).expect("the English texts");
+        read_sources(&root.join("src"), "rs", &mut sources);
+        let mut english = String::new();
+        read_sources(&root.join("locales/en"), "ftl", &mut english);
         let ids = english
             .lines()
             .filter_map(|line| line.split_once(" = "))
@@ -102,7 +103,7 @@ mod tests {
         let unused: Vec<&str> = ids.filter(|id| !id.starts_with("boot-") && !is_used(id)).collect();
         assert!(
             unused.is_empty(),
-            "no code uses these messages of locales/en.ftl: {unused:?}"
+            "no code uses these messages of locales/en: {unused:?}"
         );
     }
 }

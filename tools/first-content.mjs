@@ -7,7 +7,7 @@ import { withChromium } from './chromium.mjs';
 const folder = process.argv[2];
 /** A window shows the view whose width is nearest, and below 700 px that of a phone, as the stylesheets do. */
 const WIDTHS = [390, 1280, 1920];
-const LANGUAGES = readdirSync('locales').map((name) => name.replace('.ftl', ''));
+const LANGUAGES = readdirSync('locales');
 
 /** Runs in the page: its content once it has come to rest, with the state of fields and scrolled parts. */
 async function content() {

@@ -9,7 +9,7 @@ import { withChromium } from './chromium.mjs';
 import { instrumented, split } from './wasm-parts.mjs';
 
 const folder = process.argv[2];
-const LANGUAGES = readdirSync('locales').map((name) => name.replace('.ftl', ''));
+const LANGUAGES = readdirSync('locales');
 const WIDTHS = [390, 1280, 1920];
 /** Longer than the pause after which a drag redraws the panels. */
 const REST_MS = 250;

@@ -33,17 +33,19 @@ enum ArgumentType {
 
 type Messages = BTreeMap<String, Vec<Part>>;
 
-/// The Rust source for `files`, each a language code and the text of its file. Errors name language, message and argument.
+/// The Rust source for `files`, each a path (`en/timeline`) and its text. Errors name language, message and argument.
 pub fn source(files: &[(String, String)]) -> Result<String, Vec<String>> {
     let mut problems = Vec::new();
-    let mut languages: Vec<(&str, Messages)> = files
-        .iter()
-        .map(|(code, text)| (&**code, read(code, text, &mut problems)))
-        .collect();
+    let mut languages: BTreeMap<&str, Messages> = BTreeMap::new();
+    for (path, text) in files {
+        let code = path.split('/').next().unwrap_or(path);
+        read((path, code), text, languages.entry(code).or_default(), &mut problems);
+    }
+    let mut languages: Vec<(&str, Messages)> = languages.into_iter().collect();
     // The reference comes first: it is the default where a language is missing.
     languages.sort_by_key(|(code, _)| (*code != REFERENCE, *code));
     let Some(((REFERENCE, reference), others)) = languages.split_first() else {
-        return Err(vec![format!("locales/{REFERENCE}.ftl is missing")]);
+        return Err(vec![format!("locales/{REFERENCE} is missing")]);
     };
     for (code, messages) in others {
         compare(reference, code, messages, &mut problems);
@@ -58,15 +60,14 @@ pub fn source(files: &[(String, String)]) -> Result<String, Vec<String>> {
     Ok(source)
 }
 
-fn read(code: &str, text: &str, problems: &mut Vec<String>) -> Messages {
+fn read((path, code): (&str, &str), text: &str, messages: &mut Messages, problems: &mut Vec<String>) {
     let resource = parser::parse(text).unwrap_or_else(|(resource, errors)| {
         for error in errors {
             let line = text.get(..error.pos.start).unwrap_or(text).lines().count().max(1);
-            problems.push(format!("locales/{code}.ftl, line {line}: {error}"));
+            problems.push(format!("locales/{path}.ftl, line {line}: {error}"));
         }
         resource
     });
-    let mut messages = Messages::new();
     for entry in resource.body {
         let Entry::Message(message) = entry else { continue };
         let id = message.id.name;
@@ -80,7 +81,6 @@ fn read(code: &str, text: &str, problems: &mut Vec<String>) -> Messages {
             }
         }
     }
-    messages
 }
 
 fn parts(code: &str, pattern: &Pattern<&str>) -> Result<Vec<Part>, String> {
@@ -211,7 +211,7 @@ fn language_enum(languages: &[(&str, Messages)]) -> String {
     let codes = || languages.iter().map(|(code, _)| *code);
     let list = |text: &dyn Fn(&str) -> String| codes().map(text).collect::<Vec<_>>().join(", ");
     format!(
-        "/// A language of the program: one for each file in `locales/`, the default first.\n\
+        "/// A language of the program: one for each folder in `locales/`, the default first.\n\
          #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]\npub enum Language {{ {} }}\n\
          impl Language {{\n    pub const ALL: [Language; {}] = [{}];\n\
          \x20   /// The two-letter code (ISO 639-1) that scenario texts and browsers use.\n\
@@ -377,7 +377,7 @@ mod tests {
         assert!(problem("a = { b }", "a = A").contains("en: `a`: only arguments"));
         let plural = "a = { $n ->\n    [many] M\n   *[other] O\n }";
         assert!(problem(plural, plural).contains("de: `a`: no rule for the plural category `many`"));
-        assert_eq!(source(&[]), Err(vec!["locales/en.ftl is missing".to_owned()]));
+        assert_eq!(source(&[]), Err(vec!["locales/en is missing".to_owned()]));
     }
 
     #[test]

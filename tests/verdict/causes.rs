@@ -136,7 +136,11 @@ fn every_reason_is_reached() {
     for cause in &causes() {
         known.extend(explain(cause).map(|found| found.conclusion + "\n"));
     }
-    let messages = include_str!("../../locales/en.ftl").lines();
+    let messages = [
+        include_str!("../../locales/en/run.ftl"),
+        include_str!("../../locales/en/explanations.ftl"),
+    ];
+    let messages = messages.into_iter().flat_map(str::lines);
     let messages = messages.filter_map(|line| line.split_once(" = "));
     let reasons = messages.filter(|(id, _)| ["why-", "survived-", "place-"].iter().any(|kind| id.starts_with(kind)));
     let is_reached = |message: &str| {

@@ -7,7 +7,7 @@ use crate::texts::{self, duration};
 use crate::value::Millis;
 use crate::verdict::why::interruption::Interruption;
 
-/// Each variant is explained by its sentence in `locales/en.ftl`: `EffectBeforeRollback` by `why-effect-before-rollback`. The first instance is the one that acted.
+/// Each variant is explained by its sentence in `locales/en/explanations.ftl`: `EffectBeforeRollback` by `why-effect-before-rollback`. The first instance is the one that acted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::verdict) enum Disorder {
     EffectBeforeCommit(Made, Relation),

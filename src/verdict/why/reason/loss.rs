@@ -8,7 +8,7 @@ use crate::value::Value;
 use crate::verdict::label::quoted;
 use crate::verdict::why::interruption::Interruption;
 
-/// Each variant is explained by its sentence in `locales/en.ftl`: `RetryForgotten` by `why-retry-forgotten`. The first instance is the one that acted.
+/// Each variant is explained by its sentence in `locales/en/explanations.ftl`: `RetryForgotten` by `why-retry-forgotten`. The first instance is the one that acted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::verdict) enum Loss {
     TakenForFailed(Interruption),

@@ -8,7 +8,7 @@ use crate::value::{Name, Value};
 use crate::verdict::label::quoted;
 use crate::verdict::why::interruption::Interruption;
 
-/// Each variant is explained by its sentence in `locales/en.ftl`: `FailsAfterError` by `why-fails-after-error`. The first instance is the one that acted.
+/// Each variant is explained by its sentence in `locales/en/explanations.ftl`: `FailsAfterError` by `why-fails-after-error`. The first instance is the one that acted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::verdict) enum Obstacle {
     Fails(Interruption, u32),

@@ -7,7 +7,7 @@ use crate::texts;
 use crate::value::Name;
 use crate::verdict::why::interruption::Interruption;
 
-/// Each variant is explained by its sentence in `locales/en.ftl`: `AckLost` by `why-ack-lost`. The first instance is the one that acted.
+/// Each variant is explained by its sentence in `locales/en/explanations.ftl`: `AckLost` by `why-ack-lost`. The first instance is the one that acted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::verdict) enum Repetition {
     // Why a message was delivered again

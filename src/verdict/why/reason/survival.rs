@@ -6,7 +6,7 @@ use crate::simulation::trace::InstanceId;
 use crate::texts;
 use crate::verdict::why::interruption::Interruption;
 
-/// Each variant is explained by its sentence in `locales/en.ftl`: `RowStillOpen` by `survived-row-still-open`.
+/// Each variant is explained by its sentence in `locales/en/explanations.ftl`: `RowStillOpen` by `survived-row-still-open`.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::verdict) enum Survival {
     NothingFailed,

@@ -1,0 +1,83 @@
+## Seite: Übungen
+
+exercises = Übungen: Mach es absturzsicher
+exercise-terms = muss { $count ->
+    [one] { $fault ->
+        [crash] jeden einzelnen Absturz
+       *[other] jede einzelne Störung ({ $kinds })
+    }
+   *[other] { $fault ->
+        [crash] je { $count } Abstürze
+       *[other] je { $count } Störungen ({ $kinds })
+    }
+} überstehen
+exercise-restart = Von vorn
+exercise-leave = Verlassen
+show-on-timeline = Auf der Zeitachse zeigen
+restore-task = Aufgabe wiederherstellen
+exercise-changes = Änderungen
+changes = { $count ->
+    [one] 1 Änderung
+   *[other] { $count } Änderungen
+}
+changes-rule = Eine Änderung aus der Liste zählt 1. Jede andere hinzugefügte, entfernte, ersetzte oder verschobene Zeile zählt ebenfalls 1. Störungen, Kommentare, Leerzeilen und Titel zählen nicht.
+your-best = dein bestes Ergebnis: { $count ->
+    [one] 1 Änderung
+   *[other] { $count } Änderungen
+}
+solved-with-help = gelöst: Es braucht die Hilfe eines anderen Systems
+statement = Anweisung
+choose-line = Zeile wählen
+move-up = Nach oben
+move-down = Nach unten
+exercise-trying = Wird geprüft: { $holding } von { $points } { $fault ->
+    [crash] Absturzstellen
+   *[other] Stellen
+} bisher harmlos, { $runs ->
+    [one] 1 Lauf
+   *[other] { $runs } Läufe
+}.
+exercise-survives = Übersteht alle { $points } { $fault ->
+    [crash] Absturzstellen
+   *[other] Stellen
+}.
+exercise-survives-combinations = Übersteht jede Kombination von bis zu { $count } { $fault ->
+    [crash] Abstürzen
+   *[other] Störungen
+} ({ $runs } Läufe).
+exercise-solved = Gelöst mit { $count ->
+    [one] 1 Änderung
+   *[other] { $count } Änderungen
+}.
+exercise-breaks = { $count ->
+    [0] Bricht auch ohne jede Störung.
+    [1] Übersteht { $holding } von { $points } { $fault ->
+        [crash] Absturzstellen
+       *[other] Stellen
+    }.
+   *[other] Übersteht { $fault ->
+        [crash] jeden einzelnen Absturz, aber nicht { $count } Abstürze
+       *[other] jede einzelne Störung, aber nicht { $count } Störungen
+    } zusammen.
+}
+exercise-still-breaks = Bricht noch: { $faults }.
+run-does-not-end = Der Lauf endet nicht.
+too-many-combinations = { $runs } Läufe fanden keinen Fehler, aber es gibt mehr Kombinationen, als die Seite prüfen kann.
+exercise-unreadable = Das Programm hat Fehler. Es wird beurteilt, sobald sie behoben sind.
+task-until = Die Dauer eines Laufs gehört zur Aufgabe und muss bleiben.
+task-rows = Die Anfangszeilen gehören zur Aufgabe und müssen bleiben.
+task-outside = Der Außenstehende gehört zur Aufgabe und muss bleiben.
+task-work = Die eingehende Arbeit gehört zur Aufgabe und muss bleiben.
+task-promises = Die Versprechen gehören zur Aufgabe und müssen bleiben.
+task-line-added = Entferne Zeile { $line }.
+task-line-changed = Ändere Zeile { $line } zurück in `{ $original }`.
+task-line-removed = Füge die Zeile `{ $original }` wieder ein.
+task-work-missing = Das Programm muss seine ganze Arbeit tun: Ohne Störung ist die Zahl der versprochenen Wirkungen { $found } statt { $wanted }.
+change-blocked = nicht anwendbar: Die Zeile `{ $line }` fehlt oder steht an anderer Stelle
+change-of-party = { $change } (Änderung bei { $party })
+claim = Ohne Hilfe eines anderen Systems nicht lösbar
+claim-party = Welches System muss helfen?
+claim-trying = Eigene Änderungen werden geprüft: { $tried } von { $count } Kombinationen.
+claim-wrong = Es ist mit eigenen Änderungen möglich.
+claim-wrong-party = Eigene Änderungen genügen nicht, aber { $party } kann auch nicht helfen.
+claim-right = Richtig: Keine Kombination eigener Änderungen übersteht es, aber eine Änderung bei { $party } hilft. Sie steht jetzt in der Liste.

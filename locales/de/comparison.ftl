@@ -1,0 +1,47 @@
+## Seite: Entwürfe nebeneinander
+
+designs = Vergleich
+design = Entwurf
+designs-hint = Alle Entwürfe laufen mit denselben Störungen. Ein Klick auf einen Namen öffnet den Entwurf.
+designs-full = Höchstens { $count } Entwürfe: Entferne unten einen, um Platz zu schaffen.
+add-design = Entwurf hinzufügen
+add-design-title = Entwurf zum Vergleich hinzufügen
+examples = Beispiele
+variants-of = Alternativen zu diesem Entwurf
+open-design = Diesen Entwurf öffnen
+open-now = offen
+remove-design = Aus dem Vergleich entfernen
+move-left = Nach links verschieben
+move-right = Nach rechts verschieben
+side-by-side = Schritt für Schritt
+outcome = Ergebnis
+cost-writes = Schreibzugriffe je Vorgang
+cost-messages = Nachrichten
+cost-redeliveries = Erneute Zustellungen
+cost-rows = Zeilen (Höchststand)
+cost-latency = Latenz
+cost-last-effect = Letzte Wirkung
+effects-over-time = Wirkungen über die Zeit
+end-of-all-runs = Ende aller Läufe
+more-instants = { $count ->
+    [one] 1 späterer Zeitpunkt wird nicht gezeigt.
+   *[other] { $count } spätere Zeitpunkte werden nicht gezeigt.
+}
+design-lacks = In diesem Entwurf gibt es { $name } nicht.
+point-not-reached = Der Lauf dieses Entwurfs erreicht diese Stelle nicht.
+not-reached = nicht erreicht
+not-in-design = nicht in diesem Entwurf
+run-stopped-early = Der Lauf wurde abgebrochen. Das Ergebnis gilt bis zu dieser Stelle.
+restart = Neustart
+matrix = Ein einzelner Absturz: Was kommt noch an?
+matrix-hint = Jedes Feld zeigt einen Absturz anstelle deiner Abstürze. Deine übrigen Störungen bleiben. Ein Klick öffnet den Entwurf mit diesem Absturz.
+matrix-copy = Als Markdown-Tabelle kopieren
+crash-point-start = Start
+matrix-copied = Tabelle kopiert
+legend = Legende
+more-crash-points = { $count ->
+    [one] 1 weitere Absturzstelle wird nicht gezeigt.
+   *[other] { $count } weitere Absturzstellen werden nicht gezeigt.
+}
+matrix-row = { $holding } von { $points } harmlos
+matrix-row-partial = { $holding } von { $points } harmlos, { $open } nicht berechnet

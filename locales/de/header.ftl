@@ -1,0 +1,117 @@
+## Seite: Kopf und Dialoge
+
+undo = Rückgängig
+redo = Wiederholen
+share = Teilen
+share-title = Link, Kommentar, Bild oder Einbettung dieses Stands
+link-copied = Link kopiert
+link-length = { $characters } Zeichen
+help = Hilfe
+close = Schließen
+language = Sprache
+theme = Farben
+theme-system = System
+theme-light = Hell
+theme-dark = Dunkel
+choose-scenario = Szenario wählen
+more-settings = Sprache, Farben, Hilfe
+search-scenarios = Suchen: doppelt bezahlt, SIGTERM, Outbox, Kafka …
+best-matches = Beste Treffer
+all-patterns = Alle Muster
+all-systems = Alle Systeme
+filter-by-pattern = Muster
+filter-by-system = System
+filter-by-verdict = Nur Szenarien mit diesem Urteil zeigen
+no-scenario-found = Zu diesen Wörtern gibt es kein Szenario.
+new-scenario = Neu
+your-scenarios = Deine Szenarien
+no-own-scenarios = Was du bearbeitest, bleibt hier von selbst gespeichert.
+untitled = Ohne Titel
+rename = Umbenennen
+scenario-name = Name
+duplicate-scenario = Duplizieren
+copy-of = { $title } (Kopie)
+delete-scenario = Löschen
+scenario-deleted = „{ $title }“ wurde gelöscht.
+open-file = Datei öffnen
+save-file = Datei speichern
+save-all = Alle speichern
+stays-in-browser = Nichts verlässt deinen Browser.
+template-title = { $name ->
+    [outbox] Outbox
+    [inbox] Inbox
+    [workers] Queue mit zwei Workern
+    [payment] Bezahlen und senden
+    [log] Relay auf dem Commit-Log
+   *[other] Leer
+}
+template-about = { $name ->
+    [outbox] Bestellung und Event in einer Transaktion. Ein Relay sendet das Event.
+    [inbox] Ein Consumer, der Duplikate an ihrer Nachrichten-ID erkennt.
+    [workers] Zwei Worker holen Zahlungen aus einer Queue und bezahlen bei einer Bank.
+    [payment] Ein Service ruft einen Zahlungsanbieter auf und sendet danach ein Event.
+    [log] Ein Relay, das die Outbox aus dem Commit-Log mitliest (Change Data Capture).
+   *[other] Ein Service, eine Tabelle, ein Insert.
+}
+folder = { $folder ->
+    [channel] Punkt-zu-Punkt-Kanal
+    [inbox] Inbox
+    [outbox] Outbox
+    [reported] Gemeldete Fehler
+    [software] Bibliotheken und Frameworks
+   *[other] { $folder }
+}
+edited = geändert
+original-report = Ursprünglicher Bericht
+checked = Gleiches Ergebnis mit echtem { $systems } ({ $agreeing } von { $runs } Läufen).
+checked-title = Jeder Lauf ist das Szenario wie geschrieben oder mit einem Absturz an einer Absturzstelle, ausgeführt von echten Prozessen, die dabei beendet werden.
+keys-in-program = Tasten im Programm
+keys-on-marker = Tasten auf einer Marke
+keys-everywhere = Tasten außerhalb von Texten
+keys-complete = Vorschläge zeigen; Pfeile wählen, Enter oder Tab fügt ein
+keys-indent = Zeile oder Auswahl einrücken oder ausrücken
+keys-leave = dann Tab: Programm verlassen
+keys-next-error = zum nächsten Fehler
+keys-move-lines = Zeile nach oben oder unten verschieben
+keys-duplicate = Zeile verdoppeln
+keys-comment = Zeile auskommentieren oder wieder einschalten
+keys-find = mit der Suche des Browsers suchen
+keys-step = Marke um eine Stelle verschieben
+keys-service = Marke zum nächsten Service bewegen
+keys-add = hier eine weitere Störung setzen
+keys-page = Marke um fünf Stellen verschieben
+keys-ends = Marke an die erste oder letzte Stelle setzen
+keys-menu = Störung, Stelle und Neustart ändern
+keys-remove = Marke entfernen
+keys-cancel = Ziehen abbrechen
+keys-new-line = neue Zeile mit derselben Einrückung
+keys-in-matrix = Tasten in der Tabelle der verglichenen Entwürfe
+keys-in-pairs = Tasten in der Karte der Paare
+keys-next-cell = zur nächsten Zelle in dieser Richtung
+keys-row-ends = zur ersten oder letzten Zelle der Zeile
+keys-column-ends = zur ersten oder letzten Zelle der Spalte
+keys-put-pair = beide Störungen auf die Zeitachse setzen
+keys-on-cell = Tasten auf einem Ergebnis unter einem Schritt
+keys-cell = zum vorigen oder nächsten Ergebnis
+keys-put = Störung hierher verschieben
+next-part = Nächster Teil der Seite
+previous-part = Voriger Teil der Seite
+add-crash = Absturz hinzufügen
+keys-zoom = Mit dem Mausrad: Zeitachse vergrößern oder verkleinern
+search-help = Hilfe durchsuchen
+open-example = Dieses Beispiel öffnen
+signs = Zeichen
+sign-step = Schritt
+sign-holds = hält: Jedes Versprechen ist erfüllt
+sign-breaks = ein Versprechen ist gebrochen; das Wort daneben sagt, wie
+sign-bolt = ein Absturz; zieh ihn auf einen anderen Schritt
+sign-dashed = verhindert: Wegen der Störung kam es nicht zu diesem Schritt
+sign-pale = zurückgerollt: Der Schritt ist geschehen und hat nichts hinterlassen
+sign-refused = abgelehnt oder mit einem Fehler beantwortet
+sign-double = dieselben Schritte mehrmals, zu einem zusammengefasst
+sign-grey = kein Urteil: Nichts ist versprochen, oder die Störung kam nicht vor
+sign-band = Schritte auf einem Band sind eine Transaktion
+sign-hatched = der Prozess läuft nicht
+sign-restart = der Prozess startet neu, mit leerem Speicher
+sign-head = die Abspielposition: Gezeigt werden die Daten dieses Augenblicks
+sign-wrong = ein Fehler im Programm

@@ -1,0 +1,177 @@
+## Fehler im Text eines Programms
+
+problem-too-large = Der Text ist größer als { $limit } KiB.
+problem-tab = Rücke mit Leerzeichen ein, nicht mit Tabulatoren.
+problem-indentation = Die Einrückung dieser Zeile passt zu keiner Zeile darüber.
+problem-too-deep = Blöcke sind tiefer als { $limit } Ebenen verschachtelt.
+problem-unknown-character = `{ $character }` hat hier keine Bedeutung.
+problem-open-text = Der Text, der mit { $quote } beginnt, endet nicht in dieser Zeile.
+problem-number-too-large = Diese Zahl ist zu groß.
+problem-unknown-unit = `{ $unit }` ist keine Zeiteinheit. Es gibt `ms`, `s`, `min`, `h` und `d`.
+problem-expected = Erwartet: { $expected }. Gefunden: { $found }.
+problem-expected-near = Gefunden: { $found }. Ist `{ $near }` gemeint?
+problem-stray-on = Dieses `on` gehört zu keiner Anweisung. Schreibe es unter die Anweisung, deren Fehler es fängt, in dieselbe Spalte.
+problem-stray-else = Dieses `else` gehört zu keinem `if`. Schreibe es unter den Block seines `if`, in dieselbe Spalte wie das `if`.
+problem-expression-too-deep = Der Ausdruck ist tiefer als { $limit } Ebenen verschachtelt.
+problem-bad-interval = '{ $text }' ist kein Intervall. Schreibe ganze Einheiten wie '30s' oder '1 day 2 hours'.
+problem-unknown = Unbekannt: { $kind } `{ $name }`. Es gibt { $known }.
+problem-unknown-near = Unbekannt: { $kind } `{ $name }`. Ist `{ $near }` gemeint?
+problem-unknown-none = Unbekannt: { $kind } `{ $name }`.
+problem-twice = Doppelt: { $kind } `{ $name }`.
+problem-ambiguous = Nicht eindeutig: { $kind } `{ $name }`. Schreibe { $choices }.
+problem-service-not-on = Service `{ $service }` nutzt die Datenbank `{ $database }` nicht. Schreibe sie hinter `on`.
+problem-table-not-on = Tabelle `{ $table }` ist in Datenbank `{ $database }`, die Service `{ $service }` nicht nutzt. Schreibe sie hinter `on`.
+problem-on-no-database = Service `{ $service }` nutzt keine Datenbank. Schreibe `service { $service } on DATENBANK`.
+problem-databases-only = `{ $words }` gibt es nur bei Datenbanken, und `{ $broker }` ist ein Broker.
+problem-no-partitions = Nur eine Queue mit Partitionen hat Consumer-Gruppen. Schreibe `queue { $queue } partitions 3` oder lass die Gruppe weg.
+problem-not-stored = `{ $words }` geht nicht mit Queue `{ $queue }`. Sie stellt höchstens einmal zu und speichert keine Nachrichten.
+problem-partitioned = `{ $words }` geht nicht mit Queue `{ $queue }`. Sie hat Partitionen, die ihre Nachrichten behalten und der Reihe nach gelesen werden.
+problem-reserved = `{ $name }` ist hier ein Schlüsselwort und kann kein Name sein.
+problem-cast = Ein Wert vom Typ { $left } lässt sich nicht in { $right } umwandeln.
+problem-operator = `{ $operator }` geht nicht mit { $left } und { $right }.
+problem-operator-one = `{ $operator }` geht nicht mit { $operand }.
+problem-column-type = Spalte `{ $column }` hat den Typ { $wanted }, der Wert aber den Typ { $found }.
+problem-bad-literal = '{ $text }' ist kein Wert vom Typ { $wanted }.
+problem-no-fields = `{ $name }` hat den Typ { $found } und keine Felder.
+problem-no-condition = Eine Bedingung ist wahr oder falsch, und dies ist eine Zahl. Vergleiche sie, etwa `n > 0`.
+problem-wrong-type = Erwartet: ein Wert vom Typ { $wanted }. Gefunden: { $found }.
+problem-value-count = { $values ->
+    [one] 1 Wert
+   *[other] { $values } Werte
+} für { $columns ->
+    [one] 1 Spalte
+   *[other] { $columns } Spalten
+}.
+problem-argument-count = `{ $name }` nimmt { $wanted ->
+    [one] 1 Argument
+   *[other] { $wanted } Argumente
+}, gefunden: { $found }.
+problem-out-of-range = Erwartet: eine Zahl von { $min } bis { $max }.
+problem-zero-time = Diese Zeit muss länger als null sein.
+problem-no-unique = Die Tabelle hat keinen Unique-Constraint auf genau diesen Spalten.
+problem-aggregate-here = `count`, `sum`, `min` und `max` können nur in der Auswahlliste eines `select` stehen. Die Länge einer Liste ist `length(liste)`.
+problem-ungrouped = Spalte `{ $column }` steht neben einem Aggregat, das ein Ergebnis für alle Zeilen hat. Lass eines von beiden weg.
+problem-locked-aggregate = `for update` kann die Zeilen eines Aggregats nicht sperren.
+problem-one-column = Dieses `select` muss eine Spalte liefern, liefert aber { $columns }.
+problem-no-returning = Zeilen, die von Anfang an da sind, geben nichts zurück. Lass `returning` weg.
+problem-fresh-in-sql = `fresh` gibt es nicht in SQL. Setze zuerst eine Variable, etwa `new_id = fresh('pay')`, dann schreibe `:new_id`.
+problem-placeholder = `{ $text }` hat hier keinen Wert. Schreibe eine Variable mit Doppelpunkt, zum Beispiel `:id`.
+problem-not-in-sql = Das SQL von Crashpoint kennt `{ $text }` nicht.
+problem-select-in-program = Ein `select` braucht eine eigene Anweisung. Schreibe zuerst `rows = select …`, dann nimm `rows`.
+problem-select-here = Ein `select` ist hier nicht möglich.
+problem-colon = Außerhalb von SQL hat eine Variable keinen Doppelpunkt. Schreibe `{ $name }`.
+problem-no-colon = In SQL hat eine Variable einen Doppelpunkt. Schreibe `:{ $name }`.
+problem-no-variable-here = Hier gibt es keine Variablen, `{ $name }` hat also keinen Wert.
+problem-no-row = Vor `{ $name }` fehlt die Zeile: `effect.{ $name }` oder `cause.{ $name }`.
+problem-not-a-step = Nur ein Schritt kann einen Namen haben: eine Anfrage an eine Datenbank, einen Broker oder einen anderen Beteiligten.
+problem-no-value = Diese Anfrage liefert keinen Wert.
+problem-break-outside-loop = `break` beendet ein `for` oder `repeat`, aber diese Zeile steht in keinem. `done` beendet den ganzen Durchlauf.
+problem-return-outside-handler = `return` beendet einen `handle`-Block, aber diese Zeile steht in keinem. `done` beendet den ganzen Durchlauf.
+problem-recursion = `{ $name }` ruft sich selbst auf. Das geht innerhalb eines Service nicht.
+problem-handler-in-expression = Der Aufruf von `{ $name }` braucht eine eigene Anweisung. Schreibe zuerst `result = { $name }(…)`, dann nimm `result`.
+problem-no-reply = Dieser Schritt wartet auf keine Antwort. Bei einem `publish … async` gehört `within` hinter `confirm`.
+problem-excused-at-most-one = `at most one` erlaubt eine Ursache ohne Wirkung, es gibt also nichts zu entschuldigen. Lass `unless` weg.
+problem-excused-value = Ein versprochener Wert hat keine Zeilen, die entschuldigt werden könnten. Schreibe die Bedingung in sein `select`.
+problem-needs-until = Dies wiederholt sich ohne Ende und vergleicht mit `now()`, der Lauf endet also nie. Schreibe `until 10min` unter `scenario`.
+problem-before-start = Dies läuft nie: `{ $service }` startet später, bei { $from }.
+problem-code-too-large = Der Service ist größer als { $limit } Instruktionen, Kopien seiner Handler eingerechnet.
+problem-too-many-instances = Alle Services zusammen haben mehr als { $limit } Instanzen.
+problem-too-many-names = Es gibt mehr als { $limit } Namen einer Art.
+
+## Verwechslungen im Text eines Programms, meist Gewohnheiten aus anderen Sprachen
+
+mistake-instead = Schreibe `{ $wanted }` statt `{ $found }`.
+mistake-leave-out = Lass `{ $found }` weg.
+mistake-missing-before = Vor `{ $before }` fehlt `{ $missing }`.
+mistake-missing-at-end = Am Ende der Zeile fehlt `{ $missing }`.
+mistake-order = `{ $first }` gehört vor `{ $second }`.
+mistake-too-deep = Diese Zeile ist tiefer als `{ $above }` darüber und setzt es fort. Beginne sie in Spalte { $column }.
+mistake-no-block = Der Block von `{ $line }` fehlt. Rücke die Zeilen ein, die dazugehören.
+mistake-on-column = `on` beginnt in derselben Spalte wie die Anweisung, deren Fehler es fängt.
+mistake-column = `{ $word }` beginnt in Spalte { $column }.
+mistake-belongs-below = `{ $word }` gehört unter `{ $parent }`, eingerückt.
+mistake-no-trigger = Über `{ $word }` fehlt ein Auslöser wie `start` oder `at 0s`.
+mistake-field = Ein Feld lässt sich nicht ändern. Gib dem Wert eine eigene Variable.
+mistake-single-quotes = Ein Text steht hier in einfachen Anführungszeichen: { $wanted }.
+mistake-double-quotes = Dieser Text braucht doppelte Anführungszeichen: { $wanted }.
+mistake-quoted-name = Ein Name steht nicht in Anführungszeichen: `{ $name }`.
+mistake-unit = Eine Zeit braucht eine Einheit, zum Beispiel `{ $wanted }`.
+mistake-whole-number = Hier gehen nur ganze Zahlen. Rechne zum Beispiel in Cent statt in Euro.
+mistake-division = `{ $operator }` gibt es außerhalb von SQL nicht.
+mistake-comment = Ein Kommentar beginnt mit `--`.
+mistake-continue = `continue` gibt es nicht. Stelle den Rest des Blocks unter ein `if`.
+mistake-while = `while` gibt es nicht. Schreibe `repeat` und verlasse es mit `break`.
+mistake-braces = Ein Block hat keine geschweiften Klammern. Seine Zeilen sind eingerückt.
+mistake-print = Es wird nichts ausgegeben. Das Log zeigt jeden Schritt.
+mistake-switch = `{ $word }` gibt es nicht. Schreibe `if … else if …`.
+mistake-finally = `finally` gibt es nicht. Schreibe diese Anweisungen hinter das `try`; sie laufen auch nach einem `on`-Block.
+mistake-empty = Eine leere Anweisung gibt es nicht. `done` beendet den Durchlauf.
+mistake-one-statement = Schreibe jede Anweisung in eine eigene Zeile.
+mistake-named-fields = Eine Anfrage nennt ihre Felder, etwa `{ $example }`.
+mistake-list = Eine neue Liste ist leer: `[]`. `append` hängt etwas an.
+mistake-conditional = Einen Ausdruck mit Bedingung gibt es nicht. Schreibe `if` und `else`.
+mistake-join = Texte werden mit `||` verbunden, etwa `'order ' || id`.
+mistake-index = Eine Liste hat keinen Index. `{ $name }.id` liest die erste Zeile, `for` liest alle.
+mistake-needs-step = Ein Absturz geschieht an einem Schritt, etwa `{ $step }`. Zu einem Zeitpunkt schreibe `{ $time }`.
+mistake-no-sql-for = Das SQL von Crashpoint hat kein `{ $construct }`. Schreibe `{ $wanted }`.
+mistake-no-sql-clause = Das SQL von Crashpoint hat kein `{ $construct }`. Lass es weg.
+mistake-no-json = Das SQL von Crashpoint hat kein `{ $construct }`: JSON wird als Text gespeichert. Gib dem Feld eine eigene Spalte.
+mistake-form = Diese Zeile schreibt man so: `{ $form }`.
+mistake-other-notation = Das ist ein Diagramm in einer anderen Schreibweise. Ein Programm beginnt mit `scenario` und einer Id.
+
+## Änderungen, die einen Fehler beheben
+
+fix-write = `{ $text }` schreiben
+fix-insert = `{ $text }` einfügen
+fix-remove = `{ $text }` entfernen
+fix-declare = `{ $text }` deklarieren
+fix-indent = Einrücken
+fix-column = In Spalte { $column } beginnen
+fix-spaces = Tabulatoren durch Leerzeichen ersetzen
+fix-move = `{ $text }` verschieben
+fix-line = Neue Zeile beginnen
+
+## Was im Text eines Programms erwartet wurde
+
+end-of-line = das Ende der Zeile
+token-name = ein Name
+token-column = der Name einer Spalte
+token-expression = ein Wert
+token-time = eine Zeit wie `30s`
+token-int = eine ganze Zahl
+token-text = ein Text in Hochkommas ('…')
+token-quoted = ein Text in Anführungszeichen ("…")
+token-step = der Name eines Schritts wie `publish-events`
+token-statement = eine Anweisung wie `publish`, `update` oder `x = 1`
+token-literal = eine Zahl oder ein Text in Hochkommas
+token-deeper-line = eine Anweisung hier oder auf tieferen Zeilen darunter
+token-id = eine Id wie `O5`
+token-language = eine Sprache wie `de`
+token-operator = ein Operator
+token-declaration = eine Deklaration wie `service`, eine Störung oder ein Versprechen
+token-trigger = ein Auslöser wie `start`, `every 10s` oder `receive`
+token-rule = eine Regel wie `lease 30s` oder `attempts 5`
+token-type = ein Typ wie `int`, `text` oder `timestamptz`
+token-error-class = ein Fehler wie `duplicate`, `timeout` oder `error`
+token-finding = ein Ergebnis wie `lost` oder `duplicate`
+token-header = `title`, `until` oder eine andere Angabe zum Szenario
+token-other = ein anderes Wort
+
+## Arten von Namen im Text eines Programms
+
+name-database = Datenbank
+name-broker = Broker
+name-table = Tabelle
+name-column = Spalte
+name-queue = Queue
+name-destination = Queue oder Topic
+name-outside = Außenstehender
+name-service = Service
+name-handler = Handler
+name-variable = Variable
+name-field = Feld
+name-function = Funktion
+name-relation = Tabelle, Queue oder Außenstehender
+name-clause = Angabe
+name-product = Produkt
+name-party = Name

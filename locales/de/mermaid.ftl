@@ -1,0 +1,10 @@
+## Sequenzdiagramm eines Laufs
+
+mermaid-prevented = { $step } (nie ausgeführt)
+mermaid-repeated = { $times ->
+    [one] noch einmal dasselbe
+   *[other] noch { $times }-mal dasselbe
+}
+mermaid-left-out = … { $arrows } weitere Schritte …
+mermaid-message = Nachricht { $message }
+mermaid-message-again = Nachricht { $message } noch einmal

@@ -1,0 +1,114 @@
+# Die Texte des Programms auf Deutsch. Was es geben muss, steht im Ordner `en`.
+
+language-name = Deutsch
+
+## Zahlen und Zeit
+
+decimal-sign = ,
+thousands-separator = .
+unit-day = T
+step-again = { $step } ({ $n }. Versuch)
+
+## Namen
+
+subject = { $noun ->
+    [customer] Kunde
+    [event] Ereignis
+    [invoice] Rechnung
+    [message] Nachricht
+    [order] Bestellung
+    [parcel] Paket
+    [payment] Zahlung
+   *[other] { $noun }
+} { $key }
+list-or = { $items } oder { $last }
+list-and = { $items } und { $last }
+
+## Urteile
+
+verdict-healthy = Gesund
+verdict-phantom = Phantom
+verdict-lost = Verloren
+verdict-duplicate = Doppelt
+verdict-wrong-value = Falscher Wert
+verdict-out-of-order = Falsche Reihenfolge
+verdict-stuck = Hängt fest
+verdict-blocked = Blockiert
+verdict-dead-lettered = In der Dead-Letter-Queue
+verdict-growth = Wächst
+verdict-not-hit = Nicht getroffen
+verdict-nothing-promised = Nichts versprochen
+verdict-unknown = Unbekannt
+
+## Stellen einer Störung
+
+place-before = vor { $step }
+place-during = während { $step }
+place-after = nach { $step }
+crash-at = { $who } stürzt { $place } ab
+stop-at = { $who } soll sich { $place } beenden, Frist { $duration }
+
+## Ereignisse eines Laufs
+
+event-rows = { $step }, { $rows ->
+    [one] 1 Zeile
+   *[other] { $rows } Zeilen
+}
+event-held = { $step }, zurückgehalten bis zum Ende der Transaktion
+event-request-lost = { $step }: Die Anfrage geht verloren, nichts geschieht
+event-reply-lost = { $step }: ausgeführt, aber die Antwort geht verloren
+event-buffered = { $step }: im Puffer des Clients, der Broker hat noch nicht geantwortet
+event-gave-up = { $step }: keine Antwort in der gesetzten Zeit, wartet nicht länger
+event-orphan = { $event } (der Absender wartete nicht mehr auf die Antwort)
+event-delivery = { $who } erhält Nachricht { $message } aus { $queue }
+event-redelivery = { $who } erhält Nachricht { $message } aus { $queue } erneut ({ $deliveries }. Zustellung)
+event-change-read = { $who } liest Änderung { $position } von { $table }
+event-call-refused = { $who } antwortet nicht: Die Anfrage aus Zeile { $line } wird abgewiesen
+event-crash = { $who } stürzt { $place } ab, Neustart { $delay } später
+event-crash-forever = { $who } stürzt { $place } ab und startet nicht wieder
+event-goes-down = { $who } fällt aus, Neustart { $delay } später
+event-goes-down-forever = { $who } fällt aus und startet nicht wieder
+event-restart = { $who } startet mit leerem Speicher neu
+event-start = { $who } startet
+event-stop-requested = { $who } soll sich beenden, Frist { $duration }
+event-killed = { $who } ist nicht rechtzeitig fertig und wird abgebrochen, Neustart { $delay } später
+event-killed-forever = { $who } ist nicht rechtzeitig fertig, wird abgebrochen und startet nicht wieder
+event-pause = { $who } pausiert { $place } für { $duration }
+event-resume = { $who } macht weiter und weiß nichts von der Pause
+event-exit = { $who } beendet sich geordnet, Neustart { $delay } später
+event-exit-forever = { $who } beendet sich geordnet und startet nicht wieder
+event-disconnected-silence = { $broker } schließt die Verbindung mit { $who }: zu lange kein Heartbeat
+event-disconnected-no-ack = { $broker } schließt die Verbindung mit { $who }: Eine Zustellung wurde nicht rechtzeitig bestätigt
+event-disconnected-stale = { $broker } schließt die Verbindung mit { $who }: Es bestätigte eine Zustellung, die schon beendet war
+event-aborted = { $who } bricht diesen Durchlauf in Zeile { $line } ab: { $failure }
+event-idle = { $who } hat nichts zu tun
+event-idle-long = { $who } hat nichts zu tun, { $polls } Abfragen bis { $until }
+event-lease-expired = Die Lease von Nachricht { $message } aus { $queue } läuft ab: Die Nachricht ist wieder bereit
+event-returned = Nachricht { $message } kehrt in { $queue } zurück, sie wurde nicht bestätigt
+event-exhausted = Nachricht { $message } aus { $queue } hat keinen Zustellversuch mehr
+event-exhausted-dead = Nachricht { $message } aus { $queue } hat keinen Zustellversuch mehr und kommt nach { $dead }
+event-expired = Nachricht { $message } aus { $queue } ist abgelaufen und wird verworfen
+event-expired-dead = Nachricht { $message } aus { $queue } ist abgelaufen und kommt nach { $dead }
+event-deduplicated = Bestätigt und verworfen: ein Duplikat von Nachricht { $message } aus { $queue }
+event-dead-letter-lost = { $queue } ist voll: Der Dead Letter ist verloren
+event-unroutable = Bestätigt und verworfen: Topic { $topic } hat keine Queue
+event-nobody-listens = Nachricht { $message } von { $queue } wird verworfen: Niemand hört zu
+event-dropped-by-receiver = Nachricht { $message } von { $queue } geht verloren: Ihr Empfänger wurde damit nicht fertig, und die Queue speichert nichts
+event-rebalance = Gruppe { $group } verteilt die Partitionen von { $queue } neu: Generation { $generation }, Mitglieder: { $members }
+event-acknowledged = Nachricht { $message } aus { $queue } ist gelöscht: Ihre Bestätigung wurde mit der Transaktion wirksam
+event-due = Nachricht { $message } aus { $queue } ist fällig und bereit
+event-down = { $party } fällt aus bis { $until }
+event-up = { $party } ist wieder da
+event-cut = { $first } und { $second } erreichen sich nicht bis { $until }
+event-healed = Die Verbindung steht wieder
+
+## Fehler einer Anfrage
+
+error-duplicate = als Duplikat abgelehnt
+error-serialization = Serialisierungsfehler
+error-deadlock = Deadlock
+error-aborted = die Transaktion ist schon abgebrochen
+error-refused = abgelehnt
+error-unreachable = nicht erreichbar, nicht ausgeführt
+error-timeout = keine Antwort, Ausgang unbekannt
+error-other = Fehler

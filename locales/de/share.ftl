@@ -1,0 +1,16 @@
+## Teilen: ein Kommentar und ein Bild
+
+share-crash-tried = Simuliert wurde je ein Absturz nach jedem Schritt von { $services }: { $result }
+share-design-holds = Was hält: „{ $design }“, { $points ->
+    [one] an der einzigen Absturzstelle
+   *[other] an allen { $points } Absturzstellen
+}.
+share-repair-holds = Was an jeder Absturzstelle halten würde: { $rules }.
+share-faults-kept = In jedem dieser Läufe: { $faults }.
+share-open = Den Absturz selbst verschieben, im Simulator Crashpoint
+share-command = Selbst ausführen: { $command }
+picture-crash-here = Absturz hier:
+picture-missing = { $count ->
+    [one] 1 fehlt
+   *[other] { $count } fehlen
+}

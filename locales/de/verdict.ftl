@@ -1,0 +1,118 @@
+## Befunde: was ein Versprechen gebrochen hat
+
+healthy = Alle Versprechen gelten.
+no-finding = Kein Versprechen ist gebrochen.
+cause-committed = { $about } ist in { $place } festgeschrieben.
+cause-accepted = { $about } wurde von { $place } angenommen.
+cause-happened = { $place } wurde für { $key } aufgerufen.
+lost-message = In { $place } fehlt die Nachricht dazu, und es kommt keine mehr.
+lost-row = In { $place } fehlt die Zeile dazu, und es kommt keine mehr.
+lost-change = In { $place } fehlt die Änderung dazu, und es kommt keine mehr.
+lost-call = { $place } wurde dafür nicht aufgerufen, und das geschieht auch nicht mehr.
+held-dead = Die Zustellung wurde aufgegeben, jetzt ist es in { $place }.
+held-blocked = Es wartet noch in { $place } und kommt nicht weiter.
+held-stuck = Es wartet noch in { $place }, und nichts verarbeitet es dort.
+left-dead = { $about } wurde aufgegeben und ist in { $place }.
+left-blocked = { $about } ist noch in { $place } und kommt nicht weiter.
+left-stuck = { $about } ist noch in { $place }, und nichts verarbeitet es.
+phantom-call = { $place } wurde für { $key } aufgerufen, aber nichts in { $origin } hat das ausgelöst.
+phantom-call-early = { $place } wurde aufgerufen, bevor { $cause } in { $origin } festgeschrieben war.
+phantom-early = { $about } war in { $place }, bevor { $cause } in { $origin } festgeschrieben war.
+phantom-without-cause = { $about } ist in { $place }, aber nichts in { $origin } hat es ausgelöst.
+duplicate-messages = { $about } hat { $count } Nachrichten in { $place } statt einer.
+duplicate-rows = { $about } hat { $count } Zeilen in { $place } statt einer.
+duplicate-changes = { $about } hat { $count } Änderungen in { $place } statt einer.
+duplicate-calls = { $about } hat { $count } Wirkungen bei { $place } statt einer.
+out-of-order = { $about } kam nach einem späteren in { $place } an. Die Reihenfolge dort ist { $sequence }.
+wrong-value = Am Ende hat { $place } { $found } statt { $promised }.
+growth = Am Ende hat { $place } { $found } Einträge; versprochen waren höchstens { $allowed }.
+
+## Zahlen hinter einem Urteil: "1 order → 1 event"
+
+count-nothing-owed = Nichts wurde angenommen, also ist nichts geschuldet.
+count-rows = { $count ->
+    [one] 1 Zeile in { $place }
+   *[other] { $count } Zeilen in { $place }
+}
+count-messages = { $count ->
+    [one] 1 Nachricht in { $place }
+   *[other] { $count } Nachrichten in { $place }
+}
+count-calls = { $count ->
+    [one] 1 Aufruf von { $place }
+   *[other] { $count } Aufrufe von { $place }
+}
+count-changes = { $count ->
+    [one] 1 Änderung von { $place }
+   *[other] { $count } Änderungen von { $place }
+}
+count-dead-letters = { $count ->
+    [one] 1 Dead Letter von { $place }
+   *[other] { $count } Dead Letters von { $place }
+}
+count-in-order = { $items } in der richtigen Reihenfolge
+count-left = { $count } übrig in { $place }
+
+## Hinweise zu einem Lauf
+
+note-no-promise = Nichts ist versprochen: Das Programm hat kein `promise`.
+note-stopped = Der Lauf wurde an der Grenze für Ereignisse angehalten.
+note-in-progress = Als `until` den Lauf beendete, war { $about } noch in Arbeit. Ein späteres `until` zeigt das Ergebnis.
+note-not-hit = `{ $fault }` ist nicht geschehen. { $reason }
+note-never-there = Der Lauf kommt nie dorthin.
+note-nothing-left-to-hit = `{ $fault }` traf auf nichts mehr: Eine andere Störung kam zuvor.
+note-unmentioned = Über `{ $place }` ist nichts versprochen.
+note-repeated = `{ $party }` wurde { $calls }-mal aufgerufen, ohne die Störungen { $usual ->
+    [one] einmal
+    [2] zweimal
+   *[other] { $usual }-mal
+}. Kein Versprechen begrenzt das.
+note-nothing-to-check = Das Versprechen über `{ $place }` prüft nichts: Es findet dort keinen Eintrag, auch nicht ohne Störungen.
+note-ambiguous-matching = Das `matching` in Zeile { $line } unterscheidet die Zeilen von `{ $place }` nicht, deshalb zählt eine Wirkung für mehrere. Vergleiche einen eindeutigen Schlüssel; dürfen sie eine Wirkung teilen, versprich `at least one`.
+missing-service = Es gibt keinen Dienst `{ $name }`.
+missing-service-near = Es gibt keinen Dienst `{ $name }`, ist `{ $near }` gemeint?
+missing-process = Es gibt kein `{ $name }`: `{ $service }` läuft { $count ->
+    [one] einmal
+   *[other] { $count }-mal
+}.
+missing-step = `{ $service }` hat keinen Schritt `{ $name }`. Seine Schritte sind { $steps }.
+missing-step-near = `{ $service }` hat keinen Schritt `{ $name }`, ist `{ $near }` gemeint?
+missing-party = Es gibt kein `{ $name }`.
+missing-party-near = Es gibt kein `{ $name }`, ist `{ $near }` gemeint?
+expectation-unmet = Erwartet war { $wanted }, herausgekommen ist { $found }.
+
+## Kennzeichen: was man im Betrieb hinterher sieht, als kurze Notizen
+
+sign-has = { $place } hat { $key }
+sign-has-with = { $place } hat { $key } mit { $columns }
+sign-gone = { $key } fehlt in { $place }
+sign-missing = { $place } hat nichts dazu
+sign-missing-with = { $place } hat nichts mit { $column } = { $value }
+sign-missing-then = { $place } hatte zu der Zeit nichts dazu
+sign-missing-with-then = { $place } hatte zu der Zeit nichts mit { $column } = { $value }
+sign-none-waits = nichts wartet in { $places }
+sign-duplicate = { $place } hat { $key } { $count }-mal
+sign-duplicates = { $place } hat { $count } Einträge ({ $keys }) für { $key } aus { $origin }
+sign-waits-since = { $key } in { $place } seit { $since }
+sign-accepted-at = { $key } in { $place }, angenommen bei { $since }
+sign-deliveries = { $count }-mal zugestellt
+sign-given-up = aufgegeben
+sign-no-progress = kein Fortschritt
+sign-not-processed = nichts verarbeitet es
+sign-sequence = Reihenfolge { $sequence } in { $place }
+sign-value = { $place } hat { $found } statt { $promised }
+sign-size = { $place } hat { $found } Einträge, höchstens { $allowed } erlaubt
+sign-redelivered = { $key } wurde { $count }-mal zugestellt, obwohl der Empfänger lief
+sign-copies = { $first } und { $second } in { $place } unterscheiden sich nur in ihren Ids
+sign-deleted = { $key } wurde bei { $at } aus { $place } gelöscht, { $before } vor der zweiten Wirkung
+sign-acknowledged = { $key } wurde bei { $at } bestätigt, vor jeder Wirkung
+sign-owner-stopped = { $who }, das es zuletzt geändert hat, endete bei { $at }
+sign-behind-head = { $key } steht davor, { $count }-mal zugestellt
+sign-blocks = { $count ->
+    [one] 1 weitere Nachricht wartet
+   *[other] { $count } weitere Nachrichten warten
+} dahinter
+sign-blocks-key = { $count ->
+    [one] 1 weitere Nachricht mit Schlüssel { $key } wartet
+   *[other] { $count } weitere Nachrichten mit Schlüssel { $key } warten
+} dahinter

@@ -1,0 +1,84 @@
+## Page: exercises
+
+exercises = Exercises: make it survive
+# `$fault` is `crash`, or `delay` and other faults of requests.
+exercise-terms = must survive { $count ->
+    [one] any single { $fault ->
+        [crash] crash
+       *[other] fault ({ $kinds })
+    }
+   *[other] any { $count } { $fault ->
+        [crash] crashes
+       *[other] faults ({ $kinds })
+    }
+}
+exercise-restart = Start over
+exercise-leave = Leave
+show-on-timeline = Show on the timeline
+restore-task = Restore the task
+exercise-changes = Changes
+changes = { $count ->
+    [one] 1 change
+   *[other] { $count } changes
+}
+changes-rule = A change from the list counts as 1. Each other line that was added, removed, replaced or moved also counts as 1. Faults, comments, blank lines and titles do not count.
+your-best = your best: { $count ->
+    [one] 1 change
+   *[other] { $count } changes
+}
+solved-with-help = solved: it takes help from another system
+statement = Statement
+choose-line = choose a line
+move-up = Move up
+move-down = Move down
+exercise-trying = Testing: { $holding } of { $points } { $fault ->
+    [crash] crash points
+   *[other] points
+} hold so far, { $runs ->
+    [one] 1 run
+   *[other] { $runs } runs
+}.
+exercise-survives = Survives all { $points } { $fault ->
+    [crash] crash points
+   *[other] points
+}.
+exercise-survives-combinations = Survives every combination of up to { $count } { $fault ->
+    [crash] crashes
+   *[other] faults
+} ({ $runs } runs).
+exercise-solved = Solved with { $count ->
+    [one] 1 change
+   *[other] { $count } changes
+}.
+exercise-breaks = { $count ->
+    [0] Breaks without any fault.
+    [1] Survives { $holding } of { $points } { $fault ->
+        [crash] crash points
+       *[other] points
+    }.
+   *[other] Survives every single { $fault ->
+        [crash] crash, but not { $count } crashes
+       *[other] fault, but not { $count } faults
+    } together.
+}
+exercise-still-breaks = Still breaks: { $faults }.
+run-does-not-end = The run does not end.
+too-many-combinations = { $runs } runs found no failure, but there are more combinations than the page can try.
+exercise-unreadable = The program has errors. It is judged as soon as they are corrected.
+task-until = The length of a run belongs to the task and must not change.
+task-rows = The initial rows belong to the task and must not change.
+task-outside = The outside party belongs to the task and must not change.
+task-work = The incoming work belongs to the task and must not change.
+task-promises = The promises belong to the task and must not change.
+task-line-added = Remove line { $line }.
+task-line-changed = Change line { $line } back to `{ $original }`.
+task-line-removed = Add the line `{ $original }` again.
+task-work-missing = The program must do all of its work: the number of promised effects without a fault is { $found } instead of { $wanted }.
+change-blocked = cannot be applied: the line `{ $line }` is missing or in another place
+change-of-party = { $change } (changed by { $party })
+claim = Impossible without help from another system
+claim-party = Which system must help?
+claim-trying = Testing your own changes: { $tried } of { $count } combinations.
+claim-wrong = It is possible with your own changes.
+claim-wrong-party = Your own changes are not enough, but { $party } cannot help either.
+claim-right = Correct: no combination of your own changes survives, but a change by { $party } helps. It is now in the list.

@@ -1,0 +1,48 @@
+## Page: designs side by side
+
+designs = Compare
+design = Design
+designs-hint = All designs run with the same faults. Click a name to open the design.
+designs-full = At most { $count } designs: remove one below to add another.
+add-design = Add a design
+add-design-title = Add a design to compare
+examples = Examples
+variants-of = Alternatives to this design
+open-design = Open this design
+open-now = open
+remove-design = Remove from the comparison
+move-left = Move to the left
+move-right = Move to the right
+side-by-side = Step by step
+outcome = Outcome
+cost-writes = Writes per item
+cost-messages = Messages
+cost-redeliveries = Redeliveries
+# Shown as "3 (5)": at the end, and the most there ever were.
+cost-rows = Rows (peak)
+cost-latency = Latency
+cost-last-effect = Last effect
+effects-over-time = Effects over time
+end-of-all-runs = End of all runs
+more-instants = { $count ->
+    [one] 1 later point in time is not shown.
+   *[other] { $count } later points in time are not shown.
+}
+design-lacks = This design has no { $name }.
+point-not-reached = The run of this design does not reach this point.
+not-reached = not reached
+not-in-design = not in this design
+run-stopped-early = The run was stopped early. The result is valid up to that point.
+restart = restart
+matrix = One crash at a time: what still arrives?
+matrix-hint = Each cell shows one crash instead of your own crashes. Your other faults stay. Click a cell to open the design with this crash.
+matrix-copy = Copy as Markdown table
+crash-point-start = start
+matrix-copied = Table copied
+legend = Legend
+more-crash-points = { $count ->
+    [one] 1 more crash point is not shown.
+   *[other] { $count } more crash points are not shown.
+}
+matrix-row = { $holding } of { $points } hold
+matrix-row-partial = { $holding } of { $points } hold, { $open } not computed

@@ -1,0 +1,194 @@
+## Why a promise was broken
+## `$cause` is a main clause of the next group, without its full stop. Steps are named as in the program.
+
+place-between = after { $after } and before { $before }
+why-crashed = { $who } crashed { $place }
+why-stopped = { $who } stopped { $place }
+why-killed = { $who } was killed at the end of its grace period, { $place }
+why-gave-up = { $who } gave up with `fail` { $place }
+why-step-failed = { $who } failed at { $step } ({ $error })
+why-request-lost = The request { $step } of { $who } was lost
+why-reply-lost = The reply to { $step } of { $who } was lost
+why-no-answer = { $who } stopped waiting for the answer to { $step }
+# The message was delivered again.
+why-redelivered = { $cause }, so the queue delivered the unacknowledged message again.
+why-ack-lost = The acknowledgement of { $who } was lost, so the queue delivered the message again.
+why-stopped-before-ack = { $who } stopped before it had acknowledged the message, so the queue delivered it again.
+why-returned = { $who } returned the message to the queue, which delivered it again.
+why-returned-after-failure = { $cause } and returned the message to the queue, which delivered it again.
+why-broker-down = { $party } went down while { $who } was still working on the message. That ended the connection, so the message was delivered again.
+why-lease-expired-in-pause = { $who } was paused when the lease of its message ended, so the queue delivered the message again.
+why-partition-lost-in-pause = { $who } was paused for so long that the broker gave its partition of { $place } to another receiver.
+why-lease-expired-at-work = The lease of the message ended while { $who } was still working on it, so the queue delivered it again.
+why-lease-expired-prefetched = { $who } had fetched the message in advance. Its lease ended before its turn came, so the queue delivered it again.
+why-not-acknowledged = { $who } finished without acknowledging the message, so the queue delivered it again.
+why-disconnected = The broker closed the connection of { $who }, which was still working, and delivered the message again.
+why-redriven = { $who } moved the message from the dead-letter queue back to its queue.
+why-gave-up-waiting = { $who } stopped waiting for the answer to { $step } and sent it again. The first request took effect, too.
+# Something was done again.
+why-repeated = { $cause }, so { $who } executed { $step } again.
+why-repeated-itself = { $cause }, so it executed { $step } again.
+why-mark-rolled-back = { $cause }, so { $mark } was rolled back. { $who } had already executed { $step } before, and did it again.
+why-position-not-stored = { $cause }, and the position in { $place } was still the old one. So { $who } executed { $step } again.
+why-position-too-old = { $who } crashed before it had stored its latest position in { $place }, so it executed { $step } again.
+why-executed-twice = { $who } executed { $step } twice.
+why-done-by-each = { $who } and { $other } both execute { $step }, and nothing keeps one of them from it.
+why-done-by-both = { $who } executed { $step }, and { $other } executed { $again } for the same cause.
+why-released-at-work = { $who } released the row in { $place } while { $other } was still working on it, so another process took it.
+why-taken-over = { $who } took over the row in { $place } while { $other } was still at work.
+why-taken-over-in-pause = { $other } was paused, so { $who } took over the row in { $place }. After the pause { $other } went on with its work.
+why-found-in-pause = { $other } was paused while it worked on the row in { $place }, so { $who } took the same row.
+why-found-before-mark = { $who } read the row in { $place } before { $other } had marked it ({ $step }).
+why-found-before-own-mark = { $who } read the row in { $place } again while it was still working on it, before { $step } had marked it.
+why-found-at-work = { $who } read the row in { $place } while { $other } was still working on it.
+why-never-marked = Nothing marks the row in { $place } as done, so { $who } repeats { $step }.
+# The second attempt was not recognised as one.
+why-new-key = Each attempt had a new { $key }, so nothing recognised the repetition.
+why-id-forgotten = { $place } remembers the id of a message only for a time, and that was over.
+why-other-group = { $who } is in another consumer group than { $other }, and each group reads all of { $place } from the start.
+why-renewal-failed = { $who } could not renew the lease of the message while it was working on it, so the queue delivered it again.
+why-lock-not-held = { $who } locked the row in { $place } outside a transaction ({ $step }), so the lock ended at once and { $other } read the same row.
+why-closed-unread = { $who } also closed a row in { $place } that was committed after its read: { $step } is not limited to the rows that were read.
+why-closed-after-failure = { $cause }, and { $step } closed the row in { $place } anyway.
+why-outage = { $party } was down for { $time }.
+why-record-deleted = { $who } deleted the row in { $place } by which the duplicate could have been recognised.
+why-checked-too-early = { $who } checked { $place } before the first attempt had written to it.
+why-race = { $who } and { $other } both looked in { $place } before either had written to it.
+why-record-missing = { $who } had not yet written to { $place }, so the second attempt found nothing there.
+why-effect-not-rolled-back = The row in { $place } was rolled back, but the effect of { $who } outside the database was not.
+why-no-record = { $who } keeps no record by which it could recognise a duplicate.
+why-memory-lost = Only the memory of { $who } knew of the first attempt, and a restart clears the memory.
+why-memory-too-late = { $who } began the second attempt before it had noted the first one in its memory.
+# Something was never done.
+why-not-retried = { $cause }, and nothing tried it again.
+why-retry-forgotten = { $cause }. Only the memory of { $who } knew that it had to try again, and a crash clears the memory.
+why-nobody-listened = Nobody was listening to { $place } when the message was sent, and { $place } does not store messages.
+why-only-copy-lost = { $cause }. { $place } does not store messages, so this was the only copy.
+why-not-awaited = { $who } executed { $done } before the broker had confirmed { $step }. { $cause }.
+why-not-awaited-ack = { $who } acknowledged its message before the broker had confirmed { $step }. { $cause }.
+why-rolled-back = { $cause }, so { $step } was rolled back, and nothing did it again.
+why-failed-and-rolled-back = { $cause }, so the transaction was rolled back, and nothing did it again.
+why-rolled-back-after-commit = { $cause }, so { $step } was rolled back. The row in { $place } was already committed, so nothing does it again.
+why-rolled-back-by = { $who } rolled back { $step } ({ $rollback }), and nothing did it again.
+why-deduplicated = { $place } discarded the message of { $who } ({ $step }) as a duplicate: an earlier message had the same id ({ $key }).
+why-taken-for-failed = { $cause }. { $who } went on as if the request had failed, but it had taken effect.
+why-unroutable = No queue takes the message of { $who } ({ $step }), and the broker confirmed it all the same.
+why-key-used = { $place } took { $step } of { $who } for a repetition: an earlier call had the same key.
+why-forgotten = { $cause }. Only its memory knew what was still to do.
+why-unfinished = { $cause }, and nothing does the rest of the work.
+why-acked-into-memory = { $who } acknowledged the message and kept its work only in memory. The process ended before that work was done.
+why-never-committed = { $who } executed { $step } in a transaction and ended without a commit, so it was rolled back.
+why-read-too-early = { $who } executed { $step } before the row in { $place } was committed. It found nothing, and never looked again.
+why-left-in-memory = { $who } kept the rest of the work only in its memory, and a crash clears the memory.
+why-still-waits = { $who } still waits in { $step }. Only its memory knows what else is to do.
+why-still-waits-after = { $cause }, and { $who } still waits in { $step }. Only its memory knows what else is to do.
+why-marked-before = { $cause }. The row in { $place } was already marked ({ $step }), so nothing does it again.
+why-deleted-before = { $cause }. The row in { $place } was already deleted, so nothing does it again.
+why-closed-for-other = { $who } marked the row in { $place } as done while { $other } was still working on it.
+why-closed-without-effect = { $who } marked the row in { $place } as done without doing the work.
+why-deleted-at-work = { $who } deleted the row in { $place } ({ $step }) while { $other } was still working on it.
+why-deleted-unsent = { $who } deleted the row in { $place } before it was processed.
+why-acked-before = { $cause }. It had already acknowledged the message, so the queue does not deliver it again.
+why-acked-after-failure = { $cause } and acknowledged the message all the same.
+why-stale-ack = { $who } acknowledged the message after its lease had ended, and the queue accepted that. So the message was deleted while { $other } was still working on it.
+why-ack-of-duplicate = { $who } took the message for a duplicate and acknowledged it while { $other } was still working on it.
+why-noted-before-work = { $cause }. Its memory already knew the message, so the next delivery was taken for a duplicate.
+why-recorded-alone = { $cause }. The row in { $place } was already committed, so the next delivery was taken for a duplicate.
+why-found-record = { $who } found a row in { $place } and took the message for a duplicate.
+why-key-taken = { $other } had stored the same key in { $place }, so { $who } took its first delivery for a duplicate.
+why-other-receiver = { $place } gives each message to only one receiver, and { $who } got this one.
+why-offset-passed = { $who } acknowledged a later message, and in a partition that acknowledges all earlier ones too.
+why-volatile-queue = { $place } keeps its messages only in memory, and the broker went down.
+why-committed-late = The row was committed after later rows of { $place }, when the position of { $who } was already past it.
+why-no-maker = No service writes to { $place }.
+why-finished-without = { $who } finished its work ({ $step }) without an entry in { $place }.
+why-acked-without = { $who } acknowledged the message without an entry in { $place }.
+why-exhausted = The last delivery attempt was used up, and { $place } has no dead-letter queue.
+why-given-up = { $reason } Then { $place } gave the message up.
+why-expired = The message was in { $place } for longer than the queue keeps messages.
+why-expired-unread = No receiver took the message from { $place } before it expired.
+# Too early, without a cause, or out of order.
+why-effect-before-commit = { $who } executed { $step } before the row in { $place } was committed.
+why-effect-before-rollback = { $cause }, so the row in { $place } was rolled back. { $who } had already executed { $step } before, which cannot be rolled back.
+why-effect-of-rolled-back = The row in { $place } was rolled back. { $who } had already executed { $step } before, which cannot be rolled back.
+why-effect-after-rollback = The row in { $place } was rolled back, but { $who } executed { $step } all the same.
+why-cause-missing = { $cause }, so the row in { $place } was never written. Its effect had already happened before.
+why-no-cause = { $who } executed { $step } without a matching entry in { $place }.
+why-overtaken = { $who } was still working on the earlier item ({ $step }) while { $other } processed the later one.
+why-overtaken-in-pause = { $who } was paused with the earlier item while { $other } processed the later one.
+why-skipped-locked = { $who } skipped the rows in { $place } that { $other } had locked, and processed later ones first.
+why-retried-later = { $cause }. It was tried again later, and the next items were processed in the meantime.
+why-arrived-later = { $step } of { $who } arrived { $duration } late, so the later item came first.
+why-sent-later = { $who } sent the earlier item after the later one ({ $step }).
+why-old-value = { $who } had read { $place } before { $other } changed it ({ $change }), and wrote the old value afterwards ({ $step }).
+why-changed-too-early = { $who } executed { $step } before the row in { $place } was committed, so it changed nothing.
+# Left over.
+why-fails = { $cause }.
+why-fails-often = { $cause } { $count } times.
+why-fails-after-error = { $cause }, and that aborted the transaction. After that, { $step } fails each time.
+why-finds-nothing = { $who } finds no row with { $step } and gives up. It failed { $count ->
+    [one] once
+   *[other] { $count } times
+}.
+why-skipped-without-ack = { $who } does not acknowledge the message, which was delivered { $count ->
+    [one] once
+   *[other] { $count } times
+}.
+why-behind-other = { $reason } This one waits behind { $key }.
+why-blocks-others = { $reason } The rows behind it wait.
+why-row-in-the-way = A row in { $place } is in the way of { $who } ({ $step }), and nothing deletes it.
+why-row-in-the-way-of = A row in { $place } is in the way of { $who } ({ $step }). { $other } wrote it ({ $written }), and nothing deletes it.
+why-left-in-the-way = { $cause }. Its row in { $place } is still in the way of { $who } ({ $step }), and nothing deletes it.
+why-found-own-attempt = { $cause }. Since then { $who } finds the row in { $place } that its first attempt wrote ({ $step }), and does not acknowledge the message.
+why-own-row-in-the-way = The reply to { $step } of { $who } was lost. Now { $who } finds its own row in { $place } and takes it for that of another process.
+why-renewed-row-in-the-way = { $who } renews a row in { $place } again and again ({ $step }), so that row stays in the way.
+why-nobody-asks = The row in { $place } has { $column } = { $value }, and no service looks for such rows.
+why-nobody-asks-since = { $who } set { $column } = { $value } in { $place } ({ $step }), and no service looks for such rows.
+why-owner-stopped = { $cause }. The row in { $place } has { $column } = { $value }, and no service looks for such rows.
+why-retried-in-vain = { $cause }. The row in { $place } still has { $column } = { $value }, so { $who } gives up each new attempt ({ $step }).
+why-no-recovery = { $cause }, and no service looks for such rows in { $place }.
+why-not-restarted = { $cause }. It does not restart, and no other process does its work.
+why-no-service = No service looks for the row in { $place }.
+why-needs-row = { $who } takes the row only if { $place } has a matching one ({ $step }), and it has none.
+why-needs-row-since = { $who } takes the row only if { $place } has a matching one ({ $step }), and it has none since { $other } changed it ({ $written }).
+why-old-snapshot = { $who } reads from the snapshot of { $step }, taken before the row in { $place } was committed. So it never sees that row.
+why-waits-for-gap = { $who } waits for number { $number } in { $place }, but the transaction of { $other } with that number was rolled back.
+why-leaves-it = { $who } reads the row in { $place } ({ $step }) and leaves it as it is.
+why-waits = { $who } still waits for { $step } and does not finish.
+why-waits-and-renews = { $who } still waits for { $step } and renews its lease, so no other receiver gets the message.
+why-held-by-dead = { $cause }. The queue still counts the message as being processed, so no other receiver gets it.
+why-no-receiver = No process receives messages from { $place }.
+why-lock-held = The transaction of { $who } on { $place } is still open, and others wait for its lock.
+why-in-doubt = { $cause }. The prepared transaction keeps its locks until somebody commits it or rolls it back.
+why-moved-to-dead = { $who } sent the message to the dead-letter queue.
+why-retried-in-outage = { $party } was down during all { $count } attempts, and none is left.
+why-never-deleted = Nothing deletes rows from { $place }.
+why-not-yet-deleted = { $who } does not delete rows of { $place } with { $column } = { $value } ({ $step }).
+why-changed-at-work = { $who } changed the row in { $place } while { $other } was still working with it.
+why-changed-at-work-by = { $who } changed the row in { $place } while { $other } was still working with it. It judged by { $table }, which { $other } had not updated since { $step }.
+why-changed-by-both = { $who } changed { $place } ({ $step }), and then { $other } changed it, too ({ $again }).
+why-last-change = { $who } changed { $place } last ({ $step }).
+why-never-changed = Nothing changed { $place } in this run.
+
+## Why a fault broke no promise
+
+survived-nothing-failed = Nothing failed in this run.
+survived-paused = { $who } was paused and then went on.
+survived-delayed = { $step } of { $who } was delayed.
+survived-delivered-again = The queue delivered the message again.
+survived-row-still-open = The row in { $place } was still open, so { $who } processed it later ({ $step }).
+survived-read-again = { $who } read the change again.
+survived-tried-again = { $who } tried { $step } again.
+survived-not-needed = No request went to { $party } during the outage, so it changed nothing.
+survived-idle-when-down = The outage of { $party } interrupted none of its work.
+survived-waited = { $place } kept the messages until a receiver was back.
+survived-waited-for-lock = { $who } waited for the lock of { $other } on { $place }.
+survived-rolled-back = The whole transaction was rolled back, so nothing was left half done.
+survived-finished = { $who } had already finished its work.
+survived-finished-before-stop = { $who } finished its work before it stopped.
+survived-copy-refused = { $place } already had the row, so it refused the copy ({ $step }).
+survived-copy-found = { $who } found the row in { $place } ({ $step }) and did not do the work again.
+survived-call-recognised = { $place } recognised the key of the repeated call and did nothing again.
+survived-copy-discarded = { $place } already knew the id and discarded the copy.
+survived-claim-outdated = The row in { $place } no longer belonged to { $who }, so it changed nothing ({ $step }).
+survived-late-ack-refused = The queue refused the late acknowledgement of { $who }.

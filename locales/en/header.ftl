@@ -1,0 +1,123 @@
+## Page: header and dialogs
+
+undo = Undo
+redo = Redo
+share = Share
+share-title = Link, comment, picture or snippet of this state
+link-copied = Link copied
+link-length = { $characters ->
+    [one] 1 character
+   *[other] { $characters } characters
+}
+help = Help
+close = Close
+language = Language
+theme = Theme
+theme-system = System
+theme-light = Light
+theme-dark = Dark
+choose-scenario = Choose a scenario
+more-settings = Language, colours, help
+search-scenarios = Search: charged twice, SIGTERM, outbox, Kafka …
+best-matches = Best matches
+all-patterns = All patterns
+all-systems = All systems
+filter-by-pattern = Pattern
+filter-by-system = System
+filter-by-verdict = Show only scenarios with this verdict
+no-scenario-found = No scenario matches these words.
+new-scenario = New
+your-scenarios = Your scenarios
+no-own-scenarios = Your edits are saved here automatically.
+untitled = Untitled
+rename = Rename
+scenario-name = Name
+duplicate-scenario = Duplicate
+copy-of = { $title } (copy)
+delete-scenario = Delete
+scenario-deleted = “{ $title }” was deleted.
+open-file = Open file
+save-file = Save file
+save-all = Save all
+stays-in-browser = Nothing leaves your browser.
+# The templates of a new scenario; `$name` is one of them.
+template-title = { $name ->
+    [outbox] Outbox
+    [inbox] Inbox
+    [workers] Queue with two workers
+    [payment] Pay and publish
+    [log] Log-based relay
+   *[other] Empty
+}
+template-about = { $name ->
+    [outbox] An order and its event in one transaction. A relay publishes the event.
+    [inbox] A consumer that detects duplicates by their message id.
+    [workers] Two workers take payments from a queue and pay at a bank.
+    [payment] A service calls a payment provider and publishes an event afterwards.
+    [log] A relay that reads the outbox from the commit log (change data capture).
+   *[other] One service, one table, one insert.
+}
+# A folder of scenarios; `$folder` is its name in the file system.
+folder = { $folder ->
+    [channel] Point-to-point channel
+    [inbox] Inbox
+    [outbox] Outbox
+    [reported] Reported bugs
+    [software] Libraries and frameworks
+   *[other] { $folder }
+}
+edited = edited
+original-report = Original report
+checked = Same result on real { $systems } ({ $agreeing } of { $runs } runs).
+checked-title = Each run is the scenario as written, or with a crash at one crash point, executed by real processes that are killed.
+keys-in-program = Keys in the program
+keys-on-marker = Keys on a fault marker
+keys-everywhere = Keys outside of texts
+keys-complete = show suggestions; arrows choose, Enter or Tab inserts
+keys-indent = indent the line or the selection, or take it back
+keys-leave = then Tab: leave the program
+keys-next-error = go to the next error
+keys-move-lines = move the line up or down
+keys-duplicate = duplicate the line
+keys-comment = make the line a comment, or a statement again
+keys-find = search the page with the browser's own search
+keys-step = move the marker by one point
+keys-service = move the marker to the next service
+keys-add = add one more fault here
+keys-page = move the marker by five points
+keys-ends = move the marker to the first or last point
+keys-menu = change the fault, its place and the restart
+keys-remove = remove the marker
+keys-cancel = cancel the drag
+keys-new-line = begin a line with the same indentation
+keys-in-matrix = Keys in the table of compared designs
+keys-in-pairs = Keys in the map of pairs
+keys-next-cell = go to the next cell in this direction
+keys-row-ends = go to the first or last cell of the row
+keys-column-ends = go to the first or last cell of the column
+keys-put-pair = put both faults on the timeline
+keys-on-cell = Keys on a result below a step
+keys-cell = go to the previous or next result
+keys-put = move the fault here
+next-part = Next part of the page
+previous-part = Previous part of the page
+add-crash = Add a crash
+keys-zoom = With the mouse wheel: zoom the timeline
+search-help = Search the help
+open-example = Open this example
+# Signs of the page, explained in the help.
+signs = Signs
+sign-step = step
+sign-holds = holds: every promise is kept
+sign-breaks = a promise is broken; the word beside it says how
+sign-bolt = a crash; drag it to another step
+sign-dashed = prevented: the fault kept this step from happening
+sign-pale = rolled back: the step happened and left nothing
+sign-refused = refused, or answered with an error
+sign-double = the same steps repeated, folded into one
+sign-grey = no verdict: nothing is promised, or the fault did not happen
+sign-band = the steps on one band are one transaction
+sign-hatched = the process is down
+sign-restart = the process restarts with empty memory
+sign-head = the play head: the data shown are those of this moment
+sign-wrong = an error in the program

@@ -1,0 +1,177 @@
+## Errors in the text of a program
+
+problem-too-large = The text is larger than { $limit } KiB.
+problem-tab = Indent with spaces, not with tabs.
+problem-indentation = The indentation of this line matches no line above it.
+problem-too-deep = Blocks are nested deeper than { $limit } levels.
+problem-unknown-character = `{ $character }` has no meaning here.
+problem-open-text = The text that starts with { $quote } does not end on this line.
+problem-number-too-large = This number is too large.
+problem-unknown-unit = `{ $unit }` is not a unit of time. The units are `ms`, `s`, `min`, `h` and `d`.
+problem-expected = Expected { $expected }, found { $found }.
+problem-expected-near = Found { $found }. Did you mean `{ $near }`?
+problem-stray-on = This `on` belongs to no statement. Write it below the statement whose errors it catches, in the same column.
+problem-stray-else = This `else` belongs to no `if`. Write it below the block of its `if`, in the same column as the `if`.
+problem-expression-too-deep = The expression is nested deeper than { $limit } levels.
+problem-bad-interval = '{ $text }' is not an interval. Write whole units, such as '30s' or '1 day 2 hours'.
+problem-unknown = There is no { $kind } `{ $name }`, only { $known }.
+problem-unknown-near = There is no { $kind } `{ $name }`. Did you mean `{ $near }`?
+problem-unknown-none = There is no { $kind } `{ $name }`.
+problem-twice = The { $kind } `{ $name }` appears twice.
+problem-ambiguous = `{ $name }` can mean more than one { $kind }. Write { $choices }.
+problem-service-not-on = Service `{ $service }` does not use database `{ $database }`. Add it after `on`.
+problem-table-not-on = Table `{ $table }` is in database `{ $database }`, which service `{ $service }` does not use. Add it after `on`.
+problem-on-no-database = Service `{ $service }` uses no database. Write `service { $service } on DATABASE`.
+problem-databases-only = Only databases have `{ $words }`, and `{ $broker }` is a broker.
+problem-no-partitions = Only a queue with partitions has consumer groups. Write `queue { $queue } partitions 3`, or leave out the group.
+problem-not-stored = `{ $words }` does not work with queue `{ $queue }`. It delivers at most once and stores no messages.
+problem-partitioned = `{ $words }` does not work with queue `{ $queue }`. It has partitions, which keep their messages and are read in order.
+problem-reserved = `{ $name }` is a keyword here and cannot be a name.
+problem-cast = A value of type { $left } cannot be cast to { $right }.
+problem-operator = `{ $operator }` does not work for { $left } and { $right }.
+problem-operator-one = `{ $operator }` does not work for { $operand }.
+problem-column-type = Column `{ $column }` is of type { $wanted }, but the value is of type { $found }.
+problem-bad-literal = '{ $text }' is no { $wanted }.
+problem-no-fields = `{ $name }` is of type { $found } and has no fields.
+problem-no-condition = A condition is true or false, and this is a number. Compare it, as in `n > 0`.
+problem-wrong-type = Expected a value of type { $wanted }, found { $found }.
+problem-value-count = { $values ->
+    [one] There is 1 value
+   *[other] There are { $values } values
+} for { $columns ->
+    [one] 1 column
+   *[other] { $columns } columns
+}.
+problem-argument-count = `{ $name }` takes { $wanted ->
+    [one] 1 argument
+   *[other] { $wanted } arguments
+}, found { $found }.
+problem-out-of-range = Expected a number from { $min } to { $max }.
+problem-zero-time = This time must be longer than zero.
+problem-no-unique = The table has no unique constraint on exactly these columns.
+problem-aggregate-here = `count`, `sum`, `min` and `max` can only be items of a select. The length of a list is `length(list)`.
+problem-ungrouped = Column `{ $column }` is next to an aggregate, which has one result for all rows. Leave out one of them.
+problem-locked-aggregate = `for update` cannot lock the rows of an aggregate.
+problem-one-column = This select must return one column, but it returns { $columns }.
+problem-no-returning = The rows that exist from the start cannot return values. Leave out `returning`.
+problem-fresh-in-sql = `fresh` does not exist in SQL. Set a variable first, as in `new_id = fresh('pay')`, then write `:new_id`.
+problem-placeholder = `{ $text }` has no value here. Write a variable with a colon, such as `:id`.
+problem-not-in-sql = Crashpoint's SQL has no `{ $text }`.
+problem-select-in-program = A select needs a statement of its own. Write `rows = select …` first, then use `rows`.
+problem-select-here = A select is not possible here.
+problem-colon = Outside SQL a variable has no colon. Write `{ $name }`.
+problem-no-colon = In SQL a variable has a colon. Write `:{ $name }`.
+problem-no-variable-here = There are no variables here, so `{ $name }` has no value.
+problem-no-row = `{ $name }` needs a row in front: `effect.{ $name }` or `cause.{ $name }`.
+problem-not-a-step = Only a step can have a name: a request to a database, a broker or another party.
+problem-no-value = This request returns no value.
+problem-break-outside-loop = `break` ends a `for` or `repeat`, but this line is in neither. `done` ends the whole pass.
+problem-return-outside-handler = `return` ends a `handle` block, but this line is in none. `done` ends the whole pass.
+problem-recursion = `{ $name }` calls itself, which is not possible within a service.
+problem-handler-in-expression = The call of `{ $name }` needs a statement of its own. Write `result = { $name }(…)` first, then use `result`.
+problem-no-reply = This step waits for no answer. For an `async` publish, write `within` behind `confirm`.
+problem-excused-at-most-one = `at most one` allows a cause without an effect, so there is nothing to excuse. Leave out `unless`.
+problem-excused-value = A promised value has no rows to excuse. Write the condition in its `select`.
+problem-needs-until = This repeats for ever and compares with `now()`, so the run never ends. Write `until 10min` below `scenario`.
+problem-before-start = This never runs: `{ $service }` starts later, at { $from }.
+problem-code-too-large = The service is larger than { $limit } instructions, copies of its handlers included.
+problem-too-many-instances = All services together have more than { $limit } instances.
+problem-too-many-names = There are more than { $limit } names of one kind.
+
+## Mistakes in the text of a program, mostly habits of other languages
+
+mistake-instead = Write `{ $wanted }` instead of `{ $found }`.
+mistake-leave-out = Leave out `{ $found }`.
+mistake-missing-before = `{ $missing }` is missing before `{ $before }`.
+mistake-missing-at-end = `{ $missing }` is missing at the end of the line.
+mistake-order = `{ $first }` belongs before `{ $second }`.
+mistake-too-deep = This line is deeper than `{ $above }` above it and continues it. Begin it in column { $column }.
+mistake-no-block = The block of `{ $line }` is missing. Indent the lines that belong to it.
+mistake-on-column = `on` begins in the same column as the statement whose errors it catches.
+mistake-column = `{ $word }` begins in column { $column }.
+mistake-belongs-below = `{ $word }` belongs below `{ $parent }`, indented.
+mistake-no-trigger = `{ $word }` needs a trigger above it, such as `start` or `at 0s`.
+mistake-field = A field cannot be changed. Give the value a variable of its own.
+mistake-single-quotes = A text has single quotes here: { $wanted }.
+mistake-double-quotes = This text needs double quotes: { $wanted }.
+mistake-quoted-name = A name has no quotes: `{ $name }`.
+mistake-unit = A time needs a unit, such as `{ $wanted }`.
+mistake-whole-number = Only whole numbers are possible here. Count cents instead of euros, for example.
+mistake-division = There is no `{ $operator }` outside SQL.
+mistake-comment = A comment begins with `--`.
+mistake-continue = There is no `continue`. Put the rest of the block under an `if`.
+mistake-while = There is no `while`. Write `repeat`, and leave it with `break`.
+mistake-braces = A block has no braces. Its lines are indented.
+mistake-print = Nothing is printed. The log shows every step.
+mistake-switch = There is no `{ $word }`. Write `if … else if …`.
+mistake-finally = There is no `finally`. Write these statements after the `try`; they run after an `on` block too.
+mistake-empty = There is no empty statement. `done` ends the pass.
+mistake-one-statement = Write one statement per line.
+mistake-named-fields = A request names its fields, as in `{ $example }`.
+mistake-list = A new list is empty: `[]`. `append` adds items.
+mistake-conditional = There is no conditional expression. Write `if` and `else`.
+mistake-join = Texts are joined with `||`, as in `'order ' || id`.
+mistake-index = A list has no index. `{ $name }.id` reads the first row, `for` reads all of them.
+mistake-needs-step = A crash happens at a step, as in `{ $step }`. At a time, write `{ $time }`.
+mistake-no-sql-for = Crashpoint's SQL has no `{ $construct }`. Write `{ $wanted }`.
+mistake-no-sql-clause = Crashpoint's SQL has no `{ $construct }`. Leave it out.
+mistake-no-json = Crashpoint's SQL has no `{ $construct }`: JSON is stored as a text. Give the field a column of its own.
+mistake-form = This line is written as `{ $form }`.
+mistake-other-notation = This is a diagram in another notation. A program begins with `scenario` and an id.
+
+## Edits that remove an error
+
+fix-write = Write `{ $text }`
+fix-insert = Insert `{ $text }`
+fix-remove = Remove `{ $text }`
+fix-declare = Declare `{ $text }`
+fix-indent = Indent
+fix-column = Begin in column { $column }
+fix-spaces = Replace tabs with spaces
+fix-move = Move `{ $text }`
+fix-line = Begin a new line
+
+## What was expected in the text of a program
+
+end-of-line = the end of the line
+token-name = a name
+token-column = the name of a column
+token-expression = a value
+token-time = a time such as `30s`
+token-int = a whole number
+token-text = a text in quotes ('…')
+token-quoted = a text in double quotes ("…")
+token-step = the name of a step such as `publish-events`
+token-statement = a statement such as `publish`, `update` or `x = 1`
+token-literal = a number or a text in quotes
+token-deeper-line = a statement here or on deeper lines below
+token-id = an id such as `O5`
+token-language = a language such as `en`
+token-operator = an operator
+token-declaration = a declaration such as `service`, a fault or a promise
+token-trigger = a trigger such as `start`, `every 10s` or `receive`
+token-rule = a rule such as `lease 30s` or `attempts 5`
+token-type = a type such as `int`, `text` or `timestamptz`
+token-error-class = an error such as `duplicate`, `timeout` or `error`
+token-finding = a verdict such as `lost` or `duplicate`
+token-header = `title`, `until` or another line about the scenario
+token-other = another word
+
+## Kinds of names in the text of a program
+
+name-database = database
+name-broker = broker
+name-table = table
+name-column = column
+name-queue = queue
+name-destination = queue or topic
+name-outside = outside party
+name-service = service
+name-handler = handler
+name-variable = variable
+name-field = field
+name-function = function
+name-relation = table, queue or outside party
+name-clause = clause
+name-product = product
+name-party = name

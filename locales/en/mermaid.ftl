@@ -1,0 +1,10 @@
+## Sequence diagram of a run
+
+mermaid-prevented = { $step } (never done)
+mermaid-repeated = { $times ->
+    [one] the same once more
+   *[other] the same { $times } more times
+}
+mermaid-left-out = … { $arrows } more steps …
+mermaid-message = message { $message }
+mermaid-message-again = message { $message } again

@@ -1,0 +1,16 @@
+## Page: notices
+
+dismiss = Dismiss
+link-not-opened = The link could not be opened, so you still see the previous scenario. { $reason }
+unknown-scenario = There is no scenario { $id }, so you still see the previous one.
+open-first-scenario = Open the first scenario
+replace-question = Replace your program with “{ $title }”? Undo brings it back.
+replace = Replace
+keep-mine = Keep mine
+shared-program = the shared program
+correct-errors-first = The program has errors, so its faults cannot be moved. Correct it or undo the last edit.
+rows-refused = The database { $database } refuses its initial rows: { $detail }.
+copy-failed = The browser does not let the page copy. The link is in the address bar.
+not-kept = Your browser does not store any more scenarios: its storage is full or forbidden. Save your program as a file, or copy its link.
+kept-as-copy = This scenario was changed elsewhere, perhaps in another tab. Your version is kept as a copy.
+no-scenario-in-file = This text contains no scenario, and nothing to make one of: a sequence diagram (Mermaid or PlantUML), a Markdown document with one, a PostgreSQL log or a `create table` script of at most 8 MB.

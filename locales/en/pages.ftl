@@ -1,0 +1,31 @@
+## Plain pages: one for each question and scenario
+
+pages-title = Questions about crashes
+pages-about = What is lost, sent twice or stuck when a service crashes between its database and its message broker? Each answer comes from a simulation of the design, with a crash at every step.
+pages-all = All questions
+pages-questions = Questions
+# Another preset that the question asks about.
+pages-instead = The alternative, “{ $design }”: { $result }
+pages-holds = This design holds at { $points ->
+    [one] its only crash point
+   *[other] all { $points } crash points
+}.
+pages-better = Better: “{ $design }”. { $result }
+pages-nothing-better = None of the designs compared here does better.
+pages-crash-points = Result by crash point
+pages-crash = Crash
+pages-result = Result
+pages-consequence = Consequence
+# Consecutive crash points with the same result.
+pages-same-result = { $first }, up to: { $last } ({ $points } crash points)
+pages-more-points = { $points } further crash points
+pages-design-that-holds = The design that holds
+pages-better-design = A better design
+pages-open-design = Open this design
+pages-same-design = More about this design
+pages-other-designs = Other designs for the same problem
+pages-try = Move the crash yourself
+pages-related = Related questions
+pages-computed = Crashpoint simulated every result on this page when the page was built.
+pages-moved = This page has a new address:
+pages-link = Questions and answers on plain pages

@@ -1,0 +1,46 @@
+## Page: result
+
+verdict = Verdict
+why = Why
+findings = Findings
+in-production = What you see in production
+program-has-errors = The program has errors. You see the result of the last valid version.
+program-has-not-run = The program has errors, so it cannot run.
+same-crash = Same crash, other design
+other-designs = Other designs of the same problem
+heading-survives = Why it survives
+find-what-breaks = Find what breaks it
+repair-holds = The smallest known change that holds at every crash point:
+try-repair = Fix: { $rules }
+changed-line = changed
+# The names of the changes that the search for a repair knows.
+repair-rule = { $rule ->
+    [acknowledge-last] acknowledge last
+    [mark-after-sending] mark after sending
+    [send-after-commit] send after commit
+    [one-transaction] one transaction
+    [await-confirmation] await confirmation
+    [durable-queue] durable queue
+    [stable-key] stable key
+    [idempotency-key] idempotency key
+    [lock-rows] lock rows
+    [inbox] inbox
+    [inbox-key] inbox per consumer
+    [deduplication] deduplication
+    [renew-lease] renew lease
+    [unlimited-attempts] unlimited retries
+    [delete-processed] delete processed rows
+   *[other] outbox
+}
+no-weak-place = { $count ->
+    [one] The crash point of this design holds.
+   *[other] All { $count } crash points of this design hold.
+}
+own-weak-place = This design has a weak place of its own: { $crash } ({ $verdict }).
+hit-weak-place = Move the crash there
+broken-without-fault = The run breaks the promise in line { $line } without any fault.
+correct-promise = Correct the promise
+add-promise = Add a promise about { $about }
+still-running = Still running: { $events } events so far.
+stopped-until = Stopped after { $time } (until { $until }).
+stopped-at-limit = Stopped at the limit of a run: { $events } events, { $time }.

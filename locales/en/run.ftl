@@ -1,0 +1,118 @@
+# The texts of the program. `build.rs` turns each message into a Rust function: `event-resume` becomes `texts::event_resume`.
+# Other languages have the same messages with the same arguments; the build says what is missing.
+
+language-name = English
+
+## Numbers and time
+
+decimal-sign = .
+thousands-separator = ,
+unit-day = d
+# A step that is executed again: "commit (2nd try)".
+step-again = { $step } ({ NUMBER($n, type: "ordinal") ->
+    [one] { $n }st
+    [two] { $n }nd
+    [few] { $n }rd
+   *[other] { $n }th
+} try)
+
+## Names
+
+# A row by the singular of its table's name: "order 1001". Languages may translate common names.
+subject = { $noun } { $key }
+list-or = { $items } or { $last }
+list-and = { $items } and { $last }
+
+## Verdicts
+
+verdict-healthy = Healthy
+verdict-phantom = Phantom
+verdict-lost = Lost
+verdict-duplicate = Duplicate
+verdict-wrong-value = Wrong value
+verdict-out-of-order = Out of order
+verdict-stuck = Stuck
+verdict-blocked = Blocked
+verdict-dead-lettered = Dead-lettered
+verdict-growth = Growth
+verdict-not-hit = Not hit
+verdict-nothing-promised = Nothing promised
+verdict-unknown = Unknown
+
+## Places of a fault
+
+place-before = before { $step }
+place-during = during { $step }
+place-after = after { $step }
+crash-at = { $who } crashes { $place }
+stop-at = { $who } is asked to stop { $place }, with { $duration } to finish
+
+## Events of a run
+
+event-rows = { $step }, { $rows ->
+    [one] 1 row
+   *[other] { $rows } rows
+}
+event-held = { $step }, held until the transaction ends
+event-request-lost = { $step }: the request is lost, nothing happens
+event-reply-lost = { $step }: done, but the reply is lost
+event-buffered = { $step }: in the client's buffer, the broker has not answered yet
+event-gave-up = { $step }: no answer in time, stops waiting
+event-orphan = { $event } (its sender no longer waited for the answer)
+event-delivery = { $who } receives message { $message } of { $queue }
+event-redelivery = { $who } receives message { $message } of { $queue } again ({ NUMBER($deliveries, type: "ordinal") ->
+    [one] { $deliveries }st
+    [two] { $deliveries }nd
+    [few] { $deliveries }rd
+   *[other] { $deliveries }th
+} delivery)
+event-change-read = { $who } reads change { $position } of { $table }
+event-call-refused = { $who } does not answer: the request of line { $line } is refused
+event-crash = { $who } crashes { $place }, restarts { $delay } later
+event-crash-forever = { $who } crashes { $place } and never restarts
+event-goes-down = { $who } goes down, restarts { $delay } later
+event-goes-down-forever = { $who } goes down and never restarts
+event-restart = { $who } restarts with empty memory
+event-start = { $who } starts
+event-stop-requested = { $who } is asked to stop, with { $duration } to finish
+event-killed = { $who } has not finished in time and is killed, restarts { $delay } later
+event-killed-forever = { $who } has not finished in time and is killed, never restarts
+event-pause = { $who } pauses { $place } for { $duration }
+event-resume = { $who } resumes, unaware of the pause
+event-exit = { $who } shuts down cleanly, restarts { $delay } later
+event-exit-forever = { $who } shuts down cleanly and never restarts
+event-disconnected-silence = { $broker } closes the connection of { $who }: no heartbeat for too long
+event-disconnected-no-ack = { $broker } closes the connection of { $who }: a delivery was not acknowledged in time
+event-disconnected-stale = { $broker } closes the connection of { $who }: it acknowledged a delivery that had ended
+event-aborted = { $who } aborts this run of the handler at line { $line }: { $failure }
+event-idle = { $who } has nothing to do
+event-idle-long = { $who } has nothing to do, { $polls } polls until { $until }
+event-lease-expired = The lease of message { $message } of { $queue } expires: the message is ready again
+event-returned = Message { $message } of { $queue } returns to the queue, it was not acknowledged
+event-exhausted = Message { $message } of { $queue } has no delivery attempt left
+event-exhausted-dead = Message { $message } of { $queue } has no delivery attempt left and moves to { $dead }
+event-expired = Message { $message } of { $queue } has expired and is dropped
+event-expired-dead = Message { $message } of { $queue } has expired and moves to { $dead }
+event-deduplicated = Confirmed and dropped: a duplicate of message { $message } of { $queue }
+event-dead-letter-lost = { $queue } is full: the dead letter is lost
+event-unroutable = Confirmed and dropped: topic { $topic } has no queue
+event-nobody-listens = Message { $message } of { $queue } is dropped: nobody listens
+event-dropped-by-receiver = Message { $message } of { $queue } is lost: its receiver did not finish it, and the queue stores nothing
+event-rebalance = Group { $group } rebalances the partitions of { $queue }: generation { $generation }, members: { $members }
+event-acknowledged = Message { $message } of { $queue } is deleted: its acknowledgement was committed with the transaction
+event-due = Message { $message } of { $queue } is due and ready
+event-down = { $party } is down until { $until }
+event-up = { $party } is back
+event-cut = { $first } and { $second } cannot reach each other until { $until }
+event-healed = The connection is back
+
+## Errors of a request
+
+error-duplicate = refused as a duplicate
+error-serialization = serialization failure
+error-deadlock = deadlock
+error-aborted = the transaction is already aborted
+error-refused = refused
+error-unreachable = unreachable, not executed
+error-timeout = no answer, outcome unknown
+error-other = error

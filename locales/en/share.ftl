@@ -1,0 +1,13 @@
+## Sharing: a comment and a picture
+
+share-crash-tried = Simulated one crash after each step of { $services }: { $result }
+share-design-holds = A design that holds: “{ $design }”, at { $points ->
+    [one] its only crash point
+   *[other] all { $points } crash points
+}.
+share-repair-holds = A repair that holds at every crash point: { $rules }.
+share-faults-kept = In each of these runs: { $faults }.
+share-open = Move the crash yourself in Crashpoint, a simulator
+share-command = Run it yourself: { $command }
+picture-crash-here = crash here:
+picture-missing = { $count } missing

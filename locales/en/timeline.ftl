@@ -1,0 +1,198 @@
+## Page: timeline
+
+timeline = Timeline
+play-head = Position
+play = Play
+pause = Pause
+next-event = Next event
+previous-event = Previous event
+to-start = To the start
+to-end = To the end
+start-of-run = Start of run
+end-of-run = End of run ({ $time })
+at-event = at { $time }: { $event }
+more = … and { $count } more
+more-events = … and { $count ->
+    [one] 1 more event
+   *[other] { $count } more events
+}
+prevented = { $step } did not happen here
+drop-on-step = Drop on a step:
+fault-tool = Drag it onto the timeline. A click shows what it does at each step.
+other-faults = More faults
+point-holds = holds
+block-restarts = restarts
+block-fails = fails
+rounds-the-same = { $rounds } × the same
+zoom = Zoom
+zoom-out = Zoom out
+zoom-fit = Fit
+zoom-in = Zoom in
+lane-steps = { $steps ->
+    [one] 1 step
+   *[other] { $steps } steps
+}
+lane-service = { $name }, service
+lane-queue = { $name }, queue of { $broker }
+lane-outside = { $name }, outside party
+lane-database = { $name }, database
+lane-table = { $name }, table of { $database }
+idle-polls = { $polls ->
+    [one] 1 idle poll
+   *[other] { $polls } idle polls
+}
+down-for = down for { $duration }
+down-forever = never restarts
+starts-at = starts at { $time }
+paused-for = paused for { $duration }
+cut-off-for = cut off for { $duration }
+message-accepted = { $message }, accepted at { $time }
+message-acknowledged = acknowledged
+message-delivered = delivered
+message-present = still in the queue
+message-copy = { NUMBER($n, type: "ordinal") ->
+    [one] { $n }st
+    [two] { $n }nd
+    [few] { $n }rd
+   *[other] { $n }th
+} copy
+# Promised effects in the row of their table or queue.
+effects-none = { $expected } expected, none came
+effects-some = { $expected } expected, { $found } came
+
+## Page: faults and their markers
+
+faults = Faults
+fault = Fault
+fault-crash = crash
+fault-stop = stop
+fault-pause = pause
+fault-lose-request = lose request
+fault-lose-reply = lose reply
+fault-refuse = refuse request
+fault-delay = delay request
+fault-down = other party down
+fault-cut = connection cut
+fault-party-down = { $party } down
+fault-party-cut = connection to { $party } cut
+fault-in-flight = { $fault } during a request
+fault-crash-for-good = crash without restart
+marker-crash = crash of { $who }
+marker-stop = stop of { $who }
+marker-pause = pause of { $who }
+marker-lose-request = lost request of { $who }
+marker-lose-reply = lost reply to { $who }
+marker-refuse = refused request of { $who }
+marker-delay = delayed request of { $who }
+marker-down = outage of { $who }
+marker-cut = cut connection of { $who }
+# What a fault does. `$step` is the name of a request such as `publish-events`.
+request-lost = { $who } loses the request { $step }
+reply-lost = { $who } loses the reply to { $step }
+request-refused = { $who }’s request { $step } is refused
+request-delayed = { $who } waits { $duration } longer for { $step }
+every-later-time = { $fault }, this and every later time
+party-down = { $party } is down for { $duration }, starting { $place }
+parties-cut = { $first } and { $second } cannot reach each other for { $duration }, starting { $place }
+place-at = at { $time }
+place-of = { $place } of { $who }
+did-not-happen = Did not happen: { $fault }
+introduction = Crash a service and see what still arrives.
+drag-crash-elsewhere = Drag the crash to another step.
+all-faults = All faults
+drag-crash = Drag the crash
+no-fault = Nothing fails in this run. Drop a crash on the timeline.
+breaks-without-fault = Breaks without any fault.
+earlier = Earlier
+later = Later
+change-fault = Change this fault
+menu-place = Where
+side-before = before
+side-during = during
+side-after = after
+menu-restart = Restart after
+restart-never = never
+menu-duration = Duration
+menu-grace = Time to finish
+menu-repetition = How often
+only-this-time = this time only
+this-and-every-later-time = this time and every later one
+remove = Remove
+crash-after-line = Crash after this line
+crash-after-line-unreached = Crash after this line (not reached in this run)
+crash-after-line-again = Crash after this line (it runs { $count } times; click again for the next time)
+
+## Page: result of a fault at each point
+
+results-by-point = Result of a fault at each point
+crash-points-hold = { $holding } of { $points ->
+    [one] 1 crash point
+   *[other] { $points } crash points
+} { $holding ->
+    [one] holds
+   *[other] hold
+}
+fault-points-hold = { $holding } of { $points ->
+    [one] 1 point
+   *[other] { $points } points
+} { $holding ->
+    [one] holds
+   *[other] hold
+}
+# The points that break a promise follow: "4 of 5 crash points hold, 1 loses order 1001."
+points-phantom = { $count ->
+    [one] 1 invents { $what }
+   *[other] { $count } invent { $what }
+}
+points-lost = { $count ->
+    [one] 1 loses { $what }
+   *[other] { $count } lose { $what }
+}
+points-duplicate = { $count ->
+    [one] 1 duplicates { $what }
+   *[other] { $count } duplicate { $what }
+}
+points-wrong-value = { $count ->
+    [one] 1 leaves a wrong value
+   *[other] { $count } leave a wrong value
+}
+points-out-of-order = { $count ->
+    [one] 1 breaks the sequence
+   *[other] { $count } break the sequence
+}
+points-stuck = { $count ->
+    [one] 1 leaves { $what } stuck
+   *[other] { $count } leave { $what } stuck
+}
+points-blocked = { $count ->
+    [one] 1 leaves { $what } blocked
+   *[other] { $count } leave { $what } blocked
+}
+points-dead-lettered = { $count ->
+    [one] 1 ends in the dead-letter queue
+   *[other] { $count } end in the dead-letter queue
+}
+points-growth = { $count ->
+    [one] 1 leaves a growing table or queue
+   *[other] { $count } leave a growing table or queue
+}
+points-without-result = { $count } without a result ({ $verdict })
+points-together-with = Together with: { $faults }.
+points-as-long = Each fault lasts as long as the selected one.
+something = something
+points-not-reached = { $count ->
+    [one] 1 is not reached.
+   *[other] { $count } are not reached.
+}
+points-pending = { $count ->
+    [one] 1 is still being computed.
+   *[other] { $count } are still being computed.
+}
+points-not-computed = { $count ->
+    [one] 1 was not computed: it would take too long.
+   *[other] { $count } were not computed: they would take too long.
+}
+no-points = This fault cannot happen in this run.
+other-fault-first = not reached, another fault happens first
+not-computed-yet = not computed yet
+not-computed = not computed

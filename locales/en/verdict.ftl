@@ -1,0 +1,129 @@
+## Findings: what broke a promise
+## A scenario's own sentence goes first. `$about` is a row such as "order 1001".
+
+healthy = All promises hold.
+no-finding = No promise is broken.
+cause-committed = { $about } is committed in { $place }.
+cause-accepted = { $about } was accepted by { $place }.
+cause-happened = { $place } was called for { $key }.
+lost-message = There is no message for it in { $place }, and none will come.
+lost-row = There is no row for it in { $place }, and none will come.
+lost-change = There is no change for it in { $place }, and none will come.
+lost-call = { $place } was not called for it, and will not be.
+held-dead = It was given up and is in { $place }.
+held-blocked = It still waits in { $place } and makes no progress.
+held-stuck = It still waits in { $place }, and nothing will process it there.
+left-dead = { $about } was given up and is in { $place }.
+left-blocked = { $about } is still in { $place } and makes no progress.
+left-stuck = { $about } is still in { $place }, and nothing will process it.
+phantom-call = { $place } was called for { $key }, but nothing in { $origin } caused it.
+phantom-call-early = { $place } was called before { $cause } was committed in { $origin }.
+phantom-early = { $about } was in { $place } before { $cause } was committed in { $origin }.
+phantom-without-cause = { $about } is in { $place }, but nothing in { $origin } caused it.
+duplicate-messages = { $about } has { $count } messages in { $place } instead of 1.
+duplicate-rows = { $about } has { $count } rows in { $place } instead of 1.
+duplicate-changes = { $about } has { $count } changes in { $place } instead of 1.
+duplicate-calls = { $about } has { $count } effects at { $place } instead of 1.
+out-of-order = { $about } arrived in { $place } after a later one. The sequence there is { $sequence }.
+wrong-value = At the end, { $place } has { $found } instead of { $promised }.
+growth = At the end, { $place } has { $found } entries; at most { $allowed } were promised.
+
+## Numbers behind a verdict: "1 order → 1 event"
+
+count-nothing-owed = Nothing was accepted, so nothing is owed.
+count-rows = { $count ->
+    [one] 1 row in { $place }
+   *[other] { $count } rows in { $place }
+}
+count-messages = { $count ->
+    [one] 1 message in { $place }
+   *[other] { $count } messages in { $place }
+}
+count-calls = { $count ->
+    [one] 1 call to { $place }
+   *[other] { $count } calls to { $place }
+}
+count-changes = { $count ->
+    [one] 1 change of { $place }
+   *[other] { $count } changes of { $place }
+}
+count-dead-letters = { $count ->
+    [one] 1 dead letter of { $place }
+   *[other] { $count } dead letters of { $place }
+}
+count-in-order = { $items } in order
+count-left = { $count } left in { $place }
+
+## Notes on a run
+
+note-no-promise = Nothing is promised: the program has no `promise`.
+note-stopped = The run was stopped at the limit of events.
+note-in-progress = When `until` ended the run, { $about } was still in progress. A later `until` shows the result.
+note-not-hit = `{ $fault }` did not happen. { $reason }
+note-never-there = The run never gets there.
+note-nothing-left-to-hit = `{ $fault }` had nothing left to hit: another fault struck first.
+note-unmentioned = Nothing is promised about `{ $place }`.
+note-repeated = `{ $party }` was called { $calls } times, without the faults { $usual ->
+    [one] once
+    [2] twice
+   *[other] { $usual } times
+}. No promise limits that.
+note-nothing-to-check = The promise about `{ $place }` checks nothing: it finds no entry there, not even without faults.
+note-ambiguous-matching = The `matching` in line { $line } cannot tell the rows of `{ $place }` apart, so one effect counts for several of them. Match by a unique key; if they may share an effect, promise `at least one`.
+missing-service = There is no service `{ $name }`.
+missing-service-near = There is no service `{ $name }`, did you mean `{ $near }`?
+missing-process = There is no `{ $name }`: `{ $service }` runs { $count ->
+    [one] once
+   *[other] { $count } times
+}.
+missing-step = `{ $service }` has no step `{ $name }`. Its steps are { $steps }.
+missing-step-near = `{ $service }` has no step `{ $name }`, did you mean `{ $near }`?
+missing-party = There is no `{ $name }`.
+missing-party-near = There is no `{ $name }`, did you mean `{ $near }`?
+expectation-unmet = Expected { $wanted }, came out { $found }.
+
+## Signatures: what an operator sees afterwards, as short notes
+
+sign-has = { $place } has { $key }
+sign-has-with = { $place } has { $key } with { $columns }
+sign-gone = { $key } is gone from { $place }
+sign-missing = { $place } has nothing for it
+sign-missing-with = { $place } has nothing with { $column } = { $value }
+sign-missing-then = { $place } had nothing for it at that time
+sign-missing-with-then = { $place } had nothing with { $column } = { $value } at that time
+sign-none-waits = nothing waits in { $places }
+sign-duplicate = { $place } has { $key } { $count ->
+    [2] twice
+   *[other] { $count } times
+}
+sign-duplicates = { $place } has { $count } entries ({ $keys }) for { $key } of { $origin }
+sign-waits-since = { $key } in { $place } since { $since }
+sign-accepted-at = { $key } in { $place }, accepted at { $since }
+sign-deliveries = delivered { $count ->
+    [one] once
+    [2] twice
+   *[other] { $count } times
+}
+sign-given-up = given up
+sign-no-progress = no progress
+sign-not-processed = nothing processes it
+sign-sequence = sequence { $sequence } in { $place }
+sign-value = { $place } has { $found } instead of { $promised }
+sign-size = { $place } has { $found } entries, at most { $allowed } allowed
+sign-redelivered = { $key } was delivered { $count ->
+    [2] twice
+   *[other] { $count } times
+} although its receiver was running
+sign-copies = { $first } and { $second } in { $place } differ only in their ids
+sign-deleted = { $key } was deleted from { $place } at { $at }, { $before } before the second effect
+sign-acknowledged = { $key } was acknowledged at { $at }, before any effect
+sign-owner-stopped = { $who }, which changed it last, stopped at { $at }
+sign-behind-head = { $key } is in front of it, delivered { $count } times
+sign-blocks = { $count ->
+    [one] 1 more message waits
+   *[other] { $count } more messages wait
+} behind it
+sign-blocks-key = { $count ->
+    [one] 1 more message with key { $key } waits
+   *[other] { $count } more messages with key { $key } wait
+} behind it
