@@ -12,7 +12,7 @@
 //! | broker products, visibility timeout | `brokers` |
 //! | comparison of designs; fault search; challenges | `comparison`; `fault_search`; `challenges` |
 //! | search of scenarios; own scenarios, files | `picker`; `own` |
-//! | import of diagrams | `import` |
+//! | import of diagrams; storage keys of a release | `import`; `released` |
 //! | links; share menu, embed, offline; language, theme | `links`; `sharing`; `preferences` |
 //! | layout, screenshots; start, panic, endless runs | `layout`, `screenshots`; `start`, `endless_runs` |
 //!
@@ -67,6 +67,7 @@ mod own;
 mod picker;
 mod play_head;
 mod preferences;
+mod released;
 mod screenshots;
 mod sharing;
 mod start;

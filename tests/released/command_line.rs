@@ -1,0 +1,121 @@
+//! Command lines keep their exit status and their JSON keys. Keys may be added, and wording may change.
+
+use crate::{folder, read, rows};
+use serde_json::Value;
+use std::collections::BTreeSet;
+use std::path::Path;
+use std::process::{Command, Output};
+
+/// Stands for an empty folder in a command line.
+const OUT: &str = "$OUT";
+
+/// Runs a command line in the folder of the released files. No argument has a space.
+fn crashpoint(line: &str, out: &Path) -> Output {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+    for word in line.split(' ') {
+        match word {
+            OUT => command.arg(out),
+            _ => command.arg(word.trim_matches('\'')),
+        };
+    }
+    command.current_dir(folder()).output().expect("the program starts")
+}
+
+/// Collects paths such as `findings[].kind`.
+fn key_paths(value: &Value, path: &str, paths: &mut BTreeSet<String>) {
+    match value {
+        Value::Object(entries) => {
+            for (key, value) in entries {
+                let dot = if path.is_empty() { "" } else { "." };
+                let path = format!("{path}{dot}{key}");
+                key_paths(value, &path, paths);
+                paths.insert(path);
+            }
+        }
+        Value::Array(values) => {
+            for value in values {
+                key_paths(value, &format!("{path}[]"), paths);
+            }
+        }
+        _ => {}
+    }
+}
+
+/// Compares a command with its row of `commands.txt`.
+fn check([status, line, expected]: &[String; 3], out: &Path) -> Result<(), String> {
+    let output = crashpoint(line, out);
+    if output.status.code() != status.parse().ok() {
+        let errors = String::from_utf8_lossy(&output.stderr);
+        return Err(format!("{line}: {} instead of {status}\n{errors}", output.status));
+    }
+    match expected.as_str() {
+        "-" => Ok(()),
+        "text" if output.stdout.trim_ascii().is_empty() => Err(format!("{line}: prints nothing")),
+        "text" => Ok(()),
+        keys => {
+            // Several sources give one JSON value each.
+            let mut paths = BTreeSet::new();
+            for value in serde_json::Deserializer::from_slice(&output.stdout).into_iter() {
+                key_paths(&value.map_err(|error| format!("{line}: {error}"))?, "", &mut paths);
+            }
+            let missing: Vec<&str> = keys.split(' ').filter(|key| !paths.contains(*key)).collect();
+            match missing.as_slice() {
+                [] => Ok(()),
+                _ => Err(format!("{line}: lacks {missing:?}")),
+            }
+        }
+    }
+}
+
+#[test]
+fn each_command_line_keeps_its_exit_status_and_json_keys() {
+    let commands = rows::<3>("commands.txt");
+    assert_eq!(commands.len(), 40);
+    let printing = commands.iter().filter(|[_, line, _]| !line.contains(OUT));
+    let failures: Vec<String> = printing.filter_map(|row| check(row, Path::new("")).err()).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
+}
+
+#[test]
+fn the_plain_pages_of_released_links_are_still_written() {
+    let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("released-pages-{}", std::process::id()));
+    std::fs::create_dir_all(&out).expect("a temporary folder");
+    for row in rows::<3>("commands.txt")
+        .iter()
+        .filter(|[_, line, _]| line.contains(OUT))
+    {
+        assert_eq!(check(row, &out), Ok(()));
+    }
+    let links = rows::<6>("links.txt");
+    let paths = links
+        .iter()
+        .filter_map(|[.., address]| address.split(['?', '#']).next());
+    let paths: Vec<&str> = paths.filter(|path| !path.is_empty()).collect();
+    assert_eq!(paths.len(), 2);
+    for path in paths {
+        assert!(out.join(path).join("index.html").is_file(), "{path}");
+    }
+    std::fs::remove_dir_all(&out).expect("the temporary folder can be removed");
+}
+
+#[test]
+fn the_baseline_covers_exactly_the_findings_of_its_designs() {
+    // The parts of a report that are no sentences.
+    let facts = |report: &Value| {
+        let findings = report["findings"].as_array().expect("findings").iter();
+        let keys = ["file", "scenario", "kind", "subject", "fault", "promise", "line"];
+        let findings: Vec<_> = findings.map(|finding| keys.map(|key| finding[key].clone())).collect();
+        (report["scenarios"].clone(), findings)
+    };
+    let report = |line: &str| {
+        let output = crashpoint(line, Path::new(""));
+        let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
+        (output.status.code(), facts(&report))
+    };
+    let baseline: Value = serde_json::from_str(&read("baseline.json")).expect("JSON");
+    assert_eq!(report("check designs --format json"), (Some(1), facts(&baseline)));
+    assert_eq!(
+        report("check designs --baseline baseline.json --format json").0,
+        Some(0)
+    );
+}

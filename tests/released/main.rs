@@ -1,0 +1,56 @@
+//! Released promises: programs, command lines, links and stored data that users made with an earlier release still work.
+//!
+//! The folder `7147834` has the files made with that commit. Never edit or renew them; a later release adds a folder.
+//!
+//! | file | promise | test |
+//! |---|---|---|
+//! | `user.rs` | compiles unchanged against the library, and its assertions hold | `library` |
+//! | `commands.txt`, `inputs/` | each command line keeps its exit status and JSON keys | `command_line` |
+//! | `baseline.json`, `designs/` | the baseline covers the findings of these designs | `command_line` |
+//! | `links.txt` | each link opens the same scenario with the same verdict | `links` |
+//! | `preset-links.txt` | the link of each preset opens without the notice that the preset has changed | `links` |
+//! | `storage.json`, `saved-all.crash` | own scenarios, an invalid edit and best results are found again | `storage` |
+//!
+//! Only a browser reads the names of the storage keys: `tests/browser/released.rs`.
+#![forbid(unsafe_code)]
+
+use crashpoint::app::core::session::{StartOptions, Theme};
+use crashpoint::texts::Language;
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+
+mod command_line;
+mod library;
+mod links;
+mod storage;
+
+fn folder() -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/7147834")
+}
+
+fn read(name: &str) -> String {
+    std::fs::read_to_string(folder().join(name)).unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+/// Returns the rows of a file with columns that are separated by tabs, without its comments.
+fn rows<const COLUMNS: usize>(name: &str) -> Vec<[String; COLUMNS]> {
+    let row = |line: &str| {
+        let columns: Vec<String> = line.split('\t').map(str::to_owned).collect();
+        columns.try_into().unwrap_or_else(|_| panic!("{name}: {line}"))
+    };
+    let text = read(name);
+    text.lines().filter(|line| !line.starts_with("# ")).map(row).collect()
+}
+
+/// Returns the options of a first visit to this address.
+fn start_at(address: &str) -> StartOptions {
+    let (_, fragment) = address.split_once('#').expect("an address with a fragment");
+    StartOptions {
+        language: Language::En,
+        theme: Theme::System,
+        fragment: fragment.to_owned(),
+        first_drag_done: false,
+        bests: BTreeMap::new(),
+        invalid_edit: None,
+    }
+}
