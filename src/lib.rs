@@ -95,6 +95,7 @@ pub mod expression;
 pub mod fact;
 pub mod fingerprint;
 pub mod import;
+pub mod journey;
 pub mod language;
 pub mod link;
 pub mod mermaid;
@@ -109,6 +110,7 @@ pub mod share;
 pub mod simulation;
 pub mod sorting;
 pub mod sql;
+pub mod story;
 pub mod text_error;
 pub mod texts;
 #[cfg(target_arch = "wasm32")]

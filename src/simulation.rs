@@ -19,6 +19,7 @@ mod injection;
 mod keep_block;
 mod kernel;
 mod lease_renewal;
+mod lineage;
 mod next_step;
 mod outside;
 mod process;
@@ -37,6 +38,7 @@ pub use explore::{
 pub use history::{ChangedRow, Pass, PassOutcome, RunHistory, StepDetail, UsedStatement};
 pub use injection::{FaultFilter, InjectionSite};
 pub use kernel::{backoff, check};
+pub use lineage::{Entry, Lineage, Source, StepSources};
 pub use run::{EVENTS_MAX, RunInProgress, Trace, beyond_until, end_of, run};
 pub use shutdown::Shutdown;
 pub use world::{Instance, QueueState, TaskId, World};

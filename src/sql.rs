@@ -410,6 +410,39 @@ impl Statement {
         exprs.into_iter().any(|expr| expr.calls(wanted))
     }
 
+    /// The tables whose rows it selects, updates or deletes, also in sub-selects; each once.
+    pub fn tables_read(&self) -> Vec<u16> {
+        let mut found = Vec::new();
+        for step in self.steps() {
+            match step {
+                Statement::Select(select) => found.extend(tables(select.table, &select.join)),
+                Statement::Update(Update { table, join, .. }) | Statement::Delete(Delete { table, join, .. }) => {
+                    found.extend(tables(*table, join));
+                }
+                _ => {}
+            }
+        }
+        let mut selects = self.selects();
+        while let Some(select) = selects.pop() {
+            found.extend(tables(select.table, &select.join));
+            selects.extend(select.selects());
+        }
+        let mut known = std::collections::BTreeSet::from([NO_TABLE]);
+        found.retain(|table| known.insert(*table));
+        found
+    }
+
+    /// The tables that it inserts into, updates or deletes from.
+    pub fn tables_written(&self) -> Vec<u16> {
+        let written = |step: &Statement| match step {
+            Statement::Insert(Insert { table, .. })
+            | Statement::Update(Update { table, .. })
+            | Statement::Delete(Delete { table, .. }) => Some(*table),
+            _ => None,
+        };
+        self.steps().into_iter().filter_map(written).collect()
+    }
+
     /// True for statements that change rows (insert, update, delete).
     pub fn writes(&self) -> bool {
         matches!(

@@ -62,6 +62,7 @@ pub use outcome::Verdict;
 pub use sentence::{headline, healthy, sentence};
 pub use signature::signature;
 pub(crate) use strikes::OtherRuns;
+pub(crate) use subject::shown_key;
 pub use suggest::{BrokenPromise, Suggestion, broken_without_fault, suggestions};
 pub use why::{Explanation, why, why_healthy};
 

@@ -74,6 +74,53 @@ const LAYERS: &[(&str, &[&str])] = &[
             "describe",
         ],
     ),
+    (
+        "journey",
+        &[
+            "expression",
+            "fact",
+            "program",
+            "simulation",
+            "sorting",
+            "sql",
+            "texts",
+            "value",
+            "verdict",
+        ],
+    ),
+    (
+        "story",
+        &[
+            "describe",
+            "expression",
+            "fact",
+            "journey",
+            "program",
+            "simulation",
+            "sorting",
+            "sql",
+            "texts",
+            "value",
+            "verdict",
+        ],
+    ),
+    (
+        "picture",
+        &[
+            "broker",
+            "describe",
+            "fact",
+            "journey",
+            "program",
+            "simulation",
+            "sorting",
+            "sql",
+            "story",
+            "texts",
+            "value",
+            "verdict",
+        ],
+    ),
     ("search", &["verdict", "simulation", "program"]),
     (
         "repair",
@@ -127,6 +174,9 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "share",
         &[
+            "journey",
+            "picture",
+            "story",
             "sorting",
             "columns",
             "describe",
@@ -147,6 +197,9 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "app",
         &[
+            "journey",
+            "picture",
+            "story",
             "repair",
             "sorting",
             "import",
@@ -177,6 +230,9 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "pages",
         &[
+            "journey",
+            "picture",
+            "story",
             "sorting",
             "conformance",
             "describe",

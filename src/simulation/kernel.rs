@@ -50,6 +50,8 @@ pub(super) trait Recorder {
     fn next(&mut self, _instance: InstanceId, _step: &Name, _visit: u32) {}
     /// A visit of a step began to count.
     fn visit(&mut self, _visit: StepOccurrence) {}
+    /// A task is about to execute the instruction at its `pc`.
+    fn instruction(&mut self, _world: &World, _task: TaskId) {}
     /// A statement of a session reached its database (given with its index).
     fn statement(
         &mut self,

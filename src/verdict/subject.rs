@@ -129,7 +129,7 @@ fn is_constant(program: &Program, database: u16, table: u16, column: u16) -> boo
 }
 
 /// Returns a row's key without the columns that are constant in the scenario text.
-pub(super) fn shown_key(program: &Program, relation: Relation, row: &Row) -> Value {
+pub(crate) fn shown_key(program: &Program, relation: Relation, row: &Row) -> Value {
     let Some(schema) = program.table_schema(relation) else {
         return message_key(row);
     };

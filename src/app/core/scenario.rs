@@ -3,12 +3,15 @@
 use crate::app::core::highlight::{self, Piece};
 use crate::app::core::values::MarkerId;
 use crate::columns::{TimelineColumns, UndisturbedRun};
+use crate::journey::Journeys;
 use crate::language::edit;
 use crate::program::{Fault, FaultLine, Program, Scenario};
 use crate::simulation::trace::{Ended, InstanceId};
 use crate::simulation::{self, Trace};
+use crate::story::Decisive;
 use crate::text_error::{self, TextError};
 use crate::verdict::{self, Assessment, Finding, Verdict};
+use std::cell::OnceCell;
 use std::rc::Rc;
 
 /// Events of a run that is made at once, while the page waits. A longer one is made in slices ([`super::long_run`]); previews
@@ -43,6 +46,8 @@ pub struct JudgedRun {
     pub trace: Trace,
     pub assessment: Assessment,
     pub columns: TimelineColumns,
+    journeys: OnceCell<Rc<Journeys>>,
+    decisive: OnceCell<Decisive>,
 }
 
 impl JudgedRun {
@@ -59,7 +64,21 @@ impl JudgedRun {
             trace,
             assessment,
             columns,
+            journeys: OnceCell::new(),
+            decisive: OnceCell::new(),
         }
+    }
+
+    /// Computed at the first call: previews that are never shown do not pay for it.
+    pub fn journeys(&self, scenario: &Scenario) -> &Journeys {
+        self.journeys
+            .get_or_init(|| Rc::new(Journeys::of(scenario, &self.trace)))
+    }
+
+    /// Computed at the first call.
+    pub fn decisive(&self, scenario: &Scenario) -> &Decisive {
+        self.decisive
+            .get_or_init(|| Decisive::of(scenario, &self.trace, &self.assessment))
     }
 
     pub fn verdict(&self) -> Verdict {

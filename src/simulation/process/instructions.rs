@@ -144,6 +144,7 @@ impl Kernel<'_> {
             let Some(instruction) = service.code.get(pc as usize) else {
                 return self.end_pass(id, PassEnd::Done);
             };
+            self.recorder.instruction(self.world, id);
             match self.execute(id, pc, instruction) {
                 Ok(NextInstruction::Next) => self.jump(id, pc + 1),
                 Ok(NextInstruction::Jump(to)) => self.jump(id, to),

@@ -1,0 +1,170 @@
+//! The events that decide a run, and the places where its promises break.
+
+use crate::fact::EventId;
+use crate::journey::{Entry, ItemId, Journeys};
+use crate::program::{FindingKind, PromiseScope, Relation, Scenario};
+use crate::simulation::Trace;
+use crate::simulation::trace::EventKind;
+use crate::texts::{self, Language};
+use crate::verdict::{self, Assessment, Finding, FindingDetails, Subject};
+
+/// Findings whose breaches are marked, the worst.
+const FINDINGS_MAX: usize = 24;
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Decisive {
+    /// The decisive event of the explanation: the cause of the worst finding, or the step that saves a healthy run.
+    pub cause: Option<EventId>,
+    /// The event that breaks the promise, such as a second effect. None if nothing breaks, or only the end of the run shows it.
+    pub breach: Option<EventId>,
+    /// The event after which the run is shown when it opens; none for its end.
+    pub opening: Option<EventId>,
+    /// All events of the explanation.
+    pub events: Vec<EventId>,
+}
+
+impl Decisive {
+    pub fn of(scenario: &Scenario, trace: &Trace, assessment: &Assessment) -> Decisive {
+        let worst = assessment.findings.first();
+        let events = match worst {
+            Some(finding) => verdict::why(finding, scenario, trace).events,
+            None if assessment.verdict.is_healthy() => verdict::why_healthy(trace).events,
+            None => Vec::new(),
+        };
+        let breach = worst.and_then(|finding| breaking(finding).first()?.made);
+        let cause = events.first().copied();
+        let is_fault = |event: &EventId| {
+            let kind = &trace.events[*event as usize].kind;
+            matches!(
+                kind,
+                EventKind::Crash { .. } | EventKind::Pause { .. } | EventKind::Restart | EventKind::Down { .. }
+            )
+        };
+        Decisive {
+            cause,
+            breach,
+            // A fault that did no harm says less than the end of the run.
+            opening: if worst.is_some() {
+                breach
+            } else {
+                cause.filter(|event| !is_fault(event))
+            },
+            events,
+        }
+    }
+}
+
+/// A place where a broken promise shows.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Breach {
+    pub kind: BreachKind,
+    pub finding: FindingKind,
+    /// A table, a queue or an outside party.
+    pub relation: Relation,
+    /// None if it is missing, or if the whole relation is wrong.
+    pub entry: Option<Entry>,
+    /// The event that breaks the promise; none for the end of the run.
+    pub event: Option<EventId>,
+    pub items: Vec<ItemId>,
+    /// Name of the entry; of a missing one, the key of its cause. Empty for a whole relation.
+    pub label: String,
+    /// "never came", "a second time".
+    pub words: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BreachKind {
+    /// An effect that is not there at the end.
+    Missing,
+    /// An effect too many, too early or too late.
+    Wrong,
+    /// A row or message that is still there at the end.
+    Left,
+    /// The value or size of a whole relation at the end.
+    Total,
+}
+
+/// Returns the breaches of the worst findings, the worst first. Every finding has at least one.
+pub fn breaches(
+    scenario: &Scenario,
+    trace: &Trace,
+    assessment: &Assessment,
+    journeys: &Journeys,
+    language: Language,
+) -> Vec<Breach> {
+    let mut all = Vec::new();
+    for finding in assessment.findings.iter().take(FINDINGS_MAX) {
+        let at = |kind, subject: &Subject| {
+            let entry = journeys.entry_of(subject, trace);
+            let items = entry
+                .map_or(&[][..], |entry| journeys.of_entry_at(entry, subject.made))
+                .to_vec();
+            let relation = subject.relation.source();
+            let known = entry
+                .map(|entry| journeys.label(entry).to_owned())
+                .filter(|label| !label.is_empty());
+            let label = known.or_else(|| Some(journeys.label_of_row(relation, subject.row.as_ref()?, &items)));
+            Breach {
+                kind,
+                finding: finding.kind,
+                relation,
+                entry,
+                event: subject.made.filter(|_| kind == BreachKind::Wrong),
+                items,
+                label: label.unwrap_or_default(),
+                words: words(finding, kind, language),
+            }
+        };
+        let wrong = breaking(finding);
+        match (&finding.details, scenario.promises[finding.promise].scope()) {
+            _ if !wrong.is_empty() => all.extend(
+                wrong
+                    .into_iter()
+                    .take(FINDINGS_MAX)
+                    .map(|effect| at(BreachKind::Wrong, effect)),
+            ),
+            (FindingDetails::Pairing { held, .. }, PromiseScope::Pairs { effect, .. }) => {
+                all.extend(held.iter().map(|held| at(BreachKind::Left, &held.subject)));
+                all.push(Breach {
+                    relation: effect.relation.source(),
+                    entry: None,
+                    ..at(BreachKind::Missing, &finding.subject)
+                });
+            }
+            (FindingDetails::Left(left), _) => all.push(at(BreachKind::Left, &left.subject)),
+            _ => all.push(at(BreachKind::Total, &finding.subject)),
+        }
+    }
+    all
+}
+
+/// Returns the effects that break a promise by happening.
+fn breaking(finding: &Finding) -> Vec<&Subject> {
+    match (&finding.details, finding.kind) {
+        (FindingDetails::Pairing { effects, .. }, FindingKind::Duplicate) => effects.iter().skip(1).collect(),
+        (FindingDetails::Pairing { effects, .. }, FindingKind::Phantom) => effects.iter().collect(),
+        (FindingDetails::Sequence { late, .. }, _) => vec![late],
+        _ => Vec::new(),
+    }
+}
+
+fn words(finding: &Finding, kind: BreachKind, language: Language) -> String {
+    let words = match (&finding.details, finding.kind) {
+        _ if kind == BreachKind::Missing => texts::breach_missing(language),
+        (FindingDetails::Values { found, promised }, _) => return texts::breach_value(language, found, promised),
+        (FindingDetails::Size { found, allowed }, _) => return texts::breach_size(language, allowed, found),
+        (FindingDetails::Pairing { effects, .. }, FindingKind::Duplicate) if effects.len() > 2 => {
+            texts::breach_again(language)
+        }
+        (_, FindingKind::Duplicate) => texts::breach_second(language),
+        (FindingDetails::Pairing { cause: Some(_), .. }, FindingKind::Phantom) => texts::breach_early(language),
+        (_, FindingKind::Phantom) => texts::breach_phantom(language),
+        (_, FindingKind::OutOfOrder) => texts::breach_overtaken(language),
+        (_, FindingKind::DeadLettered) => texts::breach_dead(language),
+        (_, FindingKind::Blocked) => texts::breach_blocked(language),
+        _ => texts::breach_stuck(language),
+    };
+    words.to_owned()
+}
