@@ -30,16 +30,19 @@ pub mod state;
 pub mod timeline;
 
 use crate::app::core::command::{Command, Effect, Opening, Preference};
-use crate::app::core::design_text::with_faults_of;
+use crate::app::core::design_text::{same_design, scenario_id, with_faults_of};
 use crate::app::core::history::History;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::presets::{self, PickerGroup};
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
-use crate::app::core::session::{AddressChange, MarkerId, NoticeKind, Overlay, Session, StartOptions, Tab, Theme};
+use crate::app::core::session::{
+    AddressChange, Greeting, MarkerId, NoticeKind, Overlay, Session, StartOptions, Tab, Theme,
+};
 use crate::app::run_view::controls::{Controls, controls};
 use crate::app::run_view::event_lines::EventLine;
 use crate::app::run_view::{KeyGroup, ViewContext};
 use crate::link::{self, LinkError, SharedScenario};
+use crate::scenarios;
 use crate::simulation::FaultFilter;
 use crate::texts::{self, Language};
 use std::rc::Rc;
@@ -104,7 +107,7 @@ pub fn open(start: &StartOptions) -> (Model, Vec<Effect>) {
     let loaded =
         LoadedScenario::of(first.into(), EVENTS_AT_ONCE).unwrap_or_else(|_| panic!("the first preset has errors"));
     let mut model = Model {
-        session: Session::new(loaded, start, state::TAB),
+        session: Session::new(loaded, start),
         timeline: timeline::State::new(start.first_drag_done),
         result: result::State::default(),
         comparison: comparison::State::default(),
@@ -321,13 +324,13 @@ fn advance(model: &mut Model) -> Vec<Command> {
 
 /// Every feature follows the session, then the address does.
 fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects: &mut Vec<Effect>) {
+    model.result.sync(&model.session);
     if std::mem::take(&mut model.session.unannounced) {
-        let verdict = result::view::announcement(&ViewContext::of(&model.session));
+        let verdict = result::view::announcement(&model.result, &ViewContext::of(&model.session));
         effects.push(Effect::Announce(verdict));
     }
     let shown = model.import.sync(&model.session);
     execute_all(model, shown.into_iter().collect(), effects);
-    model.result.sync(&model.session);
     model.sharing.sync(&model.session);
     let mut commands = model.timeline.sync(&model.session);
     commands.extend(model.comparison.sync(&model.session));
@@ -366,7 +369,12 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
     match command {
         Command::Open(opening) => {
             if session.may_open(&opening) {
+                let (document, was_own) = (session.document, is_own(session));
                 open_now(model, opening, effects);
+                if model.session.document != document {
+                    follow_opening(&mut model.session, was_own);
+                    execute(model, Command::CloseGreeting, effects);
+                }
             }
         }
         Command::OpenLink(fragment) => {
@@ -417,6 +425,13 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
             session.tab = tab;
             // The help takes the place of a tab's panel.
             session.overlay = session.overlay.filter(|overlay| *overlay != Overlay::Help);
+        }
+        Command::ShowProgram if session.tab == import::TAB => {}
+        Command::ShowProgram => execute(model, Command::SelectTab(program::TAB), effects),
+        Command::CloseGreeting => {
+            if std::mem::replace(&mut session.greeting, Greeting::None) == Greeting::FirstVisit {
+                effects.push(Effect::Store(Preference::Welcomed));
+            }
         }
         Command::Show(overlay) => {
             session.overlay = overlay;
@@ -471,7 +486,7 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
         Opening::Link(shared) => {
             if session.tab == comparison::TAB {
                 // Back leaves the comparison.
-                session.tab = state::TAB;
+                session.tab = Tab::CLOSED;
             }
             let head = shared.view.play_head.map_or(PlayHead::End, PlayHead::After);
             session.open_shared(&shared.text, head);
@@ -484,6 +499,20 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
                 model.comparison = comparison::State::linked(&compared);
             }
         }
+    }
+}
+
+/// The open text is the reader's to write: an exercise, or anything but a preset with moved markers.
+fn is_own(session: &Session) -> bool {
+    scenarios::find(scenario_id(&session.text)).is_none_or(|preset| !same_design(preset.text, &session.text))
+}
+
+/// The program opens by itself for the reader's own text, and makes room again for the preset after it.
+fn follow_opening(session: &mut Session, was_own: bool) {
+    match session.tab {
+        Tab::CLOSED | import::TAB if is_own(session) => session.tab = program::TAB,
+        program::TAB | import::TAB if was_own && !is_own(session) => session.tab = Tab::CLOSED,
+        _ => {}
     }
 }
 
@@ -513,6 +542,9 @@ pub struct View {
     pub faults: Rc<timeline::view::Timeline>,
     pub controls: Rc<Controls>,
     pub tab: Tab,
+    pub is_welcoming: bool,
+    /// The dots of the timeline are the results of crashes, not of another kind of fault.
+    pub previews_crashes: bool,
     pub program: Rc<program::view::ProgramView>,
     pub state: Rc<state::view::StateView>,
     pub brokers: Rc<state::view::BrokersView>,
@@ -560,16 +592,18 @@ pub fn view(model: &Model) -> View {
         header: Rc::new(library::view::header(context)),
         share: Rc::new(library::view::share(session)),
         notices: library::view::notices(session),
-        verdict: Rc::new(result::view::verdict(context)),
+        verdict: Rc::new(result::view::verdict(&model.result, context)),
         findings: Rc::new(result::view::findings(&model.result, context)),
         alternatives: Rc::new(model.result.alternatives.view(session)),
         challenge: challenge::view::view(&model.challenge, context).map(Rc::new),
         faults: timeline.clone(),
         timeline,
         controls: Rc::new(controls(context)),
+        is_welcoming: session.greeting == Greeting::FirstVisit,
+        previews_crashes: model.timeline.fault_filter == FaultFilter::CRASH,
         // Undo can return to a text that is from no diagram.
         tab: match session.tab {
-            import::TAB if diagram.is_none() => state::TAB,
+            import::TAB if diagram.is_none() => program::TAB,
             tab => tab,
         },
         program: Rc::new(program::view::view(
@@ -601,9 +635,14 @@ pub fn redraw(model: &Model, before: &View, redraw: Redraw) -> View {
     let context = || ViewContext::of(&model.session);
     match redraw {
         Redraw::Nothing => before.clone(),
+        // A new title or description could move the timeline under the pointer.
+        Redraw::Everything if model.session.is_dragging() && before.language == model.session.language => View {
+            header: before.header.clone(),
+            ..view(model)
+        },
         Redraw::Everything => view(model),
         Redraw::Drag => View {
-            verdict: Rc::new(result::view::verdict(&context())),
+            verdict: Rc::new(result::view::verdict(&model.result, &context())),
             timeline: Rc::new(timeline::view::view(
                 &model.timeline,
                 &context(),

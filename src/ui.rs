@@ -14,3 +14,4 @@ pub mod icon;
 pub mod list_item;
 pub mod manual;
 pub mod send;
+pub mod splitter;

@@ -1,6 +1,5 @@
 ## Seite: Suche nach dem kleinsten Fehlerfall
 
-search-tab = Suche
 search-about = Findet die kleinste Kombination von Störungen, die ein Versprechen bricht. Abstürze und Pausen des Programms bleiben weg, seine übrigen Störungen gelten in jedem Lauf.
 search-kinds = Störungen zur Auswahl
 search-up-to = Anzahl gleichzeitiger Störungen

@@ -62,6 +62,44 @@ folder = { $folder ->
    *[other] { $folder }
 }
 edited = geändert
+patterns-and-examples = Muster und Beispiele
+all-examples = Beispiele
+pattern-name = { $folder ->
+    [outbox] Outbox
+    [inbox] Inbox
+   *[other] Punkt-zu-Punkt
+}
+basic-stories = Grundfälle dieses Musters
+story-name = { $id ->
+    [O1] Speichern, dann senden
+    [O2] Senden, dann speichern
+    [O3-crash] Mit Outbox
+    [O5] Doppelt gesendet
+    [O6] Zu früh markiert
+    [I1] Ohne Inbox
+    [I2] Mit Inbox
+    [I3] Absturz vor dem Commit
+    [I5] Commit zu früh
+    [O10] Outbox und Inbox
+    [P2] Doppelt bezahlt
+    [P3] Einmal bezahlt
+    [P5] Frist zu kurz
+    [P6] Frist verlängert
+    [P8] Überholt
+    [P9] Der Reihe nach
+   *[other] { $id }
+}
+next-story = Weiter
+next-pattern = Weiter: { $pattern }
+welcome = Lass einen Service abstürzen. Was kommt noch an?
+welcome-about = Datenbank, Broker und Shop laufen in diesem Tab. Zieh den Absturz über die Zeitachse und sieh, was verloren geht oder doppelt ankommt.
+latest-own = Dein neuestes Szenario:
+with-other-faults = andere Störungen
+own-version = Deine Fassung von „{ $title }“
+program-changed = Das Programm weicht vom Original ab, dessen Beschreibung gilt also nicht mehr.
+faults-changed = Die Störungen weichen vom Original ab; das Ergebnis unten gilt für diesen Lauf.
+open-original = Original öffnen
+checked-short = ✓ Gleiches Ergebnis auf echten Servern
 original-report = Ursprünglicher Bericht
 checked = Gleiches Ergebnis mit echtem { $systems } ({ $agreeing } von { $runs } Läufen).
 checked-title = Jeder Lauf ist das Szenario wie geschrieben oder mit einem Absturz an einer Absturzstelle, ausgeführt von echten Prozessen, die dabei beendet werden.
@@ -102,7 +140,7 @@ search-help = Hilfe durchsuchen
 open-example = Dieses Beispiel öffnen
 signs = Zeichen
 sign-step = Schritt
-sign-holds = hält: Jedes Versprechen ist erfüllt
+sign-holds = korrekt: Jedes Versprechen ist erfüllt
 sign-breaks = ein Versprechen ist gebrochen; das Wort daneben sagt, wie
 sign-bolt = ein Absturz; zieh ihn auf einen anderen Schritt
 sign-dashed = verhindert: Wegen der Störung kam es nicht zu diesem Schritt

@@ -1,7 +1,14 @@
 ## Seite: Programm, Zustand und Broker
 
 panels = Ansichten
-skip-to-timeline = Zur Zeitleiste springen
+weak-spots-tab = Schwachstellen
+close-panel = Ansicht schließen
+panel-size = Größe der Ansicht
+legend-crash = Bei Absturz an dieser Stelle:
+legend-fault = Bei Störung an dieser Stelle:
+legend-holds = korrekt
+legend-fails = scheitert
+skip-to-timeline = Zur Zeitachse springen
 program = Programm
 program-text = Programmtext
 title-and-texts = Titel und Texte

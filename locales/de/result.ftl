@@ -8,9 +8,9 @@ program-has-errors = Das Programm hat Fehler. Gezeigt wird die letzte gültige F
 program-has-not-run = Das Programm hat Fehler und kann deshalb nicht laufen.
 same-crash = Gleicher Absturz, anderer Entwurf
 other-designs = Andere Entwürfe für dasselbe Problem
-heading-survives = Warum es hält
-find-what-breaks = Finden, was es bricht
-repair-holds = Die kleinste bekannte Änderung, die an jeder Absturzstelle hält:
+heading-survives = Warum der Lauf korrekt ist
+find-what-breaks = Schwachstelle suchen
+repair-holds = Die kleinste bekannte Änderung, die an jeder Absturzstelle korrekt ist:
 try-repair = Abhilfe: { $rules }
 changed-line = geändert
 repair-rule = { $rule ->
@@ -26,14 +26,14 @@ repair-rule = { $rule ->
     [inbox] Inbox
     [inbox-key] Inbox je Consumer
     [deduplication] Deduplizierung
-    [renew-lease] Lease verlängern
+    [renew-lease] Zustellfrist verlängern
     [unlimited-attempts] unbegrenzt wiederholen
     [delete-processed] verarbeitete Zeilen löschen
    *[other] Outbox
 }
 no-weak-place = { $count ->
-    [one] Die Absturzstelle dieses Entwurfs hält.
-   *[other] Alle { $count } Absturzstellen dieses Entwurfs halten.
+    [one] Die Absturzstelle dieses Entwurfs ist korrekt.
+   *[other] Alle { $count } Absturzstellen dieses Entwurfs sind korrekt.
 }
 own-weak-place = Dieser Entwurf hat eine eigene Schwachstelle: { $crash } ({ $verdict }).
 hit-weak-place = Absturz dorthin verschieben
@@ -43,3 +43,25 @@ add-promise = Versprechen über { $about } ergänzen
 still-running = Der Lauf dauert noch an: { $events } Ereignisse bisher.
 stopped-until = Nach { $time } beendet (until { $until }).
 stopped-at-limit = An der Grenze eines Laufs abgebrochen: { $events } Ereignisse, { $time }.
+show-why = Ursache zeigen
+show-failure = Fall zeigen
+result-open = Läuft
+result-at-end = Das Ergebnis kommt am Ende des Laufs.
+design-pending = Absturzstellen werden geprüft …
+design-too-large = zu viele Absturzstellen für diese Prüfung
+design-fails-without-crash = scheitert auch ohne Absturz
+design-fails = { $failing ->
+    [one] { $failing } von { $points } Absturzstellen scheitert
+   *[other] { $failing } von { $points } Absturzstellen scheitern
+}
+design-holds = { $points ->
+    [one] die einzige Absturzstelle ist korrekt
+   *[other] alle { $points } Absturzstellen korrekt
+}
+design-holds-one-crash = bei einem Absturz mit Neustart { $points } von { $points } Stellen korrekt
+design-undecided = { $holding } von { $points } Absturzstellen korrekt, die übrigen ohne Urteil
+but-design-fails = { $failing ->
+    [one] Aber { $failing } von { $points } Absturzstellen scheitert.
+   *[other] Aber { $failing } von { $points } Absturzstellen scheitern.
+}
+but-fails-without-crash = Aber ohne Absturz scheitert der Entwurf.

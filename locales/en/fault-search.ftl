@@ -1,6 +1,5 @@
 ## Page: search for the smallest failure
 
-search-tab = Search
 search-about = Finds the smallest combination of faults that breaks a promise. The crashes and pauses of the program are left out, its other faults happen in every run.
 search-kinds = Faults to try
 search-up-to = Number of simultaneous faults

@@ -67,6 +67,46 @@ folder = { $folder ->
    *[other] { $folder }
 }
 edited = edited
+patterns-and-examples = Patterns and examples
+all-examples = Examples
+# `$folder` is the folder of the pattern's scenarios.
+pattern-name = { $folder ->
+    [outbox] Outbox
+    [inbox] Inbox
+   *[other] Point-to-point
+}
+basic-stories = Basic stories of this pattern
+# The short name of a basic story; `$id` is its scenario.
+story-name = { $id ->
+    [O1] Save, then publish
+    [O2] Publish, then save
+    [O3-crash] With an outbox
+    [O5] Sent twice
+    [O6] Marked too early
+    [I1] Without an inbox
+    [I2] With an inbox
+    [I3] Crash before the commit
+    [I5] Committed too early
+    [O10] Outbox and inbox
+    [P2] Paid twice
+    [P3] Paid once
+    [P5] Lease too short
+    [P6] Lease renewed
+    [P8] Overtaken
+    [P9] Kept in order
+   *[other] { $id }
+}
+next-story = Next
+next-pattern = Next: { $pattern }
+welcome = Crash a service. See what still arrives.
+welcome-about = A database, a broker and a shop run in this tab. Drag the crash on the timeline below and watch what gets lost or doubled.
+latest-own = Your latest scenario:
+with-other-faults = other faults
+own-version = Your version of “{ $title }”
+program-changed = The program differs from the original, so its description no longer applies.
+faults-changed = The faults differ from the original; the result below tells this run.
+open-original = Open the original
+checked-short = ✓ Same result on real servers
 original-report = Original report
 checked = Same result on real { $systems } ({ $agreeing } of { $runs } runs).
 checked-title = Each run is the scenario as written, or with a crash at one crash point, executed by real processes that are killed.

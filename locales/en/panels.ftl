@@ -1,6 +1,13 @@
 ## Page: program, state and brokers
 
 panels = Panels
+weak-spots-tab = Weak spots
+close-panel = Close the panel
+panel-size = Size of the panel
+legend-crash = If it crashed here:
+legend-fault = With the fault here:
+legend-holds = holds
+legend-fails = fails
 skip-to-timeline = Skip to the timeline
 program = Program
 program-text = Program text

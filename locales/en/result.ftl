@@ -9,7 +9,7 @@ program-has-not-run = The program has errors, so it cannot run.
 same-crash = Same crash, other design
 other-designs = Other designs of the same problem
 heading-survives = Why it survives
-find-what-breaks = Find what breaks it
+find-what-breaks = Find a weak spot
 repair-holds = The smallest known change that holds at every crash point:
 try-repair = Fix: { $rules }
 changed-line = changed
@@ -36,7 +36,7 @@ no-weak-place = { $count ->
     [one] The crash point of this design holds.
    *[other] All { $count } crash points of this design hold.
 }
-own-weak-place = This design has a weak place of its own: { $crash } ({ $verdict }).
+own-weak-place = This design has a weak spot of its own: { $crash } ({ $verdict }).
 hit-weak-place = Move the crash there
 broken-without-fault = The run breaks the promise in line { $line } without any fault.
 correct-promise = Correct the promise
@@ -44,3 +44,26 @@ add-promise = Add a promise about { $about }
 still-running = Still running: { $events } events so far.
 stopped-until = Stopped after { $time } (until { $until }).
 stopped-at-limit = Stopped at the limit of a run: { $events } events, { $time }.
+show-why = Show why
+show-failure = Show one
+result-open = Playing
+result-at-end = The result comes at the end of the run.
+# The design: one crash at each crash point of the run.
+design-pending = trying every crash point …
+design-too-large = too many crash points to try here
+design-fails-without-crash = fails even without a crash
+design-fails = { $failing ->
+    [one] { $failing } of { $points } crash points fails
+   *[other] { $failing } of { $points } crash points fail
+}
+design-holds = { $points ->
+    [one] its one crash point holds
+   *[other] all { $points } crash points hold
+}
+design-holds-one-crash = with one crash and a restart, { $points } of { $points } crash points hold
+design-undecided = { $holding } of { $points } crash points hold, the others have no verdict
+but-design-fails = { $failing ->
+    [one] But { $failing } of { $points } crash points fails.
+   *[other] But { $failing } of { $points } crash points fail.
+}
+but-fails-without-crash = But the design fails without a crash.

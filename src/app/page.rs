@@ -1,6 +1,7 @@
 //! The root component: draws the view, sends messages, carries out effects.
 
 mod features;
+mod panels;
 mod storage;
 
 use crate::app::challenge::component::Challenge;
@@ -9,11 +10,12 @@ use crate::app::core::command::{Command, Effect};
 use crate::app::core::session::NoticeKind;
 use crate::app::core::{kept, presets};
 use crate::app::fault_search::{self, component::SearchConnection};
-use crate::app::library::component::{Header, Notices};
+use crate::app::library::component::{Header, Notices, Title, Welcome};
+use crate::app::own::component::Resume;
 use crate::app::result::component::Verdict;
 use crate::app::sharing;
 use crate::app::timeline::component::{FaultTools, Faults, Timeline};
-use crate::app::{self, Message, Model, Redraw, View, actions, own, playback, program, timeline};
+use crate::app::{self, Message, Model, Redraw, View, actions, own, playback, timeline};
 use crate::texts;
 use crate::ui::browser;
 use features::Senders;
@@ -50,7 +52,7 @@ pub struct Page {
     search: SearchConnection,
     /// The element that had the focus before the last change.
     focus: Option<browser::FocusPath>,
-    /// Part of another page: only the result, the timeline and the play head are shown, and nothing is stored.
+    /// Part of another page: only the result, the system picture and the timeline are shown, and nothing is stored.
     is_embedded: bool,
     /// End with the page.
     _listeners: Vec<EventListener>,
@@ -64,6 +66,7 @@ impl Component for Page {
         let (mut model, effects) = app::open(&storage::start());
         model.session.page = browser::page_address().into();
         model.session.has_plain_pages = browser::is_published();
+        storage::skip_repeated_welcome(&mut model.session);
         let view = app::view(&model);
         storage::apply(view.language, view.theme);
         browser::set_title(&view.title());
@@ -134,25 +137,30 @@ impl Component for Page {
             <div class={classes!("page", view.verdict.outdated.then_some("page-outdated"))}>
                 <button type="button" class="skip-link" onclick={|_: MouseEvent| browser::focus_main()}>{ texts::skip_to_timeline(language) }</button>
                 <Header {language} theme={view.theme} header={view.header.clone()} share={view.share.clone()} {ask} />
-                <Verdict {language} verdict={view.verdict.clone()} findings={view.findings.clone()} send={&send.result} {ask} />
-                <main class="main">
-                    <Notices {language} notices={view.notices.clone()} {ask} />
-                    <div class="challenge-place" hidden={view.challenge.is_none()}>
-                        { for view.challenge.iter().map(|challenge| html! {
-                            <Challenge key={challenge.id} {language} challenge={challenge.clone()} send={&send.challenge} {ask} />
-                        }) }
-                    </div>
-                    <section class="stage" aria-label={texts::timeline(language)}>
-                        <div class="stage-bar">
-                            <FaultTools {language} filter={view.timeline.fault_filter.clone()} hint={view.faults.hint.is_some()}
-                                is_front={&*view.header.id == presets::FIRST} send={&send.timeline} />
-                            <Faults {language} timeline={view.faults.clone()} is_broken={!view.findings.list.is_empty()}
-                                actions={view.controls.faults.clone()} send={&send.timeline} {ask} />
+                <div class="frame" data-panel={panels::shown(view)}>
+                    <main class="main">
+                        <div class="greeting">{ self.greeting() }</div>
+                        <Title {language} header={view.header.clone()} {ask} />
+                        <Verdict {language} verdict={view.verdict.clone()} send={&send.result} {ask} />
+                        <Notices {language} notices={view.notices.clone()} {ask} />
+                        <div class="challenge-place" hidden={view.challenge.is_none()}>
+                            { for view.challenge.iter().map(|challenge| html! {
+                                <Challenge key={challenge.id} {language} challenge={challenge.clone()} send={&send.challenge} {ask} />
+                            }) }
                         </div>
-                        <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
-                    </section>
-                    { features::panels(view, send) }
-                </main>
+                        { self.picture() }
+                        <section class="stage" aria-label={texts::timeline(language)}>
+                            <div class="stage-bar">
+                                <FaultTools {language} filter={view.timeline.fault_filter.clone()} hint={view.faults.hint.is_some()}
+                                    is_front={&*view.header.id == presets::FIRST} send={&send.timeline} />
+                                <Faults {language} timeline={view.faults.clone()} is_broken={!view.findings.list.is_empty()}
+                                    actions={view.controls.faults.clone()} send={&send.timeline} {ask} />
+                            </div>
+                            <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
+                        </section>
+                    </main>
+                    { panels::panels(view, send) }
+                </div>
                 <div class="layer">{ features::overlay(view, send) }</div>
                 <p class="off-screen" role="status" aria-live="polite" aria-atomic="true">{ self.announced() }</p>
             </div>
@@ -169,6 +177,20 @@ impl Component for Page {
 }
 
 impl Page {
+    /// The bare address offers the last own scenario or, on a first visit, says what the page is for.
+    fn greeting(&self) -> Html {
+        let (view, language, ask) = (&self.view, self.view.language, &self.send.ask);
+        match &view.own.resume {
+            Some(own) => html! { <Resume {language} own={own.clone()} {ask} /> },
+            None if view.is_welcoming => html! { <Welcome {language} {ask} /> },
+            None => html! {},
+        }
+    }
+
+    fn picture(&self) -> Html {
+        html! { <section class="picture-place"></section> }
+    }
+
     /// The embedded view. Its address and messages are documented in docs/embed.md and stay compatible.
     fn embedded(&self) -> Html {
         let (view, send, ask) = (&self.view, &self.send, &self.send.ask);
@@ -176,8 +198,9 @@ impl Page {
         html! {
             <div class="page embedded" role="main">
                 <h1 class="off-screen">{ &view.header.title }</h1>
-                <Verdict {language} verdict={view.verdict.clone()} findings={view.findings.clone()} send={&send.result} {ask} />
+                <Verdict {language} verdict={view.verdict.clone()} send={&send.result} {ask} />
                 <Notices {language} notices={view.notices.clone()} {ask} />
+                { self.picture() }
                 <section class="stage" aria-label={texts::timeline(language)}>
                     <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
                 </section>
@@ -249,7 +272,6 @@ impl Page {
             Effect::NextSliceSoon => self.slice = Some(self.send_after(0, Message::NextSlice)),
             Effect::FocusNextPart { backwards } => browser::focus_next_part(backwards),
             Effect::Search(command) => self.search.run_command(command, &self.send.fault_search),
-            Effect::ShowChangedLines => program::component::show_changed_lines(&self.send.ask),
             Effect::PutCaret(line) => browser::put_caret(line),
             Effect::FocusMarker(marker) => timeline::component::focus_marker(marker),
             Effect::FocusCell { lane, point } => timeline::component::focus_cell(lane, point),

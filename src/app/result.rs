@@ -2,8 +2,10 @@
 
 mod advice;
 mod alternatives;
+mod card;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+mod design;
 mod repairs;
 mod update;
 pub mod view;

@@ -15,6 +15,7 @@ use yew::prelude::*;
 mod field;
 mod files;
 mod focus;
+mod frame;
 mod pointer;
 mod viewport;
 pub mod worker;
@@ -29,6 +30,7 @@ pub use focus::{
     FocusPath, cycle_focus, find_lost_focus, focus_first, focus_in_table, focus_main, focus_menu, focus_next_part,
     focus_on, focus_sibling, focused, move_in_grid, return_focus, select_field,
 };
+pub use frame::{PanelSize, announce_resize, follow_stuck_height, hold_height};
 pub use pointer::{capture, carry, hit_itself, landing_place, share_of_width, track_pointer, within};
 pub use viewport::{Viewport, Viewports, on_scroll, timeline_room};
 pub use zoom::on_zoom;
@@ -304,10 +306,6 @@ pub fn scroll_to(selector: &str) {
 /// Scrolls a line of the program into view within its panel.
 pub fn reveal_line(panel: &NodeRef, line: u32) {
     reveal_within(panel, &format!("[data-line='{line}']"));
-}
-
-pub fn is_shown(selector: &str) -> bool {
-    matches!(document().query_selector(selector), Ok(Some(element)) if element.client_width() > 0)
 }
 
 /// Scrolls the element that a selector names into view within its panel.

@@ -69,7 +69,11 @@ pub enum Command {
         up: bool,
     },
 
+    /// Opens a panel or, with [`Tab::CLOSED`], closes it.
     SelectTab(Tab),
+    /// Opens the program, unless it is in sight.
+    ShowProgram,
+    CloseGreeting,
     /// Opens an overlay or, with `None`, closes it.
     Show(Option<Overlay>),
     SetLanguage(Language),
@@ -148,8 +152,6 @@ pub enum Effect {
     Reveal(i32),
     /// Put the caret of the program's field at the beginning of a line (from 1), if the field has the focus.
     PutCaret(u32),
-    /// On a narrow page, open the tab of the program at the lines that have changed.
-    ShowChangedLines,
     /// Say this in the polite live region.
     Announce(String),
     Search(WorkerCommand),
@@ -161,6 +163,8 @@ pub enum Preference {
     Language(Language),
     Theme(Theme),
     FirstDragDone,
+    /// The welcome of a first visit has been shown and is over.
+    Welcomed,
     /// Fewest changes with which a challenge was solved: its id, and the number.
     Best(&'static str, u32),
     InvalidEdit(Option<InvalidEdit>),

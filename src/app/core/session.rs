@@ -13,7 +13,7 @@ use crate::texts::Language;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-pub use crate::app::core::values::{MarkerId, Notice, NoticeId, NoticeKind, Overlay, Tab, Theme};
+pub use crate::app::core::values::{Greeting, MarkerId, Notice, NoticeId, NoticeKind, Overlay, Tab, Theme};
 
 mod editing;
 
@@ -45,6 +45,7 @@ pub struct Session {
     pub language: Language,
     pub theme: Theme,
     pub tab: Tab,
+    pub greeting: Greeting,
     pub overlay: Option<Overlay>,
     /// The fragment of what is open, as of the last change that was not part of a drag; empty if no link can hold it.
     pub link: Rc<str>,
@@ -68,7 +69,7 @@ pub enum AddressChange {
 }
 
 impl Session {
-    pub fn new(loaded: LoadedScenario, start: &StartOptions, tab: Tab) -> Session {
+    pub fn new(loaded: LoadedScenario, start: &StartOptions) -> Session {
         Session {
             text: loaded.text.clone(),
             document: 0,
@@ -87,7 +88,12 @@ impl Session {
             next_notice: 0,
             language: start.language,
             theme: start.theme,
-            tab,
+            tab: Tab::CLOSED,
+            greeting: match start.fragment.trim_start_matches('#') {
+                "" if start.first_drag_done => Greeting::Return,
+                "" => Greeting::FirstVisit,
+                _ => Greeting::None,
+            },
             overlay: None,
             link: "".into(),
             copied: false,

@@ -65,9 +65,23 @@ pub struct LineMark {
 /// Number of a notice, never given twice.
 pub type NoticeId = u32;
 
-/// A panel below the timeline. Each feature that has one names it; the name is also the element's `data-tab`.
+/// A panel beside the stage. Each feature that has one names it; the name is also the element's `data-tab`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Tab(pub &'static str);
+
+impl Tab {
+    /// No panel is open.
+    pub const CLOSED: Tab = Tab("closed");
+}
+
+/// The band above the first scenario of a page that was opened by its bare address.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Greeting {
+    None,
+    FirstVisit,
+    /// Only the reader's latest scenario is offered, if there is one.
+    Return,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Default)]
 pub enum Theme {

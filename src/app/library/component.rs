@@ -1,6 +1,6 @@
-//! The top line: the open scenario, undo and redo, the link, help and preferences.
+//! The top line: the patterns, the examples, undo and redo, the link, help and preferences.
 
-use crate::app::core::command::Command;
+use crate::app::core::command::{Command, Opening};
 use crate::app::core::session::Theme;
 use crate::app::library::view::{self, LinkClass};
 use crate::app::run_view::{Place, component};
@@ -18,10 +18,12 @@ mod help;
 mod notices;
 mod picker;
 mod preferences;
+mod title;
 
 pub use help::Help;
 pub use notices::Notices;
 pub use picker::Picker;
+pub use title::{Title, Welcome};
 
 #[derive(PartialEq, Properties)]
 pub struct HeaderProps {
@@ -49,21 +51,23 @@ pub fn Header(props: &HeaderProps) -> Html {
                 </svg>
                 <span>{ "Crashpoint" }</span>
             </h1>
-            { for header.buttons.iter().filter(|button| button.place == Place::Scenario).map(|find| html! {
-                <button type="button" class="header-scenario" data-scenario={header.id.to_string()} aria-haspopup="dialog"
-                    title={find.tooltip.clone()} onclick={sends(ask, Command::Act(find.id))}>
-                    <span class="header-title">{ &header.title }</span>
-                    <span class="header-edited" hidden={!header.edited}>{ texts::edited(*language) }</span>
-                    <Icon drawing={icon::DOWN} />
-                </button>
-            }) }
+            <nav class="header-patterns" aria-label={texts::patterns_and_examples(*language)}>
+                { for header.stories.patterns.iter().map(|pattern| preset_button("pattern", pattern, Html::from(&pattern.name), ask)) }
+                { for header.buttons.iter().filter(|button| button.place == Place::Scenario).map(|find| html! {
+                    <button type="button" class="header-scenario" data-scenario={header.id.to_string()} aria-haspopup="dialog"
+                        title={find.tooltip.clone()} onclick={sends(ask, Command::Act(find.id))}>
+                        { texts::all_examples(*language) }
+                        <Icon drawing={icon::DOWN} />
+                    </button>
+                }) }
+            </nav>
             { buttons(header, Place::HeaderStart, ask) }
             <p class="header-note" hidden={!matches!(share.class, LinkClass::Long | LinkClass::None)}>{ &share.text }</p>
             <div class="header-actions">
                 { buttons(header, Place::Header, ask) }
                 { buttons(header, Place::HeaderInWords, ask) }
                 <button type="button" class="tool header-dots" popovertarget="header-more" title={texts::more_settings(*language)}
-                    aria-label={texts::more_settings(*language)}>{ "⋯" }</button>
+                    aria-label={texts::more_settings(*language)}><Icon drawing={icon::MENU} /></button>
                 <div id="header-more" class="header-more" popover="auto">
                     <Preferences language={*language} theme={*theme} {ask} />
                     { buttons(header, Place::HeaderEnd, ask) }
@@ -79,16 +83,22 @@ pub struct AboutProps {
     pub header: Rc<view::Header>,
 }
 
-/// Description and sources of the open scenario.
+/// Sources of the open scenario.
 #[component]
 pub fn About(AboutProps { language, header }: &AboutProps) -> Html {
     html! {
-        <p class="header-about">
-            <span>{ &header.about }</span>
-            <span class="header-kind" hidden={header.kind.is_empty()}>{ &header.kind }</span>
-            <span class="header-checked" title={texts::checked_title(*language)} hidden={header.checked.is_empty()}>{ &header.checked }</span>
+        <p class="sources" hidden={header.kind.is_empty() && header.checked.is_empty() && header.reports.is_empty()}>
+            <span hidden={header.kind.is_empty()}>{ &header.kind }</span>
+            <span class="sources-checked" title={texts::checked_title(*language)} hidden={header.checked.is_empty()}>{ &header.checked }</span>
             { for header.reports.iter().map(|address| source(address, texts::original_report(*language))) }
         </p>
+    }
+}
+
+fn preset_button(class: &'static str, button: &view::PresetButton, content: Html, ask: &Callback<Command>) -> Html {
+    html! {
+        <button type="button" {class} data-opens={button.id} aria-current={button.is_current.then_some("true")}
+            onclick={sends(ask, Command::Open(Opening::Preset(button.id.into())))}>{ content }</button>
     }
 }
 

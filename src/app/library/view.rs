@@ -3,17 +3,20 @@
 use crate::app::core::presets::{self, PresetListing, in_language, is_edited};
 use crate::app::core::session::Session;
 use crate::app::run_view::{Button, Place, ViewContext};
-use crate::conformance;
 use crate::link::{self, LengthClass};
 use crate::texts;
 use crate::value::Name;
 use std::rc::Rc;
 
+mod heading;
 mod notices;
 mod picker;
+mod stories;
 
+pub use heading::PresetChange;
 pub use notices::{NoticeAction, NoticeSeverity, NoticeView, notices};
 pub use picker::picker;
+pub use stories::{PresetButton, Stories};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Header {
@@ -23,11 +26,13 @@ pub struct Header {
     pub about: String,
     /// "Debezium · outbox relay", as far as the scenario says so.
     pub kind: String,
-    /// "Same result on real PostgreSQL … (7 of 7 runs)."; empty if it was not, or if the text is not its preset's.
+    /// "Same result on real PostgreSQL … (7 of 7 runs)."; empty if it was not, or if the text is not as released.
     pub checked: String,
     pub reports: Vec<Rc<str>>,
     /// See [`is_edited`].
     pub edited: bool,
+    pub change: PresetChange,
+    pub stories: Stories,
     pub can_undo: bool,
     pub can_redo: bool,
     pub buttons: Vec<Button>,
@@ -58,19 +63,11 @@ pub enum LinkClass {
 pub fn header(context: &ViewContext<'_>) -> Header {
     let session = context.session;
     let scenario = &session.loaded.scenario;
-    let text = |texts| in_language(texts, session.language).map_or_else(String::new, |text| text.to_string());
-    let summary = session
-        .has_never_run()
-        .then(|| presets::PresetSummary::of_head(&session.text));
-    let title = text(summary.as_ref().map_or(&scenario.title, |summary| &summary.title));
+    let heading = heading::heading(session);
     Header {
         id: scenario.id.clone(),
-        title: if title.is_empty() {
-            scenario.id.to_string()
-        } else {
-            title
-        },
-        about: text(&scenario.about),
+        title: heading.title,
+        about: heading.about,
         kind: presets::kind(scenario),
         reports: scenario
             .reports
@@ -78,7 +75,9 @@ pub fn header(context: &ViewContext<'_>) -> Header {
             .filter(|address| is_web(address))
             .cloned()
             .collect(),
-        checked: checked(session),
+        checked: heading.checked,
+        change: heading.change,
+        stories: stories::stories(session),
         edited: is_edited(&session.text, &session.loaded.scenario.id),
         can_undo: session.history.can_undo(),
         can_redo: session.history.can_redo(),
@@ -93,23 +92,6 @@ pub fn header(context: &ViewContext<'_>) -> Header {
         .flat_map(|place| context.buttons(place))
         .collect(),
     }
-}
-
-/// The result of the check against real systems. It holds for moved markers, too: every crash point was tried.
-fn checked(session: &Session) -> String {
-    let id = &session.loaded.scenario.id;
-    if is_edited(&session.text, id) {
-        return String::new();
-    }
-    let language = session.language;
-    let results = conformance::checked(id).map(|result| {
-        let systems = match result.systems.rsplit_once(", ") {
-            Some((systems, last)) => texts::list_and(language, &systems, &last),
-            None => result.systems.to_owned(),
-        };
-        texts::checked(language, &result.agreeing, &result.cells, &systems)
-    });
-    results.collect::<Vec<_>>().join(" ")
 }
 
 /// A shared text may be hostile: an address is a link only if it leads to the web (no `javascript:`).

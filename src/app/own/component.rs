@@ -7,7 +7,7 @@ use crate::app::own::view::{OwnEntry, OwnView};
 use crate::texts;
 use crate::texts::Language;
 use crate::ui::browser;
-use crate::ui::icon::tool;
+use crate::ui::icon::{self, Icon, tool};
 use crate::ui::send::sends;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -186,6 +186,32 @@ pub fn Templates(TemplatesProps { language, own, send }: &TemplatesProps) -> Htm
                 }) }
             </ul>
             <Files language={*language} {send} />
+        </div>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+pub struct ResumeProps {
+    pub language: Language,
+    pub own: OwnEntry,
+    pub ask: Callback<Command>,
+}
+
+/// A line that offers the reader's latest scenario.
+#[component]
+pub fn Resume(ResumeProps { language, own, ask }: &ResumeProps) -> Html {
+    let open = Command::Open(Opening::Design(own.text.clone()));
+    let close = texts::close(*language);
+    html! {
+        <div class="resume">
+            <p>
+                { texts::latest_own(*language) }
+                { " " }
+                <button type="button" class="link resume-open" onclick={sends(ask, open)}>{ &own.title }</button>
+            </p>
+            <button type="button" class="tool" title={close} aria-label={close} onclick={sends(ask, Command::CloseGreeting)}>
+                <Icon drawing={icon::CLOSE} />
+            </button>
         </div>
     }
 }

@@ -4,18 +4,20 @@ use super::state::{OwnScenario, State};
 use super::template::TEMPLATES;
 use crate::app::core::kept::KeptKey;
 use crate::app::core::presets::{PickerGroup, PresetEntry, SearchTexts, in_language};
-use crate::app::core::session::{Overlay, Session};
+use crate::app::core::session::{Greeting, Overlay, Session};
 use crate::app::core::values::Opening;
 use crate::texts::{self, Language};
 use std::rc::Rc;
 
-/// Empty while neither the picker nor the dialog for a new scenario is open.
+/// Its lists are empty while neither the picker nor the dialog for a new scenario is open.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct OwnView {
     pub scenarios: Vec<OwnEntry>,
     /// "“My flow” was deleted."; empty if nothing can be restored.
     pub deleted: String,
     pub templates: Vec<TemplateView>,
+    /// The latest scenario, which the bare address offers.
+    pub resume: Option<OwnEntry>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -33,6 +35,20 @@ pub struct TemplateView {
 }
 
 pub fn view(state: &State, session: &Session) -> OwnView {
+    let latest = state.scenarios.first().filter(|_| session.greeting != Greeting::None);
+    let latest = latest.filter(|own| !state.is_open(own.kept.key, session));
+    OwnView {
+        resume: latest.map(|own| OwnEntry {
+            key: own.kept.key,
+            title: title(own, session.language),
+            text: own.kept.text.clone(),
+            is_open: false,
+        }),
+        ..lists(state, session)
+    }
+}
+
+fn lists(state: &State, session: &Session) -> OwnView {
     let language = session.language;
     match session.overlay {
         Some(Overlay::Picker) => OwnView {
@@ -40,7 +56,7 @@ pub fn view(state: &State, session: &Session) -> OwnView {
             deleted: state.deleted.as_ref().map_or_else(String::new, |own| {
                 texts::scenario_deleted(language, &title(own, language))
             }),
-            templates: Vec::new(),
+            ..OwnView::default()
         },
         Some(Overlay::New) => OwnView {
             templates: (TEMPLATES.iter())

@@ -3,7 +3,7 @@
 
 use crate::app::core::command::Preference;
 use crate::app::core::kept::{InvalidEdit, KeptKey, Storage};
-use crate::app::core::session::{StartOptions, Theme};
+use crate::app::core::session::{Greeting, Session, StartOptions, Theme};
 use crate::texts::Language;
 use crate::ui::browser;
 
@@ -11,6 +11,7 @@ use crate::ui::browser;
 const THEME: &str = "crashpoint.theme";
 const LANGUAGE: &str = "crashpoint.language";
 const FIRST_DRAG_DONE: &str = "crashpoint.first-drag-done";
+const WELCOMED: &str = "crashpoint.welcomed";
 /// Followed by the id of a challenge.
 const BEST: &str = "crashpoint.best.";
 /// Followed by the number of a scenario.
@@ -37,12 +38,20 @@ pub fn start() -> StartOptions {
     }
 }
 
+/// The welcome is for a reader who has neither closed it nor gone on to another scenario.
+pub fn skip_repeated_welcome(session: &mut Session) {
+    if session.greeting == Greeting::FirstVisit && browser::stored(WELCOMED).is_some() {
+        session.greeting = Greeting::Return;
+    }
+}
+
 pub fn store(preference: Preference) {
     // A preference that is not stored is asked for again; nothing else is lost.
     let _ = match preference {
         Preference::Language(language) => browser::store(LANGUAGE, Some(language.code())),
         Preference::Theme(theme) => browser::store(THEME, slug(theme)),
         Preference::FirstDragDone => browser::store(FIRST_DRAG_DONE, Some("1")),
+        Preference::Welcomed => browser::store(WELCOMED, Some("1")),
         Preference::Best(id, changes) => browser::store(&format!("{BEST}{id}"), Some(&changes.to_string())),
         Preference::InvalidEdit(edit) => {
             let (before, text) = edit.as_ref().map(|edit| (&*edit.before, &*edit.text)).unzip();

@@ -21,14 +21,6 @@ mod errors;
 mod gutter;
 mod suggestions;
 
-/// A wide page always shows the program, and has no tab for it.
-pub fn show_changed_lines(ask: &Callback<Command>) {
-    if browser::is_shown(".tab-program") {
-        ask.emit(Command::SelectTab(view::TAB));
-        browser::after(0, || browser::scroll_to(".code-new")).forget();
-    }
-}
-
 #[derive(PartialEq, Properties)]
 pub struct ProgramProps {
     pub language: Language,

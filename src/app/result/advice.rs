@@ -41,6 +41,8 @@ pub enum Offer {
     HitWeakPlace,
     /// Replaces the text by its repair.
     Repair,
+    /// Puts the crash on the worst crash point of the design.
+    ShowFailure,
 }
 
 /// Advice, and the scenario and verdict that it is about.
@@ -85,7 +87,7 @@ impl AdviceState {
                 };
                 Some(edit::replace(text, line.line, &fault))
             }
-            Offer::Repair => None,
+            Offer::Repair | Offer::ShowFailure => None,
         }
     }
 }

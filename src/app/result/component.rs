@@ -1,12 +1,13 @@
-//! The result line: the verdict in one sentence with its reason and numbers. It has the same height for every verdict.
+//! The result card: verdict, reason, the count over all crash points, and one button. It grows to its text.
 
 use crate::app::core::command::Command;
-use crate::app::result::view::{self, NoteView, OfferView};
+use crate::app::result::view::{self, CardAction, NoteView, OfferView};
 use crate::app::result::{Message, TAB};
 use crate::texts::{self, Language};
 use crate::ui::browser;
 use crate::ui::manual::with_code;
 use crate::ui::send::sends;
+use crate::verdict;
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -20,132 +21,100 @@ pub use why::Why;
 pub struct VerdictProps {
     pub language: Language,
     pub verdict: Rc<view::VerdictView>,
-    pub findings: Rc<view::Findings>,
     pub send: Callback<Message>,
     pub ask: Callback<Command>,
 }
 
+/// While it is held, the card's place keeps its height, and a longer text extends over what is below. A card that is scrolled out
+/// of sight then floats at the top of the window.
 #[component]
-pub fn Verdict(
-    VerdictProps {
-        language,
-        verdict,
-        findings,
-        send,
-        ask,
-    }: &VerdictProps,
-) -> Html {
+pub fn Verdict(props: &VerdictProps) -> Html {
+    let (language, verdict) = (props.language, &props.verdict);
+    let place = use_node_ref();
+    // A memo runs before the new text is drawn; an effect would measure after it.
+    let is_floating = *use_memo(verdict.is_held, |is_held| browser::hold_height(&place, *is_held));
+    let measured = place.clone();
+    use_effect_with((!verdict.is_held).then(|| verdict.clone()), move |settled| {
+        let listener = settled.as_ref().map(|_| browser::follow_stuck_height(measured));
+        move || drop(listener)
+    });
     let class = classes!(
         "verdict",
         format!("tone-{}", verdict.verdict.slug()),
         verdict.outdated.then_some("verdict-outdated"),
+        verdict.is_grey.then_some("verdict-grey"),
+        is_floating.then_some("verdict-floating"),
     );
-    // There is room for the numbers of one promise.
-    let numbers = verdict
-        .numbers
-        .trim_end_matches('.')
-        .split(';')
-        .next()
-        .unwrap_or_default();
-    let words: Vec<&str> = numbers.split(' ').collect();
+    let reason = [Some(&verdict.reason), verdict.ended.as_ref()].into_iter().flatten();
+    let reason = reason.map(String::as_str).collect::<Vec<_>>().join(" ");
     html! {
-        <section {class} aria-labelledby="verdict-heading">
-            <h2 id="verdict-heading" class="off-screen">{ texts::verdict(*language) }</h2>
-            <p class="verdict-sentence">
-                <span class="verdict-symbol" aria-hidden="true">{ verdict.symbol }</span>
-                <strong class="verdict-word">{ &verdict.word }<span class="verdict-stop">{ "." }</span></strong>
-                <span class="verdict-text" title={verdict.sentence.clone()}>{ with_code(&verdict.sentence) }</span>
-                <span class="verdict-numbers" title={verdict.numbers.clone()}>{ for words.chunk_by(|one, next| !is_number(one) && !is_number(next)).map(number) }</span>
-            </p>
-            <Reason language={*language} outdated={verdict.outdated} ended={verdict.ended.clone()} findings={findings.clone()} {ask} />
-            <Action language={*language} findings={findings.clone()} {send} {ask} />
-        </section>
+        <div class="verdict-place" ref={place}>
+            <section {class} aria-labelledby="verdict-heading">
+                <h2 id="verdict-heading" class="off-screen">{ texts::verdict(language) }</h2>
+                <div class="verdict-run">
+                    <p class="verdict-sentence">
+                        <span class="verdict-name">
+                            <span class="verdict-symbol" aria-hidden="true">{ verdict.symbol }</span>
+                            <strong class="verdict-word">{ &verdict.word }<span class="verdict-stop">{ "." }</span></strong>
+                        </span>
+                        <span class="verdict-headline">
+                            <span class="verdict-text">{ with_code(&verdict.sentence) }</span>
+                            { " " }
+                            <span class="verdict-warning">{ &verdict.design.warning }</span>
+                        </span>
+                    </p>
+                    <p class="verdict-reason"><span class="verdict-note">{ with_code(reason.trim()) }</span></p>
+                </div>
+                <div class="verdict-counts">
+                    { chain(&verdict.numbers) }
+                    <p class="verdict-design">
+                        <span class="dots" aria-hidden="true">{ for verdict.design.dots.iter().map(|point| dot(*point)) }</span>
+                        <span class="verdict-count">{ &verdict.design.count }</span>
+                    </p>
+                </div>
+                <div class="verdict-action">{ action(props) }</div>
+            </section>
+        </div>
     }
 }
 
-fn is_number(word: &str) -> bool {
-    word.starts_with(|first: char| first.is_ascii_digit())
-}
-
-/// A number of "1 order → 0 events" in bold, or the words between two numbers.
-fn number(words: &[&str]) -> Html {
-    let word = words.join(" ");
-    match is_number(&word) {
-        true => html! { <b>{ format!("{word} ") }</b> },
-        false => html! { <span>{ format!("{word} ") }</span> },
-    }
-}
-
-#[derive(PartialEq, Properties)]
-struct ReasonProps {
-    language: Language,
-    outdated: bool,
-    ended: Option<String>,
-    findings: Rc<view::Findings>,
-    ask: Callback<Command>,
-}
-
-/// The most important thing beside the sentence, and the way to the rest. A drag does not redraw it until the marker rests.
-#[component]
-fn Reason(
-    ReasonProps {
-        language,
-        outdated,
-        ended,
-        findings,
-        ask,
-    }: &ReasonProps,
-) -> Html {
-    let conclusion = Some(findings.conclusion().to_owned());
-    let note = || findings.notes.first().map(|note| note.text.clone());
-    let text = match (outdated, ended) {
-        (true, _) => texts::program_has_errors(*language).to_owned(),
-        (false, Some(ended)) => format!("{} {ended}", findings.conclusion()).trim_start().to_owned(),
-        (false, None) => conclusion
-            .filter(|text| !text.is_empty())
-            .or_else(note)
-            .unwrap_or_default(),
+/// The numbers of the first promise, in bold.
+fn chain(numbers: &str) -> Html {
+    let first = numbers.trim_end_matches('.').split(';').next().unwrap_or_default();
+    let words: Vec<&str> = first.split(' ').collect();
+    let is_number = |word: &str| word.starts_with(|first: char| first.is_ascii_digit());
+    let part = |words: &[&str]| {
+        let text = format!("{} ", words.join(" "));
+        match is_number(&text) {
+            true => html! { <b>{ text }</b> },
+            false => html! { <span>{ text }</span> },
+        }
     };
-    let onclick = ask.reform(|_: MouseEvent| {
-        // On a phone the panel is below the window.
-        browser::after(0, || browser::scroll_to(".why-conclusion")).forget();
-        Command::SelectTab(TAB)
-    });
-    html! {
-        <p class="verdict-reason">
-            <span class="verdict-note" title={text.clone()}>{ with_code(&text) }</span>
-            <button type="button" class="verdict-why" {onclick}>{ texts::why(*language) }</button>
-        </p>
-    }
+    let parts = words.chunk_by(|one, next| !is_number(one) && !is_number(next));
+    html! { <p class="verdict-numbers">{ for parts.map(part) }</p> }
 }
 
-#[derive(PartialEq, Properties)]
-struct ActionProps {
-    language: Language,
-    findings: Rc<view::Findings>,
-    send: Callback<Message>,
-    ask: Callback<Command>,
+fn dot(point: verdict::Verdict) -> Html {
+    let class = match point {
+        verdict::Verdict::Healthy => "dot-holds",
+        verdict::Verdict::Broken(_) => "dot-fails",
+        _ => "dot-open",
+    };
+    html! { <i {class} /> }
 }
 
-/// The first change of the text that would help; for a healthy run the search for what breaks it.
-#[component]
-fn Action(
-    ActionProps {
-        language,
-        findings,
-        send,
-        ask,
-    }: &ActionProps,
-) -> Html {
-    let first = findings.notes.iter().flat_map(|note| &note.offers).next();
-    let action = match (&findings.survived, first) {
-        (Some(_), _) => html! {
-            <button key="search" type="button" class="offer" onclick={sends(ask, Command::Act("search"))}>{ texts::find_what_breaks(*language) }</button>
+fn action(props: &VerdictProps) -> Html {
+    let (language, ask) = (props.language, &props.ask);
+    match &props.verdict.action {
+        CardAction::None => html! {},
+        CardAction::Accept(accepted) => offer(accepted, &props.send),
+        CardAction::FindWeakSpot => html! {
+            <button type="button" class="offer" onclick={sends(ask, Command::Act("search"))}>{ texts::find_what_breaks(language) }</button>
         },
-        (None, Some(first)) => offer(first, send),
-        (None, None) => html! {},
-    };
-    html! { <div class="verdict-action">{ action }</div> }
+        CardAction::Explain => html! {
+            <button type="button" class="offer verdict-why" onclick={sends(ask, Command::SelectTab(TAB))}>{ texts::show_why(language) }</button>
+        },
+    }
 }
 
 /// Notes on the verdict, each with buttons for the changes that would help.

@@ -2,8 +2,9 @@
 
 use super::advice::{AdviceState, Offer};
 use super::alternatives::AlternativesState;
+use super::design::DesignState;
 use super::repairs::RepairState;
-use crate::app::core::command::{Command, Effect};
+use crate::app::core::command::Command;
 use crate::app::core::line_difference::lines_missing_in;
 use crate::app::core::session::Session;
 use crate::app::core::values::LineMark;
@@ -18,6 +19,7 @@ pub struct State {
     pub advice: AdviceState,
     pub alternatives: AlternativesState,
     pub repair: RepairState,
+    pub design: DesignState,
     /// The text after the last accepted offer, and its new lines.
     changed: (Rc<str>, Vec<u32>),
 }
@@ -37,6 +39,7 @@ impl Default for State {
             advice: AdviceState::default(),
             alternatives: AlternativesState::default(),
             repair: RepairState::default(),
+            design: DesignState::default(),
             changed: Default::default(),
         }
     }
@@ -45,12 +48,13 @@ impl Default for State {
 impl State {
     /// True while work is left that comes before the previews.
     pub fn is_pending(&self, session: &Session) -> bool {
-        self.advice.is_pending(session) || self.alternatives.is_pending(session)
+        self.advice.is_pending(session) || self.design.is_pending(session) || self.alternatives.is_pending(session)
     }
 
     pub fn compute(&mut self, session: &Session) {
         match self.advice.is_pending(session) {
             true => self.advice.compute(session),
+            false if self.design.is_pending(session) => self.design.advance(),
             false => self.alternatives.compute(session),
         }
     }
@@ -68,6 +72,7 @@ impl State {
 
     /// A changed text begins with its worst finding.
     pub fn sync(&mut self, session: &Session) {
+        self.design.sync(session);
         if !Rc::ptr_eq(&self.text, &session.loaded.text) {
             self.text = session.loaded.text.clone();
             self.finding = 0;
@@ -84,13 +89,15 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
         Message::Accept(offer) => {
             let text = match offer {
                 Offer::Repair => state.repair.current(session).map(|repair| repair.text.clone()),
+                Offer::ShowFailure => state.design.failing_text(session),
                 _ => state.advice.apply(offer, session),
             };
             let Some(text) = text.map(Rc::<str>::from) else {
                 return Vec::new();
             };
             state.changed = (text.clone(), lines_missing_in(&session.text, &text));
-            let shown = (offer != Offer::HitWeakPlace).then_some(Command::Do(Effect::ShowChangedLines));
+            let moves_fault = matches!(offer, Offer::HitWeakPlace | Offer::ShowFailure);
+            let shown = (!moves_fault).then_some(Command::ShowProgram);
             [Command::Edit(text)].into_iter().chain(shown).collect()
         }
     }

@@ -14,26 +14,10 @@ use crate::value::Duration;
 use crate::verdict::{self, Note, Verdict};
 use std::rc::Rc;
 
+pub use super::card::{CardAction, DesignView, VerdictView, verdict};
+
 /// The explanation of the selected finding.
 pub const TAB: Tab = Tab("why");
-
-/// The main sentence of the page. Shape and word carry it; colour only repeats it.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct VerdictView {
-    pub verdict: Verdict,
-    /// One character: see [`Verdict::symbol`].
-    pub symbol: char,
-    /// "Lost", "Healthy".
-    pub word: String,
-    /// "Order 1001 is saved, but its event was never sent."
-    pub sentence: String,
-    /// "1 order → 1 event."
-    pub numbers: String,
-    /// "Stopped after 60 s (until 1min)."; none for a run that came to rest.
-    pub ended: Option<String>,
-    /// The text has errors: the verdict is that of the last valid text.
-    pub outdated: bool,
-}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Findings {
@@ -104,22 +88,6 @@ pub struct FindingView {
 /// Findings that are shown, the worst.
 const FINDINGS_SHOWN: usize = 24;
 
-pub fn verdict(context: &ViewContext<'_>) -> VerdictView {
-    let verdict = shown_verdict(context);
-    VerdictView {
-        verdict,
-        symbol: verdict.symbol(),
-        word: verdict.word(context.language).to_owned(),
-        sentence: sentence(context),
-        numbers: context
-            .run
-            .assessment
-            .numbers(&context.loaded.scenario, context.language),
-        ended: ended(context),
-        outdated: context.session.is_outdated() && !context.session.has_never_run(),
-    }
-}
-
 pub fn findings(state: &State, context: &ViewContext<'_>) -> Findings {
     let findings = context.run.findings();
     let selected = state.finding.min(findings.len().min(FINDINGS_SHOWN).saturating_sub(1));
@@ -146,14 +114,14 @@ fn survived(context: &ViewContext<'_>) -> SurvivedView {
     }
 }
 
-fn shown_verdict(context: &ViewContext<'_>) -> Verdict {
+pub(super) fn shown_verdict(context: &ViewContext<'_>) -> Verdict {
     match context.session.has_never_run() {
         true => Verdict::Unknown,
         false => context.run.verdict(),
     }
 }
 
-fn sentence(context: &ViewContext<'_>) -> String {
+pub(super) fn sentence(context: &ViewContext<'_>) -> String {
     if context.session.has_never_run() {
         return texts::program_has_not_run(context.language).to_owned();
     }
@@ -161,19 +129,29 @@ fn sentence(context: &ViewContext<'_>) -> String {
     assessment.sentence(&context.loaded.scenario, &context.faults, context.language)
 }
 
-/// "Lost. Order 1001 …", with the reason.
-pub fn announcement(context: &ViewContext<'_>) -> String {
-    let word = shown_verdict(context).word(context.language);
-    let reason = context.run.findings().first().map(|worst| {
-        let why = verdict::why(worst, &context.loaded.scenario, &context.run.trace);
-        why.conclusion(context.program, context.language)
-    });
-    let said = format!("{word}. {} {}", sentence(context), reason.unwrap_or_default());
+/// The cause of the worst finding, or what saved a healthy run; may be empty.
+pub(super) fn reason(context: &ViewContext<'_>) -> String {
+    let (program, language, trace) = (context.program, context.language, &context.run.trace);
+    match context.run.findings().first() {
+        Some(worst) => verdict::why(worst, &context.loaded.scenario, trace).conclusion(program, language),
+        None if shown_verdict(context).is_healthy() => verdict::why_healthy(trace).conclusion(program, language),
+        None => String::new(),
+    }
+}
+
+/// "Lost. Order 1001 …", with the reason of a broken run or the warning beside a healthy one.
+pub fn announcement(state: &State, context: &ViewContext<'_>) -> String {
+    let card = verdict(state, context);
+    let more = match card.verdict {
+        Verdict::Broken(_) => &card.reason,
+        _ => &card.design.warning,
+    };
+    let said = format!("{}. {} {more}", card.word, card.sentence);
     said.trim_end().to_owned()
 }
 
 /// The notes of the verdict but the one that is its sentence, and the advice.
-fn notes(state: &State, context: &ViewContext<'_>) -> Vec<NoteView> {
+pub(super) fn notes(state: &State, context: &ViewContext<'_>) -> Vec<NoteView> {
     let (assessment, scenario, language) = (&context.run.assessment, &context.loaded.scenario, context.language);
     let advice = state.advice.current(context.session).cloned().unwrap_or_default();
     let deciding = assessment
@@ -329,7 +307,7 @@ fn finding(context: &ViewContext<'_>, finding: &verdict::Finding, is_worst: bool
     }
 }
 
-fn ended(context: &ViewContext<'_>) -> Option<String> {
+pub(super) fn ended(context: &ViewContext<'_>) -> Option<String> {
     let (language, trace) = (context.language, &context.run.trace);
     let events = trace.events.len() as u64;
     Some(match (trace.ended, &context.session.long_run) {

@@ -231,8 +231,8 @@ const PARTS: [(&str, &str); 5] = [
         ".stage",
         ".markers [role=slider], .stage:not(:has(.marker)) .cell[tabindex='0']",
     ),
-    (".panel-program", "textarea"),
     (".tabs", "[aria-pressed=true]"),
+    (".panel-program", "textarea"),
 ];
 
 /// Moves the focus to the next part of the page, or to the one before.

@@ -33,7 +33,7 @@ pub fn Diagram(
     // The button that closes the diagram goes with it.
     use_effect_with((), |()| {
         || {
-            browser::after(0, || browser::find_lost_focus(".tab-state")).forget();
+            browser::after(0, || browser::find_lost_focus(".tab-program")).forget();
         }
     });
     let point = {

@@ -1,0 +1,163 @@
+//! The result card: one statement about the run on show, and one about its design.
+
+use super::State;
+use super::advice::Offer;
+use super::design::{DesignOutcome, is_broken};
+use super::view::{self, OfferView};
+use crate::app::run_view::ViewContext;
+use crate::texts::{self, Language};
+use crate::verdict::Verdict;
+
+/// More crash points are only counted.
+const DOTS_MAX: usize = 24;
+
+/// The main sentence of the page. Shape and word carry it; colour only repeats it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct VerdictView {
+    pub verdict: Verdict,
+    /// One character: see [`Verdict::symbol`].
+    pub symbol: char,
+    /// "Lost", "Healthy".
+    pub word: String,
+    /// "Order 1001 is saved, but its event was never sent."
+    pub sentence: String,
+    /// "Shop crashed after the commit …", or the note that says most.
+    pub reason: String,
+    /// "1 order → 1 event."
+    pub numbers: String,
+    /// "Stopped after 60 s (until 1min)."; none for a run that came to rest.
+    pub ended: Option<String>,
+    pub design: DesignView,
+    pub action: CardAction,
+    /// The text has errors: the verdict is that of the last valid text.
+    pub outdated: bool,
+    /// The colour of the verdict would mislead: the design may fail elsewhere, or the verdict is not that of the text.
+    pub is_grey: bool,
+    /// A marker is dragged or the run is played: what is below the card must not move.
+    pub is_held: bool,
+}
+
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct DesignView {
+    /// The verdict of each crash point, in the order of the run; may be empty.
+    pub dots: Vec<Verdict>,
+    /// "1 of 5 crash points fails"; may be empty.
+    pub count: String,
+    /// "But 3 of 7 crash points fail.", beside a healthy run only.
+    pub warning: String,
+}
+
+/// The card's button.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum CardAction {
+    None,
+    Accept(OfferView),
+    FindWeakSpot,
+    Explain,
+}
+
+pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
+    let (session, language) = (context.session, context.language);
+    if session.playing {
+        return undisclosed(language);
+    }
+    let verdict = view::shown_verdict(context);
+    let outdated = session.is_outdated() && !session.has_never_run();
+    let outcome = state.design.current(session);
+    let design = match session.is_outdated() || verdict == Verdict::NothingPromised {
+        true => DesignView::default(),
+        false => design(&outcome, verdict, language),
+    };
+    let notes = view::notes(state, context);
+    let reason = match outdated {
+        true => Some(texts::program_has_errors(language).to_owned()),
+        false => Some(view::reason(context)).filter(|reason| !reason.is_empty()),
+    };
+    let offer = notes.iter().flat_map(|note| &note.offers).next();
+    let action = match offer {
+        _ if session.is_outdated() => CardAction::None,
+        _ if !design.warning.is_empty() => CardAction::Accept(OfferView {
+            offer: Offer::ShowFailure,
+            label: texts::show_failure(language).to_owned(),
+            text: String::new(),
+        }),
+        _ if verdict.is_healthy() => CardAction::FindWeakSpot,
+        Some(offer) => CardAction::Accept(offer.clone()),
+        None => CardAction::Explain,
+    };
+    let is_unproven = !design.warning.is_empty() || matches!(outcome, DesignOutcome::Pending);
+    let note = || notes.first().filter(|_| !session.has_never_run());
+    VerdictView {
+        verdict,
+        symbol: verdict.symbol(),
+        word: verdict.word(language).to_owned(),
+        sentence: view::sentence(context),
+        reason: reason.or_else(|| Some(note()?.text.clone())).unwrap_or_default(),
+        numbers: context.run.assessment.numbers(&context.loaded.scenario, language),
+        ended: view::ended(context),
+        design,
+        action,
+        outdated,
+        is_grey: outdated || verdict.is_healthy() && is_unproven,
+        is_held: session.is_dragging(),
+    }
+}
+
+/// The card of a run that is being played: it does not tell the ending.
+fn undisclosed(language: Language) -> VerdictView {
+    VerdictView {
+        verdict: Verdict::Unknown,
+        symbol: '…',
+        word: texts::result_open(language).to_owned(),
+        sentence: texts::result_at_end(language).to_owned(),
+        reason: String::new(),
+        numbers: String::new(),
+        ended: None,
+        design: DesignView::default(),
+        action: CardAction::None,
+        outdated: false,
+        is_grey: true,
+        is_held: true,
+    }
+}
+
+fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignView {
+    let only = |count: &str| DesignView {
+        count: count.to_owned(),
+        ..DesignView::default()
+    };
+    let (points, without) = match outcome {
+        DesignOutcome::Pending => return only(texts::design_pending(language)),
+        DesignOutcome::TooLarge => return only(texts::design_too_large(language)),
+        DesignOutcome::Swept { points, without } => (points, *without),
+    };
+    let verdicts = || points.iter().map(|(_, verdict)| *verdict);
+    let all = points.len();
+    let failing = verdicts().filter(|verdict| is_broken(*verdict)).count();
+    let holding = verdicts().filter(|verdict| verdict.is_healthy()).count();
+    let warning = match failing {
+        _ if !run.is_healthy() => String::new(),
+        0 if is_broken(without) => texts::but_fails_without_crash(language).to_owned(),
+        0 => String::new(),
+        _ => texts::but_design_fails(language, &failing, &all),
+    };
+    if is_broken(without) {
+        return DesignView {
+            warning,
+            ..only(texts::design_fails_without_crash(language))
+        };
+    }
+    let count = match failing {
+        _ if all == 0 => String::new(),
+        1.. => texts::design_fails(language, &failing, &all),
+        0 if holding < all => texts::design_undecided(language, &holding, &all),
+        // The faults of this run are not those of the sweep.
+        0 if is_broken(run) => texts::design_holds_one_crash(language, &all),
+        0 => texts::design_holds(language, &all),
+    };
+    DesignView {
+        dots: verdicts().filter(|_| all <= DOTS_MAX).collect(),
+        count,
+        warning,
+    }
+}

@@ -1,0 +1,114 @@
+//! The frame of the page: the size of the panel, and the height of what sticks to the top of the window.
+//!
+//! Sizes are custom properties of `<html>`, which `styles/layout.css` reads.
+
+use super::{on_resize, set_property};
+use gloo::events::EventListener;
+use gloo::utils::{document, document_element, window};
+use wasm_bindgen::JsCast;
+use web_sys::{Element, HtmlElement};
+use yew::prelude::*;
+
+const PANEL_WIDTH: &str = "--chosen-width";
+const PANEL_HEIGHT: &str = "--chosen-height";
+
+/// An empty value removes the property.
+fn set_page_property(name: &str, value: &str) {
+    let _ = document_element()
+        .unchecked_into::<HtmlElement>()
+        .style()
+        .set_property(name, value);
+}
+
+/// Tells the drawings that their room has changed although the window has not.
+pub fn announce_resize() {
+    super::tell_boot("resize", &[]);
+}
+
+/// The panel's share of the window's width or, if it is below the stage, of its height.
+#[derive(Clone, Copy, Default, PartialEq, Eq)]
+pub struct PanelSize {
+    pub percent: i32,
+    pub is_below: bool,
+}
+
+impl PanelSize {
+    pub const MIN: i32 = 20;
+    pub const MAX: i32 = 85;
+
+    /// Measures the panel that a splitter is the edge of.
+    pub fn of(splitter: &NodeRef) -> PanelSize {
+        let splitter = splitter.cast::<Element>();
+        let Some((splitter, panel)) = splitter.and_then(|edge| Some((edge.clone(), edge.parent_element()?))) else {
+            return PanelSize::default();
+        };
+        let is_below = splitter.client_width() > splitter.client_height();
+        let panel = panel.get_bounding_client_rect();
+        PanelSize::of_pixels(if is_below { panel.height() } else { panel.width() }, is_below)
+    }
+
+    fn of_pixels(pixels: f64, is_below: bool) -> PanelSize {
+        let page = document_element();
+        let whole = if is_below {
+            page.client_height()
+        } else {
+            page.client_width()
+        };
+        let percent = (100.0 * pixels / f64::from(whole.max(1))).round() as i32;
+        PanelSize {
+            percent: percent.clamp(PanelSize::MIN, PanelSize::MAX),
+            is_below,
+        }
+    }
+
+    /// The size with the edge under a pointer.
+    #[must_use]
+    pub fn under(self, pointer: &PointerEvent) -> PanelSize {
+        let pixels = match self.is_below {
+            true => document_element().client_height() - pointer.client_y(),
+            false => pointer.client_x(),
+        };
+        PanelSize::of_pixels(pixels.into(), self.is_below)
+    }
+
+    pub fn apply(self) {
+        let percent = self.percent.clamp(PanelSize::MIN, PanelSize::MAX);
+        match self.is_below {
+            true => set_page_property(PANEL_HEIGHT, &format!("{percent}dvh")),
+            false => set_page_property(PANEL_WIDTH, &format!("{percent}%")),
+        }
+        announce_resize();
+    }
+
+    /// Gives each panel its default size again.
+    pub fn reset() {
+        set_page_property(PANEL_WIDTH, "");
+        set_page_property(PANEL_HEIGHT, "");
+        announce_resize();
+    }
+}
+
+/// Keeps the present height of an element whatever its content does, or ends this. Returns true if it is held and its top is
+/// scrolled out of sight.
+pub fn hold_height(element: &NodeRef, is_held: bool) -> bool {
+    let Some(place) = element.cast::<Element>().filter(|_| is_held) else {
+        set_property(element, "height", "");
+        return false;
+    };
+    let place = place.get_bounding_client_rect();
+    let header = document().query_selector(".header").ok().flatten();
+    let covered = header.map_or(0.0, |header| header.get_bounding_client_rect().bottom());
+    set_property(element, "height", &format!("{}px", place.height()));
+    place.top() + 1.0 < covered && window().scroll_y().is_ok_and(|scrolled| scrolled > 0.0)
+}
+
+/// Keeps `--result` at the height of the result's place, so that what else sticks to the top comes below it.
+pub fn follow_stuck_height(place: NodeRef) -> EventListener {
+    let measure = move || {
+        if let Some(place) = place.cast::<Element>() {
+            set_page_property("--result", &format!("{}px", place.client_height()));
+        }
+    };
+    measure();
+    on_resize(measure)
+}
