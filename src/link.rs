@@ -10,8 +10,8 @@
 //! ```
 //!
 //! The first number is the format; each format is a file that is frozen once released. `k3f9` is a hash of the preset's text: a
-//! link to a preset that has changed since opens the current text and says so ([`Decoded::changed`]). The last part is a checksum
-//! of everything before it: a truncated or altered link is refused.
+//! link to a preset that has changed since opens the current text and says so ([`Decoded::changed`]), unless only its wording has
+//! changed. The last part is a checksum of everything before it: a truncated or altered link is refused.
 //!
 //! A link has only letters, digits and `- _ . ~ , = /`, and ends with a letter or digit. So it needs no percent-encoding and no
 //! quotes in a shell, programs that detect addresses in a sentence find its end, and chat programs see no markup (`*`), emoticon
@@ -24,6 +24,7 @@ mod error;
 pub mod fault_lines;
 mod page_address;
 mod received;
+mod reworded;
 mod v1;
 mod v2;
 

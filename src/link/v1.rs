@@ -24,6 +24,7 @@
 //! Format 2 uses the same functions.
 
 use super::fault_lines::{Split, is_fault_line, join, split};
+use super::reworded::is_reworded;
 use super::{Decoded, LinkError, SharedScenario, SharedView, TEXT_LIMIT};
 use crate::scenarios::Preset;
 use base64::Engine;
@@ -246,7 +247,7 @@ impl<'a> LinkedPreset<'a> {
         let preset = find(id, presets).ok_or_else(|| LinkError::UnknownPreset(id.to_owned()))?;
         Ok(LinkedPreset {
             preset,
-            changed: self::hash(preset.text) != hash,
+            changed: self::hash(preset.text) != hash && !is_reworded(preset, hash),
         })
     }
 

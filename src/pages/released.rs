@@ -20,10 +20,13 @@ pub fn redirects(site: &PlainSite, documents: &[PlainPage]) -> Vec<SiteFile> {
         let new = format!("{}{}", root(address), preset.address(language));
         let (code, title, said) = (language.code(), preset.title(language), texts::pages_moved(language));
         let title = escaped(&title);
+        // A shared link has its state in the fragment, which the refresh drops and the script keeps.
+        let script = format!("{}{}open.js", root(address), pages_folder(Language::En));
         Some(SiteFile {
             path: format!("{address}index.html"),
             content: format!(
                 "<!DOCTYPE html>\n<html lang=\"{code}\">\n<head>\n<meta charset=\"utf-8\">\n<title>{title}</title>\n\
+                 <script src=\"{script}\"></script>\n\
                  <meta http-equiv=\"refresh\" content=\"0; url={new}\">\n<link rel=\"canonical\" href=\"{new}\">\n</head>\n\
                  <body>\n<p>{said} <a href=\"{new}\">{title}</a></p>\n</body>\n</html>\n"
             ),
