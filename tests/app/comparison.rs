@@ -261,6 +261,24 @@ fn an_example_comparison_includes_the_open_design() {
 }
 
 #[test]
+fn an_example_comparison_keeps_the_edited_design_open() {
+    for is_kept_by_the_browser in [false, true] {
+        let mut model = compare("O1");
+        let edited = model.session.text.replace("place(1001, 120)", "place(1001, 99)");
+        update(&mut model, Command::EditText(edited.as_str().into()));
+        if is_kept_by_the_browser {
+            update(&mut model, Command::Kept);
+        }
+        for (example, designs) in [(1, 5), (2, 6), (0, 5)] {
+            update(&mut model, Comparison::CompareExample(example));
+            assert_eq!(*model.session.text, *edited);
+            assert_eq!((open_id(&model).as_str(), ids(&model).len()), ("O1", designs));
+            assert!(shown(&model).examples[example].chosen && view(&model).notices.is_empty());
+        }
+    }
+}
+
+#[test]
 fn every_example_comparison_is_valid() {
     for set in 0..shown(&compare("O1")).examples.len() {
         let mut model = compare("O1");

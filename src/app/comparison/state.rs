@@ -57,10 +57,10 @@ impl State {
         }
     }
 
-    /// Replaces all designs by these presets; the play head stays.
-    pub fn choose(&mut self, presets: &[&'static str], open: usize) {
+    /// Replaces all designs by these; the play head stays.
+    pub fn choose(&mut self, texts: &[&str], open: usize) {
         *self = State {
-            texts: presets.iter().map(|text| (*text).into()).collect(),
+            texts: texts.iter().map(|text| (*text).into()).collect(),
             open,
             chosen: true,
             head: self.head,

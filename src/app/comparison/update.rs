@@ -5,6 +5,7 @@ use super::view::matrix_table;
 use crate::app::core::command::{Command, Effect, Opening};
 use crate::app::core::design_text::{with_crash, with_faults_of};
 use crate::app::core::examples::{ComparisonExample, EXAMPLES};
+use crate::app::core::presets::is_edited;
 use crate::app::core::session::{NoticeKind, Session};
 use crate::program::{Fault, Point, RESTART_DEFAULT};
 use crate::scenarios;
@@ -85,19 +86,21 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
     }
 }
 
-/// The open text stays open if it is one of the designs; otherwise the first is opened.
+/// The open text stays open if it is one of the designs, or if it is edited: then it comes before them. Otherwise the first design
+/// is opened.
 fn compare_example(state: &mut State, index: usize, session: &Session) -> Vec<Command> {
     let Some(ComparisonExample { ids, .. }) = EXAMPLES.get(index) else {
         return Vec::new();
     };
     let presets = ids.iter().filter_map(|id| scenarios::find(id));
-    let texts: Vec<&'static str> = presets.map(|preset| preset.text).collect();
+    let texts: Vec<&str> = presets.map(|preset| preset.text).collect();
     if let Some(open) = ids.iter().position(|id| *id == &*session.loaded.scenario.id) {
         state.choose(&texts, open);
         return vec![Command::UpdateAddress];
     }
-    if session.unsaved {
-        return vec![Command::Notify(NoticeKind::Replace(Opening::Example(index)))];
+    if session.unsaved || is_edited(&session.loaded.text, &session.loaded.scenario.id) {
+        state.choose(&[&[&*session.loaded.text], texts.as_slice()].concat(), 0);
+        return vec![Command::UpdateAddress];
     }
     state.choose(&texts, 0);
     let first = texts.first().map(|first| Opening::Design((*first).into()));

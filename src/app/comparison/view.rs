@@ -126,7 +126,8 @@ fn examples(state: &State, session: &Session) -> Rc<[ExampleOption]> {
     let ids = state.ids();
     let examples = EXAMPLES.iter().map(|example| ExampleOption {
         title: example.title(session.language),
-        chosen: ids == example.ids,
+        // An edited design stands before those of the example.
+        chosen: ids == example.ids || ids.get(1..) == Some(example.ids),
     });
     examples.collect()
 }

@@ -26,9 +26,11 @@ pub struct FaultSearchProps {
 
 #[component]
 pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProps) -> Html {
-    // The answer stands below the settings, often out of sight.
-    use_effect_with(search.answer.clone(), |answer| {
-        if !answer.is_empty() {
+    // The answer and the map stand below the settings, often out of sight.
+    use_effect_with((search.answer.clone(), search.map.is_some()), |(answer, has_map)| {
+        if *has_map {
+            browser::scroll_to(".search-map");
+        } else if !answer.is_empty() {
             browser::scroll_to(".search-result");
         }
     });
