@@ -4,9 +4,11 @@
 
 mod event;
 mod fault;
+mod steps;
 
-pub use event::{error, event};
+pub use event::{error, event, event_in, message_key, message_name};
 pub use fault::{fault, fault_filter, fault_kind, marker, missing_fault, missing_site, short_place};
+pub use steps::{StepWords, beside_noun};
 
 use crate::program::{FindingKind, Note, Point, Side};
 use crate::texts::{self, Language};
@@ -32,13 +34,13 @@ pub fn note(note: &Note, language: Language) -> String {
     texts::clause_without_effect(language, &note.broker, &note.clause.text(), &note.product, &reason)
 }
 
-/// `after publish-events`.
+/// "after publish-events", "nach dem Senden an events".
 pub fn place(point: &Point, language: Language) -> String {
-    beside(
-        point.side,
-        &step(&point.step.step, point.step.visit, language),
-        language,
-    )
+    let (name, visit) = (&point.step.step, point.step.visit);
+    let noun = StepWords::of(name).noun(language);
+    let named = beside(point.side, &step(name, visit, language), language);
+    let worded = beside_noun(point.side, &step(&noun, visit, language), language);
+    texts::fault_place(language, &named, &worded)
 }
 
 pub fn beside(side: Side, step: &str, language: Language) -> String {

@@ -8,7 +8,7 @@ use std::path::Path;
 const LAYERS: &[(&str, &[&str])] = &[
     ("value", &[]),
     ("texts", &[]),
-    ("describe", &["simulation", "expression", "program", "texts"]),
+    ("describe", &["simulation", "expression", "program", "texts", "value"]),
     ("fact", &["value"]),
     ("fingerprint", &["value"]),
     ("copy_on_write", &[]),

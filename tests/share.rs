@@ -131,3 +131,47 @@ fn a_comment_on_an_own_scenario_names_its_repair() {
         "{comment}"
     );
 }
+
+#[test]
+fn the_first_line_of_a_comment_counts_one_promise() {
+    for (id, head) in [
+        ("O11-skip", "Out of order: 4 events, not in order** · "),
+        ("debezium", "Duplicate: 2 orders → 4 messages in orders** · "),
+        ("P12", "**✗ Lost: 1 payment → 0 notices** · "),
+        ("P12-topic", "**✓ Healthy: 1 message in for_accounting → 1 booking** · "),
+    ] {
+        let comment = out(&[id, "--as", "markdown"]);
+        assert!(
+            comment.lines().next().is_some_and(|line| line.contains(head)),
+            "{comment}"
+        );
+    }
+}
+
+#[test]
+fn the_diagram_of_a_run_has_the_deciding_select_and_names_messages_by_their_id() {
+    let diagram = out(&["P5", "--as", "mermaid", "--run"]);
+    for line in [
+        "payments->>Payment_1: message pay-4711-01",
+        "Payment_1->>register: select paid (no row)",
+        "Payment_2->>register: select paid (no row)",
+        "select paid (1 row)",
+        "The lease of message pay-4711-01 of payments expires",
+    ] {
+        assert!(diagram.contains(line), "{line}: {diagram}");
+    }
+    assert!(out(&["P1", "--as", "mermaid", "--run"]).contains("select paid (no row)"));
+}
+
+#[test]
+fn a_german_comment_uses_the_nouns_of_its_preset_and_says_steps_in_words() {
+    let comment = out(&["P2", "--as", "markdown", "--language", "de"]);
+    for words in [
+        "Doppelt: 1 Auftrag → 2 Überweisungen",
+        "Auftrag pay-4711-01 wurde mehrfach überwiesen",
+        "stürzte nach dem Schreiben in paid ab, vor dem Bestätigen",
+        "2 verdoppeln die Überweisung zu Auftrag pay-4711-01",
+    ] {
+        assert!(comment.contains(words), "{words}: {comment}");
+    }
+}

@@ -43,5 +43,5 @@ more-crash-points = { $count ->
     [one] 1 weitere Absturzstelle wird nicht gezeigt.
    *[other] { $count } weitere Absturzstellen werden nicht gezeigt.
 }
-matrix-row = { $holding } von { $points } harmlos
-matrix-row-partial = { $holding } von { $points } harmlos, { $open } nicht berechnet
+matrix-row = { $holding } von { $points } korrekt
+matrix-row-partial = { $holding } von { $points } korrekt, { $open } nicht berechnet

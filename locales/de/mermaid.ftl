@@ -8,3 +8,8 @@ mermaid-repeated = { $times ->
 mermaid-left-out = … { $arrows } weitere Schritte …
 mermaid-message = Nachricht { $message }
 mermaid-message-again = Nachricht { $message } noch einmal
+mermaid-rows = { $step } ({ $rows ->
+    [0] keine Zeile
+    [one] 1 Zeile
+   *[other] { $rows } Zeilen
+})

@@ -12,21 +12,38 @@ step-again = { $step } ({ $n }. Versuch)
 ## Namen
 
 subject = { $noun ->
+    [account] Konto
+    [claim] Schaden
     [customer] Kunde
-    [event] Ereignis
+    [event] Event
+    [id] ID
     [invoice] Rechnung
+    [key] Schlüssel
     [message] Nachricht
     [order] Bestellung
+    [order_id] Bestellung
     [parcel] Paket
     [payment] Zahlung
    *[other] { $noun }
 } { $key }
+entry-noun = { $kind ->
+    [queue] Nachricht
+    [outside] Aufruf
+   *[table] Eintrag
+}
+the-entry = { $kind ->
+    [queue] die Nachricht in { $name }
+    [outside] den Aufruf von { $name }
+    [changes] die Änderung von { $name }
+   *[table] die Zeile in { $name }
+}
+effect-for = { $effect } zu { $cause }
 list-or = { $items } oder { $last }
 list-and = { $items } und { $last }
 
 ## Urteile
 
-verdict-healthy = Gesund
+verdict-healthy = Korrekt
 verdict-phantom = Phantom
 verdict-lost = Verloren
 verdict-duplicate = Doppelt
@@ -40,8 +57,48 @@ verdict-not-hit = Nicht getroffen
 verdict-nothing-promised = Nichts versprochen
 verdict-unknown = Unbekannt
 
+## Schritte in Worten
+
+# Nach „dem“ oder „beim“, deshalb nie feminin.
+step-noun = { $kind ->
+    [begin] Beginn der Transaktion
+    [commit] Commit
+    [rollback] Rollback
+    [ack] Bestätigen
+    [mark] Markieren
+    [publish] Senden
+    [publish-to] Senden an { $target }
+    [call] Aufruf von { $target }
+    [select] Lesen aus { $target }
+    [insert] Schreiben in { $target }
+    [update] Ändern von { $target }
+    [delete] Löschen aus { $target }
+   *[label] Schritt „{ $target }“
+}
+step-object = { $kind ->
+    [begin] den Beginn der Transaktion
+    [commit] den Commit
+    [rollback] das Rollback
+    [ack] das Bestätigen
+    [mark] das Markieren
+    [publish] das Senden
+    [publish-to] das Senden an { $target }
+    [call] den Aufruf von { $target }
+    [select] das Lesen aus { $target }
+    [insert] das Schreiben in { $target }
+    [update] das Ändern von { $target }
+    [delete] das Löschen aus { $target }
+   *[label] den Schritt „{ $target }“
+}
+before-noun = vor dem { $noun }
+during-noun = beim { $noun }
+after-noun = nach dem { $noun }
+
 ## Stellen einer Störung
 
+fault-place = { $named ->
+   *[any] { $worded }
+}
 place-before = vor { $step }
 place-during = während { $step }
 place-after = nach { $step }
@@ -83,7 +140,7 @@ event-disconnected-stale = { $broker } schließt die Verbindung mit { $who }: Es
 event-aborted = { $who } bricht diesen Durchlauf in Zeile { $line } ab: { $failure }
 event-idle = { $who } hat nichts zu tun
 event-idle-long = { $who } hat nichts zu tun, { $polls } Abfragen bis { $until }
-event-lease-expired = Die Lease von Nachricht { $message } aus { $queue } läuft ab: Die Nachricht ist wieder bereit
+event-lease-expired = Die Zustellfrist von Nachricht { $message } aus { $queue } läuft ab: Die Nachricht ist wieder bereit
 event-returned = Nachricht { $message } kehrt in { $queue } zurück, sie wurde nicht bestätigt
 event-exhausted = Nachricht { $message } aus { $queue } hat keinen Zustellversuch mehr
 event-exhausted-dead = Nachricht { $message } aus { $queue } hat keinen Zustellversuch mehr und kommt nach { $dead }

@@ -1,11 +1,11 @@
 ## Teilen: ein Kommentar und ein Bild
 
 share-crash-tried = Simuliert wurde je ein Absturz nach jedem Schritt von { $services }: { $result }
-share-design-holds = Was hält: „{ $design }“, { $points ->
+share-design-holds = Ein korrekter Entwurf: „{ $design }“, { $points ->
     [one] an der einzigen Absturzstelle
    *[other] an allen { $points } Absturzstellen
 }.
-share-repair-holds = Was an jeder Absturzstelle halten würde: { $rules }.
+share-repair-holds = An jeder Absturzstelle korrekt wäre: { $rules }.
 share-faults-kept = In jedem dieser Läufe: { $faults }.
 share-open = Den Absturz selbst verschieben, im Simulator Crashpoint
 share-command = Selbst ausführen: { $command }

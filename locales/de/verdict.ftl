@@ -1,6 +1,6 @@
 ## Befunde: was ein Versprechen gebrochen hat
 
-healthy = Alle Versprechen gelten.
+healthy = Alle Versprechen sind erfüllt.
 no-finding = Kein Versprechen ist gebrochen.
 cause-committed = { $about } ist in { $place } festgeschrieben.
 cause-accepted = { $about } wurde von { $place } angenommen.
@@ -51,6 +51,7 @@ count-dead-letters = { $count ->
    *[other] { $count } Dead Letters von { $place }
 }
 count-in-order = { $items } in der richtigen Reihenfolge
+count-not-in-order = { $items } in falscher Reihenfolge
 count-left = { $count } übrig in { $place }
 
 ## Hinweise zu einem Lauf
@@ -69,8 +70,8 @@ note-repeated = `{ $party }` wurde { $calls }-mal aufgerufen, ohne die Störunge
 }. Kein Versprechen begrenzt das.
 note-nothing-to-check = Das Versprechen über `{ $place }` prüft nichts: Es findet dort keinen Eintrag, auch nicht ohne Störungen.
 note-ambiguous-matching = Das `matching` in Zeile { $line } unterscheidet die Zeilen von `{ $place }` nicht, deshalb zählt eine Wirkung für mehrere. Vergleiche einen eindeutigen Schlüssel; dürfen sie eine Wirkung teilen, versprich `at least one`.
-missing-service = Es gibt keinen Dienst `{ $name }`.
-missing-service-near = Es gibt keinen Dienst `{ $name }`, ist `{ $near }` gemeint?
+missing-service = Es gibt keinen Service `{ $name }`.
+missing-service-near = Es gibt keinen Service `{ $name }`, ist `{ $near }` gemeint?
 missing-process = Es gibt kein `{ $name }`: `{ $service }` läuft { $count ->
     [one] einmal
    *[other] { $count }-mal

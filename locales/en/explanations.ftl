@@ -1,14 +1,16 @@
 ## Why a promise was broken
-## `$cause` is a main clause of the next group, without its full stop. Steps are named as in the program.
+## `$cause` is a main clause of the next group, without its full stop. A step is said in words (`step-noun`, `step-object`);
+## in brackets it has its name from the program.
 
 place-between = after { $after } and before { $before }
 why-crashed = { $who } crashed { $place }
+why-crashed-between = { $who } crashed after { $after } and before { $before }
 why-stopped = { $who } stopped { $place }
 why-killed = { $who } was killed at the end of its grace period, { $place }
 why-gave-up = { $who } gave up with `fail` { $place }
 why-step-failed = { $who } failed at { $step } ({ $error })
-why-request-lost = The request { $step } of { $who } was lost
-why-reply-lost = The reply to { $step } of { $who } was lost
+why-request-lost = The request of { $who } was lost at { $step }
+why-reply-lost = The reply to { $who } was lost at { $step }
 why-no-answer = { $who } stopped waiting for the answer to { $step }
 # The message was delivered again.
 why-redelivered = { $cause }, so the queue delivered the unacknowledged message again.
@@ -48,7 +50,7 @@ why-id-forgotten = { $place } remembers the id of a message only for a time, and
 why-other-group = { $who } is in another consumer group than { $other }, and each group reads all of { $place } from the start.
 why-renewal-failed = { $who } could not renew the lease of the message while it was working on it, so the queue delivered it again.
 why-lock-not-held = { $who } locked the row in { $place } outside a transaction ({ $step }), so the lock ended at once and { $other } read the same row.
-why-closed-unread = { $who } also closed a row in { $place } that was committed after its read: { $step } is not limited to the rows that were read.
+why-closed-unread = { $who } also closed a row in { $place } that was committed after its read: the statement ({ $step }) is not limited to the rows that were read.
 why-closed-after-failure = { $cause }, and { $step } closed the row in { $place } anyway.
 why-outage = { $party } was down for { $time }.
 why-record-deleted = { $who } deleted the row in { $place } by which the duplicate could have been recognised.
@@ -73,7 +75,7 @@ why-rolled-back-by = { $who } rolled back { $step } ({ $rollback }), and nothing
 why-deduplicated = { $place } discarded the message of { $who } ({ $step }) as a duplicate: an earlier message had the same id ({ $key }).
 why-taken-for-failed = { $cause }. { $who } went on as if the request had failed, but it had taken effect.
 why-unroutable = No queue takes the message of { $who } ({ $step }), and the broker confirmed it all the same.
-why-key-used = { $place } took { $step } of { $who } for a repetition: an earlier call had the same key.
+why-key-used = { $place } took the call of { $who } ({ $step }) for a repetition: an earlier call had the same key.
 why-forgotten = { $cause }. Only its memory knew what was still to do.
 why-unfinished = { $cause }, and nothing does the rest of the work.
 why-acked-into-memory = { $who } acknowledged the message and kept its work only in memory. The process ended before that work was done.
@@ -118,7 +120,7 @@ why-overtaken = { $who } was still working on the earlier item ({ $step }) while
 why-overtaken-in-pause = { $who } was paused with the earlier item while { $other } processed the later one.
 why-skipped-locked = { $who } skipped the rows in { $place } that { $other } had locked, and processed later ones first.
 why-retried-later = { $cause }. It was tried again later, and the next items were processed in the meantime.
-why-arrived-later = { $step } of { $who } arrived { $duration } late, so the later item came first.
+why-arrived-later = The request of { $who } ({ $step }) arrived { $duration } late, so the later item came first.
 why-sent-later = { $who } sent the earlier item after the later one ({ $step }).
 why-old-value = { $who } had read { $place } before { $other } changed it ({ $change }), and wrote the old value afterwards ({ $step }).
 why-changed-too-early = { $who } executed { $step } before the row in { $place } was committed, so it changed nothing.
@@ -140,7 +142,7 @@ why-row-in-the-way = A row in { $place } is in the way of { $who } ({ $step }), 
 why-row-in-the-way-of = A row in { $place } is in the way of { $who } ({ $step }). { $other } wrote it ({ $written }), and nothing deletes it.
 why-left-in-the-way = { $cause }. Its row in { $place } is still in the way of { $who } ({ $step }), and nothing deletes it.
 why-found-own-attempt = { $cause }. Since then { $who } finds the row in { $place } that its first attempt wrote ({ $step }), and does not acknowledge the message.
-why-own-row-in-the-way = The reply to { $step } of { $who } was lost. Now { $who } finds its own row in { $place } and takes it for that of another process.
+why-own-row-in-the-way = The reply to { $who } was lost at { $step }. Now { $who } finds its own row in { $place } and takes it for that of another process.
 why-renewed-row-in-the-way = { $who } renews a row in { $place } again and again ({ $step }), so that row stays in the way.
 why-nobody-asks = The row in { $place } has { $column } = { $value }, and no service looks for such rows.
 why-nobody-asks-since = { $who } set { $column } = { $value } in { $place } ({ $step }), and no service looks for such rows.
@@ -174,7 +176,7 @@ why-never-changed = Nothing changed { $place } in this run.
 
 survived-nothing-failed = Nothing failed in this run.
 survived-paused = { $who } was paused and then went on.
-survived-delayed = { $step } of { $who } was delayed.
+survived-delayed = A request of { $who } was delayed ({ $step }).
 survived-delivered-again = The queue delivered the message again.
 survived-row-still-open = The row in { $place } was still open, so { $who } processed it later ({ $step }).
 survived-read-again = { $who } read the change again.

@@ -8,3 +8,8 @@ mermaid-repeated = { $times ->
 mermaid-left-out = … { $arrows } more steps …
 mermaid-message = message { $message }
 mermaid-message-again = message { $message } again
+mermaid-rows = { $step } ({ $rows ->
+    [0] no row
+    [one] 1 row
+   *[other] { $rows } rows
+})

@@ -18,8 +18,21 @@ step-again = { $step } ({ NUMBER($n, type: "ordinal") ->
 
 ## Names
 
-# A row by the singular of its table's name: "order 1001". Languages may translate common names.
+# A group of rows by a column and its value: "claim 4711". The nouns for tables and queues are in `src/verdict/nouns.txt`.
 subject = { $noun } { $key }
+entry-noun = { $kind ->
+    [queue] message
+    [outside] call
+   *[table] entry
+}
+the-entry = { $kind ->
+    [table] the row in { $name }
+    [queue] the message in { $name }
+    [outside] the call to { $name }
+    [changes] the change of { $name }
+   *[noun] the { $name }
+}
+effect-for = { $effect } for { $cause }
 list-or = { $items } or { $last }
 list-and = { $items } and { $last }
 
@@ -39,8 +52,40 @@ verdict-not-hit = Not hit
 verdict-nothing-promised = Nothing promised
 verdict-unknown = Unknown
 
+## Steps in words
+
+# After a preposition.
+step-noun = { $kind ->
+    [publish] publish
+    [publish-to] the publish to { $target }
+    [call] the call to { $target }
+    [select] the select from { $target }
+    [insert] the insert into { $target }
+    [update] the update of { $target }
+    [delete] the delete from { $target }
+   *[label] { $target }
+}
+# After a verb.
+step-object = { $kind ->
+    [publish] publish
+    [publish-to] the publish to { $target }
+    [call] the call to { $target }
+    [select] the select from { $target }
+    [insert] the insert into { $target }
+    [update] the update of { $target }
+    [delete] the delete from { $target }
+   *[label] { $target }
+}
+before-noun = before { $noun }
+during-noun = during { $noun }
+after-noun = after { $noun }
+
 ## Places of a fault
 
+# Each language takes one of the two: the step as its fault line names it, or in words.
+fault-place = { $worded ->
+   *[any] { $named }
+}
 place-before = before { $step }
 place-during = during { $step }
 place-after = after { $step }

@@ -52,6 +52,7 @@ count-dead-letters = { $count ->
    *[other] { $count } dead letters of { $place }
 }
 count-in-order = { $items } in order
+count-not-in-order = { $items }, not in order
 count-left = { $count } left in { $place }
 
 ## Notes on a run

@@ -2,14 +2,51 @@
 
 use super::{place, step};
 use crate::expression::{ErrorClass, Failure};
-use crate::program::{Destination, Fault, Program};
+use crate::program::{Destination, Fault, Program, Relation};
+use crate::simulation::Trace;
 use crate::simulation::trace::{DisconnectReason, Event, EventKind, Party, StepOutcome};
 use crate::texts::{self, Language, duration, instant};
+use crate::value::{Row, Value};
 
-/// One event without its time: "Relay crashes after publish-events, restarts 5 s later".
+/// One event without its time: "Relay crashes after publish-events, restarts 5 s later". Messages have their numbers, as in a
+/// written trace.
 ///
 /// `faults` are those of the run: a crash or a pause says where it struck.
 pub fn event(event: &Event, program: &Program, faults: &[Fault], language: Language) -> String {
+    sentence(event, program, faults, &|_, number| number.to_string(), language)
+}
+
+/// Like [`event`], but messages have the names that their sender gave them.
+pub fn event_in(trace: &Trace, event: &Event, faults: &[Fault], language: Language) -> String {
+    let name = |queue, number| message_name(trace, queue, number);
+    sentence(event, &trace.program, faults, &name, language)
+}
+
+/// Returns the [`message_key`] of a message; without one, its number in the queue.
+pub fn message_name(trace: &Trace, queue: u16, number: u64) -> String {
+    let mut facts = trace.last.facts(Relation::Queue(queue)).iter();
+    let key = facts
+        .find(|fact| fact.identity == number)
+        .map(|fact| message_key(&fact.row));
+    key.filter(|key| *key != Value::Null)
+        .map_or_else(|| number.to_string(), |key| key.to_string())
+}
+
+/// Returns a message's id; without one its key or body.
+pub fn message_key(row: &Row) -> Value {
+    let fields = ["id", "key", "body"].iter().filter_map(|name| row.get(name));
+    let mut present = fields.filter(|value| **value != Value::Null);
+    present.next().cloned().unwrap_or(Value::Null)
+}
+
+fn sentence(
+    event: &Event,
+    program: &Program,
+    faults: &[Fault],
+    message_name: &dyn Fn(u16, u64) -> String,
+    language: Language,
+) -> String {
+    let named = |queue: &u16, number: &u32| message_name(*queue, u64::from(*number));
     let who = &event
         .instance
         .map(|instance| program.instance_name(instance))
@@ -46,12 +83,12 @@ pub fn event(event: &Event, program: &Program, faults: &[Fault], language: Langu
             queue,
             message,
             deliveries: 1,
-        } => texts::event_delivery(language, message, &names.queue(*queue), who),
+        } => texts::event_delivery(language, &named(queue, message), &names.queue(*queue), who),
         EventKind::Delivery {
             queue,
             message,
             deliveries,
-        } => texts::event_redelivery(language, deliveries, message, &names.queue(*queue), who),
+        } => texts::event_redelivery(language, deliveries, &named(queue, message), &names.queue(*queue), who),
         EventKind::Followed {
             database,
             table,
@@ -84,19 +121,33 @@ pub fn event(event: &Event, program: &Program, faults: &[Fault], language: Langu
         EventKind::PassFailed { line, failure } => {
             texts::event_aborted(language, &failure_text(failure, language), line, who)
         }
-        EventKind::LeaseEnded { queue, message } => texts::event_lease_expired(language, message, &names.queue(*queue)),
-        EventKind::Returned { queue, message } => texts::event_returned(language, message, &names.queue(*queue)),
+        EventKind::LeaseEnded { queue, message } => {
+            texts::event_lease_expired(language, &named(queue, message), &names.queue(*queue))
+        }
+        EventKind::Returned { queue, message } => {
+            texts::event_returned(language, &named(queue, message), &names.queue(*queue))
+        }
         EventKind::Exhausted { queue, message, dead } => match dead {
-            Some(dead) => texts::event_exhausted_dead(language, &names.queue(*dead), message, &names.queue(*queue)),
-            None => texts::event_exhausted(language, message, &names.queue(*queue)),
+            Some(dead) => texts::event_exhausted_dead(
+                language,
+                &names.queue(*dead),
+                &named(queue, message),
+                &names.queue(*queue),
+            ),
+            None => texts::event_exhausted(language, &named(queue, message), &names.queue(*queue)),
         },
         EventKind::Expired { queue, message, dead } => match dead {
-            Some(dead) => texts::event_expired_dead(language, &names.queue(*dead), message, &names.queue(*queue)),
-            None => texts::event_expired(language, message, &names.queue(*queue)),
+            Some(dead) => texts::event_expired_dead(
+                language,
+                &names.queue(*dead),
+                &named(queue, message),
+                &names.queue(*queue),
+            ),
+            None => texts::event_expired(language, &named(queue, message), &names.queue(*queue)),
         },
         EventKind::Discarded { destination, copy_of } => match destination {
             Destination::Queue(queue) => match copy_of {
-                Some(original) => texts::event_deduplicated(language, original, &names.queue(*queue)),
+                Some(original) => texts::event_deduplicated(language, &named(queue, original), &names.queue(*queue)),
                 None => texts::event_dead_letter_lost(language, &names.queue(*queue)),
             },
             Destination::Topic(topic) => texts::event_unroutable(language, &names.topic(*topic)),
@@ -106,8 +157,8 @@ pub fn event(event: &Event, program: &Program, faults: &[Fault], language: Langu
             message,
             delivered,
         } => match delivered {
-            true => texts::event_dropped_by_receiver(language, message, &names.queue(*queue)),
-            false => texts::event_nobody_listens(language, message, &names.queue(*queue)),
+            true => texts::event_dropped_by_receiver(language, &named(queue, message), &names.queue(*queue)),
+            false => texts::event_nobody_listens(language, &named(queue, message), &names.queue(*queue)),
         },
         EventKind::Rebalanced {
             queue,
@@ -119,9 +170,9 @@ pub fn event(event: &Event, program: &Program, faults: &[Fault], language: Langu
             texts::event_rebalance(language, generation, &group, members, &names.queue(*queue))
         }
         EventKind::Acknowledged { queue, message } => {
-            texts::event_acknowledged(language, message, &names.queue(*queue))
+            texts::event_acknowledged(language, &named(queue, message), &names.queue(*queue))
         }
-        EventKind::Due { queue, message } => texts::event_due(language, message, &names.queue(*queue)),
+        EventKind::Due { queue, message } => texts::event_due(language, &named(queue, message), &names.queue(*queue)),
         EventKind::Down { party, until: at, .. } => texts::event_down(language, &names.party(*party), &until(at)),
         EventKind::Up { party } => texts::event_up(language, &names.party(*party)),
         EventKind::Cut { fault, until: at } => match faults.get(usize::from(*fault)) {
@@ -278,7 +329,7 @@ mod tests {
         );
         assert_eq!(
             text(2, crash(Some(0), None), Language::De),
-            "Relay#2 stürzt nach second (3. Versuch) ab und startet nicht wieder"
+            "Relay#2 stürzt nach dem Schritt „second“ (3. Versuch) ab und startet nicht wieder"
         );
         // `down Shop` names no point.
         assert_eq!(

@@ -158,7 +158,7 @@ mod tests {
         );
         assert_eq!(
             described("crash before Relay.mark.3 restart 5s", Language::De),
-            "Relay#1 stürzt vor mark (3. Versuch) ab"
+            "Relay#1 stürzt vor dem Markieren (3. Versuch) ab"
         );
     }
 
@@ -174,7 +174,7 @@ mod tests {
         );
         assert_eq!(
             described("stop after Shop.select-t.1 never", Language::De),
-            "Shop soll sich nach select-t beenden, Frist 30 s"
+            "Shop soll sich nach dem Lesen aus t beenden, Frist 30 s"
         );
         assert_eq!(
             described("down d at 3s for 1min", Language::En),

@@ -5,6 +5,7 @@ use crate::describe;
 use crate::program::{Destination, Fault, Party, Program, Request, Scenario};
 use crate::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::simulation::{EVENTS_MAX, Trace, run as simulate};
+use crate::sql::Statement;
 use crate::texts::{self, Language};
 
 /// Arrows of one diagram. Of a longer run the beginning and the end are shown.
@@ -80,7 +81,7 @@ impl RunDiagram {
         let undisturbed = simulate(&scenario.program, &others, events_max);
         let mut lines: Vec<Line> = Vec::new();
         for event in &trace.events {
-            add(&mut lines, event, &trace.program, &faults, language);
+            add(&mut lines, event, &trace, &faults, language);
             if let EventKind::Crash { fault: Some(fault), .. } = event.kind {
                 let prevented = prevented(&undisturbed, faults.get(usize::from(fault)), language);
                 lines.extend(prevented);
@@ -196,7 +197,8 @@ fn folded(lines: &[Line], language: Language) -> Vec<Line> {
     folded
 }
 
-fn add(lines: &mut Vec<Line>, event: &Event, program: &Program, faults: &[Fault], language: Language) {
+fn add(lines: &mut Vec<Line>, event: &Event, trace: &Trace, faults: &[Fault], language: Language) {
+    let program = &*trace.program;
     let who = event
         .instance
         .map(|instance| program.instance_name(instance))
@@ -208,7 +210,7 @@ fn add(lines: &mut Vec<Line>, event: &Event, program: &Program, faults: &[Fault]
             .map(|queue| queue.name.to_string())
             .unwrap_or_default()
     };
-    let said = || describe::event(event, program, faults, language);
+    let said = || describe::event_in(trace, event, faults, language);
     match &event.kind {
         EventKind::Step {
             step,
@@ -224,14 +226,29 @@ fn add(lines: &mut Vec<Line>, event: &Event, program: &Program, faults: &[Fault]
             let to = message
                 .map(|(queue, _)| queue_name(queue))
                 .or_else(|| partner(program, request?.2));
-            // A select that finds nothing, and local work, change nothing.
-            let (Some(to), false) = (to, *outcome == StepOutcome::Rows(0)) else {
+            // Local work has no partner.
+            let Some(to) = to else {
                 return;
             };
             let name = service
                 .steps
                 .get(usize::from(*step))
                 .map_or(String::new(), |name| name.replace('-', " "));
+            // The number of rows decides what a service does next. Polls that find nothing are no steps.
+            let is_select = matches!(
+                request,
+                Some((
+                    ..,
+                    Request::Sql {
+                        statement: Statement::Select(_),
+                        ..
+                    }
+                ))
+            );
+            let name = match outcome {
+                StepOutcome::Rows(rows) if is_select || *rows == 0 => texts::mermaid_rows(language, rows, &name),
+                _ => name,
+            };
             let is_failed = !matches!(outcome, StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held);
             if let Some(Line::Arrow {
                 from,
@@ -267,6 +284,7 @@ fn add(lines: &mut Vec<Line>, event: &Event, program: &Program, faults: &[Fault]
             message,
             deliveries,
         } => {
+            let message = &describe::message_name(trace, *queue, u64::from(*message));
             let text = match deliveries {
                 1 => texts::mermaid_message(language, message),
                 _ => texts::mermaid_message_again(language, message),

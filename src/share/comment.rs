@@ -39,7 +39,8 @@ impl Comment {
         language: Language,
     ) -> Comment {
         let verdict = answer.assessment.verdict;
-        let (word, numbers) = (verdict.word(language), answer.numbers(language));
+        let word = verdict.word(language);
+        let numbers = answer.assessment.main_numbers(&answer.scenario, language);
         let separator = if numbers.is_empty() { "" } else { ": " };
         let points = answer.crash_points(language);
         let mut tried = Vec::new();

@@ -1,6 +1,7 @@
 //! The number of points that break a promise, in words.
 
-use super::{Finding, subject_name};
+use super::label::the_entry;
+use super::{Finding, FindingDetails, subject_name};
 use crate::program::{FindingKind, Program};
 use crate::sorting::Sorting;
 use crate::texts::{self, Language};
@@ -9,9 +10,7 @@ use crate::texts::{self, Language};
 pub fn broken_points(worst: &[&Finding], program: &Program, language: Language) -> Vec<String> {
     let broken = FindingKind::ALL.into_iter().filter_map(|kind| {
         let of_kind = worst.iter().filter(|finding| finding.kind == kind);
-        let mut subjects: Vec<String> = of_kind
-            .map(|finding| subject_name(&finding.subject, program, language))
-            .collect();
+        let mut subjects: Vec<String> = of_kind.map(|finding| affected(finding, program, language)).collect();
         let number = subjects.len();
         subjects.arrange();
         subjects.dedup();
@@ -19,6 +18,21 @@ pub fn broken_points(worst: &[&Finding], program: &Program, language: Language) 
         (number > 0).then(|| breaks(kind, number, subject, language))
     });
     broken.collect()
+}
+
+/// Returns the subject of a finding. A duplicate is said of the effect: "the event for order 1001".
+fn affected(finding: &Finding, program: &Program, language: Language) -> String {
+    let subject = subject_name(&finding.subject, program, language);
+    let FindingDetails::Pairing { effects, .. } = &finding.details else {
+        return subject;
+    };
+    let the = |relation| the_entry(program, relation, language);
+    match effects.first().map(|effect| the(effect.relation)) {
+        Some(effect) if finding.kind == FindingKind::Duplicate && effect != the(finding.subject.relation) => {
+            texts::effect_for(language, &subject, &effect)
+        }
+        _ => subject,
+    }
 }
 
 /// "1 loses order 1001": the points that break a promise in one way, and their subject if they share it.

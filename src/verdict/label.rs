@@ -1,39 +1,88 @@
 //! Names of rows and relations: `order 1001`, `shop.orders`.
 
-use super::Subject;
+use super::{Subject, nouns};
 use crate::program::{Program, Relation};
 use crate::texts::{self, Language};
 use crate::value::Value;
+use std::fmt::Display;
 
 /// The English [`subject_name`], as reports have it.
 pub fn subject_label(subject: &Subject, program: &Program) -> String {
     subject_name(subject, program, Language::En)
 }
 
-/// The singular of the relation's own name, and the key: `order 1001`. A relation as a whole has its full name.
+/// The [`entry_name`] of a subject: `order 1001`. A relation as a whole has its full name.
 pub fn subject_name(subject: &Subject, program: &Program, language: Language) -> String {
     match (&subject.row, &subject.name) {
         (None, _) => program.relation_name(subject.relation),
         (Some(_), Some(name)) => texts::subject(language, &subject.key, name),
-        (Some(_), None) => {
-            let noun = singular(program.short_relation_name(subject.relation));
-            texts::subject(language, &subject.key, &noun)
-        }
+        (Some(_), None) => entry_name(program, subject.relation, &subject.key, language),
     }
 }
 
-/// Returns "1 order", "2 orders"; a relation whose name is no plural gives "2 rows in outbox".
+/// Returns the noun for an entry of a relation, and its key: "order 1001", "Bestellung 1001".
+pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, language: Language) -> String {
+    let noun = match nouns::noun(program, relation, language) {
+        Some(noun) => noun.one.to_owned(),
+        None if nouns::is_translated(language) => texts::entry_noun(language, nouns::kind(relation)).to_owned(),
+        None => singular(program.short_relation_name(relation)),
+    };
+    format!("{noun} {key}")
+}
+
+/// Returns "1 order", "2 orders"; a relation without a noun gives "2 rows in outbox".
 pub fn number_of(program: &Program, count: usize, relation: Relation, language: Language) -> String {
     let own = program.short_relation_name(relation);
-    let one = singular(own);
+    let has_own_words = matches!(relation, Relation::Changes { .. } | Relation::Dead(_));
+    let noun = match nouns::noun(program, relation, language) {
+        Some(noun) => Some((noun.one.to_owned(), noun.several)),
+        None => own_noun(own, language).map(|one| (one, own)),
+    };
+    match noun.filter(|_| !has_own_words) {
+        Some((one, several)) => format!("{count} {}", if count == 1 { &one } else { several }),
+        None => number_in(program, count, relation, language),
+    }
+}
+
+/// Like [`number_of`], but not with the noun of the cause: "1 order → 2 messages in orders".
+pub fn number_of_effects(
+    program: &Program,
+    count: usize,
+    [cause, effect]: [Relation; 2],
+    language: Language,
+) -> String {
+    let named = |relation| number_of(program, count, relation, language);
+    match cause != effect && named(cause) == named(effect) {
+        true => number_in(program, count, effect, language),
+        false => named(effect),
+    }
+}
+
+fn number_in(program: &Program, count: usize, relation: Relation, language: Language) -> String {
+    let own = program.short_relation_name(relation);
     match relation {
         Relation::Changes { .. } => texts::count_changes(language, &count, &own),
         Relation::Dead(_) => texts::count_dead_letters(language, &count, &own),
-        _ if one != own => format!("{count} {}", if count == 1 { &one } else { own }),
         Relation::Table { .. } => texts::count_rows(language, &count, &own),
         Relation::Queue(_) => texts::count_messages(language, &count, &own),
         Relation::Outside(_) => texts::count_calls(language, &count, &own),
     }
+}
+
+/// Returns an entry of a relation as the object of a sentence: "the event", "the call to bank".
+pub(super) fn the_entry(program: &Program, relation: Relation, language: Language) -> String {
+    let own = program.short_relation_name(relation);
+    match (relation, nouns::noun(program, relation, language)) {
+        (Relation::Changes { .. }, _) => texts::the_entry(language, "changes", &own),
+        (_, Some(noun)) => noun.object.to_owned(),
+        _ if let Some(one) = own_noun(own, language) => texts::the_entry(language, "noun", &one),
+        _ => texts::the_entry(language, nouns::kind(relation), &own),
+    }
+}
+
+/// Returns the singular of a name that is a plural, in the language of the names.
+fn own_noun(name: &str, language: Language) -> Option<String> {
+    Some(singular(name)).filter(|one| one != name && !nouns::is_translated(language))
 }
 
 /// A value inside a sentence: text in quotes, everything else bare.

@@ -1,6 +1,6 @@
 //! Verdicts, notes and numbers in words.
 
-use super::label::{number_of, subject_name};
+use super::label::{number_of, number_of_effects, subject_name};
 use super::{Assessment, Note, PromiseCount, Verdict, healthy, sentence};
 use crate::describe;
 use crate::language::nearest;
@@ -20,6 +20,9 @@ impl Verdict {
         }
     }
 }
+
+/// Between the numbers of two promises.
+const SEPARATOR: &str = "; ";
 
 impl Assessment {
     /// The verdict in one line: its word, its sentence, and the numbers of a healthy run. `faults` are those of the run.
@@ -44,6 +47,18 @@ impl Assessment {
         }
     }
 
+    /// The [`numbers`](Self::numbers) of one promise: the broken one, or else the first that counts something.
+    pub fn main_numbers(&self, scenario: &Scenario, language: Language) -> String {
+        match self.findings.first() {
+            Some(worst) => self.count_text(worst.promise, &scenario.program, language),
+            None => {
+                let all = self.numbers(scenario, language);
+                let first = all.split(SEPARATOR).next().unwrap_or_default();
+                first.trim_end_matches('.').to_owned()
+            }
+        }
+    }
+
     /// "1 order → 1 event." Empty if the promises count nothing.
     pub fn numbers(&self, scenario: &Scenario, language: Language) -> String {
         let is_each = |count: &&PromiseCount| matches!(count, PromiseCount::Each { .. });
@@ -62,16 +77,27 @@ impl Assessment {
         }
         let mut said: Vec<String> = Vec::new();
         // Those of the broken promise come first.
-        let broken = self.findings.first().and_then(|worst| self.counts.get(worst.promise));
-        for count in broken.into_iter().chain(&self.counts) {
-            let text = count.text(&scenario.program, language);
+        let broken = self.findings.first().map(|worst| worst.promise);
+        for promise in broken.into_iter().chain(0..self.counts.len()) {
+            let text = self.count_text(promise, &scenario.program, language);
             if !text.is_empty() && !said.contains(&text) {
                 said.push(text);
             }
         }
         match said.is_empty() {
             true => String::new(),
-            false => format!("{}.", said.join("; ")),
+            false => format!("{}.", said.join(SEPARATOR)),
+        }
+    }
+
+    /// The numbers of a promise. They do not claim an order that the run has broken.
+    fn count_text(&self, promise: usize, program: &Program, language: Language) -> String {
+        let is_broken = self.findings.iter().any(|finding| finding.promise == promise);
+        match self.counts.get(promise) {
+            Some(PromiseCount::InOrder { items, relation }) if is_broken => {
+                texts::count_not_in_order(language, &number_of(program, *items, *relation, language))
+            }
+            count => count.map_or_else(String::new, |count| count.text(program, language)),
         }
     }
 }
@@ -86,7 +112,10 @@ impl PromiseCount {
                 cause,
                 effects,
                 effect,
-            } => format!("{} → {}", number(causes, cause), number(effects, effect)),
+            } => {
+                let effects = number_of_effects(program, effects, [cause, effect], language);
+                format!("{} → {effects}", number(causes, cause))
+            }
             PromiseCount::InOrder { items, relation } => texts::count_in_order(language, &number(items, relation)),
             PromiseCount::Left { rows, relation } => {
                 texts::count_left(language, &rows, &program.relation_name(relation))

@@ -3,6 +3,7 @@
 use super::evidence::Evidence;
 use super::items::SetItem;
 use super::{CheckContext, Subject};
+pub(super) use crate::describe::message_key;
 use crate::expression::Expr;
 use crate::program::{Instruction, Program, Relation, Request};
 use crate::sql::{Statement, TableSchema};
@@ -171,13 +172,6 @@ fn key_columns(schema: &TableSchema) -> &[u16] {
         Some(columns) if !columns.is_empty() => columns,
         _ => &[0],
     }
-}
-
-/// Returns a message's id; without one its key or body.
-pub(super) fn message_key(row: &Row) -> Value {
-    let fields = ["id", "key", "body"].iter().filter_map(|name| row.get(name));
-    let mut present = fields.filter(|value| **value != Value::Null);
-    present.next().cloned().unwrap_or(Value::Null)
 }
 
 fn cell(row: &Row, column: u16) -> Value {

@@ -259,7 +259,7 @@ fn every_text_is_translated_to_german() {
     let view = view(&model);
     assert_eq!(view.verdict.word, "Verloren");
     assert_eq!(view.header.title, "Erst speichern, dann senden");
-    assert_eq!(marker(&view).value_text, "Shop stürzt nach commit ab");
+    assert_eq!(marker(&view).value_text, "Shop stürzt nach dem Commit ab");
     assert!(
         strip(&view, "Shop")
             .summary

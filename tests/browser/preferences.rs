@@ -26,7 +26,7 @@ fn a_german_browser_shows_german_texts() {
         german(page, "").await;
         page.becomes(VERDICT, VERLOREN).await;
         page.becomes(LANG, "de").await;
-        page.becomes(MARKERS, json!(["Shop stürzt nach commit ab"])).await;
+        page.becomes(MARKERS, json!(["Shop stürzt nach dem Commit ab"])).await;
         let summary = "document.querySelector('.summaries').innerText";
         page.becomes(
             summary,

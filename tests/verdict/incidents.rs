@@ -48,7 +48,7 @@ const SEND: &str = "      publish events (id = row.id)\n";
 fn a_relay_that_marks_an_initial_row_before_sending_it_loses_the_message() {
     assert_cause(
         &relay(&format!("{MARK}{SEND}"), "crash after Relay.update-outbox.1"),
-        "Relay crashed after update-outbox and before publish-events. The row in shop.outbox was already marked",
+        "Relay crashed after the update of outbox and before publish. The row in shop.outbox was already marked",
     );
 }
 
@@ -58,7 +58,7 @@ fn a_row_that_only_a_dead_process_would_take_is_stuck_because_it_does_not_restar
     let waiting = format!("{text}  waiting in shop.outbox where id = cause.id and sent_at is null\n");
     assert_cause(
         &waiting,
-        "Relay crashed after select-outbox and before publish-events. It does not restart",
+        "Relay crashed after the select from outbox and before publish. It does not restart",
     );
 }
 
@@ -87,7 +87,7 @@ promise value (select balance from accounts) = 40
 fn a_balance_that_a_redelivery_raises_again_is_explained_by_the_redelivery() {
     assert_cause(
         &ledger("crash after Ledger.update-accounts.1"),
-        "Ledger crashed after update-accounts and before ack, so the queue delivered the unacknowledged message again.",
+        "Ledger crashed after the update of accounts and before ack, so the queue delivered the unacknowledged message again.",
     );
 }
 
@@ -113,7 +113,7 @@ promise value (select amount from stock) = 7
 ";
     assert_cause(
         text,
-        "The reply to call-Warehouse-reserve of Shop was lost, so Shop executed call-Warehouse-reserve again.",
+        "The reply to Shop was lost at the call to Warehouse.reserve, so Shop executed the call to Warehouse.reserve again.",
     );
 }
 
@@ -150,7 +150,10 @@ fn a_receiver_that_is_paused_before_its_first_step_loses_its_lease() {
 #[test]
 fn a_crash_before_the_first_step_of_a_delivery_is_survived_by_a_redelivery() {
     let found = cause(&parcels("lease 20s", "crash before Ship.call-carrier.1"));
-    assert!(found.starts_with("Ship#1 crashed before call-carrier."), "{found}");
+    assert!(
+        found.starts_with("Ship#1 crashed before the call to carrier."),
+        "{found}"
+    );
     assert!(found.contains("The queue delivered the message again."), "{found}");
 }
 

@@ -166,7 +166,7 @@ service Reader on d
     let found = explained(&receiver("", service, "crash after Reader.ack.1"));
     assert_eq!(
         found.conclusion,
-        "Reader crashed after ack and before insert-deeds. It had already acknowledged the message, so the queue does not deliver it again."
+        "Reader crashed after ack and before the insert into deeds. It had already acknowledged the message, so the queue does not deliver it again."
     );
     // Published at 1 ms, delivered at 2 ms, acknowledged at 3 ms.
     assert!(
@@ -253,7 +253,7 @@ fn a_retry_with_a_new_message_id_defeats_deduplication() {
     let found = explained(&sender("'m-' || n"));
     assert_eq!(
         found.conclusion,
-        "The reply to publish-q of Source was lost, so Source executed publish-q again. Each attempt had a new id, so nothing recognised the repetition."
+        "The reply to Source was lost at publish, so Source executed publish again. Each attempt had a new id, so nothing recognised the repetition."
     );
     assert!(
         found
@@ -297,7 +297,7 @@ expect duplicate
 ";
     assert_eq!(
         explained(text).conclusion,
-        "Source executed publish-q twice. Reader#1 and Reader#2 both looked in d.seen before either had written to it."
+        "Source executed publish twice. Reader#1 and Reader#2 both looked in d.seen before either had written to it."
     );
 }
 
@@ -374,7 +374,7 @@ fn a_relay_crash_loses_or_duplicates_depending_on_the_order_of_mark_and_publish(
     let found = explained(&outbox(mark, &format!("second: {send}")));
     assert_eq!(
         found.conclusion,
-        "Mover crashed after update-outbox and before second. The row in d.outbox was already marked (update-outbox), so nothing does it again."
+        "Mover crashed after the update of outbox and before second. The row in d.outbox was already marked (update-outbox), so nothing does it again."
     );
     assert!(
         found.signature.starts_with("d.outbox has 'evt-7' with sent = true; "),
@@ -384,7 +384,7 @@ fn a_relay_crash_loses_or_duplicates_depending_on_the_order_of_mark_and_publish(
     let found = explained(&outbox(send, &format!("second: {mark}")));
     assert_eq!(
         found.conclusion,
-        "Mover crashed after publish-q and before second, so it executed publish-q again."
+        "Mover crashed after publish and before second, so it executed publish again."
     );
 }
 
@@ -404,7 +404,7 @@ promise one d.deeds for each d.things matching effect.thing = cause.id
 expect duplicate
 ";
     let found = explained(text);
-    assert_eq!(found.conclusion, "Doer executed insert-deeds twice.");
+    assert_eq!(found.conclusion, "Doer executed the insert into deeds twice.");
     assert_eq!(found.signature, "d.deeds has 2 entries (1, 2) for 7 of d.things");
 }
 
@@ -543,7 +543,7 @@ expect duplicate
 ";
     assert_eq!(
         explained(text).conclusion,
-        "Reader crashed after call-mail and before commit, so the queue delivered the unacknowledged message again. The row in d.seen was rolled back, but the effect of Reader outside the database was not."
+        "Reader crashed after the call to mail and before commit, so the queue delivered the unacknowledged message again. The row in d.seen was rolled back, but the effect of Reader outside the database was not."
     );
 }
 
@@ -580,7 +580,7 @@ expect lost
     let found = explained(text);
     assert_eq!(
         found.conclusion,
-        "Intake marked the row in d.box as done while Worker was still working on it. Worker crashed after work and before insert-deeds."
+        "Intake marked the row in d.box as done while Worker was still working on it. Worker crashed after work and before the insert into deeds."
     );
     assert!(
         found.signature.starts_with("d.box has 'm1' with state = 'done'; "),
@@ -592,7 +592,7 @@ expect lost
     assert_eq!(found.finding.kind.name(), "stuck");
     assert_eq!(
         found.conclusion,
-        "Worker crashed after work and before insert-deeds. The row in d.box has state = 'busy', and no service looks for such rows."
+        "Worker crashed after work and before the insert into deeds. The row in d.box has state = 'busy', and no service looks for such rows."
     );
     assert!(
         found
@@ -664,7 +664,10 @@ expect blocked
         panic!("expected two rows: {conclusions:?}");
     };
     assert_eq!((first.as_str(), second.as_str()), ("7", "8"));
-    assert!(stops.starts_with("Worker failed at call-bank (refused) "), "{stops}");
+    assert!(
+        stops.starts_with("Worker failed at the call to bank (refused) "),
+        "{stops}"
+    );
     assert_eq!(
         held,
         "The transaction of Holder on d.jobs is still open, and others wait for its lock."

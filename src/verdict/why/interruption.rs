@@ -1,16 +1,16 @@
 //! Events that interrupt a pass: its process ended, or one of its steps failed.
 
 use super::trace_query::TraceQuery;
-use crate::describe;
+use crate::describe::{self, StepWords, beside_noun};
 use crate::expression::{ErrorClass, Failure};
 use crate::fact::EventId;
-use crate::program::{Program, Request};
+use crate::program::{Program, Request, Side};
 use crate::simulation::PassOutcome;
 use crate::simulation::trace::{EventKind, InstanceId, StepOutcome};
 use crate::texts::{self, Language};
 use std::rc::Rc;
 
-/// An interruption, as a main clause: "Relay crashed after publish-events and before mark".
+/// An interruption, as a main clause: "Relay crashed after publish and before mark".
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(in crate::verdict) enum Interruption {
     Crashed(InstanceId, SurroundingSteps),
@@ -60,16 +60,24 @@ impl Interruption {
 
     pub fn clause(&self, program: &Program, language: Language) -> String {
         let who = program.instance_name(self.who());
-        let name = |step| step_name(program, self.who(), step);
+        let name = |step| step_words(program, self.who(), step).noun(language);
         let place = |steps_around: SurroundingSteps| match (steps_around.after.map(name), steps_around.before.map(name))
         {
-            _ if let Some(step) = steps_around.during => texts::place_during(language, &name(step)),
+            _ if let Some(step) = steps_around.during => beside_noun(Side::During, &name(step), language),
             (Some(after), Some(before)) => texts::place_between(language, &after, &before),
-            (Some(after), None) => texts::place_after(language, &after),
-            (None, Some(before)) => texts::place_before(language, &before),
+            (Some(after), None) => beside_noun(Side::After, &after, language),
+            (None, Some(before)) => beside_noun(Side::Before, &before, language),
             (None, None) => String::new(),
         };
         let clause = match self {
+            Interruption::Crashed(
+                _,
+                SurroundingSteps {
+                    after: Some(after),
+                    before: Some(before),
+                    during: None,
+                },
+            ) => texts::why_crashed_between(language, &name(*after), &name(*before), &who),
             Interruption::Crashed(_, steps_around) => texts::why_crashed(language, &place(*steps_around), &who),
             Interruption::Stopped(_, steps_around) => texts::why_stopped(language, &place(*steps_around), &who),
             Interruption::Killed(_, steps_around) => texts::why_killed(language, &place(*steps_around), &who),
@@ -94,10 +102,17 @@ impl Interruption {
     }
 }
 
-pub(super) fn step_name(program: &Program, instance: InstanceId, step: u16) -> String {
-    let service = program.service_of(instance);
-    let step = service.and_then(|service| service.steps.get(usize::from(step)));
-    step.map_or_else(String::new, |step| step.to_string())
+fn steps(program: &Program, instance: InstanceId) -> impl Iterator<Item = &str> {
+    let service = program.service_of(instance).into_iter();
+    service.flat_map(|service| &service.steps).map(|step| &**step)
+}
+
+pub(super) fn step_name(program: &Program, instance: InstanceId, step: u16) -> &str {
+    steps(program, instance).nth(usize::from(step)).unwrap_or_default()
+}
+
+pub(super) fn step_words(program: &Program, instance: InstanceId, step: u16) -> StepWords<'_> {
+    StepWords::of(step_name(program, instance, step)).among(steps(program, instance))
 }
 
 impl TraceQuery<'_> {

@@ -12,7 +12,7 @@ pub(in crate::verdict) use obstacle::Obstacle;
 pub(in crate::verdict) use repetition::Repetition;
 pub(in crate::verdict) use survival::Survival;
 
-use super::interruption::{Interruption, step_name};
+use super::interruption::{Interruption, step_name, step_words};
 use crate::fact::EventId;
 use crate::program::{Party, Program, Relation};
 use crate::simulation::trace::InstanceId;
@@ -120,7 +120,18 @@ impl ReasonWords<'_> {
         self.program.relation_name(*relation)
     }
 
+    /// A step in words, after a verb.
     fn step(&self, (who, step): &Made) -> String {
+        step_words(self.program, *who, *step).object(self.language)
+    }
+
+    /// A step in words, after a preposition.
+    fn step_noun(&self, (who, step): &Made) -> String {
+        step_words(self.program, *who, *step).noun(self.language)
+    }
+
+    /// A step as the program names it, for brackets.
+    fn step_name(&self, (who, step): &Made) -> &str {
         step_name(self.program, *who, *step)
     }
 

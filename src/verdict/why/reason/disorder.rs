@@ -53,9 +53,12 @@ impl Disorder {
             Disorder::NoCause(made, table) => {
                 texts::why_no_cause(language, &words.place(table), &words.step(made), &words.name(&made.0))
             }
-            Disorder::Overtaken(made, other) => {
-                texts::why_overtaken(language, &words.name(other), &words.step(made), &words.name(&made.0))
-            }
+            Disorder::Overtaken(made, other) => texts::why_overtaken(
+                language,
+                &words.name(other),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
             Disorder::OvertakenInPause(who, other) => {
                 texts::why_overtaken_in_pause(language, &words.name(other), &words.name(who))
             }
@@ -66,21 +69,21 @@ impl Disorder {
             Disorder::ArrivedLater(made, late) => texts::why_arrived_later(
                 language,
                 &duration(*late, language),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
             ),
             Disorder::OldValue(made, change, table) => texts::why_old_value(
                 language,
-                &words.step(change),
+                &words.step_name(change),
                 &words.name(&change.0),
                 &words.place(table),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
             ),
             Disorder::ChangedTooEarly(made, table) => {
                 texts::why_changed_too_early(language, &words.place(table), &words.step(made), &words.name(&made.0))
             }
-            Disorder::SentLater(made) => texts::why_sent_later(language, &words.step(made), &words.name(&made.0)),
+            Disorder::SentLater(made) => texts::why_sent_later(language, &words.step_name(made), &words.name(&made.0)),
         }
     }
 }

@@ -96,7 +96,7 @@ impl Loss {
             ),
             Loss::RolledBackBy(rollback, made) => texts::why_rolled_back_by(
                 language,
-                &words.step(rollback),
+                &words.step_name(rollback),
                 &words.step(&(rollback.0, *made)),
                 &words.name(&rollback.0),
             ),
@@ -104,13 +104,16 @@ impl Loss {
                 language,
                 &quoted(key),
                 &words.place(queue),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
             ),
-            Loss::Unroutable(made) => texts::why_unroutable(language, &words.step(made), &words.name(&made.0)),
-            Loss::KeyUsed(made, party) => {
-                texts::why_key_used(language, &words.place(party), &words.step(made), &words.name(&made.0))
-            }
+            Loss::Unroutable(made) => texts::why_unroutable(language, &words.step_name(made), &words.name(&made.0)),
+            Loss::KeyUsed(made, party) => texts::why_key_used(
+                language,
+                &words.place(party),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
             Loss::Forgotten(cause) => texts::why_forgotten(language, &words.clause(cause)),
             Loss::Unfinished(cause) => texts::why_unfinished(language, &words.clause(cause)),
             Loss::AckedIntoMemory(who) => texts::why_acked_into_memory(language, &words.name(who)),
@@ -119,13 +122,21 @@ impl Loss {
                 texts::why_read_too_early(language, &words.place(table), &words.step(made), &words.name(&made.0))
             }
             Loss::LeftInMemory(who) => texts::why_left_in_memory(language, &words.name(who)),
-            Loss::StillWaits(made, Some(cause)) => {
-                texts::why_still_waits_after(language, &words.clause(cause), &words.step(made), &words.name(&made.0))
+            Loss::StillWaits(made, Some(cause)) => texts::why_still_waits_after(
+                language,
+                &words.clause(cause),
+                &words.step_noun(made),
+                &words.name(&made.0),
+            ),
+            Loss::StillWaits(made, None) => {
+                texts::why_still_waits(language, &words.step_noun(made), &words.name(&made.0))
             }
-            Loss::StillWaits(made, None) => texts::why_still_waits(language, &words.step(made), &words.name(&made.0)),
-            Loss::MarkedBefore(cause, mark, table) => {
-                texts::why_marked_before(language, &words.clause(cause), &words.place(table), &words.step(mark))
-            }
+            Loss::MarkedBefore(cause, mark, table) => texts::why_marked_before(
+                language,
+                &words.clause(cause),
+                &words.place(table),
+                &words.step_name(mark),
+            ),
             Loss::DeletedBefore(cause, table) => {
                 texts::why_deleted_before(language, &words.clause(cause), &words.place(table))
             }
@@ -133,12 +144,18 @@ impl Loss {
                 texts::why_closed_for_other(language, &words.name(other), &words.place(table), &words.name(who)),
                 then.as_ref(),
             ),
-            Loss::ClosedUnread(mark, table) => {
-                texts::why_closed_unread(language, &words.place(table), &words.step(mark), &words.name(&mark.0))
-            }
-            Loss::ClosedAfterFailure(cause, mark, table) => {
-                texts::why_closed_after_failure(language, &words.clause(cause), &words.place(table), &words.step(mark))
-            }
+            Loss::ClosedUnread(mark, table) => texts::why_closed_unread(
+                language,
+                &words.place(table),
+                &words.step_name(mark),
+                &words.name(&mark.0),
+            ),
+            Loss::ClosedAfterFailure(cause, mark, table) => texts::why_closed_after_failure(
+                language,
+                &words.clause(cause),
+                &words.place(table),
+                &words.step_noun(mark),
+            ),
             Loss::ClosedWithoutEffect(who, table) => {
                 texts::why_closed_without_effect(language, &words.place(table), &words.name(who))
             }
@@ -146,7 +163,7 @@ impl Loss {
                 language,
                 &words.name(other),
                 &words.place(table),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
             ),
             Loss::DeletedUnsent(who, table) => {
@@ -195,7 +212,7 @@ impl Loss {
             Loss::FinishedWithout(made, relation) => texts::why_finished_without(
                 language,
                 &words.place(relation),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
             ),
             Loss::GivenUp(reason, queue) => texts::why_given_up(language, &words.place(queue), &words.sentence(reason)),

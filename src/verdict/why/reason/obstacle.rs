@@ -59,48 +59,54 @@ impl Obstacle {
             Obstacle::Fails(cause, 0 | 1) => texts::why_fails(language, &words.clause(cause)),
             Obstacle::Fails(cause, count) => texts::why_fails_often(language, &words.clause(cause), count),
             Obstacle::FailsAfterError(cause, made) => {
-                texts::why_fails_after_error(language, &words.clause(cause), &words.step(made))
+                texts::why_fails_after_error(language, &words.clause(cause), &words.step_noun(made))
             }
             Obstacle::FindsNothing(made, count) => {
-                texts::why_finds_nothing(language, count, &words.step(made), &words.name(&made.0))
+                texts::why_finds_nothing(language, count, &words.step_noun(made), &words.name(&made.0))
             }
             Obstacle::SkippedWithoutAck(who, count) => {
                 texts::why_skipped_without_ack(language, count, &words.name(who))
             }
             Obstacle::BehindOther(head, key) => texts::why_behind_other(language, &quoted(key), &words.sentence(head)),
             Obstacle::BlocksOthers(head) => texts::why_blocks_others(language, &words.sentence(head)),
-            Obstacle::RowInTheWay(made, table, None) => {
-                texts::why_row_in_the_way(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
+            Obstacle::RowInTheWay(made, table, None) => texts::why_row_in_the_way(
+                language,
+                &words.place(table),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
             Obstacle::RowInTheWay(made, table, Some(written)) => texts::why_row_in_the_way_of(
                 language,
                 &words.name(&written.0),
                 &words.place(table),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
-                &words.step(written),
+                &words.step_name(written),
             ),
             Obstacle::LeftInTheWay(cause, look, table) => texts::why_left_in_the_way(
                 language,
                 &words.clause(cause),
                 &words.place(table),
-                &words.step(look),
+                &words.step_name(look),
                 &words.name(&look.0),
             ),
             Obstacle::FoundOwnAttempt(cause, look, table) => texts::why_found_own_attempt(
                 language,
                 &words.clause(cause),
                 &words.place(table),
-                &words.step(look),
+                &words.step_name(look),
                 &words.name(&look.0),
             ),
-            Obstacle::OwnRowInTheWay(made, table) => {
-                texts::why_own_row_in_the_way(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
+            Obstacle::OwnRowInTheWay(made, table) => texts::why_own_row_in_the_way(
+                language,
+                &words.place(table),
+                &words.step_noun(made),
+                &words.name(&made.0),
+            ),
             Obstacle::RenewedRowInTheWay(made, table) => texts::why_renewed_row_in_the_way(
                 language,
                 &words.place(table),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
             ),
             Obstacle::NobodyAsks(table, column, value, None) => {
@@ -110,7 +116,7 @@ impl Obstacle {
                 language,
                 column,
                 &words.place(table),
-                &words.step(made),
+                &words.step_name(made),
                 &quoted(value),
                 &words.name(&made.0),
             ),
@@ -126,7 +132,7 @@ impl Obstacle {
                 &words.clause(cause),
                 column,
                 &words.place(table),
-                &words.step(look),
+                &words.step_name(look),
                 &quoted(value),
                 &words.name(&look.0),
             ),
@@ -135,20 +141,26 @@ impl Obstacle {
             }
             Obstacle::NotRestarted(cause) => texts::why_not_restarted(language, &words.clause(cause)),
             Obstacle::NoService(table) => texts::why_no_service(language, &words.place(table)),
-            Obstacle::NeedsRow(made, table, None) => {
-                texts::why_needs_row(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
+            Obstacle::NeedsRow(made, table, None) => texts::why_needs_row(
+                language,
+                &words.place(table),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
             Obstacle::NeedsRow(made, table, Some(written)) => texts::why_needs_row_since(
                 language,
                 &words.name(&written.0),
                 &words.place(table),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
-                &words.step(written),
+                &words.step_name(written),
             ),
-            Obstacle::OldSnapshot(made, table) => {
-                texts::why_old_snapshot(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
+            Obstacle::OldSnapshot(made, table) => texts::why_old_snapshot(
+                language,
+                &words.place(table),
+                &words.step_noun(made),
+                &words.name(&made.0),
+            ),
             Obstacle::WaitsForGap(who, table, number, other) => texts::why_waits_for_gap(
                 language,
                 number,
@@ -156,12 +168,15 @@ impl Obstacle {
                 &words.place(table),
                 &words.name(who),
             ),
-            Obstacle::LeavesIt(made, table) => {
-                texts::why_leaves_it(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
-            Obstacle::Waits(made) => texts::why_waits(language, &words.step(made), &words.name(&made.0)),
+            Obstacle::LeavesIt(made, table) => texts::why_leaves_it(
+                language,
+                &words.place(table),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
+            Obstacle::Waits(made) => texts::why_waits(language, &words.step_noun(made), &words.name(&made.0)),
             Obstacle::WaitsAndRenews(made) => {
-                texts::why_waits_and_renews(language, &words.step(made), &words.name(&made.0))
+                texts::why_waits_and_renews(language, &words.step_noun(made), &words.name(&made.0))
             }
             Obstacle::HeldByDead(cause) => texts::why_held_by_dead(language, &words.clause(cause)),
             Obstacle::NoReceiver(queue) => texts::why_no_receiver(language, &words.place(queue)),
@@ -176,7 +191,7 @@ impl Obstacle {
                 language,
                 column,
                 &words.place(table),
-                &words.step(made),
+                &words.step_name(made),
                 &quoted(value),
                 &words.name(&made.0),
             ),
@@ -187,22 +202,25 @@ impl Obstacle {
                 language,
                 &words.name(other),
                 &words.place(table),
-                &words.step(&(*other, *last)),
+                &words.step_noun(&(*other, *last)),
                 &words.place(judged),
                 &words.name(who),
             ),
             Obstacle::NeverChanged(table) => texts::why_never_changed(language, &words.place(table)),
             Obstacle::ChangedByBoth(made, again, table) => texts::why_changed_by_both(
                 language,
-                &words.step(again),
+                &words.step_name(again),
                 &words.name(&again.0),
                 &words.place(table),
-                &words.step(made),
+                &words.step_name(made),
                 &words.name(&made.0),
             ),
-            Obstacle::LastChange(made, table) => {
-                texts::why_last_change(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
+            Obstacle::LastChange(made, table) => texts::why_last_change(
+                language,
+                &words.place(table),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
         }
     }
 }

@@ -101,7 +101,7 @@ impl Repetition {
                 &words.name(&again.0),
             ),
             Repetition::GaveUpWaiting(made) => {
-                texts::why_gave_up_waiting(language, &words.step(made), &words.name(&made.0))
+                texts::why_gave_up_waiting(language, &words.step_noun(made), &words.name(&made.0))
             }
             Repetition::PositionNotStored(cause, again, table) => texts::why_position_not_stored(
                 language,
@@ -135,9 +135,12 @@ impl Repetition {
             Repetition::FoundInPause(who, other, table) => {
                 texts::why_found_in_pause(language, &words.name(other), &words.place(table), &words.name(who))
             }
-            Repetition::FoundBeforeOwnMark(mark, table) => {
-                texts::why_found_before_own_mark(language, &words.place(table), &words.step(mark), &words.name(&mark.0))
-            }
+            Repetition::FoundBeforeOwnMark(mark, table) => texts::why_found_before_own_mark(
+                language,
+                &words.place(table),
+                &words.step_noun(mark),
+                &words.name(&mark.0),
+            ),
             Repetition::ReleasedAtWork(who, other, table) => {
                 texts::why_released_at_work(language, &words.name(other), &words.place(table), &words.name(who))
             }
@@ -145,7 +148,7 @@ impl Repetition {
                 language,
                 &words.name(&mark.0),
                 &words.place(table),
-                &words.step(mark),
+                &words.step_name(mark),
                 &words.name(who),
             ),
             Repetition::FoundAtWork(who, other, table) => {
@@ -163,7 +166,7 @@ impl Repetition {
                 language,
                 &words.name(other),
                 &words.place(table),
-                &words.step(lock),
+                &words.step_name(lock),
                 &words.name(&lock.0),
             ),
             Repetition::NewKey(column) => texts::why_new_key(language, column),

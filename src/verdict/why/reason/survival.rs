@@ -42,11 +42,14 @@ impl Survival {
             Survival::NothingFailed => texts::survived_nothing_failed(language).to_owned(),
             Survival::Happened(cause) => format!("{}.", words.clause(cause)),
             Survival::Paused(who) => texts::survived_paused(language, &words.name(who)),
-            Survival::Delayed(made) => texts::survived_delayed(language, &words.step(made), &words.name(&made.0)),
+            Survival::Delayed(made) => texts::survived_delayed(language, &words.step_name(made), &words.name(&made.0)),
             Survival::DeliveredAgain => texts::survived_delivered_again(language).to_owned(),
-            Survival::RowStillOpen(made, table) => {
-                texts::survived_row_still_open(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
+            Survival::RowStillOpen(made, table) => texts::survived_row_still_open(
+                language,
+                &words.place(table),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
             Survival::ReadAgain(who) => texts::survived_read_again(language, &words.name(who)),
             Survival::TriedAgain(made) => {
                 texts::survived_tried_again(language, &words.step(made), &words.name(&made.0))
@@ -61,16 +64,22 @@ impl Survival {
             Survival::Finished(who) => texts::survived_finished(language, &words.name(who)),
             Survival::FinishedBeforeStop(who) => texts::survived_finished_before_stop(language, &words.name(who)),
             Survival::CopyRefused(made, table) => {
-                texts::survived_copy_refused(language, &words.place(table), &words.step(made))
+                texts::survived_copy_refused(language, &words.place(table), &words.step_name(made))
             }
-            Survival::CopyFound(made, table) => {
-                texts::survived_copy_found(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
+            Survival::CopyFound(made, table) => texts::survived_copy_found(
+                language,
+                &words.place(table),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
             Survival::CallRecognised(party) => texts::survived_call_recognised(language, &words.place(party)),
             Survival::CopyDiscarded(queue) => texts::survived_copy_discarded(language, &words.place(queue)),
-            Survival::ClaimOutdated(made, table) => {
-                texts::survived_claim_outdated(language, &words.place(table), &words.step(made), &words.name(&made.0))
-            }
+            Survival::ClaimOutdated(made, table) => texts::survived_claim_outdated(
+                language,
+                &words.place(table),
+                &words.step_name(made),
+                &words.name(&made.0),
+            ),
             Survival::LateAckRefused(who) => texts::survived_late_ack_refused(language, &words.name(who)),
         }
     }
