@@ -4,7 +4,7 @@
 //   localStorage `crashpoint.language` (a code; otherwise the browser's)      -> <html lang>
 //   events on window, sent by the app, with a list of texts as detail:
 //     `crashpoint-panic` [message], `crashpoint-save-png` [file name, SVG], `crashpoint-share` [title, address]
-//     `crashpoint-incomplete` [message]: the second part of the Wasm module is needed and did not load (page/split.js)
+//   events on window, sent by `page/split/waiting.js`: `crashpoint-waiting` and `crashpoint-whole`; `crashpoint-retry` is sent to it
 //   <html data-can-share>, where the browser has a menu for sharing
 //   address `?theme=dark&lang=de`                                             -> the same, instead of the stored values
 //   address `?embed=1`                                                        -> <html data-embed>; see docs/embed.md
@@ -88,8 +88,12 @@
   if (offline) {
     const folder = new URL('.', document.baseURI).href;
     const isOutdated = (html) => document.head.innerHTML.match(/[\w-]+-[0-9a-f]{12,16}\w*\.\w+/g).some((file) => !html.includes(file));
-    // It downloads all files, which would slow down those that the start needs.
-    addEventListener('TrunkApplicationStarted', () => offline.register(`${folder}sw.js`).catch(() => {}));
+    // It downloads all files, which would slow down those that the page waits for.
+    for (const type of ['TrunkApplicationStarted', 'crashpoint-whole']) {
+      addEventListener(type, () => {
+        if (type === 'crashpoint-whole' || !document.querySelector('meta[name=second-part]')) offline.register(`${folder}sw.js`).catch(() => {});
+      });
+    }
     offline.addEventListener('message', ({ data }) => {
       if (isOutdated(data)) dispatchEvent(new Event('crashpoint-new-version'));
     });
@@ -114,6 +118,19 @@
     const canvas = Object.assign(document.createElement('canvas'), { width: 2 * image.width, height: 2 * image.height });
     canvas.getContext('2d').drawImage(image, 0, 0, canvas.width, canvas.height);
     Object.assign(document.createElement('a'), { download: name, href: canvas.toDataURL() }).click();
+  });
+
+  // Says that an action waits for the second part of the Wasm module. Screen readers announce only changes of an existing region.
+  const notice = element('div');
+  notice.className = 'boot-waiting';
+  notice.setAttribute('role', 'status');
+  addEventListener('DOMContentLoaded', () => document.querySelector('meta[name=second-part]') && document.body.append(notice));
+  addEventListener('crashpoint-waiting', ({ detail: [state = ''] }) => {
+    if (state === notice.dataset.state) return;
+    notice.dataset.state = state;
+    const texts = TEXTS[page.lang] || TEXTS.en;
+    const retry = state === 'failed' ? [button(texts['boot-retry'], () => dispatchEvent(new Event('crashpoint-retry')))] : [];
+    notice.replaceChildren(...(state ? [element('p', texts[`boot-waiting-${state}`], ...retry)] : []));
   });
 
   let failed = false;
@@ -155,7 +172,6 @@
 
   addEventListener('TrunkApplicationStarted', () => { page.dataset.started = ''; });
   addEventListener('crashpoint-panic', (event) => fail('boot-panic', event.detail[0]));
-  addEventListener('crashpoint-incomplete', (event) => fail('boot-load', event.detail[0]));
   addEventListener('unhandledrejection', (event) => handleError(event.reason, String(event.reason)));
   addEventListener('error', (event) => {
     // A script that cannot be loaded reports the error to its element only; the capturing phase sees it.

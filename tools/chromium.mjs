@@ -6,22 +6,34 @@ import { rm } from 'node:fs/promises';
 import { createServer } from 'node:http';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
-import { brotliCompressSync } from 'node:zlib';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { brotliCompressSync, gzipSync } from 'node:zlib';
 
 const TYPES = { '.html': 'text/html', '.js': 'text/javascript', '.wasm': 'application/wasm', '.css': 'text/css', '.svg': 'image/svg+xml' };
-const ANSWER_MS_MAX = 120_000;
+const [ANSWER_MS_MAX, WAIT_MS_MAX] = [120_000, 60_000];
+const COMPRESSORS = { br: brotliCompressSync, gzip: gzipSync };
 
-/** Serves the folder on a free port. */
-async function serve(folder, compresses) {
+/**
+ * @typedef {object} ServerOptions
+ * @property {'br' | 'gzip'} [encoding]
+ * @property {(request: IncomingMessage, response: ServerResponse, sendFile: () => void) => void} [answer] Stands for a bad network.
+ */
+
+/**
+ * Serves the folder on a free port.
+ * @param {string} folder
+ * @param {ServerOptions} options
+ */
+async function serve(folder, { encoding, answer = (_request, _response, sendFile) => sendFile() }) {
   const packed = new Map();
-  const server = createServer((request, response) => {
+  const server = createServer((request, response) => answer(request, response, () => {
     const file = join(folder, new URL(request.url, 'http://localhost').pathname.replace(/\/$/, '/index.html'));
     if (!existsSync(file)) return response.writeHead(404).end();
     response.setHeader('content-type', TYPES[extname(file)] ?? 'application/octet-stream');
-    if (!compresses) return response.end(readFileSync(file));
-    if (!packed.has(file)) packed.set(file, brotliCompressSync(readFileSync(file)));
-    response.setHeader('content-encoding', 'br').end(packed.get(file));
-  });
+    if (!encoding) return response.end(readFileSync(file));
+    if (!packed.has(file)) packed.set(file, COMPRESSORS[encoding](readFileSync(file)));
+    response.setHeader('content-encoding', encoding).end(packed.get(file));
+  }));
   await once(server.listen(0, '127.0.0.1'), 'listening');
   return server;
 }
@@ -66,11 +78,14 @@ async function openTab({ send, next }, origin, width, height) {
       if (exceptionDetails) throw new Error(result.description);
       return result.value;
     },
+    /** Waits until a function in the page returns something true. The page may be replaced meanwhile, as by a share link. */
+    async until(code, ...values) {
+      for (const end = Date.now() + WAIT_MS_MAX; !(await tab.run(code, ...values).catch(() => false)); await sleep(20)) {
+        if (Date.now() > end) throw new Error(`never true: ${code} with ${JSON.stringify(values)}`);
+      }
+    },
     /** Waits until the Wasm module has drawn the page. */
-    started: () => tab.run(async () => {
-      const isDrawn = () => 'started' in document.documentElement.dataset && document.querySelector('#app > .page');
-      while (!isDrawn()) await new Promise(requestAnimationFrame);
-    }),
+    started: () => tab.until(() => 'started' in document.documentElement.dataset && Boolean(document.querySelector('#app > .page'))),
     close: () => send('Target.disposeBrowserContext', context),
   };
   await tab.send('Page.enable');
@@ -78,12 +93,17 @@ async function openTab({ send, next }, origin, width, height) {
   return tab;
 }
 
-/** Calls `work` with a function that opens a tab of a given width and height. */
-export async function withChromium(folder, work, { compresses = false } = {}) {
+/**
+ * Calls `work` with a function that opens a tab of a given width and height.
+ * @param {string} folder
+ * @param {(openTab: (width: number, height: number) => Promise<object>) => Promise<void>} work
+ * @param {ServerOptions} [options]
+ */
+export async function withChromium(folder, work, options = {}) {
   if (!folder) throw new Error(`usage: node ${process.argv[1]} DIST`);
   const profile = mkdtempSync(join(tmpdir(), 'crashpoint-'));
   const chromium = start(profile);
-  const server = await serve(folder, compresses);
+  const server = await serve(folder, options);
   try {
     await work((width, height) => openTab(chromium, `http://127.0.0.1:${server.address().port}`, width, height));
   } finally {

@@ -7,3 +7,9 @@ boot-panic-about = An internal error occurred. The address bar still contains yo
 boot-reload = Reload
 boot-leave = Start without the link
 boot-details = Details
+
+## Notice while an action waits for the second part of the program
+
+boot-waiting-late = The rest of Crashpoint is still loading. Your action follows as soon as it is here.
+boot-waiting-failed = The rest of Crashpoint did not load, so your action is waiting. Your input is kept, and the page keeps trying.
+boot-retry = Try again now

@@ -1,0 +1,59 @@
+// What a reader does in a tab of tools/chromium.mjs.
+import { setTimeout as sleep } from 'node:timers/promises';
+
+/** Longer than the pause after which a drag redraws the panels. */
+const REST_MS = 250;
+
+/** Waits until the page has stopped changing. */
+export const rest = (tab, milliseconds = REST_MS) => tab.run(async (pause) => {
+  for (let before; before !== document.body.innerHTML; await new Promise((resolve) => setTimeout(resolve, pause))) before = document.body.innerHTML;
+}, milliseconds);
+
+/**
+ * Returns the centres of the elements that are drawn.
+ * @returns {Promise<Array<{ x: number, y: number }>>}
+ */
+export const centres = (tab, selector) => tab.run((query) => [...document.querySelectorAll(query)]
+  .map((one) => one.getBoundingClientRect())
+  .filter(({ width }) => width > 0)
+  .map(({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 })), selector);
+
+/** Scrolls to the first such element, and returns its centre. */
+export async function reach(tab, selector) {
+  await tab.run((query) => document.querySelector(query)?.scrollIntoView({ block: 'center', inline: 'nearest' }), selector);
+  return (await centres(tab, selector))[0];
+}
+
+/** @param {0 | 1} buttons 1 while the left button is down. */
+export const mouse = (tab, type, point, buttons) =>
+  tab.send('Input.dispatchMouseEvent', { type, ...point, buttons, button: type === 'mouseMoved' && !buttons ? 'none' : 'left', clickCount: 1 });
+
+export async function click(tab, selector) {
+  const point = await reach(tab, selector);
+  if (!point) throw new Error(`nothing to click: ${selector}`);
+  await mouse(tab, 'mouseMoved', point, 0);
+  await mouse(tab, 'mousePressed', point, 1);
+  await mouse(tab, 'mouseReleased', point, 0);
+}
+
+export async function press(tab, key) {
+  for (const type of ['keyDown', 'keyUp']) await tab.send('Input.dispatchKeyEvent', { type, key });
+}
+
+/**
+ * Drags the first marker over some of the crash points, if there are both.
+ * @param {(cells: Array<{ x: number }>) => Array<{ x: number }>} choose
+ */
+export async function drag(tab, choose, restMs = REST_MS) {
+  const handle = await reach(tab, '.marker-handle');
+  const stops = choose(await centres(tab, '.cell'));
+  if (!handle || !stops.length) return;
+  await mouse(tab, 'mouseMoved', handle, 0);
+  await mouse(tab, 'mousePressed', handle, 1);
+  for (const { x } of stops) {
+    await mouse(tab, 'mouseMoved', { x, y: handle.y }, 1);
+    await sleep(restMs);
+  }
+  await mouse(tab, 'mouseReleased', { x: stops.at(-1).x, y: handle.y }, 0);
+  await rest(tab);
+}
