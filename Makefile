@@ -16,17 +16,18 @@ TRUNK_RELEASE := CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS="$(RELEASE_FLAGS)
 # Arguments of the conformance tests. REALITY is the former name.
 CONFORMANCE ?= $(REALITY)
 
-.PHONY: help serve test check native wasm page browser diagrams parts conformance reality dist bench
+.PHONY: help serve test check native wasm page browser diagrams parts loading conformance reality dist screenshot bench
 .PHONY: tools-rust tools-page tools-browser tools-diagrams tools-conformance tools-release tools-binaryen
 
 help:
 	@echo "make serve        build the page and serve it on 127.0.0.1:$(PORT) (PORT=... for another port)"
-	@echo "make test         run all tests: checks, native, Wasm, browser, diagrams, module parts, conformance"
+	@echo "make test         run all tests: checks, native, Wasm, browser, diagrams, module parts, loading, conformance"
 	@echo "make check        run the formatter, lints and the documentation build"
 	@echo "make conformance  compare the engine with real PostgreSQL, RabbitMQ and NATS servers;"
 	@echo "                  CONFORMANCE='database --seed 7' runs a part of it"
 	@echo "make dist         build the optimised release in dist/ and print its sizes;"
 	@echo "                  URL=https://... is the address that links and 'crashpoint share' will have"
+	@echo "make screenshot   draw the README's picture from the page"
 	@echo "make bench        measure the engine, Wasm, download size and drag steps"
 
 serve: tools-page
@@ -34,7 +35,7 @@ serve: tools-page
 	@$(WITH) trunk --offline=true serve --port $(PORT)
 
 # Fast tests first. Tools for the later ones are installed only after the earlier ones passed.
-test: check native wasm browser diagrams parts conformance
+test: check native wasm browser diagrams parts loading conformance
 
 check: tools-rust
 	cargo fmt --check
@@ -63,6 +64,10 @@ diagrams: tools-diagrams
 parts: tools-binaryen
 	$(WITH) node --test tests/wasm_parts.mjs
 
+# The page in two parts on a slow or broken network, and its service worker.
+loading: tools-release page
+	$(WITH) node --test tests/loading.mjs
+
 # Starts its own servers on loopback with temporary data folders. Without a server, its tests are skipped with a message.
 conformance: tools-conformance
 	$(WITH) cargo test -q --locked --all-features --test conformance -- $(CONFORMANCE)
@@ -75,10 +80,15 @@ dist: export CRASHPOINT_URL := $(URL)
 dist: tools-release
 	$(TRUNK_RELEASE)
 	$(WITH) node tools/split.mjs dist
+	$(WITH) node tools/screenshot.mjs dist dist/screenshot.png
 	$(WITH) node tools/first-content.mjs dist
 	$(WITH) node tools/finish.mjs dist $(URL)
 	$(WITH) cargo run -q --locked -- pages dist $(if $(URL),--url $(URL))
 	$(WITH) node tools/previews.mjs dist
+
+# The README's picture. `make dist` draws the published copy in the same way.
+screenshot: tools-release page
+	$(WITH) node tools/screenshot.mjs dist page/screenshot.png
 
 # Measures the page beside a minimal Yew page; both are built like `make dist`. The browser driver is a debug build.
 BENCH := target/bench
@@ -91,6 +101,7 @@ bench: tools-browser tools-release
 	$(WITH) node tools/weigh.mjs $(BENCH) $(BENCH)/minimal
 	$(WITH) node tools/split.mjs $(BENCH)
 	$(WITH) node tools/first-content.mjs $(BENCH)
+	$(WITH) cargo run -q --locked -- pages $(BENCH)
 	$(WITH) node benches/loading.mjs $(BENCH)
 	$(WITH) node benches/typing.mjs $(BENCH)
 	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked --all-features --bench drag

@@ -1,0 +1,75 @@
+// The built page in two parts, on a server whose network a test can break.
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { withChromium } from '../../tools/chromium.mjs';
+import { drag, rest } from '../../tools/gestures.mjs';
+import { calledFunctions, writeParts } from '../../tools/two-parts.mjs';
+
+/** @typedef {(response: import('node:http').ServerResponse, sendFile: () => void) => void} Network */
+
+/** @type {Record<string, Network>} */
+export const NETWORKS = {
+  working: (_, sendFile) => sendFile(),
+  offline: (response) => response.destroy(),
+  stalled: () => {},
+  'stalled in the body': (response) => response.writeHead(200, { 'content-type': 'text/html' }).write('<!doctype html>'.padEnd(2000)),
+  'answering 503': (response) => response.writeHead(503).end('Service unavailable'),
+  'answering with a login page': (response) => response.writeHead(200, { 'cache-control': 'max-age=600' }).end('Please log in'),
+};
+
+export const folder = mkdtempSync(join(tmpdir(), 'crashpoint-'));
+process.on('exit', () => rmSync(folder, { recursive: true }));
+
+export async function open(tab, path) {
+  await tab.load(path);
+  await tab.started();
+  await rest(tab);
+}
+
+export const go = (tab, fragment) => tab.run((value) => { location.hash = value; }, fragment);
+
+/** Splits the page that `make page` has built. The first part has the front page, its drag, and the way to O5. */
+export async function build() {
+  cpSync(process.env.CRASHPOINT_DIST ?? 'dist', folder, { recursive: true });
+  writeParts(folder, await calledFunctions(folder, async (openTab) => {
+    const tab = await openTab(1280, 860);
+    await open(tab, '');
+    await drag(tab, (cells) => [...cells, cells[0]]);
+    await open(tab, '?again');
+    await go(tab, 'O5');
+    await rest(tab, 1000);
+    await tab.close();
+  }));
+  const page = join(folder, 'index.html');
+  writeFileSync(page, readFileSync(page, 'utf8').replace('<html', '<html data-published=""'));
+}
+
+/**
+ * Calls `work` with a tab and its server. The second part is held back until `server.deliver()`.
+ * @param {(tab: object, server: { network: Network, second: Network, script: string, deliver: () => void }) => Promise<void>} work
+ */
+export function withSite(work) {
+  const held = [];
+  const server = {
+    network: NETWORKS.working,
+    second: (_, sendFile) => held.push(sendFile),
+    /** Appended to the script that loads the module. */
+    script: '',
+    deliver() {
+      server.second = (...exchange) => server.network(...exchange);
+      held.splice(0).forEach((sendFile) => sendFile());
+    },
+  };
+  const answer = ({ url }, response, sendFile) => {
+    if (server.script && /^\/crashpoint-\w+\.js$/.test(url)) {
+      response.writeHead(200, { 'content-type': 'text/javascript' }).end(readFileSync(join(folder, url)) + server.script);
+    } else {
+      (url.startsWith('/second-') ? server.second : server.network)(response, sendFile);
+    }
+  };
+  return withChromium(folder, async (openTab) => work(await openTab(1280, 860), server), { answer });
+}
+
+export const shows = (tab, selector) => tab.until((query) => Boolean(document.querySelector(query)), selector);
+export const showsScenario = (tab, id) => shows(tab, `[data-scenario="${id}"]`);
