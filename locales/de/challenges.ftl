@@ -33,7 +33,7 @@ move-down = Nach unten
 exercise-trying = Wird geprüft: { $holding } von { $points } { $fault ->
     [crash] Absturzstellen
    *[other] Stellen
-} bisher harmlos, { $runs ->
+} bisher korrekt, { $runs ->
     [one] 1 Lauf
    *[other] { $runs } Läufe
 }.
@@ -50,7 +50,7 @@ exercise-solved = Gelöst mit { $count ->
    *[other] { $count } Änderungen
 }.
 exercise-breaks = { $count ->
-    [0] Bricht auch ohne jede Störung.
+    [0] Scheitert auch ohne jede Störung.
     [1] Übersteht { $holding } von { $points } { $fault ->
         [crash] Absturzstellen
        *[other] Stellen
@@ -60,13 +60,13 @@ exercise-breaks = { $count ->
        *[other] jede einzelne Störung, aber nicht { $count } Störungen
     } zusammen.
 }
-exercise-still-breaks = Bricht noch: { $faults }.
+exercise-still-breaks = Scheitert noch: { $faults }.
 run-does-not-end = Der Lauf endet nicht.
 too-many-combinations = { $runs } Läufe fanden keinen Fehler, aber es gibt mehr Kombinationen, als die Seite prüfen kann.
 exercise-unreadable = Das Programm hat Fehler. Es wird beurteilt, sobald sie behoben sind.
 task-until = Die Dauer eines Laufs gehört zur Aufgabe und muss bleiben.
 task-rows = Die Anfangszeilen gehören zur Aufgabe und müssen bleiben.
-task-outside = Der Außenstehende gehört zur Aufgabe und muss bleiben.
+task-outside = Das externe System gehört zur Aufgabe und muss bleiben.
 task-work = Die eingehende Arbeit gehört zur Aufgabe und muss bleiben.
 task-promises = Die Versprechen gehören zur Aufgabe und müssen bleiben.
 task-line-added = Entferne Zeile { $line }.

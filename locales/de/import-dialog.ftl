@@ -28,10 +28,10 @@ import-questions = { $count ->
 import-question = Frage { $number }
 import-compare = Vergleichen
 import-edited = Du hast das Programm bearbeitet. Eine Antwort ersetzt deine Änderungen, Rückgängig holt sie zurück.
-import-answer-holds = hält an { $points ->
+import-answer-holds = korrekt an { $points ->
     [one] der einzigen Absturzstelle
    *[other] allen { $points } Absturzstellen
 }
-import-answer-fails = { $verdict }: { $failing } von { $points } Absturzstellen fallen durch
+import-answer-fails = { $verdict }: { $failing } von { $points } Absturzstellen scheitern
 import-not-tried = großes Diagramm: wähle die Antwort, um das Ergebnis zu sehen
 import-guesses = Ohne Frage entschieden

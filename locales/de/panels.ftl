@@ -4,15 +4,12 @@ panels = Ansichten
 weak-spots-tab = Schwachstellen
 close-panel = Ansicht schließen
 panel-size = Größe der Ansicht
-legend-crash = Bei Absturz an dieser Stelle:
-legend-fault = Bei Störung an dieser Stelle:
-legend-holds = korrekt
-legend-fails = scheitert
 skip-to-timeline = Zur Zeitachse springen
 program = Programm
 program-text = Programmtext
 title-and-texts = Titel und Texte
 program-hint = Tab rückt die Zeile ein. Escape und dann Tab verlässt das Programm. Strg+Leertaste zeigt Vorschläge.
+language-guide = Hilfe zur Sprache
 suggestions = Vorschläge
 suggestion-count = { $count ->
     [one] 1 Vorschlag

@@ -37,7 +37,7 @@ no-weak-place = { $count ->
 }
 own-weak-place = Dieser Entwurf hat eine eigene Schwachstelle: { $crash } ({ $verdict }).
 hit-weak-place = Absturz dorthin verschieben
-broken-without-fault = Der Lauf bricht das Versprechen in Zeile { $line } auch ohne Störung.
+broken-without-fault = Der Lauf verletzt das Versprechen in Zeile { $line } auch ohne Störung.
 correct-promise = Versprechen berichtigen
 add-promise = Versprechen über { $about } ergänzen
 still-running = Der Lauf dauert noch an: { $events } Ereignisse bisher.

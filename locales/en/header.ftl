@@ -100,6 +100,7 @@ next-story = Next
 next-pattern = Next: { $pattern }
 welcome = Crash a service. See what still arrives.
 welcome-about = A database, a broker and a shop run in this tab. Drag the crash on the timeline below and watch what gets lost or doubled.
+close-greeting = Close this note
 latest-own = Your latest scenario:
 with-other-faults = other faults
 own-version = Your version of “{ $title }”

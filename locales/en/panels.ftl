@@ -4,15 +4,12 @@ panels = Panels
 weak-spots-tab = Weak spots
 close-panel = Close the panel
 panel-size = Size of the panel
-legend-crash = If it crashed here:
-legend-fault = With the fault here:
-legend-holds = holds
-legend-fails = fails
 skip-to-timeline = Skip to the timeline
 program = Program
 program-text = Program text
 title-and-texts = Title and texts
 program-hint = Tab indents the line. To leave the program, press Escape, then Tab. Ctrl+Space shows suggestions.
+language-guide = Language guide
 suggestions = Suggestions
 suggestion-count = { $count ->
     [one] 1 suggestion

@@ -35,6 +35,8 @@ pub fn run() {
 pub struct Page {
     model: Model,
     view: View,
+    /// The document that is drawn. Another one is shown from its title on.
+    document: kept::DocumentId,
     /// The text of the browser's tab.
     title: String,
     send: Senders,
@@ -73,6 +75,7 @@ impl Component for Page {
         let send = Senders::of(ctx.link());
         Page {
             _listeners: listeners(&model, &send),
+            document: model.session.document,
             title: view.title(),
             model,
             view,
@@ -169,6 +172,10 @@ impl Component for Page {
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         self.undrawn = false;
+        let document = self.model.session.document;
+        if std::mem::replace(&mut self.document, document) != document {
+            browser::scroll_to_top();
+        }
         self.run_effects();
         if let Some(before) = self.focus.take() {
             before.keep();

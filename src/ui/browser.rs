@@ -30,7 +30,7 @@ pub use focus::{
     FocusPath, cycle_focus, find_lost_focus, focus_first, focus_in_table, focus_main, focus_menu, focus_next_part,
     focus_on, focus_sibling, focused, move_in_grid, return_focus, select_field,
 };
-pub use frame::{PanelSize, announce_resize, follow_stuck_height, hold_height};
+pub use frame::{PanelSize, announce_resize, follow_stuck_height, hold_height, scroll_to_top};
 pub use pointer::{capture, carry, hit_itself, landing_place, share_of_width, track_pointer, within};
 pub use viewport::{Viewport, Viewports, on_scroll, timeline_room};
 pub use zoom::on_zoom;

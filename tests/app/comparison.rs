@@ -2,7 +2,7 @@
 
 use super::*;
 use crashpoint::app::comparison::view::{ComparisonView, DesignColumn, MatrixCell, MatrixRow};
-use crashpoint::app::core::session::Overlay;
+use crashpoint::app::core::session::{Overlay, Tab};
 use crashpoint::app::{comparison, program, state};
 use crashpoint::link::{self, Link, SharedComparison};
 use crashpoint::scenarios;
@@ -654,7 +654,7 @@ fn the_address_has_the_open_comparison_and_back_closes_it() {
         [Effect::CopyLink(pushed.clone()), Effect::NextSliceSoon]
     );
     update(&mut model, Command::OpenLink(before.clone()));
-    assert_eq!((model.session.tab, &model.session.link), (state::TAB, &before));
+    assert_eq!((model.session.tab, &model.session.link), (Tab::CLOSED, &before));
     update(&mut model, Command::OpenLink(pushed.as_str().into()));
     assert_eq!(
         (model.session.tab, &*model.session.link),
@@ -671,7 +671,7 @@ fn a_link_to_a_comparison_asks_before_it_replaces_edited_text() {
     let typed = model.session.text.replace("120", "99");
     update(&mut model, Command::EditText(typed.as_str().into()));
     update(&mut model, Command::OpenLink(link.clone()));
-    assert_eq!((&*model.session.text, model.session.tab), (&*typed, state::TAB));
+    assert_eq!((&*model.session.text, model.session.tab), (&*typed, program::TAB));
     let question = view(&model).notices[0].clone();
     update(&mut model, question.actions[0].message.clone());
     assert_eq!((open_id(&model).as_str(), &model.session.link), ("I1", &link));

@@ -28,6 +28,7 @@ fn focusable_elements_have_an_accessible_role_and_name() {
     with_page(async |page| {
         for scenario in ["O1", "O10"] {
             page.open(&preset(scenario)).await;
+            page.open_panel("program").await;
             page.settle().await;
             let all = focusable(page).await;
             for role in ["slider", "button", "textbox"] {
@@ -42,6 +43,7 @@ fn focusable_elements_have_an_accessible_role_and_name() {
                     "combobox",
                     "DisclosureTriangle",
                     "option",
+                    "separator",
                 ]
                 .contains(&role.as_str());
                 assert!(known && !name.is_empty(), "a {role:?} named {name:?} in {scenario}");
@@ -74,6 +76,9 @@ fn axe_core_is_silent_in_every_panel_and_dialog() {
             page.open("").await;
             assert_eq!(axe_violations(page).await, json!([]), "{theme}");
             for opener in [
+                ".tab-program",
+                ".tab-state",
+                ".tab-events",
                 ".tab-why",
                 ".tab-designs",
                 ".tab-search",
@@ -136,8 +141,9 @@ fn comparison_has_accessible_names() {
 fn menus_and_dialogs_have_accessible_names() {
     with_page(async |page| {
         page.open("").await;
-        for opener in [".fault-menu", ".header-scenario", "button[aria-label=Help]"] {
-            page.click(opener).await;
+        for opener in [".markers [role=slider]", ".header-scenario", "button[aria-label=Help]"] {
+            page.focus(opener).await;
+            page.keys(&["Enter"]).await;
             page.wait_until("document.querySelector('dialog[open], .menu')").await;
             let nameless: Vec<_> = focusable(page)
                 .await

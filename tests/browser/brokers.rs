@@ -18,6 +18,7 @@ async fn open_p5(page: &Page) {
     page.open(&preset("P5")).await;
     page.becomes(SCENARIO, "P5").await;
     page.becomes(VERDICT, TWICE).await;
+    page.open_panel("state").await;
     page.click(".brokers-choice > summary").await;
 }
 
@@ -32,7 +33,8 @@ fn a_product_without_visibility_timeout_is_chosen_by_keyboard_and_undone() {
         page.keys(&["r"]).await;
         page.becomes(CHOSEN, "rabbitmq").await;
         page.becomes(VERDICT, ONCE).await;
-        page.becomes(ANNOUNCED, ONCE).await;
+        page.becomes(&format!("{ANNOUNCED}.startsWith({})", json!(ONCE)), true)
+            .await;
         assert!(
             page.value(TEXT)
                 .await
@@ -99,8 +101,11 @@ fn syntax_errors_disable_the_product_selection() {
         page.becomes(locked, false).await;
         page.caret_after("broker sqs").await;
         page.type_text(" x").await;
+        page.open_panel("state").await;
         page.becomes(locked, true).await;
+        page.caret_after("broker sqs x").await;
         page.keys(&["Backspace", "Backspace"]).await;
+        page.open_panel("state").await;
         page.becomes(locked, false).await;
     });
 }

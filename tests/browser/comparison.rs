@@ -9,6 +9,7 @@ fn switching_to_a_variant_keeps_the_crash() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
+        page.open_panel("why").await;
         page.click("[data-variant=O3]").await;
         page.becomes(SCENARIO, "O3").await;
         page.becomes(MARKERS, json!(["Shop crashes after commit"])).await;
@@ -23,6 +24,7 @@ fn browser_back_and_forward_switch_scenarios() {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
         let address = page.fragment().await;
+        page.open_panel("why").await;
         page.click("[data-variant=O3]").await;
         page.becomes(SCENARIO, "O3").await;
         let other = page.fragment().await;
@@ -42,8 +44,9 @@ fn browser_back_restores_the_markers() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
-        page.click(".fault-earlier").await;
+        page.key_on_marker("ArrowLeft").await;
         page.becomes(MARKERS, json!(["Shop crashes after insert-orders"])).await;
+        page.open_panel("why").await;
         page.click("[data-variant=O3]").await;
         page.becomes(SCENARIO, "O3").await;
         page.client.back().await.expect("the page before");
@@ -84,7 +87,9 @@ async fn compare_outboxes(page: &Page) {
     page.open("").await;
     page.becomes(VERDICT, LOST).await;
     page.click(".tab-designs").await;
-    page.press("Outbox").await;
+    let example = "[...document.querySelectorAll('.designs-set')].find((set) => set.innerText === 'Outbox')";
+    page.wait_until(example).await;
+    page.run(&format!("{example}.click()")).await;
     page.becomes(COLUMNS, json!(["O1", "O2", "O3", "O6", "O10"])).await;
     page.becomes("document.querySelectorAll('.matrix-cell.tone-pending').length", 0)
         .await;

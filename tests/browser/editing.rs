@@ -54,7 +54,7 @@ fn the_scenario_runs_while_typing() {
         // "1001, 120)" without its last six characters, and what was typed.
         page.becomes(VERDICT, "Lost. Order 10017 is saved, but its event was never sent.")
             .await;
-        page.wait_for_text(".header-edited", "edited").await;
+        page.wait_for_text(".scenario-edited", "edited").await;
     });
 }
 
@@ -111,7 +111,7 @@ fn markers_cannot_be_moved_while_the_text_has_syntax_errors() {
         page.type_text("x").await;
         page.becomes(&format!("{SYNTAX_ERRORS}.length > 0"), true).await;
         let typed = page.value(TEXT).await;
-        page.click(".fault-earlier").await;
+        page.key_on_marker("ArrowLeft").await;
         page.wait_for_text(".notice", "Correct it or undo").await;
         assert_eq!(page.value(TEXT).await, typed, "nothing typed is lost");
     });

@@ -82,7 +82,7 @@ async fn assert_responsive(page: &Page) {
 fn a_fault_search_finds_the_smallest_set_and_shows_it_on_the_timeline() {
     with_page(async |page| {
         open_tab(page, "").await;
-        page.click(".fault-menu").await;
+        page.key_on_marker("Enter").await;
         page.press("Remove").await;
         page.becomes(MARKERS, json!([])).await;
         page.click(".search-begin").await;
@@ -190,6 +190,7 @@ fn an_edit_stops_the_fault_search() {
         page.caret_after("scenario large").await;
         page.type_text("r").await;
         page.becomes(SCENARIO, "larger").await;
+        page.open_panel("search").await;
         page.becomes(STAGE, "The search was stopped because the program has changed.")
             .await;
         page.becomes("document.querySelector('.search-earlier').hidden", false)
@@ -242,6 +243,7 @@ fn a_fault_search_with_a_thousand_instances_can_be_cancelled() {
         page.caret_after("scenario endless-crowd").await;
         page.type_text("s").await;
         page.becomes(SCENARIO, "endless-crowds").await;
+        page.open_panel("search").await;
         page.becomes(STAGE, "The search was stopped because the program has changed.")
             .await;
     });

@@ -21,7 +21,7 @@ fn the_first_visit_shows_a_lost_order() {
 }
 
 #[test]
-fn the_verdict_is_red_or_green() {
+fn the_verdict_is_red_or_green_and_grey_for_a_healthy_run_of_a_failing_design() {
     with_page(async |page| {
         page.open("").await;
         // Reads the painted colour of the verdict's symbol.
@@ -30,11 +30,13 @@ fn the_verdict_is_red_or_green() {
             canvas.fillStyle = getComputedStyle(document.querySelector('.verdict-word')).color;
             canvas.fillRect(0, 0, 1, 1);
             const [red, green] = canvas.getImageData(0, 0, 1, 1).data;
-            return red > green ? 'red' : 'green';
+            return Math.abs(red - green) < 20 ? 'grey' : red > green ? 'red' : 'green';
         })()";
         page.becomes(colour, "red").await;
-        page.click(".fault-earlier").await;
+        page.key_on_marker("ArrowLeft").await;
         page.becomes(VERDICT, HEALTHY).await;
+        page.becomes(colour, "grey").await;
+        page.click(".pattern[data-opens=I2]").await;
         page.becomes(colour, "green").await;
     });
 }

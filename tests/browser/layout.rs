@@ -33,18 +33,18 @@ const LAYOUT_ERRORS: &str = "(() => {
         const clips = (way) => style[`overflow${way}`] !== 'visible';
         return (clips('X') && element.scrollWidth > element.clientWidth + 1) || (clips('Y') && element.scrollHeight > element.clientHeight + 1);
     };
-    const verdict = document.querySelector('.verdict');
-    // The result line has one height; on a narrow page it cuts its texts, and their titles have all of them.
-    const whole = innerWidth >= 1280 ? '.verdict-word, .verdict-text' : '.verdict-word';
-    for (const element of verdict.querySelectorAll(whole)) {
-        if (cut(element)) errors.push(`.${element.className} is cut`);
+    for (const element of document.querySelectorAll(':is(.header, .welcome, .scenario, .verdict, .panels-bar) *')) {
+        const isForScreenReaders = element.clientWidth <= 1;
+        if (!isForScreenReaders && !element.closest('svg') && cut(element)) errors.push(`.${element.className} is cut`);
     }
+    const [card, below] = ['.verdict', '.verdict-place'].map((part) => document.querySelector(part).getBoundingClientRect().bottom);
+    if (card > below) errors.push('the result is higher than its place');
     const outside = (element) => {
         const box = element.getBoundingClientRect();
         return box.width > 0 && (box.left < -0.5 || box.right > innerWidth + 0.5);
     };
-    for (const element of document.querySelectorAll('header *, .verdict *, .faults button, .tabs, .notices *')) {
-        if (!element.closest('.off-screen, .verdict-numbers') && outside(element)) errors.push(`${element.tagName}.${element.getAttribute('class')} sticks out`);
+    for (const element of document.querySelectorAll('header *, .scenario *, .verdict *, .faults button, .tabs, .notices *')) {
+        if (!element.closest('.off-screen') && outside(element)) errors.push(`${element.tagName}.${element.getAttribute('class')} sticks out`);
     }
     const texts = [...document.querySelectorAll('.block-label, .block-detail')].filter((text) => {
         const box = text.closest('.block').querySelector('.block-box').getBoundingClientRect();
@@ -97,7 +97,7 @@ fn messages_and_menus_fit_a_phone() {
         page.wait_for_text(".notice", "an earlier version of O5").await;
         page.settle().await;
         assert_eq!(page.value(LAYOUT_ERRORS).await, json!([]), "a message");
-        page.click(".fault-menu").await;
+        page.key_on_marker("Enter").await;
         let inside = "(() => {
             const box = document.querySelector('.menu').getBoundingClientRect();
             return box.left >= 0 && box.right <= innerWidth && document.documentElement.scrollWidth <= innerWidth;

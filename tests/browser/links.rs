@@ -42,6 +42,7 @@ fn assert_link_restores(change: impl AsyncFnOnce(&Page)) -> String {
     let fragment = link.split_once('#').expect("a fragment").1.to_owned();
     with_page(async |page| {
         page.open(&fragment).await;
+        page.open_panel("state").await;
         page.wait_until(&format!(
             "JSON.stringify({}) === {}",
             shared_state(),
@@ -60,7 +61,7 @@ const ANNOUNCED: &str = "document.querySelector('[role=status][aria-live=polite]
 #[test]
 fn a_link_restores_a_preset_with_a_moved_marker() {
     let fragment = assert_link_restores(async |page| {
-        page.click(".fault-earlier").await;
+        page.key_on_marker("ArrowLeft").await;
         page.becomes(MARKERS, json!(["Shop crashes after insert-orders"])).await;
     });
     assert!(fragment.len() < 80, "a moved marker needs no long link: {fragment}");
@@ -85,7 +86,7 @@ fn the_copy_button_resets_after_a_change() {
         page.click(".sharing-choice").await;
         page.wait_for_text(".sharing-copy", "Copied").await;
         page.press("Close").await;
-        page.click(".fault-earlier").await;
+        page.key_on_marker("ArrowLeft").await;
         page.click(".header-share").await;
         page.becomes("document.querySelector('.sharing-copy').innerText.trim()", "Copy")
             .await;
@@ -102,7 +103,7 @@ fn an_invalid_link_shows_the_reason_and_keeps_the_open_scenario() {
     with_page(async |page| {
         page.open(&preset("O5")).await;
         page.becomes(SCENARIO, "O5").await;
-        page.click(".fault-earlier").await;
+        page.key_on_marker("ArrowLeft").await;
         let (before, address) = (page.current_state().await, page.fragment().await);
         let whole = address.trim_start_matches('#');
         let cut = whole[..whole.len() - 3].to_owned();
@@ -139,7 +140,7 @@ fn a_page_opened_with_an_invalid_link_is_usable() {
         page.open("3/something-new").await;
         page.becomes(VERDICT, LOST).await;
         page.wait_for_text(".notice", "made by a newer version").await;
-        page.click(".fault-earlier").await;
+        page.key_on_marker("ArrowLeft").await;
         page.becomes(MARKERS, json!(["Shop crashes after insert-orders"])).await;
     });
 }

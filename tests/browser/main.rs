@@ -8,6 +8,7 @@
 //! | fault markers: gutter, strips, not reached | `markers` |
 //! | keyboard; accessibility | `keyboard`; `accessibility` |
 //! | play head; verdict at first visit | `play_head`; `first_visit` |
+//! | patterns and stories, result card, panel, splitter, welcome | `frame` |
 //! | text editor, undo of typing | `editing` |
 //! | broker products, visibility timeout | `brokers` |
 //! | comparison of designs; fault search; challenges | `comparison`; `fault_search`; `challenges` |
@@ -57,6 +58,7 @@ mod editing;
 mod endless_runs;
 mod fault_search;
 mod first_visit;
+mod frame;
 mod harness;
 mod import;
 mod keyboard;

@@ -29,7 +29,7 @@ fn an_edited_scenario_is_found_again_after_a_reload() {
         page.becomes(TITLES, json!(["My shop"])).await;
         page.screenshot("own-scenarios").await;
         page.click("[data-own]").await;
-        page.becomes("document.querySelector('.header-title').innerText", "My shop")
+        page.becomes("document.querySelector('.scenario-title').innerText", "My shop")
             .await;
         page.becomes("document.title.includes('My shop')", true).await;
         let program = "(text) => text.slice(text.indexOf('database'))";
@@ -68,7 +68,7 @@ fn a_new_scenario_begins_with_a_template() {
             .await;
         page.screenshot("new").await;
         page.click(".own-templates li:nth-child(4) .preset").await;
-        page.becomes("document.querySelector('.header-title').innerText", "Pay and publish")
+        page.becomes("document.querySelector('.scenario-title').innerText", "Pay and publish")
             .await;
         page.becomes("document.title.startsWith('Lost: Pay and publish')", true)
             .await;
@@ -86,7 +86,7 @@ async fn drop_file(page: &Page, text: &str) {
     .await;
 }
 
-const TITLE: &str = "document.querySelector('.header-title').innerText";
+const TITLE: &str = "document.querySelector('.scenario-title').innerText";
 
 #[test]
 fn nothing_is_sent_while_scenarios_are_made_opened_and_saved() {

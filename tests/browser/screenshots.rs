@@ -53,10 +53,6 @@ fn every_panel_fits_its_width() {
             .await;
             page.open(&preset("O3")).await;
             for tab in ["state", "program", "why", "events", "designs", "search"] {
-                // On a wide page the program is always visible.
-                if tab == "program" && width > 1000 {
-                    continue;
-                }
                 page.click(&format!(".tab-{tab}")).await;
                 match tab {
                     "designs" => {

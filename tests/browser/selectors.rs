@@ -13,8 +13,8 @@ pub const LOST: &str = "Lost. Order 1001 is saved, but its event was never sent.
 pub const HEALTHY: &str = "Healthy. Every saved order has exactly one event.";
 
 /// Verdict sentence without its symbol.
-pub const VERDICT: &str = "[...document.querySelectorAll('.verdict-sentence > :not([aria-hidden], .verdict-numbers)')]
-    .map((part) => part.innerText.trim()).join(' ')";
+pub const VERDICT: &str =
+    "['.verdict-word', '.verdict-text'].map((part) => document.querySelector(part).innerText.trim()).join(' ')";
 /// Id of the open scenario.
 pub const SCENARIO: &str = "document.querySelector('.header-scenario').dataset.scenario";
 /// Scenario text in the editor.
@@ -25,7 +25,7 @@ pub const MARKERS: &str = "[...document.querySelectorAll('.markers [role=slider]
 /// Markers that the run does not reach.
 pub const NOT_REACHED: &str =
     "[...document.querySelectorAll('.not-reached button')].map((fault) => fault.innerText.trim())";
-/// Title of the state panel.
+/// Title of the panel *Data*, which must be open.
 pub const STATE: &str = "document.querySelector('.state-title').innerText";
 /// Syntax errors.
 pub const SYNTAX_ERRORS: &str =
@@ -73,6 +73,21 @@ pub fn shared_state() -> String {
 }
 
 impl Page {
+    /// Opens the panel of a tab ("program", "state" …) unless it is open, also behind a dialog.
+    pub async fn open_panel(&self, tab: &str) {
+        let tab = format!("document.querySelector('.tab-{tab}')");
+        self.wait_until(&tab).await;
+        self.run(&format!("if ({tab}.ariaPressed !== 'true') {tab}.click();"))
+            .await;
+        self.becomes(&format!("{tab}.ariaPressed"), "true").await;
+    }
+
+    /// Presses a key on the first marker: an arrow moves it, Enter opens its menu.
+    pub async fn key_on_marker(&self, key: &str) {
+        self.focus(".markers [role=slider]").await;
+        self.keys(&[key]).await;
+    }
+
     /// Clicks the visible button with this name.
     pub async fn press(&self, name: &str) {
         let script = format!(
@@ -111,6 +126,7 @@ impl Page {
 
     /// Places the caret after the first line with this text.
     pub async fn caret_after(&self, line: &str) {
+        self.open_panel("program").await;
         self.run(&format!(
             "const field = document.querySelector('.program-field');
              const start = ('\\n' + field.value).indexOf('\\n' + {line});
@@ -125,6 +141,7 @@ impl Page {
 
     /// Replaces the whole text, like pasting.
     pub async fn paste(&self, text: &str) {
+        self.open_panel("program").await;
         self.focus(".program-field").await;
         self.run(&format!(
             "document.activeElement.select(); document.execCommand('insertText', false, {});",
@@ -155,6 +172,7 @@ impl Page {
 
     /// Current value of [`shared_state`].
     pub async fn current_state(&self) -> Value {
+        self.open_panel("state").await;
         self.settle().await;
         self.value(&shared_state()).await
     }

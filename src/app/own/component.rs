@@ -201,7 +201,7 @@ pub struct ResumeProps {
 #[component]
 pub fn Resume(ResumeProps { language, own, ask }: &ResumeProps) -> Html {
     let open = Command::Open(Opening::Design(own.text.clone()));
-    let close = texts::close(*language);
+    let close = texts::close_greeting(*language);
     html! {
         <div class="resume">
             <p>

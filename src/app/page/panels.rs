@@ -91,28 +91,22 @@ pub fn panels(view: &View, send: &Senders) -> Html {
         html! { <section key={shown} class="panel panel-beside" aria-label={title} tabindex="0">{ content }</section> }
     });
     // The answers to a diagram's questions change the program, and the help is read while writing it.
-    let program = matches!(view.tab, program::TAB | import::TAB).then(|| {
-        html! {
-            <section key="program" class="panel panel-program" aria-label={texts::program(language)}>
-                <About {language} header={view.header.clone()} />
-                <Program {language} program={view.program.clone()} {ask} />
-            </section>
-        }
-    });
+    let is_shown = matches!(view.tab, program::TAB | import::TAB);
+    let program = html! {
+        <section key="program" class="panel panel-program" aria-label={texts::program(language)} hidden={!is_shown}>
+            <About {language} header={view.header.clone()} />
+            <Program {language} program={view.program.clone()} {is_shown} {ask} />
+        </section>
+    };
     let close = texts::close_panel(language);
     html! {
         <aside class="panels" data-tab={shown} aria-label={texts::panels(language)}>
             <div class="panels-bar">
                 <div class="tabs">{ for tabs.into_iter().map(button) }</div>
-                <p class="panels-legend" hidden={is_open}>
-                    <span>{ if view.previews_crashes { texts::legend_crash(language) } else { texts::legend_fault(language) } }</span>
-                    <span><i class="dot-holds" />{ texts::legend_holds(language) }</span>
-                    <span><i class="dot-fails" />{ texts::legend_fails(language) }</span>
-                </p>
                 <button type="button" class="tool panels-close" title={close} aria-label={close} hidden={!is_open}
                     onclick={sends(ask, Command::SelectTab(Tab::CLOSED))}><Icon drawing={icon::CLOSE} /></button>
             </div>
-            <div class="panels-content" hidden={!is_open}>{ for beside.into_iter().chain(program) }</div>
+            <div class="panels-content" hidden={!is_open}>{ for beside.into_iter().chain([program]) }</div>
             <Splitter label={texts::panel_size(language)} panel={shown} {is_open} />
         </aside>
     }

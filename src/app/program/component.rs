@@ -11,6 +11,7 @@ use crate::texts;
 use crate::texts::Language;
 use crate::ui::browser;
 use crate::ui::manual::with_code;
+use crate::ui::send::sends;
 use code::Code;
 use gutter::Gutter;
 use std::rc::Rc;
@@ -25,11 +26,20 @@ mod suggestions;
 pub struct ProgramProps {
     pub language: Language,
     pub program: Rc<view::ProgramView>,
+    /// A hidden program keeps its caret, but cannot scroll.
+    pub is_shown: bool,
     pub ask: Callback<Command>,
 }
 
 #[component]
-pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
+pub fn Program(
+    ProgramProps {
+        language,
+        program,
+        is_shown,
+        ask,
+    }: &ProgramProps,
+) -> Html {
     let (panel, field) = (use_node_ref(), use_node_ref());
     // Not a state: a key must be handled before the browser does.
     let editor = use_mut_ref(Editor::default);
@@ -39,16 +49,16 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
 
     // The line of the play head or a changed one stays in view, but the text does not move under someone who types.
     let head = program.lines.iter().find(|line| !line.at_head.is_empty());
-    let head = head.or_else(|| {
-        program
-            .lines
-            .iter()
-            .find(|line| line.mark.as_ref().is_some_and(|mark| mark.is_new))
-    });
-    let scrolled = panel.clone();
-    use_effect_with(head.map(|line| line.number), move |head| {
-        if let Some(line) = head {
-            browser::reveal_line(&scrolled, *line);
+    let is_new = |line: &&view::ProgramLine| line.mark.as_ref().is_some_and(|mark| mark.is_new);
+    let (head, new) = (
+        head.map(|line| line.number),
+        program.lines.iter().find(is_new).map(|line| line.number),
+    );
+    let (scrolled, revealed) = (panel.clone(), use_mut_ref(|| None));
+    use_effect_with((head, new, *is_shown), move |&(head, new, is_shown)| {
+        let is_fresh = is_shown && revealed.replace(new) != new;
+        if let Some(line) = new.filter(|_| is_fresh).or(head).filter(|_| is_shown) {
+            browser::reveal_line(&scrolled, line);
         }
     });
     let has_hidden_error = program
@@ -251,8 +261,11 @@ pub fn Program(ProgramProps { language, program, ask }: &ProgramProps) -> Html {
             </div>
             <suggestions::Suggestions language={*language} list={editor.list.clone()} {choose} />
             <p id="program-hint" class="off-screen">{ texts::program_hint(*language) }</p>
-            <p class="program-help" lang="en" title={help.replace('`', "")}>{ with_code(help) }</p>
             { errors::list(*language, program, ask, &show_error) }
+            <div class="program-foot">
+                <p class="program-help" lang="en">{ with_code(help) }</p>
+                <button type="button" class="link" onclick={sends(ask, Command::Act("help"))}>{ texts::language_guide(*language) }</button>
+            </div>
         </div>
     }
 }

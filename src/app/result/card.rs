@@ -5,6 +5,7 @@ use super::advice::Offer;
 use super::design::{DesignOutcome, is_broken};
 use super::view::{self, OfferView};
 use crate::app::run_view::ViewContext;
+use crate::journey::ChainLink;
 use crate::texts::{self, Language};
 use crate::verdict::Verdict;
 
@@ -23,7 +24,9 @@ pub struct VerdictView {
     pub sentence: String,
     /// "Shop crashed after the commit …", or the note that says most.
     pub reason: String,
-    /// "1 order → 1 event."
+    /// "1 order → 2 events → 1 parcel"; empty if the promise pairs nothing.
+    pub chain: Vec<ChainLink>,
+    /// The counts of all promises in words: "1 order → 1 event."
     pub numbers: String,
     /// "Stopped after 60 s (until 1min)."; none for a run that came to rest.
     pub ended: Option<String>,
@@ -33,8 +36,14 @@ pub struct VerdictView {
     pub outdated: bool,
     /// The colour of the verdict would mislead: the design may fail elsewhere, or the verdict is not that of the text.
     pub is_grey: bool,
-    /// A marker is dragged or the run is played: what is below the card must not move.
-    pub is_held: bool,
+    /// While it is set, what is below the card must not move.
+    pub hold: Option<CardHold>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum CardHold {
+    Drag,
+    Play,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -86,6 +95,7 @@ pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
         None => CardAction::Explain,
     };
     let is_unproven = !design.warning.is_empty() || matches!(outcome, DesignOutcome::Pending);
+    let journeys = context.run.journeys(&context.loaded.scenario);
     let note = || notes.first().filter(|_| !session.has_never_run());
     VerdictView {
         verdict,
@@ -93,13 +103,14 @@ pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
         word: verdict.word(language).to_owned(),
         sentence: view::sentence(context),
         reason: reason.or_else(|| Some(note()?.text.clone())).unwrap_or_default(),
+        chain: journeys.chain(&context.run.trace, &context.run.assessment, language),
         numbers: context.run.assessment.numbers(&context.loaded.scenario, language),
         ended: view::ended(context),
         design,
         action,
         outdated,
         is_grey: outdated || verdict.is_healthy() && is_unproven,
-        is_held: session.is_dragging(),
+        hold: session.is_dragging().then_some(CardHold::Drag),
     }
 }
 
@@ -111,13 +122,14 @@ fn undisclosed(language: Language) -> VerdictView {
         word: texts::result_open(language).to_owned(),
         sentence: texts::result_at_end(language).to_owned(),
         reason: String::new(),
+        chain: Vec::new(),
         numbers: String::new(),
         ended: None,
         design: DesignView::default(),
         action: CardAction::None,
         outdated: false,
         is_grey: true,
-        is_held: true,
+        hold: Some(CardHold::Play),
     }
 }
 

@@ -1,8 +1,9 @@
 //! The result card: verdict, reason, the count over all crash points, and one button. It grows to its text.
 
 use crate::app::core::command::Command;
-use crate::app::result::view::{self, CardAction, NoteView, OfferView};
+use crate::app::result::view::{self, CardAction, CardHold, NoteView, OfferView};
 use crate::app::result::{Message, TAB};
+use crate::journey::ChainLink;
 use crate::texts::{self, Language};
 use crate::ui::browser;
 use crate::ui::manual::with_code;
@@ -25,16 +26,18 @@ pub struct VerdictProps {
     pub ask: Callback<Command>,
 }
 
-/// While it is held, the card's place keeps its height, and a longer text extends over what is below. A card that is scrolled out
-/// of sight then floats at the top of the window.
+/// While it is held, the card's place keeps its height, and a longer text extends over what is below. During a drag, a card that is
+/// scrolled out of sight floats at the top of the window.
 #[component]
 pub fn Verdict(props: &VerdictProps) -> Html {
     let (language, verdict) = (props.language, &props.verdict);
     let place = use_node_ref();
     // A memo runs before the new text is drawn; an effect would measure after it.
-    let is_floating = *use_memo(verdict.is_held, |is_held| browser::hold_height(&place, *is_held));
+    let is_floating = *use_memo(verdict.hold, |hold| {
+        browser::hold_height(&place, hold.is_some()) && *hold == Some(CardHold::Drag)
+    });
     let measured = place.clone();
-    use_effect_with((!verdict.is_held).then(|| verdict.clone()), move |settled| {
+    use_effect_with(verdict.hold.is_none().then(|| verdict.clone()), move |settled| {
         let listener = settled.as_ref().map(|_| browser::follow_stuck_height(measured));
         move || drop(listener)
     });
@@ -66,7 +69,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                     <p class="verdict-reason"><span class="verdict-note">{ with_code(reason.trim()) }</span></p>
                 </div>
                 <div class="verdict-counts">
-                    { chain(&verdict.numbers) }
+                    { chain(verdict) }
                     <p class="verdict-design">
                         <span class="dots" aria-hidden="true">{ for verdict.design.dots.iter().map(|point| dot(*point)) }</span>
                         <span class="verdict-count">{ &verdict.design.count }</span>
@@ -78,20 +81,20 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     }
 }
 
-/// The numbers of the first promise, in bold.
-fn chain(numbers: &str) -> Html {
-    let first = numbers.trim_end_matches('.').split(';').next().unwrap_or_default();
-    let words: Vec<&str> = first.split(' ').collect();
-    let is_number = |word: &str| word.starts_with(|first: char| first.is_ascii_digit());
-    let part = |words: &[&str]| {
-        let text = format!("{} ", words.join(" "));
-        match is_number(&text) {
-            true => html! { <b>{ text }</b> },
-            false => html! { <span>{ text }</span> },
+/// The chain with its numbers in bold; without one, the count of the first promise in words.
+fn chain(verdict: &view::VerdictView) -> Html {
+    let link = |(index, link): (usize, &ChainLink)| {
+        let (number, noun) = link.text.split_once(' ').unwrap_or((&link.text, ""));
+        html! {
+            <>
+                { if index == 0 { "" } else { " → " } }
+                <span class={classes!("verdict-link", link.is_wrong.then_some("verdict-wrong"))}><b>{ number }</b>{ " " }{ noun }</span>
+            </>
         }
     };
-    let parts = words.chunk_by(|one, next| !is_number(one) && !is_number(next));
-    html! { <p class="verdict-numbers">{ for parts.map(part) }</p> }
+    let words = verdict.numbers.trim_end_matches('.').split(';').next();
+    let words = words.filter(|_| verdict.chain.is_empty()).unwrap_or_default();
+    html! { <p class="verdict-numbers"><span>{ for verdict.chain.iter().enumerate().map(link) }</span>{ words }</p> }
 }
 
 fn dot(point: verdict::Verdict) -> Html {

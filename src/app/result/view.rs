@@ -14,7 +14,7 @@ use crate::value::Duration;
 use crate::verdict::{self, Note, Verdict};
 use std::rc::Rc;
 
-pub use super::card::{CardAction, DesignView, VerdictView, verdict};
+pub use super::card::{CardAction, CardHold, DesignView, VerdictView, verdict};
 
 /// The explanation of the selected finding.
 pub const TAB: Tab = Tab("why");

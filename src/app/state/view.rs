@@ -153,31 +153,30 @@ fn memory(context: &ViewContext<'_>, world: &World, id: InstanceId) -> Vec<(Name
     let (Some(service), true) = (service, instance.up) else {
         return Vec::new();
     };
-    let own = service
-        .memory
-        .iter()
-        .zip(instance.memory.iter())
-        .map(|((name, _), value)| (name.clone(), spelled(context, value)));
-    let locals = world
-        .variables(context.program, id)
-        .into_iter()
-        .map(|(name, value)| (name, spelled(context, &value)));
-    own.chain(locals).collect()
+    let names = service.memory.iter().map(|(name, _)| name.clone());
+    let own = names.zip(instance.memory.iter().cloned());
+    let variables = own.chain(world.variables(context.program, id));
+    let said = variables.filter(|(_, value)| is_data(value));
+    said.map(|(name, value)| (name, spelled(context, &value))).collect()
 }
 
-/// A variable's value: the rows of a list one by one.
+/// False for a field that is not set, and for the handles by which the engine finds a delivery or a publish.
+fn is_data(value: &Value) -> bool {
+    !matches!(value, Value::Null | Value::Receipt { .. } | Value::Handle(_))
+}
+
+/// A value in words: the fields of a row with their names, the rows of a list one by one.
 fn spelled(context: &ViewContext<'_>, value: &Value) -> String {
     match value {
+        Value::List(items) if items.is_empty() => texts::empty(context.language).to_owned(),
         Value::List(items) => {
-            let items: Vec<String> = items
-                .iter()
-                .map(|item| format!("({})", spelled(context, item)))
-                .collect();
-            format!("[{}]", items.join(", "))
+            let items = items.iter().filter(|item| is_data(item));
+            items.map(|item| spelled(context, item)).collect::<Vec<_>>().join("; ")
         }
         Value::Row(row) => {
-            let values: Vec<String> = row.values().iter().map(|value| spelled(context, value)).collect();
-            values.join(", ")
+            let fields = row.fields().filter(|(_, value)| is_data(value));
+            let fields = fields.map(|(name, value)| format!("{name} = {}", spelled(context, value)));
+            fields.collect::<Vec<_>>().join(", ")
         }
         Value::Time(at) => instant(*at, context.language),
         other => other.to_string(),

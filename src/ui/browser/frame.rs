@@ -25,6 +25,10 @@ pub fn announce_resize() {
     super::tell_boot("resize", &[]);
 }
 
+pub fn scroll_to_top() {
+    document_element().set_scroll_top(0);
+}
+
 /// The panel's share of the window's width or, if it is below the stage, of its height.
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub struct PanelSize {

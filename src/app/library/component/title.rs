@@ -71,7 +71,7 @@ pub struct WelcomeProps {
 
 #[component]
 pub fn Welcome(WelcomeProps { language, ask }: &WelcomeProps) -> Html {
-    let close = texts::close(*language);
+    let close = texts::close_greeting(*language);
     html! {
         <section class="welcome" aria-labelledby="welcome-heading">
             <div class="welcome-text">

@@ -16,7 +16,7 @@ pub fn marks(program: &ProgramView, ask: &Callback<Command>) -> Html {
     let errors = program.diagnostics.iter().take(MARKS_MAX).enumerate();
     let mut last = 0;
     let marks = errors.map(|(index, error)| {
-        // The first error of a line has its message there.
+        // The first error of a line has its correction there; the message is in the list below.
         let is_first = std::mem::replace(&mut last, error.line) != error.line;
         let line = program.text.lines().nth(error.line as usize - 1).unwrap_or_default();
         html! { <div key={index} class="code-mark">{ mark(error, line, is_first, ask) }</div> }
@@ -29,17 +29,16 @@ pub fn blank(breaks: usize, spaces: usize) -> String {
     format!("{}{}", "\n".repeat(breaks), " ".repeat(spaces))
 }
 
-fn mark(error: &DiagnosticView, line: &str, has_message: bool, ask: &Callback<Command>) -> Html {
+fn mark(error: &DiagnosticView, line: &str, is_first: bool, ask: &Callback<Command>) -> Html {
     let (column, length) = (error.column as usize - 1, error.length.max(1) as usize);
     let end = line.chars().count().max(column + length);
     html! {
         <>
             { blank(error.line as usize - 1, column) }
             <u>{ blank(0, length) }</u>
-            if has_message {
+            if is_first {
                 { blank(0, end + 2 - column - length) }
                 { for error.fix.iter().map(|fix| fix_button(fix, error.line, ask, "-1")) }
-                <span class="code-error">{ error.message.replace('`', "") }</span>
             }
         </>
     }

@@ -4,7 +4,7 @@ use super::{
     BTreeMap, Instants, MessagePlace, Party, QueueMessage, QueueView, ROWS_MAX, Row, RowChange, Value, ViewContext,
     World,
 };
-use crate::program::Exhausted;
+use crate::program::{Exhausted, Relation};
 use crate::simulation::{GroupState, Message, TransactionOwner};
 use crate::sorting::{Inserting, Sorting};
 use crate::texts::{self, instant};
@@ -164,14 +164,14 @@ fn messages(context: &ViewContext<'_>, instants: &Instants, queue: u16) -> (Vec<
     let found = lines
         .into_iter()
         .take(ROWS_MAX)
-        .map(|(number, (world, found, change))| line(context, world, (number, &found), change));
+        .map(|(_, (world, found, change))| line(context, world, (queue, &found), change));
     (found.collect(), more)
 }
 
 fn line(
     context: &ViewContext<'_>,
     world: &World,
-    (key, found): (QueuePlace, &PlacedMessage),
+    (queue, found): (u16, &PlacedMessage),
     change: RowChange,
 ) -> QueueMessage {
     let holder = found.holder.and_then(|receiver| world.instance_of(receiver));
@@ -190,9 +190,10 @@ fn line(
     };
     QueueMessage {
         id: match found.row.get("id") {
-            // A message that is not queued yet has no number.
-            Some(Value::Null) | None if key.0 => String::from("#?"),
-            Some(Value::Null) | None => format!("#{}", key.1),
+            Some(Value::Null) | None => {
+                let journeys = context.run.journeys(&context.loaded.scenario);
+                journeys.label_of_row(Relation::Queue(queue), found.row, &[])
+            }
             Some(id) => id.to_string(),
         },
         body: body(found.row),
