@@ -21,7 +21,7 @@ fn search(questions: &[&str]) -> Vec<Vec<String>> {
     let groups = groups();
     let entries = entries(&groups);
     let index = SearchIndex::of(entries.iter().copied());
-    let ranked = questions.iter().map(|question| index.rank(question));
+    let ranked = questions.iter().map(|question| index.rank(question).entries);
     ranked
         .map(|found| found.into_iter().map(|at| entries[at].id.to_string()).collect())
         .collect()
@@ -109,7 +109,83 @@ fn a_card_shows_the_number_of_its_design() {
         entry.expect("a preset").number.clone()
     };
     assert_eq!(number("O1"), "4 of 5 crash points hold");
-    assert_eq!(number("O3"), number("O5"), "the crash of a story does not count");
+    assert_eq!(
+        number("O5"),
+        "7 of 8 crash points hold",
+        "the crash of a story does not count"
+    );
+    assert_eq!(number("I16"), "", "no single crash breaks it, and yet it is stuck");
+}
+
+#[test]
+fn only_a_design_that_holds_as_written_and_at_every_crash_point_is_called_healthy() {
+    let (groups, numbers) = (groups(), crashpoint::scenarios::design_numbers());
+    for entry in entries(&groups)
+        .into_iter()
+        .filter(|entry| numbers.contains_key(&*entry.id))
+    {
+        let number = numbers[&*entry.id];
+        let is_expected =
+            crashpoint::scenarios::find(&entry.id).is_some_and(|preset| preset.text.contains("\nexpect healthy"));
+        let holds = is_expected && number.holding == number.points;
+        assert_eq!(entry.expected == Some(Verdict::Healthy), holds, "{}", entry.id);
+        assert_eq!(
+            entry.verdict.starts_with(Verdict::Healthy.symbol()),
+            holds,
+            "{}",
+            entry.id
+        );
+        if &*entry.id == "O3" {
+            assert_eq!(entry.verdict, "Healthy as written, but 1 of 8 crash points fails");
+        }
+    }
+}
+
+#[test]
+fn patterns_german_terms_ids_of_items_and_symptoms_find_their_story_first() {
+    let cases = [
+        ("Warteschlange", "P2"),
+        ("Warteschl", "P2"),
+        ("Punkt-zu-Punkt", "P2"),
+        ("Point to Point", "P2"),
+        ("Zustellfrist", "P5"),
+        ("n-9921", "I1"),
+        ("pay-4711-01", "P2"),
+        ("evt-1003", "O3-crash"),
+        ("customer got the same email two times", "C42"),
+        ("payment api timed out, is it safe to retry", "P15"),
+        ("kafka rebalance reprocesses records", "C50-ok"),
+    ];
+    let found = search(&cases.map(|(question, _)| question));
+    let first: Vec<&str> = found.iter().map(|ids| ids.first().map_or("", String::as_str)).collect();
+    assert_eq!(first, cases.map(|(_, id)| id));
+}
+
+#[test]
+fn a_question_about_something_else_has_no_good_match() {
+    let groups = groups();
+    let index = SearchIndex::of(entries(&groups));
+    for question in [
+        "kafka tls certificate error",
+        "postgres vacuum is slow",
+        "react state lost on reload",
+    ] {
+        let ranking = index.rank(question);
+        assert!(!ranking.entries.is_empty() && !ranking.fits_well, "{question}");
+    }
+    for question in ["O5", "Zustellfrist", "customer got the same email two times"] {
+        assert!(index.rank(question).fits_well, "{question}");
+    }
+}
+
+#[test]
+fn exercises_come_after_the_presets() {
+    let titles: Vec<String> = groups().iter().map(|group| group.title.clone()).collect();
+    assert_eq!(titles[..3], ["Outbox", "Inbox", "Point-to-point channel"]);
+    assert_eq!(
+        titles.last().map(String::as_str),
+        Some(crashpoint::texts::exercises(Language::En))
+    );
 }
 
 #[test]

@@ -71,3 +71,20 @@ fn the_search_field_keeps_its_place_below_the_title_while_the_list_scrolls() {
         }
     });
 }
+
+#[test]
+fn the_picker_begins_with_the_basic_stories_and_says_when_nothing_fits_well() {
+    with_page(async |page| {
+        page.open("").await;
+        page.click(".header-scenario").await;
+        let in_sight = "[...document.querySelectorAll('[data-basic]')].filter((story) =>
+            story.getBoundingClientRect().bottom <= document.querySelector('dialog').getBoundingClientRect().bottom).length";
+        page.becomes(in_sight, 16).await;
+        page.click("[data-basic=I2]").await;
+        page.becomes(SCENARIO, "I2").await;
+        page.click(".header-scenario").await;
+        page.becomes(FOCUSED, "picker-search").await;
+        page.type_text("postgres vacuum is slow").await;
+        page.wait_for_text(".picker-found h3", "No scenario fits well").await;
+    });
+}

@@ -5,10 +5,10 @@ use crate::app::core::values::Opening;
 use crate::challenges;
 use crate::describe;
 use crate::program::FaultKind;
-use crate::program::{FindingKind, Scenario};
+use crate::program::{FindingKind, Scenario, SentencePart};
 use crate::scenarios::{self, DesignNumber, Preset};
 use crate::sorting::Sorting;
-use crate::texts::Language;
+use crate::texts::{self, Language};
 use crate::value::Name;
 use crate::verdict::Verdict;
 use std::cell::OnceCell;
@@ -27,13 +27,17 @@ pub struct PresetListing {
 pub struct PresetSummary {
     pub title: Vec<(Name, Rc<str>)>,
     pub about: Vec<(Name, Rc<str>)>,
-    /// "Debezium · outbox relay", as far as the scenario names them.
-    pub kind: String,
+    /// Its system and its pattern, as far as the scenario names them.
+    pub kind: Vec<Rc<str>>,
     pub facets: Facets,
     /// The kinds of faults in its text, each once.
     pub faults: Vec<FaultKind>,
     /// As its text expects them; empty: healthy.
     pub findings: Vec<FindingKind>,
+    /// The sentences for these findings, in all languages: "Order is saved, but its event was never sent."
+    pub symptoms: String,
+    /// The ids in its program: "n-9921 4711".
+    pub items: String,
 }
 
 /// Values by which the picker filters.
@@ -54,7 +58,10 @@ impl PresetListing {
 impl PresetSummary {
     /// Empty for a text with errors.
     pub fn of(text: &str) -> PresetSummary {
-        crate::language::parse(text).map_or_else(|_| PresetSummary::default(), PresetSummary::by)
+        crate::language::parse(text).map_or_else(
+            |_| PresetSummary::default(),
+            |scenario| PresetSummary::by(scenario, text),
+        )
     }
 
     /// Reads only the first block, with title and description: the rest may have errors.
@@ -64,18 +71,21 @@ impl PresetSummary {
         PresetSummary::of(&text[..end.unwrap_or(text.len())])
     }
 
-    fn by(scenario: Scenario) -> PresetSummary {
+    fn by(scenario: Scenario, text: &str) -> PresetSummary {
         let mut faults: Vec<FaultKind> = scenario.faults.iter().map(|line| line.fault.kind()).collect();
         faults.arrange();
         faults.dedup();
+        let findings: Vec<FindingKind> = scenario.expected.iter().map(|expected| expected.kind).collect();
         PresetSummary {
-            kind: kind(&scenario),
+            kind: kind_names(&scenario),
+            symptoms: symptoms(&scenario, &findings),
+            items: items(text),
             facets: Facets {
                 pattern: scenario.pattern.clone(),
                 systems: systems(&scenario),
             },
             faults,
-            findings: scenario.expected.iter().map(|expected| expected.kind).collect(),
+            findings,
             title: scenario.title,
             about: scenario.about,
         }
@@ -100,10 +110,51 @@ fn systems(scenario: &Scenario) -> Vec<Rc<str>> {
         .collect()
 }
 
-/// The software and the pattern of a scenario.
-pub fn kind(scenario: &Scenario) -> String {
-    let parts = [&scenario.system, &scenario.pattern].into_iter().flatten();
-    parts.map(|text| &**text).collect::<Vec<&str>>().join(" · ")
+fn symptoms(scenario: &Scenario, findings: &[FindingKind]) -> String {
+    let sentences = scenario.promises.iter().flat_map(|promise| &promise.sentences);
+    let expected = sentences.filter(|sentence| sentence.kind.is_some_and(|kind| findings.contains(&kind)));
+    let texts = expected.flat_map(|sentence| &sentence.parts).map(|part| match part {
+        SentencePart::Text(text) => &**text,
+        SentencePart::Value(_) => "",
+    });
+    texts.collect::<Vec<_>>().join(" ")
+}
+
+/// Returns the words of a program that are ids or their beginnings: `n-9921`, `1003`, `evt-`.
+fn items(text: &str) -> String {
+    let program = text.lines().filter(|line| !line.contains('"'));
+    let words = program.flat_map(|line| line.split(|sign: char| !sign.is_alphanumeric() && sign != '-'));
+    let is_id = |word: &&str| {
+        let has_number = word.matches(|sign: char| sign.is_ascii_digit()).count() >= 3;
+        word.ends_with('-') || has_number && !word.ends_with('s')
+    };
+    words.filter(is_id).collect::<Vec<_>>().join(" ")
+}
+
+fn kind_names(scenario: &Scenario) -> Vec<Rc<str>> {
+    [&scenario.system, &scenario.pattern]
+        .into_iter()
+        .flatten()
+        .cloned()
+        .collect()
+}
+
+/// The software and the pattern of a scenario: "Debezium · Outbox relay".
+pub fn kind(scenario: &Scenario, language: Language) -> String {
+    facet_names(&kind_names(scenario), language)
+}
+
+pub fn facet_names(names: &[Rc<str>], language: Language) -> String {
+    let names: Vec<String> = names.iter().map(|name| facet_name(name, language)).collect();
+    names.join(" · ")
+}
+
+/// Translates the name of a pattern or a system; an unknown one stays.
+pub fn facet_name(name: &str, language: Language) -> String {
+    let words = name
+        .split(|sign: char| !sign.is_alphanumeric())
+        .filter(|word| !word.is_empty());
+    texts::facet_name(language, &name, &words.collect::<Vec<_>>().join("-").to_lowercase())
 }
 
 /// The text of a preset or a challenge as it is written.
@@ -137,7 +188,7 @@ pub struct PresetEntry {
     pub facets: Facets,
     /// Symbol and word of the expected verdict: "✗ Lost".
     pub verdict: String,
-    /// The expected verdict; exercises have none.
+    /// The expected verdict. Exercises have none, nor has a healthy run of a design that fails at some crash points.
     pub expected: Option<Verdict>,
     /// "4 of 5 crash points hold"; empty if unknown.
     pub number: String,
@@ -154,6 +205,7 @@ pub struct SearchTexts {
     pub names: String,
     /// Keywords, faults, verdicts.
     pub facts: String,
+    /// Description, symptoms, ids of items.
     pub about: String,
 }
 
@@ -171,9 +223,9 @@ impl SearchTexts {
             facts.extend(findings.map(|kind| describe::finding_kind(*kind, language)));
         }
         SearchTexts {
-            names: [id, &joined(&summary.title), &summary.kind].join(" "),
+            names: [id, &joined(&summary.title), &summary.kind.join(" ")].join(" "),
             facts: facts.join(" "),
-            about: joined(&summary.about),
+            about: [joined(&summary.about).as_str(), &summary.symptoms, &summary.items].join(" "),
         }
     }
 }
@@ -200,5 +252,5 @@ pub fn other_designs(scenario: &Scenario) -> Vec<(&'static Preset, Option<Design
 
 /// Returns a title or a description of a scenario in this language.
 pub fn in_language(texts: &[(Name, Rc<str>)], language: Language) -> Option<Rc<str>> {
-    crate::texts::translation(texts, language.code()).cloned()
+    texts::translation(texts, language.code()).cloned()
 }

@@ -1,9 +1,11 @@
-//! Ranks scenarios by the words of a question. Any word counts; rare words, titles and names count more.
+//! Ranks scenarios by the words of a question. Any word counts; rare words, titles and names count more, and so does
+//! an entry that has more of the words.
 //!
 //! Words are compared by their stems. `synonyms.txt` has terms that mean the same, `keywords.txt` what people call the problem of a
 //! preset.
 
 use crate::app::core::presets::PresetEntry;
+use crate::app::library::patterns::PATTERNS;
 use crate::sorting::Sorting;
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -21,6 +23,22 @@ pub struct SearchIndex {
     meanings: BTreeMap<usize, Weights>,
 }
 
+/// The entries that match a question.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Ranking {
+    /// Their places in the index, best first.
+    pub entries: Vec<usize>,
+    /// False if the best entry lacks much of the question.
+    pub fits_well: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default)]
+struct Match {
+    score: f64,
+    /// Share of the question's words that the entry has, rare words counting more.
+    coverage: f64,
+}
+
 /// The entries that contain a word, each with the weight of the best place.
 type Weights = BTreeMap<usize, f64>;
 
@@ -28,6 +46,8 @@ type Weights = BTreeMap<usize, f64>;
 const NAMES: f64 = 3.0;
 const FACTS: f64 = 2.0;
 const ABOUT: f64 = 1.0;
+/// Factor for a basic story: of two entries that fit alike, the simpler one comes first.
+const BASIC: f64 = 1.1;
 
 /// Factors for a word that only means the same, for the beginning of a word, and for the first part of a compound.
 const SYNONYM: f64 = 0.8;
@@ -36,15 +56,19 @@ const COMPOUND: f64 = 0.4;
 
 /// Scenarios with less than this part of the best score are left out.
 const WEAKEST: f64 = 0.3;
+/// An entry fits well if its coverage is above this.
+const COVERAGE_WEAK: f64 = 0.5;
 
 impl SearchIndex {
     pub fn of<'a>(entries: impl IntoIterator<Item = &'a PresetEntry>) -> SearchIndex {
         let mut index = SearchIndex::default();
         for (at, entry) in entries.into_iter().enumerate() {
             index.names.push([entry.id.to_lowercase(), entry.title.to_lowercase()]);
-            index.add(at, &entry.search.names, NAMES);
-            index.add(at, &entry.search.facts, FACTS);
-            index.add(at, &entry.search.about, ABOUT);
+            let is_basic = PATTERNS.iter().any(|pattern| pattern.stories.contains(&&*entry.id));
+            let factor = if is_basic { BASIC } else { 1.0 };
+            index.add(at, &entry.search.names, NAMES * factor);
+            index.add(at, &entry.search.facts, FACTS * factor);
+            index.add(at, &entry.search.about, ABOUT * factor);
         }
         index
     }
@@ -59,47 +83,63 @@ impl SearchIndex {
         }
     }
 
-    /// Returns the places of the matching entries, best first. The one whose id or title was typed comes first.
-    pub fn rank(&self, question: &str) -> Vec<usize> {
-        let mut scores = self.scores(&stems(question));
-        let best = scores.values().copied().fold(0.0, f64::max);
-        scores.retain(|_, score| *score >= best * WEAKEST);
+    /// The entry whose id or title was typed comes first.
+    pub fn rank(&self, question: &str) -> Ranking {
+        let mut matches = self.matches(&stems(question));
+        let best = matches.values().map(|found| found.score).fold(0.0, f64::max);
+        matches.retain(|_, found| found.score >= best * WEAKEST);
         let typed = question.trim().to_lowercase();
-        if let Some(at) = self
-            .names
-            .iter()
-            .position(|names| !typed.is_empty() && names.contains(&typed))
-        {
-            scores.insert(at, f64::INFINITY);
+        let is_typed = |names: &[String; 2]| !typed.is_empty() && names.contains(&typed);
+        if let Some(at) = self.names.iter().position(is_typed) {
+            let (score, coverage) = (f64::INFINITY, 1.0);
+            matches.insert(at, Match { score, coverage });
         }
-        let mut ranked: Vec<(usize, f64)> = scores.into_iter().collect();
+        let mut ranked: Vec<(usize, Match)> = matches.into_iter().collect();
         // Stable: entries of the same score stay in the sequence of the list.
-        ranked.arrange_by(|(_, one), (_, other)| other.total_cmp(one));
-        ranked.into_iter().map(|(at, _)| at).collect()
+        ranked.arrange_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
+        Ranking {
+            fits_well: ranked.first().is_some_and(|(_, best)| best.coverage > COVERAGE_WEAK),
+            entries: ranked.into_iter().map(|(at, _)| at).collect(),
+        }
     }
 
-    fn scores(&self, question: &[String]) -> Weights {
-        let terms = synonyms().find(question);
-        let mut scores = Weights::new();
-        let mut known = BTreeSet::new();
+    fn matches(&self, question: &[String]) -> BTreeMap<usize, Match> {
+        let terms = synonyms().find_while_typed(question);
+        let mut matches: BTreeMap<usize, Match> = BTreeMap::new();
+        let (mut known, mut whole) = (BTreeSet::new(), 0.0);
         for (place, word) in question.iter().enumerate() {
             if !known.insert(word) {
                 continue;
             }
-            let mut matches = Weights::new();
+            let mut scores = Weights::new();
             for (_, meaning) in terms.iter().filter(|(places, _)| places.contains(&place)) {
                 let same = self.meanings.get(meaning);
-                self.add_matches(&mut matches, same.into_iter(), SYNONYM);
+                self.add_matches(&mut scores, same.into_iter(), SYNONYM);
             }
             // A filler counts only as a part of a term: "out of order".
-            if !is_filler(word) {
-                self.match_word(&mut matches, word, place + 1 == question.len());
-            }
-            for (at, score) in matches {
-                *scores.entry(at).or_default() += score;
+            let share = if is_filler(word) {
+                0.0
+            } else {
+                self.match_word(&mut scores, word, place + 1 == question.len());
+                self.rarity(scores.len())
+            };
+            whole += share;
+            for (at, score) in scores {
+                let found = matches.entry(at).or_default();
+                found.score += score;
+                found.coverage += share;
             }
         }
-        scores
+        for found in matches.values_mut() {
+            found.coverage = if whole > 0.0 { found.coverage / whole } else { 1.0 };
+            found.score *= 1.0 + found.coverage;
+        }
+        matches
+    }
+
+    /// The weight of a word that this number of entries has. A word that none has weighs like the rarest.
+    fn rarity(&self, entries: usize) -> f64 {
+        (1.0 + self.names.len() as f64 / entries.max(1) as f64).ln()
     }
 
     /// The last word may still be being typed.
@@ -120,7 +160,7 @@ impl SearchIndex {
         for (at, weight) in found.flatten() {
             keep_best(&mut entries, *at, *weight);
         }
-        let rarity = (1.0 + self.names.len() as f64 / entries.len() as f64).ln();
+        let rarity = self.rarity(entries.len());
         for (at, weight) in entries {
             keep_best(matches, at, weight * factor * rarity);
         }

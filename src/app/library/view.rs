@@ -68,7 +68,7 @@ pub fn header(context: &ViewContext<'_>) -> Header {
         id: scenario.id.clone(),
         title: heading.title,
         about: heading.about,
-        kind: presets::kind(scenario),
+        kind: presets::kind(scenario, session.language),
         reports: scenario
             .reports
             .iter()

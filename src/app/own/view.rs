@@ -3,7 +3,7 @@
 use super::state::{OwnScenario, State};
 use super::template::TEMPLATES;
 use crate::app::core::kept::KeptKey;
-use crate::app::core::presets::{PickerGroup, PresetEntry, SearchTexts, in_language};
+use crate::app::core::presets::{PickerGroup, PresetEntry, SearchTexts, facet_names, in_language};
 use crate::app::core::session::{Greeting, Overlay, Session};
 use crate::app::core::values::Opening;
 use crate::texts::{self, Language};
@@ -99,7 +99,7 @@ pub fn group(state: &State, session: &Session) -> PickerGroup {
         opening: Opening::Design(entry.text),
         title: entry.title,
         about: String::new(),
-        kind: own.summary().kind.clone(),
+        kind: facet_names(&own.summary().kind, session.language),
         facets: own.summary().facets.clone(),
         verdict: texts::your_scenarios(session.language).to_owned(),
         expected: None,

@@ -1,10 +1,11 @@
-//! All scenarios in groups, and a field to search them.
+//! A field to search scenarios, the basic stories of the three patterns, and all scenarios in groups.
 //!
 //! The field keeps its place while the list scrolls. Enter opens the best match, arrows move between the cards.
 
-use crate::app::core::presets::{PickerGroup, PresetEntry};
+use crate::app::core::presets::{PickerGroup, PresetEntry, facet_name};
 use crate::app::core::values::Opening;
 use crate::app::library::filter::{PickerFilter, choices};
+use crate::app::library::patterns::{PATTERNS, Pattern};
 use crate::app::library::search::SearchIndex;
 use crate::sorting::Sorting;
 use crate::texts;
@@ -22,7 +23,7 @@ pub struct PickerProps {
     /// A click adds a design to the comparison: those that are open already cannot be chosen.
     pub adds: bool,
     pub chosen: Callback<Opening>,
-    /// Comes first while nothing is searched.
+    /// The reader's scenarios, shown while nothing is searched.
     #[prop_or_default]
     pub children: Html,
 }
@@ -41,6 +42,12 @@ pub fn Picker(
     let filter = use_state_eq(PickerFilter::default);
     let index = use_memo(groups.clone(), |groups| SearchIndex::of(entries(groups)));
     let found = found(*language, groups, &index, &question, &filter);
+    // Decided once: the list must not move when its last scenario is deleted.
+    let has_own = *use_state(|| {
+        groups
+            .iter()
+            .any(|group| group.is_search_only && !group.presets.is_empty())
+    });
     let is_searched = !question.trim().is_empty();
     let is_empty = found.iter().all(|(_, entries)| entries.is_empty());
     let onkeydown = {
@@ -48,7 +55,11 @@ pub fn Picker(
         let (groups, index, filter, chosen) = (groups.clone(), index.clone(), filter.clone(), chosen.clone());
         Callback::from(move |event: KeyboardEvent| {
             if event.key() != "Enter" || !browser::is_in(&event, ".picker-search") {
-                return browser::move_in_grid(&event, ".picker", ".picker-search, .preset:enabled");
+                return browser::move_in_grid(
+                    &event,
+                    ".picker",
+                    ".picker-search, .picker-basic:enabled, .preset:enabled",
+                );
             }
             // The list may lag behind fast typing, so the question comes from the field.
             let question = browser::typed_line(&event);
@@ -73,13 +84,18 @@ pub fn Picker(
             <div class="picker-head">
                 // Without `value`: a redraw with an older question would take away the last letters.
                 <input type="search" class="picker-search" autofocus=true autocomplete="off" aria-label={label} placeholder={label} {oninput} />
-                <div class="picker-filters">{ facets(*language, groups, &filter) }{ verdicts(*language, groups, &filter) }</div>
             </div>
-            <div hidden={is_searched || *filter != PickerFilter::default()}>{ children.clone() }</div>
+            <div hidden={is_searched || !has_own}>{ has_own.then(|| children.clone()) }</div>
+            <div class="picker-basics" hidden={is_searched}>
+                { for PATTERNS.iter().map(|pattern| basic_stories(*language, pattern, groups, *adds, chosen)) }
+            </div>
+            <div hidden={is_searched || has_own}>{ (!has_own).then(|| children.clone()) }</div>
+            <h3 class="picker-all" hidden={is_searched}>{ texts::all_scenarios(*language) }</h3>
+            <div class="picker-filters">{ facets(*language, groups, &filter) }{ verdicts(*language, groups, &filter) }</div>
             // An element of its own: a changing number of siblings would replace the search field, and letters would be lost.
             <div class="picker-groups">{ for found.iter().map(|(title, entries)| html! {
-                <section key={*title} class={classes!(is_searched.then_some("picker-found"))} hidden={entries.is_empty()}>
-                    <h3>{ *title }</h3>
+                <section key={if is_searched { "found" } else { *title }} class={classes!(is_searched.then_some("picker-found"))} hidden={entries.is_empty()}>
+                    <h3 aria-live={is_searched.then_some("polite")}>{ *title }</h3>
                     <ul>{ for entries.iter().map(|preset| entry(preset, *adds, chosen)) }</ul>
                 </section>
             }) }</div>
@@ -108,8 +124,40 @@ fn found<'a>(
         return browsed.map(shown).collect();
     }
     let all: Vec<&PresetEntry> = entries(groups).collect();
-    let ranked = index.rank(question).into_iter().filter_map(|at| all.get(at).copied());
-    vec![(texts::best_matches(language), ranked.filter(is_shown).collect())]
+    let ranking = index.rank(question);
+    let title = match ranking.fits_well {
+        true => texts::best_matches(language),
+        false => texts::weak_matches(language),
+    };
+    let ranked = ranking.entries.into_iter().filter_map(|at| all.get(at).copied());
+    vec![(title, ranked.filter(is_shown).collect())]
+}
+
+fn basic_stories(
+    language: Language,
+    pattern: &Pattern,
+    groups: &[PickerGroup],
+    adds: bool,
+    chosen: &Callback<Opening>,
+) -> Html {
+    let story = |id: &&str| {
+        let preset = entries(groups).find(|entry| *entry.id == **id)?;
+        Some(html! {
+            <li>
+                <button type="button" class="picker-basic" data-basic={preset.id.to_string()} aria-current={preset.open.then_some("true")}
+                    disabled={adds && preset.open} onclick={sends(chosen, preset.opening.clone())}>
+                    <span class="preset-title">{ texts::story_name(language, id) }</span>
+                    <span class="preset-kind">{ verdict(preset) }</span>
+                </button>
+            </li>
+        })
+    };
+    html! {
+        <section>
+            <h3>{ texts::folder(language, pattern.folder) }</h3>
+            <ol>{ for pattern.stories.iter().filter_map(story) }</ol>
+        </section>
+    }
 }
 
 /// Lists to choose a pattern and a system.
@@ -124,7 +172,7 @@ fn facets(language: Language, groups: &[PickerGroup], filter: &UseStateHandle<Pi
         html! {
             <select class="picker-verdict" aria-label={label} {onchange}>
                 <option value="" selected=true>{ all }</option>
-                { for choices(values).into_iter().map(|value| html! { <option>{ value }</option> }) }
+                { for choices(values).into_iter().map(|value| html! { <option value={value.to_owned()}>{ facet_name(value, language) }</option> }) }
             </select>
         }
     };
@@ -168,16 +216,23 @@ fn verdicts(language: Language, groups: &[PickerGroup], chosen: &UseStateHandle<
     }
 }
 
+fn verdict(preset: &PresetEntry) -> Html {
+    let tone = preset.expected.map(|verdict| format!("tone-{}", verdict.slug()));
+    html! { <span class={classes!("preset-verdict", tone)}>{ &preset.verdict }</span> }
+}
+
 fn entry(preset: &PresetEntry, adds: bool, chosen: &Callback<Opening>) -> Html {
-    let facts = [&preset.verdict, &preset.number, &preset.kind].into_iter();
-    let facts: Vec<&str> = facts.filter(|fact| !fact.is_empty()).map(String::as_str).collect();
+    let facts = [&preset.number, &preset.kind]
+        .into_iter()
+        .filter(|fact| !fact.is_empty());
+    let facts: String = facts.flat_map(|fact| [" · ", fact]).collect();
     html! {
         <li key={preset.id.to_string()} class={classes!(preset.is_story.then_some("preset-story"))}>
             <button type="button" class="preset" data-preset={preset.id.to_string()} aria-current={preset.open.then_some("true")}
                 disabled={adds && preset.open} onclick={sends(chosen, preset.opening.clone())}>
                 <span class="preset-title">{ &preset.title }</span>
                 <span class="preset-about">{ &preset.about }</span>
-                <span class="preset-kind">{ facts.join(" · ") }</span>
+                <span class="preset-kind">{ verdict(preset) }{ facts }</span>
             </button>
         </li>
     }

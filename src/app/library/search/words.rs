@@ -6,11 +6,13 @@ use std::ops::Range;
 use std::sync::OnceLock;
 
 /// Words that say nothing about a scenario.
-const FILLERS: &str = "a about all although always an and are as at be but by can cannot could did do does for from get gets had happen has have \
+const FILLERS: &str = "a about all although always an and are as at be but by can cannot could did do does for from get gets got had happen has have \
     how i if in into is it its my no not of on or our should so some still than that the their them then there they this to was we \
     what want when where which while who why will with would you \
+    actually also any been being best good just keeps me need needs ok okay possible really right safe same sometimes us use using way were \
     aber als am auf aus bei beim bleibt da das dass dem den der des die ein eine einem einen einer er es für hat ich im ist kann man \
-    mein meine mit nach nicht noch nur oder sie sind und vom von vor war warum wieder immer was wenn wer werden wie wir wird wo zu zum zur zwischen";
+    mein meine mit nach nicht noch nur oder sie sind und vom von vor war warum wieder immer was wenn wer werden wie wir wird wo zu zum zur zwischen \
+    auch bekommt brauche darf derselbe dieselbe dasselbe haben manchmal muss sich sicher soll unser unsere wann wurde wurden";
 
 /// Endings of English and German words, longest first. What is left has at least the given number of letters.
 const ENDINGS: [(&str, usize); 12] = [
@@ -99,6 +101,18 @@ impl Synonyms {
             let terms = self.0.get(word).into_iter().flatten();
             let here = terms.filter(|(term, _)| text[place..].starts_with(term));
             found.extend(here.map(|(term, group)| (place..place + term.len(), *group)));
+        }
+        found
+    }
+
+    /// Like [`find`](Self::find). A last word that is no term stands for the single words that begin with it.
+    pub fn find_while_typed(&self, text: &[String]) -> Vec<(Range<usize>, usize)> {
+        let mut found = self.find(text);
+        let is_open = |word: &&String| word.len() >= 5 && found.iter().all(|(places, _)| places.end < text.len());
+        if let Some(last) = text.last().filter(is_open) {
+            let longer = self.0.iter().filter(|(first, _)| first.starts_with(last));
+            let words = longer.flat_map(|(_, terms)| terms).filter(|(term, _)| term.len() == 1);
+            found.extend(words.map(|(_, group)| (text.len() - 1..text.len(), *group)));
         }
         found
     }

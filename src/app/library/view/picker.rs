@@ -2,12 +2,15 @@
 
 use super::title;
 use crate::app::core::design_text::scenario_id;
-use crate::app::core::presets::{Facets, PickerGroup, PresetEntry, PresetListing, SearchTexts, in_language};
+use crate::app::core::presets::{
+    Facets, PickerGroup, PresetEntry, PresetListing, SearchTexts, facet_names, in_language,
+};
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::values::Opening;
+use crate::program::FindingKind;
 use crate::scenarios::{self, DesignNumber};
 use crate::sorting::Sorting;
-use crate::texts;
+use crate::texts::{self, Language};
 use crate::value::Name;
 use crate::verdict::Verdict;
 use std::rc::Rc;
@@ -15,9 +18,8 @@ use std::rc::Rc;
 /// The patterns come first, then reported bugs and software; other folders follow by name.
 const SEQUENCE: [&str; 5] = ["outbox", "inbox", "channel", "reported", "software"];
 
-/// The groups that come first and the presets by folder; empty while the picker is closed. `compared` has the ids of the compared
-/// designs.
-pub fn picker(session: &Session, compared: &[&str], first: impl FnOnce() -> Vec<PickerGroup>) -> Rc<[PickerGroup]> {
+/// The presets by folder, then the `others`; empty while the picker is closed. `compared` has the ids of the compared designs.
+pub fn picker(session: &Session, compared: &[&str], others: impl FnOnce() -> Vec<PickerGroup>) -> Rc<[PickerGroup]> {
     if !matches!(session.overlay, Some(Overlay::Picker | Overlay::Adding)) {
         return Rc::new([]);
     }
@@ -44,7 +46,7 @@ pub fn picker(session: &Session, compared: &[&str], first: impl FnOnce() -> Vec<
         is_search_only: false,
         presets: entries.into_iter().map(|(_, entry)| entry).collect(),
     });
-    first().into_iter().chain(presets).collect()
+    presets.chain(others()).collect()
 }
 
 /// Puts an entry behind the other stories of its design.
@@ -62,15 +64,16 @@ fn preset_entry(
 ) -> PresetEntry {
     let (summary, language) = (listing.summary(), session.language);
     let about = in_language(&summary.about, language);
-    let worst = summary.findings.iter().min().copied();
-    let verdict = worst.map_or(Verdict::Healthy, Verdict::Broken);
-    let number = number.filter(|number| number.points > 0);
+    let (expected, verdict, number) = result(summary.findings.iter().min().copied(), number, language);
+    let (id, folder) = (listing.preset.id, listing.preset.folder);
+    let mut search = SearchTexts::of(id, summary, keywords(id));
+    search.names += &pattern_names(folder);
     PresetEntry {
         id: Name::from(listing.preset.id),
         opening: Opening::Preset(listing.preset.id.into()),
         title: title(session, listing),
         about: about.map_or_else(String::new, |about| about.to_string()),
-        kind: summary.kind.clone(),
+        kind: facet_names(&summary.kind, language),
         facets: Facets {
             pattern: summary
                 .facets
@@ -79,15 +82,52 @@ fn preset_entry(
                 .or_else(|| folder_pattern(listing.preset.folder)),
             ..summary.facets.clone()
         },
-        verdict: format!("{} {}", verdict.symbol(), verdict.word(language)),
-        expected: Some(verdict),
-        number: number.map_or_else(String::new, |number| {
-            texts::crash_points_hold(language, &number.holding, &number.points)
-        }),
+        verdict,
+        expected,
+        number,
         is_story: false,
-        search: SearchTexts::of(listing.preset.id, summary, keywords(listing.preset.id)),
+        search,
         open: open.contains(&listing.preset.id),
     }
+}
+
+/// Returns [`PresetEntry::expected`], [`PresetEntry::verdict`] and [`PresetEntry::number`]. A preset is called healthy only if it
+/// holds as written and at every crash point.
+fn result(
+    worst: Option<FindingKind>,
+    number: Option<&DesignNumber>,
+    language: Language,
+) -> (Option<Verdict>, String, String) {
+    let (holding, points) = number.map_or((0, 0), |number| (number.holding, number.points));
+    let verdict = worst.map_or(Verdict::Healthy, Verdict::Broken);
+    let number = match (worst, points - holding) {
+        (None, failing @ 1..) => {
+            return (
+                None,
+                texts::healthy_run_only(language, &failing, &points),
+                String::new(),
+            );
+        }
+        // Something other than a single crash breaks it, so the number would contradict the verdict.
+        (Some(_), 0) => String::new(),
+        _ if points == 0 => String::new(),
+        _ => texts::crash_points_hold(language, &holding, &points),
+    };
+    (
+        Some(verdict),
+        format!("{} {}", verdict.symbol(), verdict.word(language)),
+        number,
+    )
+}
+
+/// The names by which people look for the stories of a pattern, in all languages.
+fn pattern_names(folder: &str) -> String {
+    let names = match folder_pattern(folder) {
+        Some(_) => Language::ALL.map(|language| texts::folder(language, folder)).join(" "),
+        None => return String::new(),
+    };
+    // A channel is a queue to most people.
+    format!(" {names} {}", if folder == "channel" { "queue" } else { "" })
 }
 
 /// The stories of the three patterns do not name theirs.

@@ -1,0 +1,25 @@
+## Page: the picker of scenarios
+
+search-scenarios = Search: charged twice, SIGTERM, outbox, Kafka …
+best-matches = Best matches
+all-patterns = All patterns
+all-systems = All systems
+filter-by-pattern = Pattern
+filter-by-system = System
+filter-by-verdict = Show only scenarios with this verdict
+no-scenario-found = No scenario matches these words.
+weak-matches = No scenario fits well. These have some of your words
+all-scenarios = All scenarios
+# A run that keeps its promises, in a design that does not always.
+healthy-run-only = Healthy as written, but { $failing } of { $points } crash points { $failing ->
+    [one] fails
+   *[other] fail
+}
+# The `pattern` and the `system` of a scenario. `$slug` is the name in lower case, with `-` between its words.
+facet-name = { $slug ->
+    [inbox] Inbox
+    [outbox-relay] Outbox relay
+    [queue] Queue
+    [write-side] Save and publish
+   *[other] { $name }
+}
