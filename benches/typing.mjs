@@ -3,6 +3,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withChromium } from '../tools/chromium.mjs';
+import { click, open } from '../tools/gestures.mjs';
 
 const FRAME_MS = 1000 / 60;
 const files = readdirSync('src/scenarios', { recursive: true }).filter((name) => name.endsWith('.crash'));
@@ -32,8 +33,9 @@ function print(name, costs) {
 
 await withChromium(process.argv[2], async (openTab) => {
   const tab = await openTab(1280, 860);
-  await tab.load('');
-  await tab.started();
+  await open(tab, '');
+  await click(tab, '.tab-program');
+  await tab.until(() => Boolean(document.querySelector('.program-field')));
   await tab.run((text) => {
     const field = document.querySelector('.program-field');
     field.focus();

@@ -64,8 +64,8 @@
     addEventListener('DOMContentLoaded', () => new ResizeObserver(tellHeight).observe(document.body));
     // A low frame begins at the marker. `scrollIntoView` would scroll the page around it, too.
     addEventListener('TrunkApplicationStarted', () => requestAnimationFrame(() => {
-      const [marker, player] = ['.marker-handle', '.player'].map((name) => document.querySelector(name)?.getBoundingClientRect());
-      if (marker) scrollBy(0, marker.bottom + 8 - player.top);
+      const [marker, footer] = ['.marker-handle', '.embedded-source'].map((name) => document.querySelector(name)?.getBoundingClientRect());
+      if (marker) scrollBy(0, marker.bottom + 8 - footer.top);
     }));
   }
 

@@ -68,9 +68,14 @@ async function openTab({ send, next }, origin, width, height) {
   const context = await send('Target.createBrowserContext');
   const target = await send('Target.createTarget', { url: 'about:blank', ...context });
   const { sessionId } = await send('Target.attachToTarget', { ...target, flatten: true });
+  const navigate = (url) => Promise.all([next('Page.loadEventFired'), tab.send('Page.navigate', { url })]);
   const tab = {
     send: (method, params) => send(method, params, sessionId),
-    load: (path) => Promise.all([next('Page.loadEventFired'), tab.send('Page.navigate', { url: `${origin}/${path}` })]),
+    /** Loads a page anew, even if only its fragment differs. */
+    async load(path) {
+      if (await tab.run(() => location.href !== 'about:blank')) await navigate('about:blank');
+      await navigate(`${origin}/${path}`);
+    },
     /** Calls a function in the page. */
     async run(code, ...values) {
       const expression = `(${code})(...${JSON.stringify(values)})`;

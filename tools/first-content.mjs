@@ -22,7 +22,7 @@ async function content() {
   return app.innerHTML.replace(/<(\/?)main\b/g, '<$1div');
 }
 
-/** Runs while the browser reads the page, before it paints. A link or an embedded page has another first view. */
+/** Runs while the browser reads the page, before it paints. A link or an embedded page has another first view, and the welcome is for a first visit. */
 const CHOOSE = `(() => {
   const page = document.documentElement;
   const width = innerWidth < 700 ? ${WIDTHS[0]} : innerWidth < 1600 ? ${WIDTHS[1]} : ${WIDTHS[2]};
@@ -33,6 +33,9 @@ const CHOOSE = `(() => {
     view.inert = true;
     view.className = 'first-content';
     view.append(first.content);
+    try {
+      if (localStorage['crashpoint.first-drag-done'] || localStorage['crashpoint.welcomed']) view.querySelector('.welcome')?.remove();
+    } catch {}
     document.getElementById('app').replaceChildren(view);
     view.querySelectorAll('[data-scroll]').forEach((one) => { one.scrollLeft = one.dataset.scroll; });
   }

@@ -9,6 +9,12 @@ export const rest = (tab, milliseconds = REST_MS) => tab.run(async (pause) => {
   for (let before; before !== document.body.innerHTML; await new Promise((resolve) => setTimeout(resolve, pause))) before = document.body.innerHTML;
 }, milliseconds);
 
+export async function open(tab, path) {
+  await tab.load(path);
+  await tab.started();
+  await rest(tab);
+}
+
 /**
  * Returns the centres of the elements that are drawn.
  * @returns {Promise<Array<{ x: number, y: number }>>}

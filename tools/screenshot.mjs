@@ -2,7 +2,7 @@
 // It shows preset O10 as it opens, and fails unless the outbox, the inbox and the refused copy are in the window.
 import { writeFileSync } from 'node:fs';
 import { withChromium } from './chromium.mjs';
-import { rest } from './gestures.mjs';
+import { open, rest } from './gestures.mjs';
 
 const [folder, file] = process.argv.slice(2);
 if (!file) {
@@ -22,8 +22,7 @@ await withChromium(folder, async (openTab) => {
   const tab = await openTab(1280, 860);
   // The hint for a first drag would cover a part of the run.
   await tab.send('Page.addScriptToEvaluateOnNewDocument', { source: "localStorage['crashpoint.first-drag-done'] = '1'" });
-  await tab.load('?lang=en&theme=light#O10');
-  await tab.started();
+  await open(tab, '?lang=en&theme=light#O10');
   await rest(tab, 1000);
   const texts = await tab.run(drawnTexts);
   const missing = WORDS.filter((word) => !texts.includes(word));

@@ -2,7 +2,7 @@
 // before tools/first-content.mjs. Visits in Chromium find the functions of the first part; `page/split.js` loads both.
 import { readdirSync } from 'node:fs';
 import { withChromium } from './chromium.mjs';
-import { centres, click, drag, mouse, press, rest } from './gestures.mjs';
+import { centres, click, drag, mouse, open, press, rest } from './gestures.mjs';
 import { calledFunctions, writeParts } from './two-parts.mjs';
 
 const folder = process.argv[2];
@@ -10,14 +10,8 @@ const LANGUAGES = readdirSync('locales');
 const WIDTHS = [390, 1280, 1920];
 /** Links to these presets start with the first part alone. */
 const PRESETS = ['outbox', 'inbox', 'channel'].flatMap((name) => readdirSync(`src/scenarios/${name}`)).map((file) => file.replace('.crash', ''));
-
-async function open(tab, path) {
-  // Without this step, a new fragment would not load the page again.
-  await tab.load('icon-192.png');
-  await tab.load(path);
-  await tab.started();
-  await rest(tab);
-}
+/** Crash points at which a drag in a preset stops. */
+const STOPS_MAX = 8;
 
 const address = (tab) => tab.run(() => location.search + location.hash);
 
@@ -31,7 +25,7 @@ async function visitFront(tab, language, width) {
   await tab.send('Emulation.setDeviceMetricsOverride', { width: width + 400, height: 600, deviceScaleFactor: 1, mobile: false });
   await rest(tab);
   await tab.send('Emulation.setDeviceMetricsOverride', { width, height: 860, deviceScaleFactor: 1, mobile: false });
-  const links = [await address(tab)];
+  const links = [`?lang=${language}`, await address(tab)];
   for (const button of ['.pattern', '.story:last-child']) {
     if (!(await centres(tab, button)).length) continue;
     await click(tab, button);
@@ -41,33 +35,43 @@ async function visitFront(tab, language, width) {
   for (const link of [...links, `?embed=1&lang=${language}#1/O5.kzym`]) await open(tab, link);
 }
 
-async function visitPresets(tab, language, presets) {
-  await open(tab, `?lang=${language}#${presets[0]}`);
-  for (const id of presets) {
+/** Each width opens a third of the presets by their links and drags there, and looks at all the others. */
+const ownPresets = (widthIndex) => PRESETS.filter((_, index) => index % WIDTHS.length === widthIndex);
+const languageOf = (widthIndex) => LANGUAGES[widthIndex % LANGUAGES.length];
+
+async function visitPresets(tab, widthIndex) {
+  for (const id of ownPresets(widthIndex)) {
+    await open(tab, `?lang=${languageOf(widthIndex)}#${id}`);
+    await drag(tab, (cells) => cells.filter((_, index) => index % Math.ceil(cells.length / STOPS_MAX) === 0), 0);
+  }
+  for (const id of PRESETS) {
     await tab.run((fragment) => { location.hash = fragment; }, id);
-    await rest(tab, 100);
+    await rest(tab, 30);
   }
 }
 
-async function visit(openTab, widths) {
-  for (const [index, width] of widths.entries()) {
-    const [tab, language] = [await openTab(width, 860), LANGUAGES[index % LANGUAGES.length]];
-    await visitFront(tab, language, width);
-    if (index < LANGUAGES.length) await visitPresets(tab, language, PRESETS);
+async function visit(openTab) {
+  for (const [widthIndex, width] of WIDTHS.entries()) {
+    const tab = await openTab(width, 860);
+    await visitFront(tab, languageOf(widthIndex), width);
+    await visitPresets(tab, widthIndex);
     await tab.close();
   }
 }
 
-/** Fails if a visit waits for the second part, or if an action that waits is not carried out when the part arrives. */
+/** Fails if the first drag or a preset's link waits for the second part, or if a click that waits is not carried out later. */
 async function check() {
   let isBlocked = true;
   const answer = (request, response, sendFile) => (isBlocked && request.url.includes('/second-') ? response.writeHead(503).end() : sendFile());
   await withChromium(folder, async (openTab) => {
-    const tab = await openTab(1280, 860);
+    const tab = await openTab(WIDTHS[1], 860);
+    for (const id of ownPresets(1)) {
+      await tab.load(`?lang=${languageOf(1)}#${id}`);
+      await tab.started().catch(() => Promise.reject(new Error(`a link to ${id} needs the second part`)));
+    }
     await open(tab, '');
     await drag(tab, (cells) => cells);
-    await visitPresets(tab, LANGUAGES[0], PRESETS);
-    if ((await centres(tab, '.boot-waiting p')).length) throw new Error('a first visit needs the second part');
+    if ((await centres(tab, '.boot-waiting p')).length) throw new Error('the first drag needs the second part');
     await click(tab, '.tab-search');
     await tab.until(() => Boolean(document.querySelector('.boot-waiting p')));
     isBlocked = false;
@@ -75,7 +79,7 @@ async function check() {
   }, { answer });
 }
 
-const called = await calledFunctions(folder, (openTab) => visit(openTab, WIDTHS));
+const called = await calledFunctions(folder, visit);
 writeParts(folder, called);
 await check();
 console.log(`first part: ${called.size} functions`);

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { centres, click, drag, mouse, press, reach, rest } from '../../tools/gestures.mjs';
-import { NETWORKS, folder, go, open, shows, showsScenario, withSite } from './site.mjs';
+import { centres, click, drag, mouse, open, press, reach, rest } from '../../tools/gestures.mjs';
+import { NETWORKS, folder, go, shows, showsScenario, withSite } from './site.mjs';
 
 const OWN_TEXT = readFileSync('src/scenarios/inbox/I2.crash', 'utf8').replace(/^scenario I2/, 'scenario from-outside');
 /** The drawn page, one line for each node. The order of attributes means nothing. */
@@ -70,6 +70,23 @@ for (const network of ['offline', 'answering 503', 'answering with a login page'
   }));
 }
 
+test('text that is pasted and typed into the program stays there while it waits', () => withSite(async (tab, server) => {
+  const text = () => tab.run(() => document.querySelector('.program-field').value);
+  await open(tab, '');
+  await click(tab, '.tab-program');
+  await click(tab, '.program-field');
+  await tab.run(() => document.querySelector('.program-field').select());
+  await paste(tab, OWN_TEXT);
+  await tab.send('Input.insertText', { text: '-- typed' });
+  await waits(tab, 'late');
+  // The drag draws the program again.
+  await drag(tab, (cells) => cells.slice(0, 1));
+  assert.equal(await text(), `${OWN_TEXT}-- typed`);
+  server.deliver();
+  await showsScenario(tab, 'from-outside');
+  assert.equal(await text(), `${OWN_TEXT}-- typed`);
+}));
+
 test('a download that stalls is given up and started again', () => withSite(async (tab, server) => {
   server.second = NETWORKS['stalled in the body'];
   await open(tab, '');
@@ -126,7 +143,7 @@ test('a turn that ends anywhere in its drawing leaves no trace', () => withSite(
   await rest(tab, 1000);
   const expected = await html(tab);
 
-  await open(tab, '?again');
+  await open(tab, '');
   const before = await html(tab);
   for (let step = 1; step < 40; step++) {
     await openO5(Math.floor((calls * step) / 40));
@@ -145,7 +162,7 @@ test('a drag whose beginning waits ends where it was released', () => withSite(a
   await drag(tab, (cells) => cells.slice(0, 1));
   const expected = await verdict(tab);
 
-  await open(tab, '?again');
+  await open(tab, '');
   const before = await verdict(tab);
   await tab.run(() => addEventListener('pointerdown', () => Object.assign(window, { calls: 0, failAt: 1 }), true));
   const start = await reach(tab, '.marker-handle');

@@ -3,7 +3,7 @@ import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:f
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withChromium } from '../../tools/chromium.mjs';
-import { drag, rest } from '../../tools/gestures.mjs';
+import { click, drag, open, rest } from '../../tools/gestures.mjs';
 import { calledFunctions, writeParts } from '../../tools/two-parts.mjs';
 
 /** @typedef {(response: import('node:http').ServerResponse, sendFile: () => void) => void} Network */
@@ -21,22 +21,21 @@ export const NETWORKS = {
 export const folder = mkdtempSync(join(tmpdir(), 'crashpoint-'));
 process.on('exit', () => rmSync(folder, { recursive: true }));
 
-export async function open(tab, path) {
-  await tab.load(path);
-  await tab.started();
-  await rest(tab);
-}
-
 export const go = (tab, fragment) => tab.run((value) => { location.hash = value; }, fragment);
 
-/** Splits the page that `make page` has built. The first part has the front page, its drag, and the way to O5. */
+/** Splits the page that `make page` has built. The first part has the front page, its drag, the program's panel and the way to O5. */
 export async function build() {
   cpSync(process.env.CRASHPOINT_DIST ?? 'dist', folder, { recursive: true });
   writeParts(folder, await calledFunctions(folder, async (openTab) => {
     const tab = await openTab(1280, 860);
     await open(tab, '');
     await drag(tab, (cells) => [...cells, cells[0]]);
-    await open(tab, '?again');
+    await open(tab, '');
+    await click(tab, '.tab-program');
+    await rest(tab);
+    await click(tab, '.program-field');
+    await drag(tab, (cells) => cells.slice(0, 1));
+    await open(tab, '');
     await go(tab, 'O5');
     await rest(tab, 1000);
     await tab.close();

@@ -1,7 +1,7 @@
 // After one visit the page opens from its service worker's cache, whatever is wrong with the network.
 import { test } from 'node:test';
-import { click } from '../../tools/gestures.mjs';
-import { NETWORKS, open, shows, showsScenario, withSite } from './site.mjs';
+import { click, open } from '../../tools/gestures.mjs';
+import { NETWORKS, shows, showsScenario, withSite } from './site.mjs';
 
 /** As released. Its plain page was never visited, and this server does not even have it. */
 const SHARE_LINK = 'q/outbox-with-a-polling-relay-crash-after-publishing/#1/O5~kzym/own/event,11/38xz292';
