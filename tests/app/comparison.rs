@@ -671,7 +671,7 @@ fn a_link_to_a_comparison_asks_before_it_replaces_edited_text() {
     let typed = model.session.text.replace("120", "99");
     update(&mut model, Command::EditText(typed.as_str().into()));
     update(&mut model, Command::OpenLink(link.clone()));
-    assert_eq!((&*model.session.text, model.session.tab), (&*typed, program::TAB));
+    assert_eq!((&*model.session.text, model.session.tab), (&*typed, Tab::CLOSED));
     let question = view(&model).notices[0].clone();
     update(&mut model, question.actions[0].message.clone());
     assert_eq!((open_id(&model).as_str(), &model.session.link), ("I1", &link));

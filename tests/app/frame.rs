@@ -96,21 +96,14 @@ fn a_design_that_holds_everywhere_is_green_and_has_its_chain() {
 #[test]
 fn the_card_counts_the_crash_points_as_the_list_of_designs_does() {
     let numbers = scenarios::design_numbers();
-    for id in ["O1", "O2", "O5", "I1", "I4", "P2", "P6"] {
+    for id in ["O1", "O2", "O5", "I1", "I5", "P2", "P6"] {
         let mut model = preset(id);
         finish(&mut model);
         let dots = view(&model).verdict.design.dots.clone();
         let holding = dots.iter().filter(|dot| dot.is_healthy()).count();
         let number = numbers[id];
-        if dots.is_empty() {
-            assert_eq!(view(&model).verdict.design.count, "fails even without a crash", "{id}");
-        } else {
-            assert_eq!(
-                (holding, dots.len()),
-                (number.holding as usize, number.points as usize),
-                "{id}"
-            );
-        }
+        let counted = (holding as u32, dots.len() as u32);
+        assert_eq!(counted, (number.holding, number.points), "{id}");
     }
 }
 
