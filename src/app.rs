@@ -482,7 +482,6 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
             open_text(model, text.into());
             execute(model, Command::Select(selected), effects);
         }
-        Opening::Example(index) => send(model, comparison::Message::CompareExample(index).into(), effects),
         Opening::Link(shared) => {
             if session.tab == comparison::TAB {
                 // Back leaves the comparison.

@@ -1,6 +1,6 @@
 ## Seite: Auswahl eines Szenarios
 
-search-scenarios = Suchen: doppelt bezahlt, SIGTERM, Outbox, Kafka …
+search-scenarios = Suchen: doppelt bezahlt, Kafka …
 best-matches = Beste Treffer
 all-patterns = Alle Muster
 all-systems = Alle Systeme

@@ -28,6 +28,10 @@ more-instants = { $count ->
     [one] 1 later point in time is not shown.
    *[other] { $count } later points in time are not shown.
 }
+design-fails-elsewhere = But { $failing } of { $points } crash points { $failing ->
+    [one] fails
+   *[other] fail
+}.
 design-lacks = This design has no { $name }.
 point-not-reached = The run of this design does not reach this point.
 not-reached = not reached

@@ -1,6 +1,6 @@
 ## Page: the picker of scenarios
 
-search-scenarios = Search: charged twice, SIGTERM, outbox, Kafka …
+search-scenarios = Search: charged twice, Kafka …
 best-matches = Best matches
 all-patterns = All patterns
 all-systems = All systems

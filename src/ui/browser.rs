@@ -325,6 +325,23 @@ pub fn reveal_within(panel: &NodeRef, selector: &str) {
     }
 }
 
+/// Scrolls a pane to the right until the first element that one of the selectors finds is in view, and a little of what follows.
+pub fn reveal_rightwards(pane: &NodeRef, selectors: &[&str]) {
+    const BEYOND: f64 = 32.0;
+    let Some(pane) = pane.cast::<Element>() else {
+        return;
+    };
+    if let Some(element) = selectors
+        .iter()
+        .find_map(|selector| pane.query_selector(selector).ok()?)
+    {
+        let hidden = element.get_bounding_client_rect().right() - pane.get_bounding_client_rect().right();
+        if hidden > 0.0 {
+            pane.set_scroll_left(pane.scroll_left() + (hidden + BEYOND) as i32);
+        }
+    }
+}
+
 // --- Elements -----------------------------------------------------------------------------------------------------
 
 /// Opens a dialog above everything else; the browser keeps the focus inside and closes it on Escape.

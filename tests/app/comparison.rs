@@ -279,6 +279,17 @@ fn an_example_comparison_keeps_the_edited_design_open() {
 }
 
 #[test]
+fn a_healthy_run_says_that_its_design_fails_elsewhere() {
+    let mut model = compare("O1");
+    update(&mut model, Comparison::CompareExample(0));
+    finish(&mut model);
+    let [outbox, with_inbox] = ["O3", "O10"].map(|id| column(&model, id));
+    assert_eq!([outbox.verdict, with_inbox.verdict], [Some(Verdict::Healthy); 2]);
+    assert_eq!((outbox.fails_elsewhere, with_inbox.fails_elsewhere), (true, false));
+    assert_eq!(outbox.notes, ["But 1 of 8 crash points fails."]);
+}
+
+#[test]
 fn every_example_comparison_is_valid() {
     for set in 0..shown(&compare("O1")).examples.len() {
         let mut model = compare("O1");

@@ -115,6 +115,11 @@ fn the_map_of_fault_pairs_works_by_mouse_and_keyboard() {
         page.click(".search-all").await;
         page.wait_for_text(".search-answer", "All combinations").await;
         page.screenshot("pairs").await;
+        page.wait_until(
+            "(({ top, bottom, right }, panel) => top >= panel.top && bottom <= Math.min(panel.bottom, innerHeight) && right <= panel.right)
+                (...['.pairs-drawing', '.panel:has(.search)'].map((part) => document.querySelector(part).getBoundingClientRect()))",
+        )
+        .await;
         page.focus(".pairs-drawing").await;
         page.keys(&["PageDown", "Home", "ArrowUp", "ArrowRight"]).await;
         let look = "[document.querySelector('.pairs-drawing').dataset.row, document.querySelector('.pairs-drawing').dataset.column]";

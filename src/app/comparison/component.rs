@@ -67,15 +67,13 @@ pub fn Comparison(
                 </div>
             </div>
             <section class="designs-matrix" aria-labelledby="matrix-heading">
-                <div class="designs-title">
-                    <h3 id="matrix-heading">{ texts::matrix(*language) }</h3>
-                    <button type="button" class="button" onclick={sends(send, Message::CopyMatrix)}>
-                        <Icon drawing={Drawing(if designs.copied { icons::CHECK } else { icons::SHARE })} />
-                        <span>{ if designs.copied { texts::matrix_copied(*language) } else { texts::matrix_copy(*language) } }</span>
-                    </button>
-                </div>
+                <h3 id="matrix-heading">{ texts::matrix(*language) }</h3>
                 <p class="designs-hint">{ texts::matrix_hint(*language) }</p>
                 <Matrix language={*language} matrix={designs.matrix.clone()} {send} />
+                <button type="button" class="button designs-copy" onclick={sends(send, Message::CopyMatrix)}>
+                    <Icon drawing={Drawing(if designs.copied { icons::CHECK } else { icons::SHARE })} />
+                    <span>{ if designs.copied { texts::matrix_copied(*language) } else { texts::matrix_copy(*language) } }</span>
+                </button>
             </section>
             <h3 class="designs-heading">{ texts::side_by_side(*language) }</h3>
             <p class="designs-hint">{ texts::designs_hint(*language) }</p>

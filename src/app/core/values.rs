@@ -14,8 +14,6 @@ pub enum Opening {
     Link(SharedScenario),
     /// A compared design, with its fault lines.
     Design(Rc<str>),
-    /// A ready-made comparison, by its index.
-    Example(usize),
     Comparison(SharedComparison),
 }
 

@@ -72,6 +72,12 @@ pub fn Lockstep(
     }
 }
 
+/// Green is for a design that holds at every crash point.
+fn tone(column: &DesignColumn) -> &'static str {
+    let verdict = column.verdict.filter(|_| !column.fails_elsewhere);
+    verdict.map_or("pending", Verdict::slug)
+}
+
 /// Name and verdict stay in sight while the instants scroll below.
 fn head(language: Language, column: &DesignColumn, all: usize, send: &Callback<Message>) -> Html {
     let id = column.id.to_string();
@@ -79,7 +85,7 @@ fn head(language: Language, column: &DesignColumn, all: usize, send: &Callback<M
         design: column.design,
         crash: None,
     };
-    let verdict = column.verdict.map_or("pending", Verdict::slug);
+    let verdict = tone(column);
     let remove = format!("{}: {id}", texts::remove_design(language));
     html! {
         <th key={column.design} scope="col" class={classes!("lockstep-head", column.open.then_some("design-open"))}>
@@ -118,7 +124,7 @@ fn shift(word: &'static str, column: &DesignColumn, later: bool, is_last: bool, 
 }
 
 fn outcome(column: &DesignColumn) -> Html {
-    let verdict = column.verdict.map_or("pending", Verdict::slug);
+    let verdict = tone(column);
     html! {
         <td key={column.design} class={format!("tone-{verdict}")}>
             <p class="design-sentence">{ &column.sentence }</p>

@@ -12,6 +12,8 @@ use crate::ui::send::sends;
 use std::rc::Rc;
 use yew::prelude::*;
 
+const BROKEN_CELL: &str = ".matrix-cell:not(.tone-healthy, .tone-absent, .tone-pending, .tone-unreached)";
+
 #[derive(PartialEq, Properties)]
 pub struct MatrixProps {
     pub language: Language,
@@ -26,9 +28,16 @@ pub fn Matrix(MatrixProps { language, matrix, send }: &MatrixProps) -> Html {
         let pointed = pointed.setter();
         use_callback((), move |cell: Option<AttrValue>, ()| pointed.set(cell))
     };
+    // A panel shows few columns: they must include the open crash, or else one that breaks a promise.
+    let scroller = use_node_ref();
+    let pane = scroller.clone();
+    let summaries: Vec<String> = matrix.rows.iter().map(|row| row.summary.clone()).collect();
+    use_effect_with(summaries, move |_| {
+        browser::reveal_rightwards(&pane, &[".matrix-current", BROKEN_CELL])
+    });
     html! {
         <>
-            <div class="matrix-scroller">
+            <div class="matrix-scroller" ref={scroller}>
                 <table class="matrix">
                     <caption class="off-screen">{ texts::matrix(*language) }</caption>
                     <thead>
@@ -37,7 +46,6 @@ pub fn Matrix(MatrixProps { language, matrix, send }: &MatrixProps) -> Html {
                             { for matrix.groups.iter().enumerate().map(|(index, group)| html! {
                                 <th key={index} scope="colgroup" class="matrix-first" colspan={group.columns.to_string()}><span>{ &group.name }</span></th>
                             }) }
-                            <th key="holds" scope="col" rowspan="2" class="matrix-holds">{ texts::point_holds(*language) }</th>
                         </tr>
                         <tr class="matrix-places">
                             { for matrix.places.iter().enumerate().map(|(index, place)| html! {
@@ -95,13 +103,13 @@ fn Row(
         <tr class={classes!(row.open.then_some("design-open"))} data-row={row.id.to_string()}>
             <th key="design" scope="row">
                 <span class="matrix-title">{ if row.title.is_empty() { row.id.to_string() } else { row.title.clone() } }</span>
+                <span class="matrix-holds"><b>{ number }</b>{ rest }</span>
             </th>
             { for row.cells.iter().zip(places.iter()).enumerate().map(|(index, (cell, place))| html! {
                 <td key={index} class={classes!("matrix-cell", format!("tone-{}", cell.slug), place.first.then_some("matrix-first"))}>
                     { inside(cell, row.design, entry == Some(index), send, point) }
                 </td>
             }) }
-            <td key="holds" class="matrix-holds"><b>{ number }</b>{ rest }</td>
         </tr>
     }
 }

@@ -24,6 +24,8 @@ pub struct DesignColumn {
     pub edited: bool,
     /// None: the text has errors.
     pub verdict: Option<Verdict>,
+    /// The run is healthy, but a crash at another point breaks the design.
+    pub fails_elsewhere: bool,
     /// "✗ Lost"; empty for a text with errors.
     pub word: String,
     /// "Order 1001 is saved, but its event was never sent.", or the first error of the text.
@@ -65,6 +67,7 @@ fn column(session: &Session, runs: &ComparedRuns, index: usize, design: &Design)
             open,
             edited: true,
             verdict: None,
+            fails_elsewhere: false,
             word: String::new(),
             sentence: unreadable(session.language, errors),
             notes: Vec::new(),
@@ -78,8 +81,10 @@ fn read(session: &Session, index: usize, open: bool, design: &Design, loaded: &L
     let scenario = &loaded.scenario;
     let verdict = loaded.run.verdict();
     let title = in_language(&scenario.title, language);
+    let elsewhere = failing_points(design, language).filter(|_| verdict.is_healthy());
     DesignColumn {
         design: index,
+        fails_elsewhere: elsewhere.is_some(),
         id: scenario.id.clone(),
         title: title.map_or_else(|| scenario.id.to_string(), |title| title.to_string()),
         open,
@@ -90,9 +95,19 @@ fn read(session: &Session, index: usize, open: bool, design: &Design, loaded: &L
             .run
             .assessment
             .sentence(scenario, &loaded.bare_faults(), language),
-        notes: notes(session, design, loaded),
+        notes: elsewhere.into_iter().chain(notes(session, design, loaded)).collect(),
         costs: costs(language, &design.costs),
     }
+}
+
+/// "But 1 of 8 crash points fails."; none if no crash is known to break the design.
+fn failing_points(design: &Design, language: Language) -> Option<String> {
+    let swept = design.swept.as_ref()?;
+    let crashes = swept.crashes.iter();
+    let failing = crashes
+        .filter(|crash| matches!(crash.verdict, Some(Verdict::Broken(_))))
+        .count();
+    (failing > 0).then(|| texts::design_fails_elsewhere(language, &failing, &(swept.crashes.len() + swept.more)))
 }
 
 fn unreadable(language: Language, errors: &[TextError]) -> String {

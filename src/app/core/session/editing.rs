@@ -53,7 +53,7 @@ impl Session {
         let (linked, is_link) = match opening {
             Opening::Link(shared) => (Some(&shared.text), true),
             Opening::Comparison(compared) => (compared.texts.get(compared.open), true),
-            Opening::Preset(_) | Opening::Variant(_) | Opening::Design(_) | Opening::Example(_) => (None, false),
+            Opening::Preset(_) | Opening::Variant(_) | Opening::Design(_) => (None, false),
         };
         if !self.unsaved || linked.is_some_and(|linked| **linked == *self.text) {
             return true;

@@ -75,11 +75,11 @@ pub fn Pairs(PairsProps { language, map, send }: &PairsProps) -> Html {
     }
 }
 
-/// Width of a cell: large if there are few.
+/// Width of a cell. A map of up to 29 positions fits a panel and a phone.
 fn width(size: usize) -> usize {
+    const ROOM: usize = 350;
     match size {
-        0..=20 => 22,
-        21..=45 => 15,
+        0..=45 => (ROOM / size.max(1)).clamp(12, 22),
         46..=80 => 10,
         _ => 7,
     }

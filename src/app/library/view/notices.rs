@@ -1,7 +1,6 @@
 //! Notices in words, each with its possible answers.
 
 use crate::app::core::command::{Command, Effect, Opening};
-use crate::app::core::examples::EXAMPLES;
 use crate::app::core::presets::{self, in_language};
 use crate::app::core::session::{Notice, NoticeId, NoticeKind, Session};
 use crate::challenges;
@@ -113,9 +112,6 @@ fn title(session: &Session, opening: &Opening) -> String {
         }
         Opening::Link(shared) => text_title(session, &shared.text),
         Opening::Design(text) => text_title(session, text),
-        Opening::Example(index) => EXAMPLES
-            .get(*index)
-            .map_or_else(String::new, |example| example.title(session.language)),
         Opening::Comparison(compared) => {
             let open = compared.texts.get(compared.open);
             open.map_or_else(String::new, |text| text_title(session, text))
