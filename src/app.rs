@@ -2,7 +2,7 @@
 //!
 //! ```text
 //! page, app     the root: puts the features together
-//! features      timeline · playback · result · program · state · comparison · fault_search · challenge · library · own · sharing
+//! features      picture · timeline · playback · result · program · state · comparison · fault_search · challenge · library · own · sharing
 //!               import
 //! run_view      the picture and the words of a run
 //! core          the session, commands, effects
@@ -21,6 +21,7 @@ pub mod library;
 pub mod own;
 #[cfg(target_arch = "wasm32")]
 pub mod page;
+pub mod picture;
 pub mod playback;
 pub mod program;
 pub mod result;
@@ -536,6 +537,7 @@ pub struct View {
     pub findings: Rc<result::view::Findings>,
     pub alternatives: Rc<result::AlternativesView>,
     pub challenge: Option<Rc<challenge::view::ChallengeView>>,
+    pub picture: Rc<picture::view::PictureView>,
     pub timeline: Rc<timeline::view::Timeline>,
     /// The same, but during a drag as it was before: its markers are described in words.
     pub faults: Rc<timeline::view::Timeline>,
@@ -569,6 +571,11 @@ impl View {
 }
 
 pub fn view(model: &Model) -> View {
+    view_after(model, None)
+}
+
+/// `before` is the view that the page shows.
+fn view_after(model: &Model, before: Option<&View>) -> View {
     let session = &model.session;
     let actions = actions::all::<Message>(session);
     let help = actions::help(session.language, &actions);
@@ -597,6 +604,7 @@ pub fn view(model: &Model) -> View {
         challenge: challenge::view::view(&model.challenge, context).map(Rc::new),
         faults: timeline.clone(),
         timeline,
+        picture: Rc::new(picture::view::view(context, before.map(|before| &*before.picture))),
         controls: Rc::new(controls(context)),
         is_welcoming: session.greeting == Greeting::FirstVisit,
         previews_crashes: model.timeline.fault_filter == FaultFilter::CRASH,
@@ -637,10 +645,11 @@ pub fn redraw(model: &Model, before: &View, redraw: Redraw) -> View {
         // A new title or description could move the timeline under the pointer.
         Redraw::Everything if model.session.is_dragging() && before.language == model.session.language => View {
             header: before.header.clone(),
-            ..view(model)
+            ..view_after(model, Some(before))
         },
-        Redraw::Everything => view(model),
+        Redraw::Everything => view_after(model, Some(before)),
         Redraw::Drag => View {
+            picture: Rc::new(picture::view::view(&context(), Some(&before.picture))),
             verdict: Rc::new(result::view::verdict(&model.result, &context())),
             timeline: Rc::new(timeline::view::view(
                 &model.timeline,

@@ -22,7 +22,7 @@ use crate::program::{InstanceId, Program, Relation, Scenario};
 use crate::simulation::{Lineage, Source, Trace};
 use crate::texts::Language;
 use crate::value::Row;
-use crate::verdict::Subject;
+use crate::verdict::{self, Subject};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use writes::Writes;
@@ -119,7 +119,7 @@ impl Journeys {
     /// "order 1003".
     pub fn name(&self, item: ItemId, language: Language) -> String {
         let item = &self.items[item.0];
-        naming::with_noun(&self.program, item.relation, &item.key, &item.row, language)
+        verdict::entry_name(&self.program, item.relation, &item.key, language)
     }
 
     pub fn of_event(&self, event: EventId) -> &[ItemId] {
@@ -155,6 +155,16 @@ impl Journeys {
     /// The state of a row or call in a few words: "open", "sent", "total 120". May be empty.
     pub fn detail(&self, entry: Entry, row: &Row, language: Language) -> String {
         naming::detail(&self.program, entry.relation, row, self.label(entry), language)
+    }
+
+    /// As [`Journeys::detail`], for any row and its name.
+    pub fn detail_of_row(&self, relation: Relation, row: &Row, label: &str, language: Language) -> String {
+        naming::detail(&self.program, relation, row, label, language)
+    }
+
+    /// True for a table whose rows the program updates, so that their detail is a state.
+    pub fn has_state(&self, relation: Relation) -> bool {
+        naming::updated_column(&self.program, relation).is_some()
     }
 
     /// Returns the last values of an entry up to an event, committed or not.

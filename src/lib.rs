@@ -101,6 +101,7 @@ pub mod link;
 pub mod mermaid;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod pages;
+pub mod picture;
 pub mod program;
 pub mod repair;
 pub mod report;
@@ -117,3 +118,4 @@ pub mod texts;
 pub mod ui;
 pub mod value;
 pub mod verdict;
+pub mod xml;

@@ -11,8 +11,8 @@ mod matrix;
 mod picture;
 mod sequence;
 mod task;
-pub mod xml;
 
+pub use crate::xml;
 pub use answer::{Answer, HoldingDesign};
 pub use comment::{Comment, CommentLink};
 pub use matrix::{CellResult, MatrixPicture, PictureRow, matrix_picture};

@@ -88,12 +88,7 @@ impl<'a> Story<'a> {
         let Some(event) = self.trace.events.get(id as usize) else {
             return Caption::default();
         };
-        let general = || {
-            format!(
-                "{}.",
-                describe::event(event, &self.trace.program, self.faults, self.language)
-            )
-        };
+        let general = || format!("{}.", describe::event_in(self.trace, event, self.faults, self.language));
         Caption::of(&match &event.kind {
             EventKind::Crash { .. } if !self.journeys.of_event(id).is_empty() => {
                 texts::story_crash_forgets(self.language, &general(), &self.items(id))

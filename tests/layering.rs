@@ -13,6 +13,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     ("fingerprint", &["value"]),
     ("copy_on_write", &[]),
     ("sorting", &[]),
+    ("xml", &[]),
     ("expression", &["value", "sql"]),
     ("sql", &["expression", "value"]),
     ("program", &["expression", "sql", "texts", "value"]),
@@ -107,6 +108,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "picture",
         &[
+            "xml",
             "broker",
             "describe",
             "fact",
@@ -174,6 +176,7 @@ const LAYERS: &[(&str, &[&str])] = &[
     (
         "share",
         &[
+            "xml",
             "journey",
             "picture",
             "story",
@@ -226,7 +229,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "text_error",
         ],
     ),
-    ("ui", &["program", "share"]),
+    ("ui", &["journey", "program", "share"]),
     (
         "pages",
         &[

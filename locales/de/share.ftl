@@ -9,8 +9,3 @@ share-repair-holds = An jeder Absturzstelle korrekt wäre: { $rules }.
 share-faults-kept = In jedem dieser Läufe: { $faults }.
 share-open = Den Absturz selbst verschieben, im Simulator Crashpoint
 share-command = Selbst ausführen: { $command }
-picture-crash-here = Absturz hier:
-picture-missing = { $count ->
-    [one] 1 fehlt
-   *[other] { $count } fehlen
-}

@@ -28,7 +28,7 @@ row-number = Nr. { $number }
 ## Anfang und Ende
 
 story-start = Noch ist nichts geschehen.
-story-end = Der Lauf ist zu Ende: Kein Dienst hat noch Arbeit.
+story-end = Der Lauf ist zu Ende: Kein Service hat noch Arbeit.
 story-stopped = Der Lauf wird nach { $time } angehalten.
 story-end-missing = Der Lauf ist zu Ende, und die { $place } hat für { $what } nichts erhalten.
 story-end-left = Der Lauf ist zu Ende, und { $what } liegt noch in der { $place }.

@@ -9,5 +9,3 @@ share-repair-holds = A repair that holds at every crash point: { $rules }.
 share-faults-kept = In each of these runs: { $faults }.
 share-open = Move the crash yourself in Crashpoint, a simulator
 share-command = Run it yourself: { $command }
-picture-crash-here = crash here:
-picture-missing = { $count } missing

@@ -12,6 +12,7 @@ use crate::app::core::{kept, presets};
 use crate::app::fault_search::{self, component::SearchConnection};
 use crate::app::library::component::{Header, Notices, Title, Welcome};
 use crate::app::own::component::Resume;
+use crate::app::picture::component::SystemPicture;
 use crate::app::result::component::Verdict;
 use crate::app::sharing;
 use crate::app::timeline::component::{FaultTools, Faults, Timeline};
@@ -195,7 +196,13 @@ impl Page {
     }
 
     fn picture(&self) -> Html {
-        html! { <section class="picture-place"></section> }
+        let language = self.view.language;
+        let show_rows = (!self.is_embedded).then(|| self.send.show_rows.clone());
+        html! {
+            <section class="picture-place" aria-label={texts::picture_title(language)}>
+                <SystemPicture {language} picture={self.view.picture.clone()} {show_rows} />
+            </section>
+        }
     }
 
     /// The embedded view. Its address and messages are documented in docs/embed.md and stay compatible.

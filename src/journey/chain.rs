@@ -41,7 +41,7 @@ impl Journeys {
         let link = |relation, count, is_wrong| ChainLink {
             relation,
             count,
-            text: verdict::number_of(&self.program, count, relation, language),
+            text: verdict::number_of_effects(&self.program, count, [cause, relation], language),
             is_wrong,
         };
         let mut chain = vec![link(

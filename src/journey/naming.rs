@@ -6,7 +6,7 @@ use crate::program::{Program, Relation, Request};
 use crate::sql::{Column, Default, Statement, TableSchema};
 use crate::texts::{self, Language};
 use crate::value::{Name, Row, Value};
-use crate::verdict::{self, Subject};
+use crate::verdict;
 use std::collections::BTreeMap;
 
 /// Characters of a name. A longer value is a text, not an id, and is shortened.
@@ -116,19 +116,6 @@ pub(super) fn mentions(value: &Value, item: &Item) -> bool {
     })
 }
 
-/// "order 1003".
-pub(super) fn with_noun(program: &Program, relation: Relation, key: &str, row: &Row, language: Language) -> String {
-    let subject = Subject {
-        relation,
-        key: Value::text(key),
-        keys: Vec::new(),
-        name: None,
-        row: Some(row.clone()),
-        made: None,
-    };
-    verdict::subject_name(&subject, program, language)
-}
-
 /// Returns the column that the program updates, else the first one that is neither in the name nor in a key.
 pub(super) fn detail(program: &Program, relation: Relation, row: &Row, label: &str, language: Language) -> String {
     let Some(schema) = program.table_schema(relation) else {
@@ -193,7 +180,7 @@ fn is_done_mark(name: &str) -> bool {
 }
 
 /// Returns the most telling column that an update of the program sets: a mark or status before a number, and that before a time.
-fn updated_column(program: &Program, relation: Relation) -> Option<u16> {
+pub(super) fn updated_column(program: &Program, relation: Relation) -> Option<u16> {
     let schema = program.table_schema(relation)?;
     let mut columns = Vec::new();
     for (_, _, request) in program.services.iter().flat_map(|service| service.requests()) {

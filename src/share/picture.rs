@@ -1,67 +1,98 @@
-//! The answer as an SVG picture for slides and documents: verdict, sentence, timeline with the faults, data, crash points.
+//! The answer as an SVG picture for slides and documents: the verdict and its reason, the system picture at the decisive moment, and
+//! the crash points.
 
-mod data;
 mod drawing;
-mod lanes;
-mod selection;
 mod theme;
 
 use super::{Answer, icons};
-use crate::program::InstanceId;
-use crate::sorting::Sorting;
+use crate::journey::Journeys;
+use crate::picture::{self, Layout, Moment, PicturedRun, Room, Scene, Wiring};
+use crate::story::{self, Decisive, Story};
 use crate::texts::Language;
-use crate::verdict::Verdict;
+use crate::verdict::{Note, Verdict};
 pub use drawing::{Align, Area, Drawing, Font, HEIGHT, WIDTH};
-use selection::{Item, Strike};
 pub use theme::Theme;
 
-const MARGIN: i32 = 48;
-/// Left edge of the steps, after the names of the lanes.
-const STEPS: i32 = 204;
-const RIGHT: i32 = WIDTH - MARGIN;
-const GAP: i32 = 12;
-const CELL: (i32, i32) = (96, 176);
-const IDLE: i32 = 78;
-const OMITTED: i32 = 30;
+const MARGIN: i32 = 40;
+const ROOM: i32 = WIDTH - 2 * MARGIN;
 
-/// The parts of the timeline with their places from left to right.
-struct Layout {
-    items: Vec<(Item, Area)>,
-    strikes: Vec<Strike>,
-    lanes: Vec<InstanceId>,
-}
+/// Enlargements of the system picture that are tried, in per cent.
+const SCALES: [i32; 6] = [200, 175, 150, 125, 112, 100];
 
 /// Returns an SVG file of 1280 × 720 units.
 pub fn picture(answer: &Answer, theme: Theme, language: Language) -> String {
     let (verdict, title) = (answer.assessment.verdict, answer.title(language));
-    let sentence = answer.sentence(language);
+    let (scenario, trace, faults) = (&*answer.scenario, &answer.trace, answer.faults());
     let spoken = format!(
-        "{}. {sentence} {}",
+        "{}. {} {}",
         verdict.word(language),
+        answer.sentence(language),
         answer.fault_sentence(language)
     );
     let mut drawing = Drawing::new(theme.colours(), &title, spoken.trim());
-    let top = header(&mut drawing, answer, &sentence, language);
-    let layout = Layout::of(answer);
-    let rows = data::rows(answer, if layout.lanes.len() > 2 { 2 } else { 3 }, language);
-    let bottom = HEIGHT - 92;
-    let data_height = data::ROW * i32::try_from(rows.len()).unwrap_or(0) + GAP;
-    let height = lanes::height(layout.lanes.len(), bottom - top - data_height);
-    // Centres the content vertically.
-    let area = Area {
-        x: MARGIN,
-        y: top + (bottom - top - height - data_height).max(0) / 2,
-        width: RIGHT - MARGIN,
-        height,
+    let journeys = Journeys::of(scenario, trace);
+    let story = Story::new(trace, &journeys, &faults, language);
+    let (moment, caption) = match Decisive::of(scenario, trace, &answer.assessment).opening {
+        Some(event) => (Moment::After(event), story.sentence(event)),
+        None => {
+            let breaches = story::breaches(scenario, trace, &answer.assessment, &journeys, language);
+            (Moment::End, story.end(&answer.assessment, &breaches))
+        }
     };
-    lanes::draw(&mut drawing, answer, &layout, area, language);
-    data::draw(&mut drawing, &layout, &rows, area.y + height + GAP);
-    footer(&mut drawing, answer, &title, language);
+    let top = header(&mut drawing, answer, &journeys, language);
+    let bottom = footer(&mut drawing, answer, &title, language);
+    let (font, lines) = fitted(&caption.to_string(), Font::bold(22), 2);
+    let bottom = bottom - line_height(font) * lines.len() as i32 - 16;
+    paragraph(&mut drawing, (font, &lines), bottom + 8, theme.colours().text);
+    let run = PicturedRun::new((scenario, &faults), (trace, &answer.assessment), &journeys, language);
+    system(&mut drawing, &run, (moment, theme), (top, bottom), (scenario, language));
     drawing.finish()
 }
 
+/// Draws the system picture as large as it fits between two heights.
+fn system(
+    drawing: &mut Drawing,
+    run: &PicturedRun<'_>,
+    (moment, theme): (Moment, Theme),
+    (top, bottom): (i32, i32),
+    (scenario, language): (&crate::program::Scenario, Language),
+) {
+    let wiring = Wiring::of(&scenario.program, language);
+    let (room, height) = (Room::of(run, &wiring), (bottom - top).max(1));
+    // Wider layouts are for programs whose columns do not fit: they are scaled down rather than set upright.
+    let widths = SCALES
+        .into_iter()
+        .chain([90, 80, 70])
+        .map(|scale| (WIDTH - MARGIN) * 100 / scale);
+    let layouts = widths.map(|width| Layout::of(&wiring, &room, width));
+    let scale =
+        |layout: &Layout| ((WIDTH - MARGIN) * 100 / layout.width).min((height - 8) * 100 / layout.height.max(1));
+    let Some(layout) = layouts.max_by_key(scale) else {
+        return;
+    };
+    let band = Area {
+        x: 0,
+        y: top,
+        width: WIDTH,
+        height,
+    };
+    drawing.area(band, 0, &theme.palette().colour("ground"), "");
+    let elements = picture::svg(
+        (&wiring, &layout, &Scene::of(run, &wiring, moment)),
+        None,
+        theme.palette(),
+        language,
+    );
+    let scale = scale(&layout).max(1);
+    let corner = (
+        (WIDTH - layout.width * scale / 100) / 2,
+        top + (height - layout.height * scale / 100) / 2,
+    );
+    drawing.scaled(corner, scale, &elements);
+}
+
 /// Returns the bottom edge.
-fn header(drawing: &mut Drawing, answer: &Answer, sentence: &str, language: Language) -> i32 {
+fn header(drawing: &mut Drawing, answer: &Answer, journeys: &Journeys, language: Language) -> i32 {
     let (colours, verdict) = (drawing.colours, answer.assessment.verdict);
     let colour = colours.of(verdict);
     let icon = match verdict {
@@ -69,98 +100,84 @@ fn header(drawing: &mut Drawing, answer: &Answer, sentence: &str, language: Lang
         Verdict::Broken(_) => icons::CROSS,
         Verdict::NotHit | Verdict::NothingPromised | Verdict::Unknown => icons::QUESTION,
     };
-    drawing.circle((MARGIN + 26, 74), 26, colour);
-    drawing.icon((MARGIN + 26, 74), 32, icon, colours.surface, false);
-    let (word, font) = (verdict.word(language), Font::bold(44));
-    let left = MARGIN + 68;
-    drawing.text((left, 90), Align::Start, font, colour, word);
-    let numbers = Font::bold(32);
-    let room = RIGHT - left - font.width(word) - 40;
-    drawing.text(
-        (RIGHT, 88),
-        Align::End,
-        numbers,
-        colours.text,
-        &numbers.fit(&answer.numbers(language), room),
-    );
-    let mut y = 140;
-    let font = Font::plain(28);
-    for line in font.lines(sentence, RIGHT - MARGIN, 2) {
-        drawing.text((MARGIN, y), Align::Start, font, colours.text, &line);
-        y += 36;
+    drawing.circle((MARGIN + 22, 54), 22, colour);
+    drawing.icon((MARGIN + 22, 54), 28, icon, colours.surface, false);
+    let (word, font) = (verdict.word(language), Font::bold(40));
+    let left = MARGIN + 58;
+    drawing.text((left, 68), Align::Start, font, colour, word);
+    let chain = journeys.chain(&answer.trace, &answer.assessment, language);
+    let chain: Vec<&str> = chain.iter().map(|link| link.text.as_str()).collect();
+    let numbers = if chain.is_empty() {
+        answer.numbers(language)
+    } else {
+        chain.join(" → ")
+    };
+    let room = WIDTH - MARGIN - left - font.width(word) - 32;
+    let (mut y, fonts) = (88, (17..=30).rev().map(Font::bold));
+    match fonts.into_iter().find(|font| font.width(&numbers) <= room) {
+        Some(font) => drawing.text((WIDTH - MARGIN, 66), Align::End, font, colours.text, &numbers),
+        None => {
+            let (font, lines) = fitted(&numbers, Font::bold(20), 2);
+            y = paragraph(drawing, (font, &lines), y, colours.text);
+        }
     }
-    let font = Font::plain(22);
-    let fault = font.fit(&answer.fault_sentence(language), RIGHT - MARGIN);
-    if !fault.is_empty() {
-        drawing.text((MARGIN, y), Align::Start, font, colours.muted, &fault);
-        y += 30;
-    }
-    drawing.line((MARGIN, y - 10), (RIGHT, y - 10), colours.line, 1);
-    y + 10
+    let (font, lines) = fitted(&answer.sentence(language), Font::plain(26), 2);
+    y = paragraph(drawing, (font, &lines), y, colours.text);
+    let (font, lines) = fitted(&reason(answer, language), Font::plain(20), 3);
+    paragraph(drawing, (font, &lines), y + 4, colours.muted) + 14
 }
 
-fn footer(drawing: &mut Drawing, answer: &Answer, title: &str, language: Language) {
+/// Returns the explanation or else the faults, and what the promises leave out.
+fn reason(answer: &Answer, language: Language) -> String {
+    let why = Some(answer.why(language)).filter(|why| !why.is_empty());
+    let notes = answer
+        .assessment
+        .notes
+        .iter()
+        .filter(|_| answer.assessment.verdict.is_healthy());
+    let unmentioned = notes.filter(|note| matches!(note, Note::Unmentioned(crate::program::Relation::Outside(_))));
+    let notes = unmentioned.map(|note| {
+        note.sentence(&answer.scenario, &answer.faults(), language)
+            .replace('`', "")
+    });
+    let all: Vec<String> = [why.unwrap_or_else(|| answer.fault_sentence(language))]
+        .into_iter()
+        .chain(notes)
+        .collect();
+    all.join(" ")
+}
+
+/// Returns the top edge.
+fn footer(drawing: &mut Drawing, answer: &Answer, title: &str, language: Language) -> i32 {
     let colours = drawing.colours;
-    drawing.line((MARGIN, HEIGHT - 76), (RIGHT, HEIGHT - 76), colours.line, 1);
-    let (font, small) = (Font::bold(24), Font::plain(20));
-    let points = font.fit(&answer.crash_points(language), RIGHT - MARGIN - 260);
-    drawing.text((MARGIN, HEIGHT - 36), Align::Start, font, colours.text, &points);
-    let room = RIGHT - MARGIN - font.width(&points) - 40;
-    let name = small.fit(&format!("{title} · Crashpoint"), room);
-    drawing.text((RIGHT, HEIGHT - 36), Align::End, small, colours.muted, &name);
+    let points = fitted(&answer.crash_points(language), Font::bold(20), 1);
+    let name = fitted(&format!("{title} · Crashpoint"), Font::plain(17), 1);
+    let height = |(font, lines): &(Font, Vec<String>)| line_height(*font) * lines.len() as i32;
+    let top = HEIGHT - 28 - height(&points) - height(&name);
+    drawing.line((MARGIN, top), (WIDTH - MARGIN, top), colours.line, 1);
+    let y = paragraph(drawing, (points.0, &points.1), top + 6, colours.text);
+    paragraph(drawing, (name.0, &name.1), y, colours.muted);
+    top
 }
 
-impl Layout {
-    fn of(answer: &Answer) -> Layout {
-        let strikes = selection::strikes(answer);
-        let items = selection::select(answer, &strikes, |items| cell_width(items) >= CELL.0);
-        let width = cell_width(&items).min(CELL.1);
-        let mut lanes: Vec<InstanceId> = Vec::new();
-        let mut x = STEPS;
-        let placed = items.into_iter().map(|item| {
-            if let Item::Cell(cell) = &item
-                && !lanes.contains(&cell.instance)
-            {
-                lanes.push(cell.instance);
-            }
-            let width = fixed_width(&item).unwrap_or(width);
-            let area = Area {
-                x,
-                y: 0,
-                width,
-                height: 0,
-            };
-            x += width + GAP;
-            (item, area)
-        });
-        let items = placed.collect();
-        lanes.arrange();
-        Layout { items, strikes, lanes }
-    }
-
-    /// The edge right of everything before a column of the whole run.
-    fn edge(&self, column: u32) -> i32 {
-        let mut cells = self.items.iter().filter_map(|(item, area)| match item {
-            Item::Cell(cell) => Some((cell.column, area)),
-            _ => None,
-        });
-        let before = cells.rfind(|(own, _)| *own < column);
-        before.map_or(STEPS - GAP / 2, |(_, area)| area.right() + GAP / 2)
-    }
+/// Breaks a text into lines. It is set smaller rather than cut, and at the smallest size takes up to two lines more.
+fn fitted(text: &str, largest: Font, lines_max: usize) -> (Font, Vec<String>) {
+    const SMALLEST: i32 = 17;
+    let fonts = (SMALLEST..=largest.size).rev().map(|size| Font { size, ..largest });
+    let mut broken = fonts.map(|font| (font, font.lines(text, ROOM, lines_max + 2)));
+    broken
+        .find(|(font, lines)| lines.len() <= lines_max || font.size == SMALLEST)
+        .unwrap_or((largest, Vec::new()))
 }
 
-fn fixed_width(item: &Item) -> Option<i32> {
-    match item {
-        Item::Cell(_) => None,
-        Item::Idle(_) => Some(IDLE),
-        Item::Omitted => Some(OMITTED),
-    }
+fn line_height(font: Font) -> i32 {
+    font.size * 13 / 10
 }
 
-/// Width of a step if these items fill the picture.
-fn cell_width(items: &[Item]) -> i32 {
-    let count = |items: usize| i32::try_from(items).unwrap_or(i32::MAX / 1_000);
-    let cells = count(items.iter().filter(|item| fixed_width(item).is_none()).count()).max(1);
-    let fixed: i32 = items.iter().filter_map(fixed_width).sum();
-    (RIGHT - STEPS - fixed - GAP * (count(items.len()) - 1)) / cells
+/// Returns the bottom edge.
+fn paragraph(drawing: &mut Drawing, (font, lines): (Font, &[String]), top: i32, colour: &str) -> i32 {
+    lines.iter().fold(top, |y, line| {
+        drawing.text((MARGIN, y + font.size), Align::Start, font, colour, line);
+        y + line_height(font)
+    })
 }

@@ -16,6 +16,7 @@ mod field;
 mod files;
 mod focus;
 mod frame;
+mod picture;
 mod pointer;
 mod viewport;
 pub mod worker;
@@ -31,6 +32,7 @@ pub use focus::{
     focus_on, focus_sibling, focused, move_in_grid, return_focus, select_field,
 };
 pub use frame::{PanelSize, announce_resize, follow_stuck_height, hold_height, scroll_to_top};
+pub use picture::{asks_for_rows, light_pointed_items, likely_picture_width, picture_width};
 pub use pointer::{capture, carry, hit_itself, landing_place, share_of_width, track_pointer, within};
 pub use viewport::{Viewport, Viewports, on_scroll, timeline_room};
 pub use zoom::on_zoom;

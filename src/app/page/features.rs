@@ -32,6 +32,7 @@ pub struct Senders {
     pub open: Callback<Opening>,
     pub add: Callback<Opening>,
     pub close: Callback<()>,
+    pub show_rows: Callback<()>,
     pub root: Callback<Message>,
 }
 
@@ -54,6 +55,7 @@ impl Senders {
                 other => Message::from(Command::Open(other)),
             }),
             close: page.callback(|()| Message::from(Command::Show(None))),
+            show_rows: page.callback(|()| Message::from(Command::SelectTab(state::TAB))),
             root: page.callback(|message: Message| message),
         }
     }

@@ -98,10 +98,6 @@ pub struct Area {
 }
 
 impl Area {
-    pub fn right(self) -> i32 {
-        self.x + self.width
-    }
-
     pub fn middle(self) -> i32 {
         self.x + self.width / 2
     }
@@ -192,16 +188,12 @@ impl Drawing {
         ));
     }
 
-    /// A line downwards with teeth, as of a torn sheet.
-    pub fn torn_line(&mut self, x: i32, top: i32, bottom: i32) {
-        let mut path = format!("M{x} {top}");
-        let (mut y, mut side) = (top, 5);
-        while y + 10 < bottom {
-            y += 10;
-            path += &format!("L{} {y}", x + side);
-            side = -side;
-        }
-        self.path(&format!("{path}L{x} {bottom}"), self.colours.text, 3);
+    /// Elements of another drawing, from a corner on and enlarged to a size in per cent.
+    pub fn scaled(&mut self, (x, y): (i32, i32), size: i32, elements: &str) {
+        let (whole, hundredths) = (size / 100, size % 100);
+        self.add(format_args!(
+            "<g transform=\"translate({x} {y}) scale({whole}.{hundredths:02})\">{elements}</g>"
+        ));
     }
 
     pub fn circle(&mut self, (x, y): (i32, i32), radius: i32, fill: &str) {

@@ -1,6 +1,8 @@
 //! Colours of pictures, as on the page.
 
+use crate::picture::{Palette, palette};
 use crate::verdict::Verdict;
+use std::sync::LazyLock;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Theme {
@@ -25,37 +27,8 @@ pub struct Colours {
     pub odd: &'static str,
 }
 
-const LIGHT: Colours = Colours {
-    surface: "#ffffff",
-    raised: "#ffffff",
-    line: "#c3cad2",
-    line_strong: "#87919c",
-    text: "#1a1f25",
-    muted: "#57616c",
-    message: "#dbe5fa",
-    message_line: "#a4bff2",
-    bolt_ground: "#1f242a",
-    bolt: "#ffb938",
-    good: "#0a6a52",
-    bad: "#b5301a",
-    odd: "#825000",
-};
-
-const DARK: Colours = Colours {
-    surface: "#1a1e23",
-    raised: "#262c34",
-    line: "#48525d",
-    line_strong: "#75818d",
-    text: "#e6eaee",
-    muted: "#a1acb8",
-    message: "#24344f",
-    message_line: "#41659f",
-    bolt_ground: "#ffc44f",
-    bolt: "#1f1b12",
-    good: "#66d3b1",
-    bad: "#ff9a84",
-    odd: "#f0bf67",
-};
+static LIGHT: LazyLock<Colours> = LazyLock::new(|| Colours::from_palette(false));
+static DARK: LazyLock<Colours> = LazyLock::new(|| Colours::from_palette(true));
 
 impl Theme {
     pub fn colours(self) -> &'static Colours {
@@ -64,9 +37,35 @@ impl Theme {
             Theme::Dark => &DARK,
         }
     }
+
+    pub fn palette(self) -> Palette {
+        match self {
+            Theme::Light => Palette::Light,
+            Theme::Dark => Palette::Dark,
+        }
+    }
 }
 
 impl Colours {
+    fn from_palette(is_dark: bool) -> Colours {
+        let of = |token| palette::value(token, is_dark);
+        Colours {
+            surface: of("surface"),
+            raised: of("raised"),
+            line: of("edge"),
+            line_strong: of("line-strong"),
+            text: of("text"),
+            muted: of("muted"),
+            message: of("item-1-soft"),
+            message_line: of("item-1-held"),
+            bolt_ground: of("bolt-ground"),
+            bolt: of("bolt"),
+            good: of("good"),
+            bad: of("bad"),
+            odd: of("odd"),
+        }
+    }
+
     pub fn of(&self, verdict: Verdict) -> &'static str {
         match verdict {
             Verdict::Healthy => self.good,

@@ -1,0 +1,79 @@
+//! The scene at the play head, and the room for it.
+
+use crate::app::core::play_head::PlayHead;
+use crate::app::run_view::ViewContext;
+use crate::journey::ItemId;
+use crate::picture::{self, Moment, PicturedRun, Room, Scene, Wiring};
+use crate::simulation::Lineage;
+use crate::texts;
+use std::rc::Rc;
+
+/// Items that can be followed by keys.
+const ITEMS_MAX: usize = 8;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct PictureView {
+    pub wiring: Rc<Wiring>,
+    pub room: Rc<Room>,
+    pub scene: Scene,
+    /// The text of the run: a thing travels only between two moments of one run.
+    pub text: Rc<str>,
+    /// The scene for screen readers.
+    pub spoken: Rc<[String]>,
+    /// "Follow order 1003".
+    pub items: Rc<[(ItemId, String)]>,
+    /// Says that the play head is beyond the part of the run in which items are followed.
+    pub cut: Option<String>,
+}
+
+/// `before` is the view that the page shows. Boxes keep their places during a drag, and afterwards only grow, until the program changes.
+pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureView {
+    let (scenario, language) = (&*context.loaded.scenario, context.language);
+    let (trace, journeys) = (&context.run.trace, context.run.journeys(scenario));
+    let run = PicturedRun::new(
+        (scenario, &context.faults),
+        (trace, &context.run.assessment),
+        journeys,
+        language,
+    );
+    let moment = match context.head {
+        PlayHead::After(happened) => happened.checked_sub(1).map_or(Moment::Start, Moment::After),
+        PlayHead::End | PlayHead::At(_) => Moment::End,
+    };
+    let is_beyond = journeys.is_cut() && moment >= Moment::After(Lineage::EVENTS_MAX);
+    let wiring = Wiring::of(context.program, language);
+    let before = before.filter(|before| *before.wiring == wiring);
+    let scene = Scene::of(&run, &wiring, moment);
+    if let Some(before) = before.filter(|_| context.session.is_dragging()) {
+        return PictureView {
+            scene,
+            text: context.loaded.text.clone(),
+            ..before.clone()
+        };
+    }
+    let room = Room::of(&run, &wiring);
+    let is_same_design = |before: &&PictureView| without_faults(&before.text).eq(without_faults(&context.loaded.text));
+    let follow = |item| {
+        (
+            ItemId(item),
+            texts::picture_follow(language, &journeys.name(ItemId(item), language)),
+        )
+    };
+    PictureView {
+        room: Rc::new(match before.filter(is_same_design) {
+            Some(before) => room.with(&before.room),
+            None => room,
+        }),
+        spoken: picture::spoken(&wiring, &scene, language).into(),
+        wiring: Rc::new(wiring),
+        scene,
+        text: context.loaded.text.clone(),
+        items: (0..journeys.items().len().min(ITEMS_MAX)).map(follow).collect(),
+        cut: is_beyond.then(|| texts::picture_cut(language, &texts::grouped(Lineage::EVENTS_MAX.into(), language))),
+    }
+}
+
+fn without_faults(text: &str) -> impl Iterator<Item = &str> {
+    text.lines()
+        .filter(|line| !line.trim().is_empty() && !crate::link::fault_lines::is_fault_line(line))
+}

@@ -1,0 +1,289 @@
+//! The room that each box needs at any moment of a run.
+
+use super::contents::OFFSETS_MAX;
+use super::measure::{bold, heading, plain};
+use super::wiring::{Node, Target};
+use super::{PicturedRun, Wiring};
+use crate::fact::EventId;
+use crate::journey::{Entry, HopKind};
+use crate::program::{Party, PromiseScope, Relation, Request};
+use crate::story::BreachKind;
+use crate::texts::{self, rough_duration};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Rows of a relation that are drawn at most.
+pub(super) const ROWS_MAX: usize = 3;
+
+/// Space between a key and its value, and before and after both.
+pub(super) const VALUE_GAP: i32 = 10;
+pub(super) const LINE_PADDING: i32 = 7;
+/// Width of the ring of a lease with the space after it.
+pub(super) const RING: i32 = 18;
+
+/// Hops and events of a run whose texts are measured.
+const MEASURED_MAX: usize = 600;
+
+/// See the module.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Room {
+    pub(super) relations: BTreeMap<Relation, RelationRoom>,
+    /// By service: the width of its texts, and whether it has a variable that outlives a pass.
+    pub(super) services: BTreeMap<u16, (i32, bool)>,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct RelationRoom {
+    pub rows: usize,
+    /// Rows that are kept if the picture is too high; 0 for a relation that may fold to its name.
+    pub rows_min: usize,
+    pub notes: usize,
+    /// Width of a line with its value.
+    pub wide: i32,
+    /// Width without the values that never change.
+    pub narrow: i32,
+}
+
+impl RelationRoom {
+    fn fit(&mut self, width: i32) {
+        (self.wide, self.narrow) = (self.wide.max(width), self.narrow.max(width));
+    }
+}
+
+pub(super) fn line_width(key: &str, detail: i32) -> i32 {
+    2 * LINE_PADDING + bold(key) + if detail > 1 { VALUE_GAP + detail } else { 0 }
+}
+
+impl Room {
+    pub fn of(run: &PicturedRun<'_>, wiring: &Wiring) -> Room {
+        let mut room = Room::default();
+        for (relation, name) in wiring.relations() {
+            room.relations.insert(*relation, run.room(wiring, *relation, name));
+        }
+        for node in &wiring.nodes {
+            if let Party::Service(service) = node.party {
+                room.services.insert(service, run.service_room(node, service));
+            }
+        }
+        for event in
+            (0..run.trace.events.len().min(MEASURED_MAX) as EventId).filter(|event| run.story.refusal(*event).is_some())
+        {
+            if let Some((relation, line)) = run.refusal(event) {
+                let own = room.relations.entry(relation).or_default();
+                own.fit(line_width(&line.key, bold(&line.detail)));
+                (own.rows, own.rows_min) = (own.rows.max(2), 2);
+            }
+            let process = run.trace.events[event as usize]
+                .instance
+                .and_then(|instance| run.trace.program.process(instance));
+            if let (Some((service, ..)), Some(words)) = (process, run.own_refusal(event)) {
+                let (width, _) = room.services.entry(service).or_default();
+                *width = (*width).max(bold(&words));
+            }
+        }
+        room
+    }
+
+    /// Returns the room for both of two runs of one program, so that boxes do not jump when a fault moves.
+    #[must_use]
+    pub fn with(mut self, other: &Room) -> Room {
+        for (relation, other) in &other.relations {
+            let own = self.relations.entry(*relation).or_default();
+            *own = RelationRoom {
+                rows: own.rows.max(other.rows),
+                rows_min: own.rows_min.max(other.rows_min),
+                notes: own.notes.max(other.notes),
+                wide: own.wide.max(other.wide),
+                narrow: own.narrow.max(other.narrow),
+            };
+        }
+        for (service, (width, _)) in &other.services {
+            self.services
+                .entry(*service)
+                .and_modify(|own| own.0 = own.0.max(*width));
+        }
+        self
+    }
+}
+
+impl PicturedRun<'_> {
+    fn room(&self, wiring: &Wiring, relation: Relation, name: &str) -> RelationRoom {
+        let (language, journeys) = (self.language, self.journeys);
+        let mut room = RelationRoom::default();
+        let initial = self
+            .trace
+            .last
+            .facts(relation)
+            .iter()
+            .take(ROWS_MAX)
+            .map(|fact| (fact.identity, &fact.row));
+        let hops = journeys
+            .hops()
+            .iter()
+            .filter(|hop| hop.entry.relation == relation && hop.kind == HopKind::Write);
+        let written = hops
+            .take(MEASURED_MAX)
+            .filter_map(|hop| Some((hop.entry.identity, journeys.row(hop.entry, Some(hop.event))?)));
+        let (mut entries, mut key_width) = (BTreeSet::new(), 0);
+        for (identity, row) in initial.chain(written) {
+            let entry = Entry { relation, identity };
+            let (key, detail) = (journeys.label(entry), plain(&journeys.detail(entry, row, language)));
+            entries.insert(identity);
+            key_width = key_width.max(line_width(key, 0));
+            room.wide = room.wide.max(line_width(key, detail));
+        }
+        let keys = journeys
+            .items()
+            .iter()
+            .take(MEASURED_MAX)
+            .map(|item| line_width(&item.key, 0));
+        let key_width = if entries.is_empty() {
+            keys.max().unwrap_or(60)
+        } else {
+            key_width
+        };
+        room.narrow = if journeys.has_state(relation) {
+            room.wide
+        } else {
+            key_width
+        };
+        let is_wired = wiring
+            .wires
+            .iter()
+            .any(|wire| wire.target == Target::Relation(relation) && wire.is_outward);
+        room.rows = entries.len().max(usize::from(is_wired)).min(ROWS_MAX);
+        if !matches!(relation, Relation::Outside(_)) {
+            let count = match entries.len() {
+                0 | 1 => texts::picture_empty(language).to_owned(),
+                count => texts::picture_more(language, &count),
+            };
+            room.fit(bold(name) + VALUE_GAP + plain(&count));
+        }
+        self.add_notes(wiring, relation, key_width, &mut room);
+        self.add_promises(relation, name, key_width, &mut room);
+        room
+    }
+
+    fn add_notes(&self, wiring: &Wiring, relation: Relation, key_width: i32, room: &mut RelationRoom) {
+        let (program, language) = (&self.trace.program, self.language);
+        match relation {
+            Relation::Queue(queue) if room.rows > 0 => {
+                let schema = &program.queues[usize::from(queue)];
+                let receivers = wiring
+                    .wires
+                    .iter()
+                    .filter(|wire| wire.target == Target::Relation(relation) && wire.is_inward);
+                let last = receivers.filter_map(|wire| wiring.node_of(Target::Service(wire.service)));
+                let names: Vec<String> = last
+                    .map(|node| program.instance_name(wiring.nodes[node].instances.end - 1))
+                    .collect();
+                let time = schema.rules.lease.map(|lease| rough_duration(lease, language));
+                for who in &names {
+                    room.fit(time.as_ref().map_or(plain(&texts::held_by(language, who)), |time| {
+                        RING + plain(&texts::held_by_for(language, time, who))
+                            .max(plain(&texts::lease_left(language, time)))
+                    }));
+                }
+                let state = if names.is_empty() {
+                    texts::queue_copy(language, &2)
+                } else {
+                    texts::message_delivery(language, &2)
+                };
+                let has_dead = program.sources_of_dead_letters(queue).next().is_some();
+                let state = if has_dead {
+                    texts::message_dead(language)
+                } else {
+                    &state
+                };
+                room.fit(key_width + VALUE_GAP + plain(state).max(plain(texts::message_waiting(language))));
+                let offsets = (schema.groups.len() * schema.rules.partitions.unwrap_or(0) as usize).min(OFFSETS_MAX);
+                for group in schema.groups.iter() {
+                    room.fit(plain(&self.offset(
+                        if schema.groups.len() > 1 { group } else { "" },
+                        0,
+                        0,
+                        10,
+                    )));
+                }
+                room.notes = usize::from(!names.is_empty()) + offsets;
+            }
+            Relation::Outside(outside) => {
+                let takes = program.outsides[usize::from(outside)].takes;
+                if takes >= 1_000 {
+                    let time = rough_duration(takes, language);
+                    room.fit(plain(&texts::call_progress(language, &time, &time)) + 12);
+                    room.notes = 1;
+                }
+            }
+            _ => {}
+        }
+    }
+
+    /// The relations of the promises, the outbox and the inbox never fold; effects have room for one too many.
+    fn add_promises(&self, relation: Relation, name: &str, key_width: i32, room: &mut RelationRoom) {
+        let language = self.language;
+        let mut is_kept = ["outbox", "inbox"]
+            .iter()
+            .any(|pattern| name.to_lowercase().contains(pattern));
+        for promise in &self.scenario.promises {
+            is_kept |= promise.relations().iter().any(|own| own.source() == relation);
+            let PromiseScope::Pairs { effect, waiting, .. } = promise.scope() else {
+                continue;
+            };
+            is_kept |= waiting.iter().any(|set| set.relation.source() == relation);
+            if effect.relation.source() == relation {
+                let words = bold(texts::breach_missing(language)).max(bold(texts::breach_second(language)));
+                room.fit(key_width + VALUE_GAP + words);
+                (room.rows, room.rows_min) = (room.rows.max(2), 2);
+            }
+        }
+        for breach in self.breaches.iter().filter(|breach| breach.relation == relation) {
+            is_kept = true;
+            room.rows = room.rows.max(1);
+            room.notes = room.notes.max(usize::from(breach.kind == BreachKind::Total));
+            room.fit(line_width(&breach.label, bold(&breach.words)));
+        }
+        room.rows_min = room.rows_min.max(usize::from(is_kept)).min(room.rows);
+    }
+
+    fn service_room(&self, node: &Node, number: u16) -> (i32, bool) {
+        let (program, language) = (&self.trace.program, self.language);
+        let service = &program.services[usize::from(number)];
+        let keys = self
+            .journeys
+            .items()
+            .iter()
+            .take(MEASURED_MAX)
+            .map(|item| line_width(&item.key, 0));
+        let more = if self.journeys.items().len() > 1 {
+            plain(" +9") + 4
+        } else {
+            0
+        };
+        let mut widths = vec![
+            heading(&program.instance_name(node.instances.end.saturating_sub(1))),
+            plain(texts::memory_wiped(language)),
+            keys.max().unwrap_or_default() + more,
+        ];
+        widths.extend(
+            service
+                .memory
+                .first()
+                .map(|(name, _)| plain(&texts::list_length(language, &10usize, name))),
+        );
+        for (id, event) in (0..).zip(&self.trace.events).take(MEASURED_MAX) {
+            let is_own = event
+                .instance
+                .is_some_and(|instance| node.instances.contains(&instance));
+            let slow: Option<&Request> = self
+                .trace
+                .request(id)
+                .filter(|_| is_own && event.at > event.sent_at + 100);
+            widths.extend(slow.map(|request| plain(&self.waiting(request))));
+        }
+        let leases = service.triggers.iter().any(|trigger| {
+            matches!(trigger.kind, crate::program::TriggerKind::Receive { queue, .. } if program.queues[usize::from(queue)].rules.lease.is_some())
+        });
+        widths.extend(leases.then(|| RING + bold(texts::own_lease_ended(language))));
+        (widths.into_iter().max().unwrap_or_default(), !service.memory.is_empty())
+    }
+}
