@@ -10,6 +10,8 @@ const LANGUAGES = readdirSync('locales');
 const WIDTHS = [390, 1280, 1920];
 /** Links to these presets start with the first part alone. */
 const PRESETS = ['outbox', 'inbox', 'channel'].flatMap((name) => readdirSync(`src/scenarios/${name}`)).map((file) => file.replace('.crash', ''));
+/** A second visit, a chosen theme, an embedded run, and released links without and with a play head. */
+const OTHER_STARTS = ['', '?theme=dark', '?embed=1#1/O5.kzym', '#1/O5.kzym', '#1/O5~kzym/own/event,11/38xz292'];
 /** Crash points at which a drag in a preset stops. */
 const STOPS_MAX = 8;
 
@@ -25,14 +27,14 @@ async function visitFront(tab, language, width) {
   await tab.send('Emulation.setDeviceMetricsOverride', { width: width + 400, height: 600, deviceScaleFactor: 1, mobile: false });
   await rest(tab);
   await tab.send('Emulation.setDeviceMetricsOverride', { width, height: 860, deviceScaleFactor: 1, mobile: false });
-  const links = [`?lang=${language}`, await address(tab)];
+  const links = [await address(tab)];
   for (const button of ['.pattern', '.story:last-child']) {
     if (!(await centres(tab, button)).length) continue;
     await click(tab, button);
     await rest(tab);
     links.push(await address(tab));
   }
-  for (const link of [...links, `?embed=1&lang=${language}#1/O5.kzym`]) await open(tab, link);
+  for (const link of [...links, ...OTHER_STARTS]) await open(tab, link);
 }
 
 /** Each width opens a third of the presets by their links and drags there, and looks at all the others. */
