@@ -296,13 +296,16 @@ pub fn place_beside(panel: &NodeRef, id: &str) {
     let _ = panel.style().set_property("top", &format!("{top}px"));
 }
 
-/// Scrolls until the lower edge of an element is seen, if it is below the window.
+/// Scrolls the panel around an element down until its lower edge is seen, but keeps its upper edge in view. The page stays.
 pub fn scroll_to(selector: &str) {
-    let is_below =
-        |element: &Element| element.get_bounding_client_rect().bottom() > f64::from(document_element().client_height());
-    if let Some(element) = document().query_selector(selector).ok().flatten().filter(is_below) {
-        element.scroll_into_view_with_bool(false);
-    }
+    const MARGIN: f64 = 8.0;
+    let element = document().query_selector(selector).ok().flatten();
+    let Some((panel, element)) = element.and_then(|element| Some((element.closest(".panel").ok()??, element))) else {
+        return;
+    };
+    let (outer, inner) = (panel.get_bounding_client_rect(), element.get_bounding_client_rect());
+    let distance = (inner.bottom() - outer.bottom() + MARGIN).min(inner.top() - outer.top() - MARGIN);
+    panel.set_scroll_top(panel.scroll_top() + distance.max(0.0) as i32);
 }
 
 /// Scrolls a line of the program into view within its panel.

@@ -26,11 +26,9 @@ pub struct FaultSearchProps {
 
 #[component]
 pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProps) -> Html {
-    // The answer and the map stand below the settings, often out of sight.
-    use_effect_with((search.answer.clone(), search.map.is_some()), |(answer, has_map)| {
-        if *has_map {
-            browser::scroll_to(".search-map");
-        } else if !answer.is_empty() {
+    // The answer stands below the settings, often out of sight.
+    use_effect_with(search.answer.clone(), |answer| {
+        if !answer.is_empty() {
             browser::scroll_to(".search-result");
         }
     });
@@ -110,7 +108,7 @@ fn buttons(language: Language, search: &view::FaultSearchView, send: &Callback<M
 
 fn map(language: Language, search: &view::FaultSearchView, send: &Callback<Message>) -> Html {
     match &search.map {
-        Some(map) => html! { <Pairs key="map" {language} map={map.clone()} {send} /> },
+        Some(map) => html! { <Pairs key="map" {language} map={map.clone()} is_final={!search.running} {send} /> },
         None => html! { <span key="none" hidden=true /> },
     }
 }

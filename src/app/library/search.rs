@@ -48,6 +48,8 @@ const FACTS: f64 = 2.0;
 const ABOUT: f64 = 1.0;
 /// Factor for a basic story: of two entries that fit alike, the simpler one comes first.
 const BASIC: f64 = 1.1;
+/// Subtracted for each story before it, to keep their order.
+const LATER: f64 = 0.001;
 
 /// Factors for a word that only means the same, for the beginning of a word, and for the first part of a compound.
 const SYNONYM: f64 = 0.8;
@@ -64,8 +66,10 @@ impl SearchIndex {
         let mut index = SearchIndex::default();
         for (at, entry) in entries.into_iter().enumerate() {
             index.names.push([entry.id.to_lowercase(), entry.title.to_lowercase()]);
-            let is_basic = PATTERNS.iter().any(|pattern| pattern.stories.contains(&&*entry.id));
-            let factor = if is_basic { BASIC } else { 1.0 };
+            let place = PATTERNS
+                .iter()
+                .find_map(|pattern| pattern.stories.iter().position(|id| **id == *entry.id));
+            let factor = place.map_or(1.0, |place| BASIC - LATER * place as f64);
             index.add(at, &entry.search.names, NAMES * factor);
             index.add(at, &entry.search.facts, FACTS * factor);
             index.add(at, &entry.search.about, ABOUT * factor);

@@ -14,11 +14,26 @@ use yew::prelude::*;
 pub struct PairsProps {
     pub language: Language,
     pub map: Rc<PairMapView>,
+    /// The search has ended.
+    pub is_final: bool,
     pub send: Callback<Message>,
 }
 
 #[component]
-pub fn Pairs(PairsProps { language, map, send }: &PairsProps) -> Html {
+pub fn Pairs(
+    PairsProps {
+        language,
+        map,
+        is_final,
+        send,
+    }: &PairsProps,
+) -> Html {
+    // Not earlier: the buttons that pause and cancel the search must stay in sight.
+    use_effect_with(*is_final, |is_final| {
+        if *is_final {
+            browser::scroll_to(".pairs");
+        }
+    });
     let (size, selected) = (map.size, map.selected);
     let cell = width(size);
     let drawing = use_node_ref();
