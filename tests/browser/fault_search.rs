@@ -111,6 +111,7 @@ fn a_fault_search_works_if_the_page_is_in_a_folder() {
 #[test]
 fn the_map_of_fault_pairs_works_by_mouse_and_keyboard() {
     with_page(async |page| {
+        page.resize(1366, 680).await;
         open_tab(page, &preset("O3")).await;
         page.click(".search-all").await;
         page.wait_for_text(".search-answer", "All combinations").await;
@@ -120,7 +121,8 @@ fn the_map_of_fault_pairs_works_by_mouse_and_keyboard() {
                 (...['.pairs-drawing', '.panel:has(.search)'].map((part) => document.querySelector(part).getBoundingClientRect()))",
         )
         .await;
-        page.focus(".pairs-drawing").await;
+        page.becomes("document.activeElement.matches('.pairs-drawing')", true)
+            .await;
         page.keys(&["PageDown", "Home", "ArrowUp", "ArrowRight"]).await;
         let look = "[document.querySelector('.pairs-drawing').dataset.row, document.querySelector('.pairs-drawing').dataset.column]";
         let size = page

@@ -28,15 +28,21 @@ pub fn Pairs(
         send,
     }: &PairsProps,
 ) -> Html {
-    // Not earlier: the buttons that pause and cancel the search must stay in sight.
-    use_effect_with(*is_final, |is_final| {
-        if *is_final {
-            browser::scroll_to(".pairs");
-        }
-    });
     let (size, selected) = (map.size, map.selected);
     let cell = width(size);
     let drawing = use_node_ref();
+    // Not before the end: the buttons that pause and cancel the search must stay in sight.
+    let shown = drawing.clone();
+    use_effect_with(*is_final, move |is_final| {
+        if !is_final {
+            return;
+        }
+        browser::scroll_to(".pairs");
+        // Otherwise the focus of the hidden buttons goes to the settings, and the panel scrolls back.
+        if browser::focused().is_none_or(|focused| focused.matches("body, .search *").unwrap_or(false)) {
+            browser::focus_on(&shown);
+        }
+    });
     let onclick = {
         let (send, drawing) = (send.clone(), drawing.clone());
         Callback::from(move |event: MouseEvent| {
