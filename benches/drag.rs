@@ -80,7 +80,11 @@ async fn step_costs(page: &Page, presets: &[scenarios::Preset]) -> Vec<(f64, &'s
     let mut costs = Vec::new();
     for preset in presets {
         open(page, preset.id).await;
-        if page.value("document.querySelector('.cell-current') !== null").await != true {
+        if page
+            .value("document.querySelector('.cell[aria-pressed=true]') !== null")
+            .await
+            != true
+        {
             continue;
         }
         let handle = page.centre(".marker-selected .marker-handle, .marker-handle").await;
@@ -273,10 +277,10 @@ async fn stops(page: &Page) -> Vec<f64> {
                 const middle = (box) => box.x + box.width / 2;
                 const view = document.querySelector('.timeline-scroller').getBoundingClientRect();
                 const names = document.querySelector('.lane-name').getBoundingClientRect();
-                const strip = document.querySelector('.cell-current').closest('.strip');
-                return [...strip.querySelectorAll('.cell')]
+                const strip = document.querySelector('.cell[aria-pressed=true]').closest('.strip');
+                return [...strip.querySelectorAll('.cell rect')]
                     .map((cell) => middle(cell.getBoundingClientRect()))
-                    .filter((x) => x > names.right + 60 && x < view.right - 60);
+                    .filter((x) => x > names.right && x < view.right);
             })()",
         )
         .await;

@@ -333,8 +333,8 @@ fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects: &mut Vec<E
     let shown = model.import.sync(&model.session);
     execute_all(model, shown.into_iter().collect(), effects);
     model.sharing.sync(&model.session);
-    let mut commands = model.timeline.sync(&model.session);
-    commands.extend(model.comparison.sync(&model.session));
+    model.timeline.sync(&model.session);
+    let mut commands = Vec::from_iter(model.comparison.sync(&model.session));
     commands.extend(model.own.sync(&model.session));
     execute_all(model, commands, effects);
 
@@ -408,13 +408,11 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
             effects.extend(marker.filter(|_| focus).map(Effect::FocusMarker));
         }
         Command::Gutter { line } => {
-            let commands = timeline::click_gutter(&mut model.timeline, session, line);
+            let commands = timeline::click_gutter(&model.timeline, session, line);
             execute_all(model, commands, effects);
         }
-        Command::MovePlayHead(head) | Command::Play(head) => {
-            session.move_head(head, is_playing);
-            effects.push(Effect::Reveal(session.head_position()));
-        }
+        Command::MovePlayHead(head) | Command::Play(head) => session.move_head(head, is_playing),
+        Command::SetSpeed(speed) => session.speed = speed,
         Command::Scrub(value) => {
             let command = playback::scrub(value, session);
             execute(model, command, effects);
@@ -474,13 +472,13 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
 fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
     let session = &mut model.session;
     match opening {
-        Opening::Preset(id) => open_text(model, presets::text(&id).unwrap_or_default().into()),
-        Opening::Design(text) => open_text(model, text),
+        Opening::Preset(id) => model.session.open(presets::text(&id).unwrap_or_default().into()),
+        Opening::Design(text) => model.session.open(text),
         Opening::Variant(id) => {
             let selected = session.selected;
             let design = presets::text(&id).unwrap_or_default();
             let text = with_faults_of(&session.loaded.text, design);
-            open_text(model, text.into());
+            model.session.open(text.into());
             execute(model, Command::Select(selected), effects);
         }
         Opening::Link(shared) => {
@@ -488,14 +486,13 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
                 // Back leaves the comparison.
                 session.tab = Tab::CLOSED;
             }
-            let head = shared.view.play_head.map_or(PlayHead::End, PlayHead::After);
-            session.open_shared(&shared.text, head);
+            session.open_shared(&shared.text, shared.view.play_head.map(PlayHead::After));
         }
         Opening::Comparison(compared) => {
             if let Some(text) = compared.texts.get(compared.open) {
                 session.overlay = None;
                 session.tab = comparison::TAB;
-                session.open_shared(text, compared.head);
+                session.open_shared(text, Some(compared.head));
                 model.comparison = comparison::State::linked(&compared);
             }
         }
@@ -516,14 +513,6 @@ fn follow_opening(session: &mut Session, was_own: bool) {
     }
 }
 
-/// A newly opened scenario begins with previews of crashes.
-fn open_text(model: &mut Model, text: Rc<str>) {
-    if text != model.session.text {
-        model.timeline.fault_filter = FaultFilter::CRASH;
-    }
-    model.session.open(text);
-}
-
 // --- View -------------------------------------------------------------------------------------------------------------
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -539,8 +528,6 @@ pub struct View {
     pub challenge: Option<Rc<challenge::view::ChallengeView>>,
     pub picture: Rc<picture::view::PictureView>,
     pub timeline: Rc<timeline::view::Timeline>,
-    /// The same, but during a drag as it was before: its markers are described in words.
-    pub faults: Rc<timeline::view::Timeline>,
     pub controls: Rc<Controls>,
     pub tab: Tab,
     pub is_welcoming: bool,
@@ -602,7 +589,6 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
         findings: Rc::new(result::view::findings(&model.result, context)),
         alternatives: Rc::new(model.result.alternatives.view(session)),
         challenge: challenge::view::view(&model.challenge, context).map(Rc::new),
-        faults: timeline.clone(),
         timeline,
         picture: Rc::new(picture::view::view(context, before.map(|before| &*before.picture))),
         controls: Rc::new(controls(context)),
@@ -656,6 +642,7 @@ pub fn redraw(model: &Model, before: &View, redraw: Redraw) -> View {
                 &context(),
                 Some(&before.timeline),
             )),
+            controls: Rc::new(before.controls.dragged(&context())),
             ..before.clone()
         },
         Redraw::Typing => View {

@@ -115,6 +115,11 @@ impl TimelineColumns {
         is_passed && self.list[index].prevented.is_none()
     }
 
+    /// Number of the columns that follow those of the undisturbed run.
+    pub fn added(&self) -> usize {
+        self.list.len() - self.stable
+    }
+
     pub fn drawn(&self) -> usize {
         self.first_cut.unwrap_or(self.before.len())
     }
@@ -271,13 +276,9 @@ fn halves(columns: u32) -> HalfColumns {
 mod folds;
 pub mod label;
 mod placement;
-mod scale;
 #[cfg(test)]
 mod tests;
 mod undisturbed;
-mod widths;
 
 pub use folds::Fold;
-pub use scale::{ColumnWidth, Scale};
 pub use undisturbed::UndisturbedRun;
-pub use widths::ColumnWidths;

@@ -4,23 +4,20 @@ timeline = Zeitachse
 play-head = Position
 play = Abspielen
 pause = Anhalten
-next-event = Nächstes Ereignis
-previous-event = Voriges Ereignis
+next-event = Nächster Schritt
+previous-event = Voriger Schritt
 to-start = Zum Anfang
 to-end = Zum Ende
 start-of-run = Anfang des Laufs
 end-of-run = Ende des Laufs ({ $time })
 at-event = bei { $time }: { $event }
 more = … und { $count } weitere
-more-events = … und { $count ->
-    [one] 1 weiteres Ereignis
-   *[other] { $count } weitere Ereignisse
-}
-prevented = { $step } ist hier nicht geschehen
-drop-on-step = Auf einen Schritt ziehen:
-fault-tool = Auf die Timeline ziehen. Ein Klick zeigt, was an jedem Schritt geschieht.
-other-faults = Mehr Störungen
-point-holds = hält
+more-events = { $count ->
+    [one] 1 weiteres Ereignis ist
+   *[other] { $count } weitere Ereignisse sind
+} nicht gezeichnet.
+prevented = { $step } fand hier nicht statt
+point-holds = korrekt
 block-restarts = Neustart
 block-fails = scheitert
 rounds-the-same = { $rounds } × dasselbe
@@ -28,43 +25,75 @@ zoom = Zoom
 zoom-out = Verkleinern
 zoom-fit = Einpassen
 zoom-in = Vergrößern
-lane-steps = { $steps ->
+lane-service = { $name }, Service
+lane-queue = { $name }, Queue von { $broker }
+lane-outside = { $name }, externes System
+lane-database = { $name }, Datenbank
+lane-table = { $name }, Tabelle von { $database }
+down-for = { $duration } Ausfall
+down-forever = startet nicht wieder
+starts-at = startet bei { $time }
+paused-for = { $duration } Pause
+cut-off-for = { $duration } getrennt
+message-acknowledged = bestätigt
+message-copy = Kopie { $n }
+player = Wiedergabe
+replay = Von vorn
+speed = Tempo
+next-speed = Nächstes Tempo
+step-of = Schritt { $step } von { $all }
+head-end = Ende
+time-later = { $time } später
+lanes = Spuren
+lane-more = und { $count } weitere
+fold-steps = { $steps ->
     [one] 1 Schritt
    *[other] { $steps } Schritte
 }
-lane-service = { $name }, Service
-lane-queue = { $name }, Queue von { $broker }
-lane-outside = { $name }, Außenstehender
-lane-database = { $name }, Datenbank
-lane-table = { $name }, Tabelle von { $database }
-idle-polls = { $polls ->
-    [one] 1 leere Abfrage
-   *[other] { $polls } leere Abfragen
-}
-down-for = fällt für { $duration } aus
-down-forever = startet nicht wieder
-starts-at = startet bei { $time }
-paused-for = pausiert für { $duration }
-cut-off-for = getrennt für { $duration }
-message-accepted = { $message }, angenommen bei { $time }
-message-acknowledged = bestätigt
-message-delivered = zugestellt
-message-present = noch in der Queue
-message-copy = { $n }. Kopie
-effects-none = { $expected } erwartet, keins gekommen
-effects-some = { $expected } erwartet, { $found } gekommen
+fold-prevented = verhinderte Schritte
+block-starts = Start
+block-memory-empty = Speicher leer
+block-exits = Ende
+block-request = Anfrage
+block-refused = abgelehnt
+block-skipped = übersprungen
+block-disconnected = getrennt
+block-reads = liest Log
+block-rebalance = Rebalance
+block-due = fällig
+block-buffered = im Puffer
+block-no-row = keine Zeile
+block-later = später
+block-takes = dauert { $time }
+block-waits = wartet { $time }
+message-held = bei { $who }
+message-held-again = Zustellung { $number }, bei { $who }
+row-uncommitted = noch kein Commit
+row-rolled-back = zurückgerollt
+call-number = Aufruf { $number }
+add-fault = Störung hinzufügen
+fault-lands = Die Störung landet beim aktuellen Schritt. Danach kannst du sie ziehen.
+spare-crash = Absturz hinzufügen: auf einen Schritt ziehen
+no-crash = Noch keine Störung. Zieh den Blitz auf einen Schritt.
+what-if = Was wäre, wenn:
+if-crashed-here = bei Absturz hier
+if-crashed = bei Absturz
+if-struck-here = bei Störung hier
+if-struck = bei Störung
+point-breaks = scheitert
+point-breaks-anyway = scheitert ohnehin
 
 ## Seite: Störungen und ihre Marken
 
 faults = Störungen
 fault = Störung
 fault-crash = Absturz
-fault-stop = Beenden
+fault-stop = Stopp
 fault-pause = Pause
-fault-lose-request = Anfrage verlieren
-fault-lose-reply = Antwort verlieren
-fault-refuse = Anfrage ablehnen
-fault-delay = Anfrage verzögern
+fault-lose-request = verlorene Anfrage
+fault-lose-reply = verlorene Antwort
+fault-refuse = abgelehnte Anfrage
+fault-delay = verzögerte Anfrage
 fault-down = Ausfall der Gegenseite
 fault-cut = Verbindung getrennt
 fault-party-down = Ausfall von { $party }
@@ -72,7 +101,7 @@ fault-party-cut = Verbindung zu { $party } getrennt
 fault-in-flight = { $fault } während einer Anfrage
 fault-crash-for-good = Absturz ohne Neustart
 marker-crash = Absturz von { $who }
-marker-stop = Beenden von { $who }
+marker-stop = Stopp von { $who }
 marker-pause = Pause von { $who }
 marker-lose-request = verlorene Anfrage von { $who }
 marker-lose-reply = verlorene Antwort an { $who }
@@ -90,12 +119,8 @@ parties-cut = { $first } und { $second } erreichen sich für { $duration } nicht
 place-at = bei { $time }
 place-of = { $place } von { $who }
 did-not-happen = Nicht eingetreten: { $fault }
-introduction = Was kommt noch an, wenn ein Service abstürzt?
-drag-crash-elsewhere = Zieh den Absturz zu einem anderen Schritt.
-all-faults = Alle Störungen
-drag-crash = Zieh den Absturz
-no-fault = In diesem Lauf fällt nichts aus. Zieh einen Absturz auf die Zeitachse.
-breaks-without-fault = Geht schon ohne Störung schief.
+drag-crash = Zieh den Absturz zu einem anderen Schritt
+breaks-without-fault = Dieser Lauf scheitert schon ohne Störung.
 earlier = Früher
 later = Später
 change-fault = Diese Störung ändern
@@ -124,14 +149,14 @@ crash-points-hold = { $holding } von { $points ->
 } { $holding ->
     [one] ist
    *[other] sind
-} harmlos
+} korrekt
 fault-points-hold = { $holding } von { $points ->
     [one] 1 Stelle
    *[other] { $points } Stellen
 } { $holding ->
     [one] ist
    *[other] sind
-} harmlos
+} korrekt
 points-phantom = { $count ->
     [one] 1 erfindet { $what }
    *[other] { $count } erfinden { $what }
@@ -149,8 +174,8 @@ points-wrong-value = { $count ->
    *[other] { $count } hinterlassen einen falschen Wert
 }
 points-out-of-order = { $count ->
-    [one] 1 bricht die Reihenfolge
-   *[other] { $count } brechen die Reihenfolge
+    [one] 1 verletzt die Reihenfolge
+   *[other] { $count } verletzen die Reihenfolge
 }
 points-stuck = { $count ->
     [one] 1 lässt { $what } hängen

@@ -4,22 +4,19 @@ timeline = Timeline
 play-head = Position
 play = Play
 pause = Pause
-next-event = Next event
-previous-event = Previous event
+next-event = Next step
+previous-event = Previous step
 to-start = To the start
 to-end = To the end
 start-of-run = Start of run
 end-of-run = End of run ({ $time })
 at-event = at { $time }: { $event }
 more = … and { $count } more
-more-events = … and { $count ->
-    [one] 1 more event
-   *[other] { $count } more events
-}
+more-events = { $count ->
+    [one] 1 more event is
+   *[other] { $count } more events are
+} not drawn.
 prevented = { $step } did not happen here
-drop-on-step = Drop on a step:
-fault-tool = Drag it onto the timeline. A click shows what it does at each step.
-other-faults = More faults
 point-holds = holds
 block-restarts = restarts
 block-fails = fails
@@ -28,37 +25,63 @@ zoom = Zoom
 zoom-out = Zoom out
 zoom-fit = Fit
 zoom-in = Zoom in
-lane-steps = { $steps ->
-    [one] 1 step
-   *[other] { $steps } steps
-}
 lane-service = { $name }, service
 lane-queue = { $name }, queue of { $broker }
 lane-outside = { $name }, outside party
 lane-database = { $name }, database
 lane-table = { $name }, table of { $database }
-idle-polls = { $polls ->
-    [one] 1 idle poll
-   *[other] { $polls } idle polls
-}
 down-for = down for { $duration }
 down-forever = never restarts
 starts-at = starts at { $time }
 paused-for = paused for { $duration }
 cut-off-for = cut off for { $duration }
-message-accepted = { $message }, accepted at { $time }
 message-acknowledged = acknowledged
-message-delivered = delivered
-message-present = still in the queue
-message-copy = { NUMBER($n, type: "ordinal") ->
-    [one] { $n }st
-    [two] { $n }nd
-    [few] { $n }rd
-   *[other] { $n }th
-} copy
-# Promised effects in the row of their table or queue.
-effects-none = { $expected } expected, none came
-effects-some = { $expected } expected, { $found } came
+message-copy = copy { $n }
+player = Player
+replay = Replay
+speed = Speed
+next-speed = Next speed
+step-of = step { $step } of { $all }
+head-end = end
+time-later = { $time } later
+lanes = Lanes
+lane-more = and { $count } more
+fold-steps = { $steps ->
+    [one] 1 step
+   *[other] { $steps } steps
+}
+fold-prevented = prevented steps
+block-starts = starts
+block-memory-empty = memory empty
+block-exits = exits
+block-request = request
+block-refused = refused
+block-skipped = skipped
+block-disconnected = disconnected
+block-reads = reads log
+block-rebalance = rebalance
+block-due = due
+block-buffered = buffered
+block-no-row = no row
+block-later = later
+block-takes = takes { $time }
+block-waits = waits { $time }
+message-held = held by { $who }
+message-held-again = delivery { $number }, held by { $who }
+row-uncommitted = not committed yet
+row-rolled-back = rolled back
+call-number = call { $number }
+add-fault = Add a fault
+fault-lands = The fault lands at the current step. Then drag it.
+spare-crash = Add a crash: drag it onto a step
+no-crash = No fault yet. Drag the bolt onto a step.
+what-if = What if:
+if-crashed-here = if it crashed here
+if-crashed = if it crashed
+if-struck-here = if it struck here
+if-struck = if it struck
+point-breaks = breaks
+point-breaks-anyway = breaks anyway
 
 ## Page: faults and their markers
 
@@ -97,12 +120,8 @@ parties-cut = { $first } and { $second } cannot reach each other for { $duration
 place-at = at { $time }
 place-of = { $place } of { $who }
 did-not-happen = Did not happen: { $fault }
-introduction = Crash a service and see what still arrives.
-drag-crash-elsewhere = Drag the crash to another step.
-all-faults = All faults
-drag-crash = Drag the crash
-no-fault = Nothing fails in this run. Drop a crash on the timeline.
-breaks-without-fault = Breaks without any fault.
+drag-crash = Drag the crash to another step
+breaks-without-fault = This run breaks without any fault.
 earlier = Earlier
 later = Later
 change-fault = Change this fault

@@ -7,6 +7,7 @@ use crate::app::playback::Message as Playback;
 use crate::app::run_view::{Button, KeyGroup, Place, icons};
 use crate::app::timeline::Message as Timeline;
 use crate::app::{comparison, fault_search, program, sharing, timeline};
+use crate::simulation::FaultFilter;
 use crate::texts::{self, Language};
 
 /// `M` is the root's message.
@@ -67,6 +68,7 @@ where
     let focus = |backwards| Command::Do(Effect::FocusNextPart { backwards }).into();
     let (play, play_icon) = match session.playing {
         true => (texts::pause(language), "M5.5 3.5v9M10.5 3.5v9"),
+        false if session.is_at_end() => (texts::replay(language), "M5 3.5v9l7.5-4.5z"),
         false => (texts::play(language), "M5 3.5v9l7.5-4.5z"),
     };
     vec![
@@ -99,21 +101,32 @@ where
                 "M5.5 6a2.5 2.5 0 1 1 3.6 2.2C8.3 8.7 8 9.2 8 10M8 12.8v.2",
             )
             .keys(&["?"]),
-        action("add-crash", texts::add_crash, Timeline::AddCrash.into())
-            .button(Place::Faults, "M7 1.5 2 9h3.5l-1 5.5L9.5 7H6zM12.5 9.5v5M10 12h5")
-            .keys(&["Shift+C"])
-            .enabled(!session.loaded.run.trace.crash_points.is_empty()),
+        action(
+            "add-crash",
+            texts::add_crash,
+            Timeline::AddFault(FaultFilter::CRASH).into(),
+        )
+        .keys(&["Shift+C"])
+        .enabled(!session.loaded.run.trace.crash_points.is_empty()),
         action("to-start", texts::to_start, Playback::ToStart.into())
             .button(Place::Controls, "M12 3.5 7.5 8l4.5 4.5M4.5 3.5v9")
             .enabled(!session.is_at_start()),
         action("step-back", texts::previous_event, Playback::StepBack.into())
             .button(Place::Controls, icons::BACK)
-            .keys(&[","])
+            .keys(&[",", "ArrowLeft", "PageUp"])
             .enabled(!session.is_at_start()),
-        Action::new("play", play, Playback::PlayPause.into()).button(Place::Controls, play_icon),
+        Action::new("play", play, Playback::PlayPause.into())
+            .button(Place::Controls, play_icon)
+            .keys(&["P", "Space"]),
+        action(
+            "speed",
+            texts::next_speed,
+            Command::SetSpeed(session.speed.next()).into(),
+        )
+        .keys(&["S"]),
         action("step-forward", texts::next_event, Playback::StepForward.into())
             .button(Place::Controls, icons::FORWARD)
-            .keys(&["."])
+            .keys(&[".", "ArrowRight", "PageDown"])
             .enabled(!session.is_at_end()),
         action("to-end", texts::to_end, Playback::ToEnd.into())
             .button(Place::Controls, "M4 3.5 8.5 8 4 12.5M11.5 3.5v9")
@@ -133,7 +146,7 @@ where
 /// The keys of the elements that have their own, and those of the actions.
 pub fn help<M>(language: Language, actions: &[Action<M>]) -> Vec<KeyGroup> {
     let with_keys = actions.iter().filter(|action| !action.keys.is_empty());
-    let lines = with_keys.map(|action| (action.keys.join(" "), action.button.label));
+    let lines = with_keys.map(|action| (keys::with_arrows(action.keys.join(" ")), action.button.label));
     let wheel = ("Ctrl".to_owned(), texts::keys_zoom(language));
     vec![
         (

@@ -7,15 +7,15 @@ mod storage;
 use crate::app::challenge::component::Challenge;
 use crate::app::comparison;
 use crate::app::core::command::{Command, Effect};
+use crate::app::core::kept;
 use crate::app::core::session::NoticeKind;
-use crate::app::core::{kept, presets};
 use crate::app::fault_search::{self, component::SearchConnection};
 use crate::app::library::component::{Header, Notices, Title, Welcome};
 use crate::app::own::component::Resume;
 use crate::app::picture::component::SystemPicture;
 use crate::app::result::component::Verdict;
 use crate::app::sharing;
-use crate::app::timeline::component::{FaultTools, Faults, Timeline};
+use crate::app::timeline::component::Timeline;
 use crate::app::{self, Message, Model, Redraw, View, actions, own, playback, timeline};
 use crate::texts;
 use crate::ui::browser;
@@ -154,12 +154,6 @@ impl Component for Page {
                         </div>
                         { self.picture() }
                         <section class="stage" aria-label={texts::timeline(language)}>
-                            <div class="stage-bar">
-                                <FaultTools {language} filter={view.timeline.fault_filter.clone()} hint={view.faults.hint.is_some()}
-                                    is_front={&*view.header.id == presets::FIRST} send={&send.timeline} />
-                                <Faults {language} timeline={view.faults.clone()} is_broken={!view.findings.list.is_empty()}
-                                    actions={view.controls.faults.clone()} send={&send.timeline} {ask} />
-                            </div>
                             <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
                         </section>
                     </main>
@@ -290,7 +284,6 @@ impl Page {
             Effect::FocusMarker(marker) => timeline::component::focus_marker(marker),
             Effect::FocusCell { lane, point } => timeline::component::focus_cell(lane, point),
             Effect::FocusShift { design, later } => comparison::component::focus_shift(design, later),
-            Effect::Reveal(position) => timeline::component::reveal(position),
             // `update` has taken it: it is part of what is drawn. A page that opens is read anyway.
             Effect::Announce(_) => {}
         }

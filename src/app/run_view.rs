@@ -9,6 +9,7 @@ pub mod component;
 pub mod controls;
 pub mod event_lines;
 pub mod icons;
+pub mod items;
 
 use crate::app::core::keys::KeyHelp;
 use crate::app::core::lanes::{self, LaneOwner};
@@ -17,8 +18,10 @@ use crate::app::core::scenario::{JudgedRun, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::describe;
 use crate::fact::EventId;
+use crate::journey::Journeys;
 use crate::program::{Fault, Program};
 use crate::simulation::trace::Event;
+use crate::story::{self, Breach, Story};
 use crate::texts::Language;
 
 /// One run with everything that its views need.
@@ -83,6 +86,24 @@ impl<'a> ViewContext<'a> {
         self.event_at_head().is_some_and(|(id, _)| id == event)
     }
 
+    pub fn journeys(&self) -> &'a Journeys {
+        self.run.journeys(&self.loaded.scenario)
+    }
+
+    pub fn story(&self) -> Story<'_> {
+        Story::new(&self.run.trace, self.journeys(), &self.faults, self.language)
+    }
+
+    pub fn breaches(&self) -> Vec<Breach> {
+        story::breaches(
+            &self.loaded.scenario,
+            &self.run.trace,
+            &self.run.assessment,
+            self.journeys(),
+            self.language,
+        )
+    }
+
     pub fn explain(&self, event: &Event) -> String {
         describe::event(event, self.program, &self.faults, self.language)
     }
@@ -124,10 +145,8 @@ pub enum Place {
     HeaderInWords,
     /// In the header, after the theme.
     HeaderEnd,
-    /// Beside the range of the play head.
+    /// In the player.
     Controls,
-    /// Above the timeline, beside the selected marker.
-    Faults,
     /// In no row of buttons: the action has keys only, or a feature draws it where it applies.
     Elsewhere,
     /// Below the timeline, at its end.

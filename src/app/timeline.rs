@@ -3,8 +3,9 @@
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 mod drag;
-pub mod geometry;
+mod gutter;
 pub mod keys;
+pub mod layout;
 mod message;
 mod preview_queue;
 mod previews;
@@ -13,6 +14,7 @@ mod state;
 mod update;
 pub mod view;
 
+pub use gutter::click_gutter;
 pub use message::Message;
 pub use state::State;
-pub use update::{click_gutter, update};
+pub use update::update;

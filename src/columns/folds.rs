@@ -1,6 +1,7 @@
 //! Rounds that repeat: the first is drawn, the others become one column.
 
 use super::{HalfColumns, TimelineColumns, UndisturbedRun};
+use crate::fact::EventId;
 use crate::simulation::Trace;
 use crate::simulation::trace::{Event, EventKind};
 use std::mem::discriminant;
@@ -27,8 +28,8 @@ impl Fold {
 }
 
 impl TimelineColumns {
-    /// The repeated rounds of this run. A round that a fault strikes is not folded.
-    pub fn folds(&self, trace: &Trace, undisturbed: &UndisturbedRun) -> Vec<Fold> {
+    /// The repeated rounds of this run. A round that a fault strikes is not folded, nor one with an event of `kept`.
+    pub fn folds(&self, trace: &Trace, undisturbed: &UndisturbedRun, kept: &[EventId]) -> Vec<Fold> {
         let mut known: Vec<(bool, &Event)> = Vec::new();
         let mut same: Vec<u32> = Vec::with_capacity(self.list.len());
         for column in &self.list {
@@ -55,6 +56,9 @@ impl TimelineColumns {
             let edge = usize::try_from(self.before(struck) / 2).unwrap_or(0);
             let beside = same.get_mut(edge.saturating_sub(1)..(edge + 1).min(self.list.len()));
             beside.into_iter().flatten().for_each(|column| *column = 0);
+        }
+        for column in kept.iter().filter_map(|event| self.column(*event)) {
+            same[column as usize] = 0;
         }
         find(&same)
     }

@@ -14,7 +14,7 @@ const STABLE_MAX: u32 = 300;
 #[derive(Debug, Default)]
 pub struct UndisturbedRun {
     pub events: Vec<Event>,
-    pub(super) columns: TimelineColumns,
+    pub columns: TimelineColumns,
 }
 
 impl UndisturbedRun {

@@ -33,8 +33,8 @@ pub use focus::{
 };
 pub use frame::{PanelSize, announce_resize, follow_stuck_height, hold_height, scroll_to_top};
 pub use picture::{asks_for_rows, light_pointed_items, likely_picture_width, picture_width};
-pub use pointer::{capture, carry, hit_itself, landing_place, share_of_width, track_pointer, within};
-pub use viewport::{Viewport, Viewports, on_scroll, timeline_room};
+pub use pointer::{capture, carry, closest_attribute, closest_number, hit_itself, track_pointer, within};
+pub use viewport::{Viewports, timeline_room};
 pub use zoom::on_zoom;
 
 // --- Start and end ------------------------------------------------------------------------------------------------
@@ -234,10 +234,14 @@ pub fn on_shortcut(pressed: impl Fn(&str) -> bool + 'static) -> EventListener {
             return;
         };
         let has_ctrl = key.ctrl_key() || key.meta_key();
-        let fields = if has_ctrl {
-            "textarea"
-        } else {
-            "textarea, input, select, dialog, [role=dialog]"
+        let fields = match key.key().as_str() {
+            _ if has_ctrl => "textarea",
+            // The space bar presses a button, and a panel scrolls with these keys.
+            " " => "textarea, input, select, dialog, [role=dialog], .panel, button, summary, a",
+            "PageUp" | "PageDown" | "ArrowLeft" | "ArrowRight" => {
+                "textarea, input, select, dialog, [role=dialog], .panel, .timeline-scroller[tabindex]:focus"
+            }
+            _ => "textarea, input, select, dialog, [role=dialog]",
         };
         let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
         let in_field = target.is_some_and(|target| target.closest(fields).is_ok_and(|field| field.is_some()));
@@ -272,9 +276,10 @@ pub fn on_resize(resized: impl Fn() + 'static) -> EventListener {
 
 // --- Places -------------------------------------------------------------------------------------------------------
 
-/// The `id` of the element that scrolls the timeline sideways, and of the drawing over its lanes.
+/// The `id` of the element that scrolls the timeline sideways, of the drawing over its lanes, and of the player.
 pub const SCROLLER: &str = "timeline-scroller";
 pub const OVERLAY: &str = "timeline-overlay";
+pub const PLAYER: &str = "timeline-player";
 
 fn elements(list: &web_sys::NodeList) -> impl Iterator<Item = Element> + use<> {
     let list = list.clone();

@@ -2,6 +2,7 @@
 
 use super::*;
 use crashpoint::app::actions;
+use crashpoint::app::core::keys::with_arrows;
 use std::collections::BTreeSet;
 
 #[test]
@@ -14,12 +15,12 @@ fn each_shortcut_has_one_action_and_stands_in_the_help() {
             assert!(taken.insert(key), "{key} has two actions");
             assert!(
                 help.iter()
-                    .any(|(keys, text)| keys.contains(key) && *text == action.button.label),
+                    .any(|(keys, text)| keys.contains(&with_arrows(key.to_string())) && *text == action.button.label),
                 "{key}"
             );
         }
     }
-    assert_eq!(view(&model).controls.faults[0].tooltip, "Add a crash (Shift+C)");
+    assert_eq!(view(&model).controls.zoom[1].tooltip, "Fit (0)");
 }
 
 #[test]

@@ -186,11 +186,9 @@ fn a_redelivery_after_a_refused_ack_is_drawn() {
     let mut model = preset("P5");
     set(&mut model, Some("sqs"));
     let view = view(&model);
-    let bars = &lane(&view, "payments").1.bars;
-    assert_eq!(bars.len(), 1);
-    let within = bars[0]
-        .held
-        .iter()
-        .all(|(from, to)| bars[0].from <= *from && *to <= bars[0].to);
-    assert!(within, "{:?}", bars[0]);
+    let tracks = &lane(&view, "payments").1.tracks;
+    assert_eq!(tracks.len(), 1);
+    let bars = &tracks[0].bars;
+    assert!(bars.windows(2).all(|pair| pair[0].to == Some(pair[1].from)), "{bars:?}");
+    assert!(bars.iter().any(|bar| bar.state.starts_with("delivery 3")), "{bars:?}");
 }

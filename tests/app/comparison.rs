@@ -425,10 +425,7 @@ fn one_play_head_moves_all_designs() {
     assert_eq!(count(&model, "O3", "events"), "1");
     update(&mut model, Comparison::GoToInstant(1));
     update(&mut model, Command::SelectTab(state::TAB));
-    assert_eq!(
-        view(&model).controls.label.split(' ').next(),
-        Some(rows[0].time.split(' ').next().expect("a number"))
-    );
+    assert_eq!(view(&model).controls.step, "step 1 of 5");
 }
 
 #[test]
@@ -443,7 +440,7 @@ fn the_timeline_moves_the_play_head_of_all_designs() {
     let controls = view(&model).controls;
     // O1 is done when its shop is up again; the relays of the others have not begun.
     assert!(!controls.at_end);
-    assert!(controls.label.starts_with("5."), "{}", controls.label);
+    assert!(controls.step.starts_with("5."), "{}", controls.step);
 }
 
 // --- The matrix -----------------------------------------------------------------------------------------------------

@@ -98,7 +98,8 @@ fn positions_outside_the_timeline_snap_to_its_first_or_last_snap_point() {
 }
 
 /// Returns the blocks left of a position, lane by lane. Lost requests are left out, because a fault can end a slow request early.
-/// Event numbers are ignored, because a crash during a step shifts them. Rollbacks are ignored, because they come later.
+/// Event numbers are ignored, because a crash during a step shifts them. Rollbacks and items are ignored, because they depend
+/// on what comes later.
 fn left_of(view: &View, position: HalfColumns) -> Vec<Vec<Block>> {
     let left = |lane: &Lane| {
         lane.blocks
@@ -107,6 +108,8 @@ fn left_of(view: &View, position: HalfColumns) -> Vec<Vec<Block>> {
             .map(|block| Block {
                 event: 0,
                 is_undone: false,
+                item: Default::default(),
+                title: String::new(),
                 ..block.clone()
             })
             .collect()
@@ -157,7 +160,6 @@ fn each_snap_point_has_the_result_of_its_preview_and_the_same_events_left_of_it(
                 left_of(&undisturbed, cell.position),
                 "{place}"
             );
-            assert_eq!(shown.timeline.columns, held.timeline.columns, "{place}");
         }
     }
 }
@@ -234,4 +236,27 @@ fn after_a_marker_is_removed_the_focus_moves_to_the_next_one_or_to_its_cell() {
     let point = view(&model).timeline.markers[0].now;
     let effects = update(&mut model, Timeline::RemoveMarker(0));
     assert!(effects.contains(&Effect::FocusCell { lane: 0, point }), "{effects:?}");
+}
+
+#[test]
+fn a_crash_during_a_step_is_dropped_between_two_steps() {
+    let mut model = preset("C31");
+    let own = marker(&view(&model)).position;
+    drag(&mut model, &[own - 1]);
+    update(&mut model, Timeline::DragEnd);
+    assert_eq!(
+        faults(&model),
+        ["crash after Consumer.insert-processed_events.1 restart 5s"]
+    );
+}
+
+#[test]
+fn a_run_without_a_crash_has_one_to_pick_up() {
+    let mut model = preset("P5");
+    let (lane, position) = view(&model).timeline.spare[1];
+    update(&mut model, Timeline::DropCrash { lane, position });
+    let shown = view(&model);
+    assert_eq!((marker(&shown).lane, marker(&shown).position), (lane, position));
+    assert_eq!((faults(&model).len(), shown.timeline.spare.len()), (1, 0));
+    assert!(strip(&shown, "Claims").breaks_anyway);
 }

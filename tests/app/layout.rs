@@ -1,46 +1,167 @@
-//! Measures of the timeline: a drag changes neither the height of a lane nor the width of a column.
+//! Measures of the timeline: runs fit their room, no text is cut, and a drag moves neither a lane nor a dot.
 
 use super::*;
-use crashpoint::app::timeline::geometry::{LaneLayout, LaneShape};
 use crashpoint::app::timeline::keys::MarkerKey;
-use crashpoint::app::timeline::view::BarEnd;
+use crashpoint::app::timeline::layout::{Figure, Room, Shape, Sheet};
+use crashpoint::app::timeline::view::LaneKind;
 use crashpoint::columns::HalfColumns;
 
-const NARROW: LaneLayout = LaneLayout {
+pub const LAPTOP: Room = Room {
+    width: 1280,
+    height: 320,
+    is_narrow: false,
+};
+const PHONE: Room = Room {
+    width: 390,
+    height: 200,
     is_narrow: true,
-    opened: None,
 };
 
-/// Heights of the timeline at both widths, without the lanes of queues that only this run uses.
-fn shapes(view: &View) -> Vec<Vec<LaneShape>> {
-    [LaneLayout::default(), NARROW]
-        .map(|layout| layout.shapes(&view.timeline))
-        .into()
+pub fn sheet(model: &Model, room: Room) -> Sheet {
+    Sheet::of(&view(model).timeline, room, None)
+}
+
+pub fn shapes(sheet: &Sheet) -> impl Iterator<Item = &Shape> {
+    sheet.rows.iter().flat_map(|row| &row.shapes)
+}
+
+fn has_class(shape: &Shape, class: &str) -> bool {
+    shape.class.split(' ').any(|own| own == class)
+}
+
+fn folds(sheet: &Sheet) -> usize {
+    sheet.breaks.iter().filter(|shape| has_class(shape, "folded")).count()
+}
+
+fn in_both_languages(id: &str) -> [Model; 2] {
+    let english = preset(id);
+    let mut german = english.clone();
+    update(&mut german, Command::SetLanguage(Language::De));
+    [english, german]
 }
 
 #[test]
-fn no_drag_moves_a_column_or_a_lane_of_any_preset() {
+fn the_basic_stories_fit_the_window_whole() {
+    let basic = [
+        "O1", "O2", "O3", "O3-crash", "O5", "O6", "O10", "I1", "I2", "I3", "I5", "P2", "P3", "P5", "P6", "P8", "P9",
+    ];
+    for id in basic {
+        for model in in_both_languages(id) {
+            let sheet = sheet(&model, LAPTOP);
+            assert_eq!((sheet.width, folds(&sheet)), (LAPTOP.width, 0), "{id}");
+            assert!(sheet.height <= LAPTOP.height, "{id}: {}", sheet.height);
+            assert_eq!(
+                sheet.rows.len(),
+                view(&model).timeline.lanes.len() + 1,
+                "{id}: the axis and every lane"
+            );
+        }
+    }
+}
+
+/// Texts that leave their box, and steps of one lane that cover each other.
+fn flaws(sheet: &Sheet) -> Vec<String> {
+    let mut flaws = Vec::new();
+    for row in &sheet.rows {
+        let boxes = || row.shapes.iter().filter(|shape| shape.figure == Figure::Box);
+        for shape in boxes() {
+            let is_mute = shape.texts.is_empty() && ["block", "breach"].iter().any(|class| has_class(shape, class));
+            if is_mute || shape.right() > sheet.width || shape.texts.iter().any(|text| text.width() > shape.width) {
+                flaws.push(format!("{shape:?}"));
+            }
+        }
+        let steps: Vec<&Shape> = boxes().filter(|shape| has_class(shape, "block")).collect();
+        for (index, one) in steps.iter().enumerate() {
+            let covers = |other: &&&Shape| one.x < other.right() && other.x < one.right();
+            flaws.extend(
+                steps[..index]
+                    .iter()
+                    .find(covers)
+                    .map(|other| format!("{one:?} covers {other:?}")),
+            );
+        }
+    }
+    flaws
+}
+
+#[test]
+fn every_preset_opens_with_cause_and_breach_in_sight_and_no_text_cut() {
+    let mut all = Vec::new();
+    for entry in crashpoint::scenarios::all() {
+        for model in in_both_languages(entry.id) {
+            let (loaded, timeline) = (&model.session.loaded, view(&model).timeline);
+            let decisive = loaded.run.decisive(&loaded.scenario);
+            for room in [LAPTOP, PHONE] {
+                let sheet = Sheet::of(&timeline, room, None);
+                let mut found = flaws(&sheet);
+                if sheet.width > room.width || !room.is_narrow && sheet.height > room.height {
+                    found.push(format!("{} × {}", sheet.width, sheet.height));
+                }
+                let is_drawn = |event: &u32| shapes(&sheet).any(|shape| shape.event == Some(*event));
+                let events = decisive.cause.into_iter().chain(decisive.breach);
+                found.extend(
+                    events
+                        .filter(|event| !is_drawn(event))
+                        .map(|event| format!("event {event} is not drawn")),
+                );
+                if shapes(&sheet).any(|shape| has_class(shape, "breach")) == loaded.run.findings().is_empty() {
+                    found.push("its breach is not marked".to_owned());
+                }
+                let has_crash = sheet.markers.iter().chain(&sheet.spare).any(Option::is_some);
+                if !has_crash || sheet.markers.contains(&None) {
+                    found.push("no crash to pick up".to_owned());
+                }
+                all.extend(
+                    found
+                        .iter()
+                        .take(2)
+                        .map(|flaw| format!("{} at {}: {flaw}", entry.id, room.width)),
+                );
+            }
+        }
+    }
+    assert!(all.is_empty(), "{}", all.join("\n"));
+}
+
+#[test]
+fn no_drag_moves_a_lane_a_dot_or_an_earlier_step_of_any_preset() {
+    let dots = |sheet: &Sheet| -> Vec<(i32, i32)> {
+        let rows = sheet
+            .rows
+            .iter()
+            .filter_map(|row| Some((row.place.strip_y(), row.dots.as_ref()?)));
+        rows.flat_map(|(y, dots)| dots.list.iter().map(move |dot| (dot.x, y)))
+            .collect()
+    };
     for entry in crashpoint::scenarios::all() {
         let mut model = preset(entry.id);
         finish(&mut model);
         let Some(marker) = view(&model).timeline.markers.first().cloned() else {
             continue;
         };
+        let resting = [LAPTOP, PHONE].map(|room| sheet(&model, room));
         update(&mut model, Timeline::DragStart(marker.id));
-        let before = view(&model);
-        let processes: Vec<usize> = (0..before.timeline.lanes.len())
-            .filter(|lane| before.timeline.lanes[*lane].strip.is_some())
-            .collect();
-        for lane in processes {
+        let held = view(&model).timeline;
+        for lane in (0..held.lanes.len()).filter(|lane| held.lanes[*lane].kind == LaneKind::Instance) {
             for position in [0, HalfColumns::MAX] {
                 update(&mut model, Timeline::DragOver { lane, position });
-                let now = view(&model);
-                let place = format!("{}: lane {lane}, position {position}", entry.id);
-                assert_eq!(now.timeline.widths, before.timeline.widths, "{place}");
-                assert_eq!(now.timeline.folds, before.timeline.folds, "{place}");
-                for (now, before) in shapes(&now).iter().zip(shapes(&before)) {
-                    let shared = now.len().min(before.len());
-                    assert_eq!(now[..shared], before[..shared], "{place}");
+                let timeline = view(&model).timeline;
+                for (room, resting) in [LAPTOP, PHONE].into_iter().zip(&resting) {
+                    let place = format!("{} at {}: lane {lane}, position {position}", entry.id, room.width);
+                    let (before, now) = (
+                        Sheet::of(&held, room, Some(resting)),
+                        Sheet::of(&timeline, room, Some(resting)),
+                    );
+                    let (dots_before, dots_now) = (dots(&before), dots(&now));
+                    // On a phone the lines after the fault belong to the run that is shown.
+                    let shared = if room.is_narrow {
+                        dots_now.len().min(dots_before.len())
+                    } else {
+                        dots_before.len()
+                    };
+                    assert_eq!(dots_now[..shared], dots_before[..shared], "{place}");
+                    assert!(room.is_narrow || now.height == resting.height, "{place}");
+                    assert_eq!(now.names, resting.names, "{place}");
                 }
             }
         }
@@ -48,17 +169,52 @@ fn no_drag_moves_a_column_or_a_lane_of_any_preset() {
 }
 
 #[test]
-fn a_missing_effect_is_expected_on_the_lane_of_its_queue() {
-    let view = view(&open_at(""));
-    let bars = |name: &str| -> Vec<(String, BarEnd, bool)> {
-        let bars = lane(&view, name).1.bars.iter();
-        bars.map(|bar| (bar.label.clone(), bar.end, bar.is_wrong)).collect()
+fn the_steps_of_the_undisturbed_run_keep_their_boxes_during_a_drag() {
+    let mut model = preset("O10");
+    let boxes = |sheet: &Sheet| -> Vec<(i32, i32)> {
+        let steps = sheet
+            .rows
+            .iter()
+            .flat_map(|row| row.shapes.iter().filter(|shape| has_class(shape, "block")).take(3));
+        steps.map(|shape| (shape.x, shape.width)).collect()
     };
-    assert_eq!(bars("orders"), [("1001".into(), BarEnd::Open, false)]);
-    assert_eq!(
-        bars("events"),
-        [("1 expected, none came".into(), BarEnd::Missing, true)]
-    );
+    let resting = sheet(&model, LAPTOP);
+    update(&mut model, Timeline::DragStart(0));
+    for lane in [0, marker(&view(&model)).lane] {
+        update(&mut model, Timeline::DragOver { lane, position: 0 });
+        assert_eq!(
+            boxes(&Sheet::of(&view(&model).timeline, LAPTOP, Some(&resting))),
+            boxes(&resting)
+        );
+    }
+}
+
+#[test]
+fn a_fold_opens_on_request_and_fit_closes_it() {
+    let mut model = preset("O10");
+    let small = Room { width: 700, ..LAPTOP };
+    let measures = |model: &Model| {
+        let sheet = sheet(model, small);
+        (sheet.width <= small.width, folds(&sheet) > 0)
+    };
+    assert_eq!(measures(&model), (true, true));
+    for message in [Timeline::Unfold, Timeline::Zoom(1)] {
+        update(&mut model, message);
+        assert_eq!(measures(&model), (false, false));
+        update(&mut model, Timeline::Zoom(0));
+        assert_eq!(measures(&model), (true, true));
+    }
+}
+
+#[test]
+fn a_phone_has_a_line_for_each_burst_of_work() {
+    let sheet = sheet(&preset("O10"), PHONE);
+    let dividers = shapes(&sheet).filter(|shape| has_class(shape, "divider"));
+    let words: Vec<&str> = dividers
+        .map(|shape| shape.texts[0].text.as_str())
+        .filter(|text| !text.is_empty())
+        .collect();
+    assert_eq!(words, ["10 s later", "5 s later"]);
 }
 
 #[test]
@@ -79,11 +235,14 @@ fn a_band_joins_the_steps_of_one_transaction() {
 #[test]
 fn repeated_rounds_are_folded() {
     let shown = view(&preset("C20"));
-    assert_eq!(shown.timeline.folds.len(), 1);
-    assert_eq!(shown.timeline.folds[0].label, "249 × the same");
-    let widths = &shown.timeline.widths;
-    let seen = widths.iter().filter(|column| column.least > 0).count();
-    assert!(seen < 8, "{seen} of {} columns", widths.len());
+    let sheet = Sheet::of(&shown.timeline, LAPTOP, None);
+    let rounds: Vec<&Shape> = sheet.cover.iter().filter(|shape| has_class(shape, "rounds")).collect();
+    assert!(
+        matches!(rounds[..], [only] if only.texts[0].text.ends_with(" × the same")),
+        "{rounds:?}"
+    );
+    let steps = shapes(&sheet).filter(|shape| has_class(shape, "block")).count();
+    assert!(steps < 8, "{steps} of {} columns", shown.timeline.columns.len());
 }
 
 #[test]

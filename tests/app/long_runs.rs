@@ -70,7 +70,7 @@ fn a_preview_strip_has_cells_only_for_visible_columns() {
     let timeline = view(&model).timeline.clone();
     let strips = timeline.lanes.iter().filter_map(|lane| lane.strip.as_ref());
     let cells: Vec<usize> = strips.map(|strip| strip.cells.len()).collect();
-    let columns = timeline.columns as usize;
+    let columns = timeline.columns.len();
     assert!(
         cells.iter().all(|cells| *cells > 0 && *cells <= 2 * columns),
         "{cells:?} for {columns} columns"
@@ -93,7 +93,7 @@ crash after Greeter#777.publish-greetings.1 restart 5s
     let greeters: Vec<_> = timeline.lanes.iter().filter(|lane| lane.strip.is_some()).collect();
     assert_eq!(greeters.len(), 21);
     assert_eq!(greeters[20].name, "Greeter#777");
-    assert_eq!(greeters[20].more, "… and 979 more");
+    assert_eq!(greeters[20].more, 979);
     assert_eq!(timeline.markers.len(), 1);
 }
 

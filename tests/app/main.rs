@@ -21,6 +21,7 @@ mod editor;
 mod fault_search;
 mod frame;
 mod import;
+mod lanes;
 mod layout;
 mod links;
 mod long_runs;

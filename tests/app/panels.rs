@@ -3,25 +3,36 @@
 use super::*;
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::run_view::blocks::BlockClass;
-use crashpoint::app::timeline::view::{ArrowKind, BarEnd, LaneKind, SpanKind};
+use crashpoint::app::timeline::view::{LaneKind, SpanKind};
+
+/// Each message of a queue, and whether it has left the queue at the end.
+fn have_left(queue: &Lane) -> Vec<(&str, bool)> {
+    let tracks = queue.tracks.iter();
+    tracks
+        .map(|track| (track.name.as_str(), track.bars.iter().all(|bar| bar.to.is_some())))
+        .collect()
+}
 
 #[test]
 fn messages_go_from_their_sender_through_the_queue_to_their_receiver() {
     let view = view(&preset("O10"));
     let names: Vec<&str> = view.timeline.lanes.iter().map(|lane| lane.name.as_str()).collect();
-    assert_eq!(names, ["Shop", "orders", "Relay", "events", "Warehouse", "parcels"]);
-    let ways: Vec<(ArrowKind, usize, usize)> = view
-        .timeline
-        .arrows
-        .iter()
-        .map(|arrow| (arrow.kind, arrow.from_lane, arrow.to_lane))
-        .collect();
-    let (publish, delivery) = ((ArrowKind::Publish, 2, 3), (ArrowKind::Delivery, 3, 4));
-    assert_eq!(ways, [publish, delivery, publish, delivery]);
+    assert_eq!(
+        names,
+        [
+            "Shop",
+            "orders",
+            "outbox",
+            "Relay",
+            "events",
+            "Warehouse",
+            "inbox",
+            "parcels"
+        ]
+    );
     let queue = lane(&view, "events").1;
     assert_eq!(queue.kind, LaneKind::Queue);
-    let bars: Vec<(&str, BarEnd)> = queue.bars.iter().map(|bar| (bar.label.as_str(), bar.end)).collect();
-    assert_eq!(bars, [("evt-1003", BarEnd::Done), ("evt-1003", BarEnd::Done)]);
+    assert_eq!(have_left(queue), [("evt-1003", true), ("evt-1003", true)]);
     let duplicate = lane(&view, "Warehouse")
         .1
         .blocks
@@ -31,12 +42,12 @@ fn messages_go_from_their_sender_through_the_queue_to_their_receiver() {
         duplicate
             .expect("the inbox refuses the copy")
             .title
-            .contains("duplicate")
+            .contains("already has evt-1003")
     );
 }
 
 #[test]
-fn a_crashed_process_is_hatched_until_its_restart() {
+fn a_crashed_process_is_down_until_its_restart() {
     let view = view(&open_at(""));
     let spans = &lane(&view, "Shop").1.spans;
     assert_eq!(spans.len(), 1);
@@ -62,7 +73,7 @@ fn a_finding_has_a_subject_a_signature_and_an_explanation() {
         finding.conclusion,
         "Shop crashed after commit and before publish. Only its memory knew what was still to do."
     );
-    let story: Vec<&str> = finding.why.iter().map(|line| line.text.as_str()).collect();
+    let story: Vec<String> = finding.why.iter().map(|line| line.text.to_string()).collect();
     assert!(story.iter().any(|line| line.contains("commit")), "{story:?}");
     assert!(story.iter().any(|line| line.contains("crashes")), "{story:?}");
 }
@@ -111,7 +122,7 @@ fn a_long_run_is_drawn_in_part_with_a_notice() {
     ));
     let view = view(&model);
     assert!(view.timeline.cut.is_some());
-    assert!(view.timeline.columns <= 605, "{}", view.timeline.columns);
+    assert!(view.timeline.columns.len() <= 605, "{}", view.timeline.columns.len());
     assert_eq!(view.state.queues[0].messages.len(), 50);
     assert_eq!(view.state.queues[0].more, "… and 250 more");
     assert_eq!(view.verdict.verdict, Verdict::Healthy);
@@ -173,11 +184,5 @@ fn partitions_show_the_offset_of_each_consumer_group() {
             "B: 0 of 1, 1 of 1; generation 1, B"
         ]
     );
-    let bars: Vec<(&str, BarEnd)> = lane(&view, "log")
-        .1
-        .bars
-        .iter()
-        .map(|bar| (bar.label.as_str(), bar.end))
-        .collect();
-    assert_eq!(bars, [("1", BarEnd::Done), ("2", BarEnd::Open)]);
+    assert_eq!(have_left(lane(&view, "log").1), [("1", true), ("2", false)]);
 }

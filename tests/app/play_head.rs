@@ -1,6 +1,8 @@
 //! The play head: stepping, scrubbing, playing, and the state it shows.
 
+use super::layout::{LAPTOP, shapes, sheet};
 use super::*;
+use crashpoint::app::core::play_head::Speed;
 use crashpoint::app::state::view::{ProcessState, RowChange};
 
 #[test]
@@ -8,19 +10,23 @@ fn steps_move_the_play_head_from_event_to_event() {
     let mut model = open_at("");
     assert!(view(&model).controls.at_end);
     update(&mut model, Playback::ToStart);
-    assert_eq!((view(&model).controls.at_start, view(&model).timeline.head), (true, 0));
+    assert_eq!(
+        (view(&model).controls.at_start, view(&model).timeline.head.position),
+        (true, 0)
+    );
     update(&mut model, Playback::StepBack);
     assert!(view(&model).controls.at_start);
     let mut labels = Vec::new();
     while !view(&model).controls.at_end {
         update(&mut model, Playback::StepForward);
-        labels.push(view(&model).controls.label.clone());
+        labels.push(view(&model).controls.caption.to_string());
     }
     // begin, insert, commit, crash, restart (which is the end)
     assert_eq!(labels.len(), 5);
-    assert_eq!(labels[2], "0.005 s · Shop: commit");
+    assert_eq!(labels[2], "Shop commits its transaction in shop for order 1001.");
     update(&mut model, Playback::StepBack);
-    assert_eq!(view(&model).controls.label, labels[3]);
+    assert_eq!(view(&model).controls.caption.to_string(), labels[3]);
+    assert_eq!(view(&model).controls.step, "step 4 of 5");
 }
 
 #[test]
@@ -55,6 +61,7 @@ fn the_state_has_committed_and_uncommitted_rows() {
 #[test]
 fn queues_show_messages_where_they_are() {
     let mut model = preset("O5");
+    update(&mut model, Playback::ToEnd);
     let messages = view(&model).state.queues[0].messages.clone();
     let ids: Vec<&str> = messages.iter().map(|message| message.id.as_str()).collect();
     assert_eq!(ids, ["evt-1003", "evt-1003"], "the same id twice");
@@ -77,8 +84,10 @@ fn queues_show_messages_where_they_are() {
 #[test]
 fn scrubbing_moves_the_play_head_to_the_pointer() {
     let mut model = open_at("");
-    update(&mut model, Command::Scrub(4));
-    assert_eq!(view(&model).timeline.head, 4);
+    update(&mut model, Timeline::Scrub(4));
+    assert_eq!(view(&model).timeline.head.position, 4);
+    update(&mut model, Command::Scrub(3));
+    assert_eq!(view(&model).controls.step, "step 3 of 5");
     update(&mut model, Command::Scrub(-3));
     assert!(view(&model).controls.at_start);
     update(&mut model, Command::Scrub(1_000));
@@ -122,4 +131,110 @@ fn the_program_marks_where_each_process_is() {
     assert_eq!(marked(&model), None, "at the end all are done");
     update(&mut model, Command::MovePlayHead(PlayHead::after_event(0)));
     assert_eq!(marked(&model).as_deref(), Some("begin"));
+}
+
+#[test]
+fn only_the_line_of_the_acting_process_is_lit() {
+    let lit = |model: &Model| -> Vec<String> {
+        view(model)
+            .program
+            .lines
+            .iter()
+            .flat_map(|line| line.at_head.clone())
+            .collect()
+    };
+    assert_eq!(lit(&preset("O10")), ["Warehouse"]);
+}
+
+#[test]
+fn a_preset_opens_at_its_decisive_step_and_keeps_its_short_address() {
+    let (mut model, effects) = open(&start_at("O10"));
+    let caption = |model: &Model| view(model).controls.caption.to_string();
+    assert_eq!(
+        caption(&model),
+        "The inbox already has evt-1003, so Warehouse rolls back."
+    );
+    let short = address(&effects);
+    assert!(!short.contains("event"), "{short}");
+    for message in [Playback::StepBack, Playback::ToEnd, Playback::ToStart] {
+        let link = address(&update(&mut model, message));
+        assert_eq!(
+            view(&open_at(&link)).controls.step,
+            view(&model).controls.step,
+            "{link}"
+        );
+    }
+    assert!(view(&open_at("O1")).controls.at_end, "a loss shows at the end");
+}
+
+#[test]
+fn a_drag_shows_the_decisive_step_of_each_run() {
+    let mut model = preset("O5");
+    let opening = view(&model).controls.step.clone();
+    update(&mut model, Playback::ToStart);
+    let own = marker(&view(&model)).position;
+    update(&mut model, Timeline::DragStart(0));
+    update(&mut model, Timeline::DragTo(0));
+    update(&mut model, Timeline::DragTo(own));
+    assert_eq!(view(&model).controls.step, opening);
+    update(&mut model, Timeline::DragCancel);
+    assert!(view(&model).controls.at_start);
+}
+
+#[test]
+fn nothing_right_of_the_play_head_is_revealed_while_playing() {
+    for id in ["O1", "O10", "P5", "P8"] {
+        let mut model = preset(id);
+        update(&mut model, Playback::PlayPause);
+        assert!(view(&model).controls.at_start, "{id}: the story begins at the start");
+        while model.session.playing {
+            let (sheet, head) = (sheet(&model, LAPTOP), view(&model).timeline.head.clone());
+            for shape in shapes(&sheet) {
+                assert!(shape.right() <= sheet.head, "{id}, {head:?}: {shape:?}");
+                let is_to_come = shape.event.is_some_and(|event| head.is_before(event));
+                assert!(!is_to_come || !shape.class.contains("bar"), "{id}, {head:?}: {shape:?}");
+            }
+            let mut dots = sheet
+                .rows
+                .iter()
+                .filter_map(|row| row.dots.as_ref())
+                .flat_map(|dots| &dots.list);
+            assert!(dots.all(|dot| dot.is_hollow));
+            update(&mut model, Playback::Tick);
+        }
+    }
+}
+
+#[test]
+fn a_crash_is_shown_longer_than_a_step_and_the_speed_scales_both() {
+    let times = |speed| {
+        let mut model = open_at("");
+        update(&mut model, Command::SetSpeed(speed));
+        let messages = [Playback::PlayPause].into_iter().chain([Playback::Tick; 4]);
+        let effects = messages.flat_map(|message| update(&mut model, message));
+        let timers = effects.filter_map(|effect| match effect {
+            Effect::StartTimer(time) => Some(time),
+            _ => None,
+        });
+        timers.collect::<Vec<u32>>()
+    };
+    // The start, begin, insert, commit, and the crash with its down time.
+    assert_eq!(times(Speed::Normal), [400, 400, 1_200, 1_200, 2_800]);
+    assert_eq!(times(Speed::Double), [200, 200, 600, 600, 1_400]);
+    assert_eq!(times(Speed::Half)[2], 2_400);
+}
+
+#[test]
+fn the_events_of_an_explanation_are_in_the_order_of_time_and_name_their_item() {
+    let shown = view(&preset("I2"));
+    let lines = &shown.findings.survived.as_ref().expect("a healthy run").why;
+    assert!(
+        lines.len() > 1 && lines.is_sorted_by_key(|line| line.event),
+        "{lines:?}"
+    );
+    let decisive = lines.iter().find(|line| line.is_decisive).expect("one decides");
+    assert_eq!(
+        decisive.text.to_string(),
+        "The inbox already has n-9921, so Claims rolls back."
+    );
 }

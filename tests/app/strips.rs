@@ -87,7 +87,7 @@ fn the_summary_counts_the_previews_of_all_lanes() {
     );
     update(&mut model, Command::SetLanguage(Language::De));
     assert!(
-        count(&model).starts_with("6 von 7 Absturzstellen sind harmlos"),
+        count(&model).starts_with("6 von 7 Absturzstellen sind korrekt"),
         "{}",
         count(&model)
     );
@@ -167,7 +167,8 @@ fn a_preview_is_not_counted_if_another_fault_strikes_first() {
     // The process is dead in the gap after its commit: nobody is left there to be paused.
     let mut model = open_at("");
     assert_eq!(faults(&model), ["crash after Shop.commit.1 restart 5s"]);
-    strikes(&mut model, "pause");
+    update(&mut model, Timeline::AddFault(FaultFilter::of_kind(FaultKind::Pause)));
+    assert_eq!(faults(&model).len(), 2);
     let shown = view(&model);
     let shop = strip(&shown, "Shop");
     let unreached: Vec<&str> = shop
@@ -182,6 +183,23 @@ fn a_preview_is_not_counted_if_another_fault_strikes_first() {
         "{unreached:?}"
     );
     assert!(count(&model).contains(" 1 is not reached."), "{}", count(&model));
+}
+
+#[test]
+fn another_kind_of_fault_is_previewed_instead_of_the_crash() {
+    let mut model = open_at("");
+    strikes(&mut model, "pause");
+    assert_eq!(count(&model), "Shop: 5 of 5 points hold.");
+    update(&mut model, Timeline::PutMarker { lane: 0, point: 3 });
+    assert_eq!(faults(&model), ["pause after Shop.commit.1 for 30s"]);
+}
+
+#[test]
+fn a_fault_from_the_list_lands_at_the_play_head() {
+    let mut model = preset("O3");
+    update(&mut model, Command::Scrub(2));
+    update(&mut model, Timeline::AddFault(FaultFilter::CRASH));
+    assert_eq!(faults(&model), ["crash after Shop.insert-orders.1 restart 5s"]);
 }
 
 #[test]

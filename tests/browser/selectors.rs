@@ -50,7 +50,7 @@ pub fn link_of(text: &str) -> String {
 /// Symbols of a lane's preview strip, one per crash point.
 pub fn strip(lane: &str) -> String {
     format!(
-        "[...document.querySelectorAll('[data-lane={}] .cell text')].map((cell) => cell.textContent.trim()[0]).join('')",
+        "[...document.querySelectorAll('[data-lane={}] .cell')].map((cell) => cell.dataset.symbol).join('')",
         json!(lane)
     )
 }

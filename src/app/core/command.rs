@@ -2,7 +2,7 @@
 
 use crate::app::core::kept::{InvalidEdit, StorageRequest};
 use crate::app::core::lockstep::Lockstep;
-use crate::app::core::play_head::PlayHead;
+use crate::app::core::play_head::{PlayHead, Speed};
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::search_protocol::WorkerCommand;
 use crate::app::core::values::{MarkerId, NoticeId, NoticeKind, Overlay, Tab, Theme};
@@ -54,8 +54,9 @@ pub enum Command {
     MovePlayHead(PlayHead),
     /// Moves the play head and keeps playing.
     Play(PlayHead),
-    /// The play head's range input: half columns, or common instants while designs are compared.
+    /// The play head's range input: steps, or common instants while designs are compared.
     Scrub(i32),
+    SetSpeed(Speed),
     /// The instants that the play head goes through while designs are compared, and its place among them.
     Compare {
         lockstep: Option<Lockstep>,
@@ -148,8 +149,6 @@ pub enum Effect {
         design: usize,
         later: bool,
     },
-    /// Keep this position (half columns) of the timeline in view.
-    Reveal(i32),
     /// Put the caret of the program's field at the beginning of a line (from 1), if the field has the focus.
     PutCaret(u32),
     /// Say this in the polite live region.

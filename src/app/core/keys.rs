@@ -21,7 +21,7 @@ pub fn help<K>(bindings: &[KeyBinding<K>], language: Language) -> Vec<KeyHelp> {
     bindings.iter().map(line).collect()
 }
 
-fn with_arrows(keys: String) -> String {
+pub fn with_arrows(keys: String) -> String {
     let arrows = [
         ("ArrowLeft", "←"),
         ("ArrowRight", "→"),

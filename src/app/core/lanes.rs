@@ -1,10 +1,10 @@
 //! Lanes of the timeline from top to bottom.
 //!
-//! Each service's instances, and below the first that writes to them the queues, the outside parties and the tables that a promise
-//! speaks of: messages go down.
+//! Each service's instances, and below the first that writes to them the queues, the outside parties and the tables: messages
+//! go down.
 
 use crate::app::core::scenario::LoadedScenario;
-use crate::program::{Destination, Instruction, Program, Relation, Request, Scenario, Service};
+use crate::program::{Destination, Instruction, Program, PromiseKind, Relation, Request, Service};
 use crate::simulation::trace::{InstanceId, Party};
 use crate::sorting::Inserting;
 use crate::sql::Statement;
@@ -16,11 +16,29 @@ pub enum LaneOwner {
     Queue(u16),
     Outside(u16),
     Database(u16),
-    /// A table that a promise speaks of.
-    Table {
-        database: u16,
-        table: u16,
-    },
+    Table { database: u16, table: u16 },
+}
+
+impl LaneOwner {
+    pub fn of(relation: Relation) -> LaneOwner {
+        match relation {
+            Relation::Table { database, table } | Relation::Changes { database, table } => {
+                LaneOwner::Table { database, table }
+            }
+            Relation::Queue(queue) | Relation::Dead(queue) => LaneOwner::Queue(queue),
+            Relation::Outside(outside) => LaneOwner::Outside(outside),
+        }
+    }
+
+    /// The table, queue or outside party whose entries the lane shows.
+    pub fn relation(self) -> Option<Relation> {
+        match self {
+            LaneOwner::Table { database, table } => Some(Relation::Table { database, table }),
+            LaneOwner::Queue(queue) => Some(Relation::Queue(queue)),
+            LaneOwner::Outside(outside) => Some(Relation::Outside(outside)),
+            LaneOwner::Instance(_) | LaneOwner::Database(_) => None,
+        }
+    }
 }
 
 /// Instances of one service that have a lane. A page that draws thousands does not respond.
@@ -54,42 +72,50 @@ pub fn hidden_after(program: &Program, shown: &BTreeSet<InstanceId>, instance: I
 pub fn of(loaded: &LoadedScenario) -> Vec<LaneOwner> {
     let program = loaded.program();
     let shown = instances(loaded);
-    let promised = promised_tables(&loaded.scenario);
     let mut lanes = Vec::new();
+    let mut add = |lane: LaneOwner| {
+        if !lanes.contains(&lane) {
+            lanes.push(lane);
+        }
+    };
     for (_, service, own) in program.processes() {
-        lanes.extend(shown.range(own).copied().map(LaneOwner::Instance));
-        for below in written(program, service) {
-            let is_table = matches!(below, LaneOwner::Table { .. });
-            if !lanes.contains(&below) && (!is_table || promised.contains(&below)) {
-                lanes.push(below);
-            }
-        }
+        shown
+            .range(own)
+            .copied()
+            .map(LaneOwner::Instance)
+            .chain(written(program, service))
+            .for_each(&mut add);
     }
-    // Tables that only have initial rows.
-    let unwritten: Vec<LaneOwner> = promised.into_iter().filter(|table| !lanes.contains(table)).collect();
-    lanes.extend(unwritten);
-    lanes.extend(faulty_databases(loaded));
-    let used = |queue: &u16| !loaded.run.trace.last.facts(Relation::Queue(*queue)).is_empty();
-    // Queues have 16-bit numbers.
-    let others = (0..program.queues.len() as u16).filter(|queue| !lanes.contains(&LaneOwner::Queue(*queue)));
-    let others: Vec<LaneOwner> = others.filter(used).map(LaneOwner::Queue).collect();
-    lanes.extend(others);
+    let is_used = |lane: &LaneOwner| {
+        lane.relation()
+            .is_some_and(|relation| !loaded.run.trace.last.facts(relation).is_empty())
+    };
+    // Tables that only have initial rows. Databases, tables and queues have 16-bit numbers.
+    let databases = program.databases.iter().zip(0..);
+    let tables = databases.flat_map(|(own, database)| {
+        (0..own.tables.len() as u16).map(move |table| LaneOwner::Table { database, table })
+    });
+    tables.filter(is_used).for_each(&mut add);
+    // A promise can miss its effects where no service writes.
+    for promise in &loaded.scenario.promises {
+        let is_dead_letter_queue = |lane: &LaneOwner| {
+            matches!(lane, LaneOwner::Queue(_))
+                && !matches!(promise.kind, PromiseKind::Each { effect: ref set, .. } if LaneOwner::of(set.relation) == *lane)
+        };
+        let promised = promise.relations().into_iter().map(LaneOwner::of);
+        promised.filter(|lane| !is_dead_letter_queue(lane)).for_each(&mut add);
+    }
+    faulty_databases(loaded).into_iter().for_each(&mut add);
+    let named = |lane: &LaneOwner| {
+        loaded
+            .run
+            .findings()
+            .iter()
+            .any(|finding| LaneOwner::of(finding.subject.relation) == *lane)
+    };
+    let queues = (0..program.queues.len() as u16).map(LaneOwner::Queue);
+    queues.filter(|queue| is_used(queue) || named(queue)).for_each(&mut add);
     lanes
-}
-
-fn promised_tables(scenario: &Scenario) -> Vec<LaneOwner> {
-    let mut tables = Vec::new();
-    for promise in &scenario.promises {
-        for relation in promise.relations() {
-            if let Relation::Table { database, table } = relation.source() {
-                let lane = LaneOwner::Table { database, table };
-                if !tables.contains(&lane) {
-                    tables.push(lane);
-                }
-            }
-        }
-    }
-    tables
 }
 
 /// Queues a service publishes to, outside parties it calls and tables it changes, in text sequence.

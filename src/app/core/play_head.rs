@@ -43,3 +43,38 @@ impl PlayHead {
         PlayHead::At(u64::try_from(time).unwrap_or(0))
     }
 }
+
+/// Speed of playing.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Speed {
+    Half,
+    #[default]
+    Normal,
+    Double,
+}
+
+impl Speed {
+    pub const ALL: [Speed; 3] = [Speed::Half, Speed::Normal, Speed::Double];
+
+    /// Real time for something that takes `milliseconds` at normal speed.
+    pub fn scale(self, milliseconds: u32) -> u32 {
+        match self {
+            Speed::Half => milliseconds * 2,
+            Speed::Normal => milliseconds,
+            Speed::Double => milliseconds / 2,
+        }
+    }
+
+    pub fn label(self) -> &'static str {
+        match self {
+            Speed::Half => "½×",
+            Speed::Normal => "1×",
+            Speed::Double => "2×",
+        }
+    }
+
+    /// The next faster speed; after the fastest the slowest.
+    pub fn next(self) -> Speed {
+        Speed::ALL[(self as usize + 1) % Speed::ALL.len()]
+    }
+}

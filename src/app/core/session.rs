@@ -4,7 +4,7 @@ use crate::app::core::history::History;
 use crate::app::core::kept::{DocumentId, InvalidEdit};
 use crate::app::core::lockstep::Lockstep;
 use crate::app::core::long_run::LongRun;
-use crate::app::core::play_head::PlayHead;
+use crate::app::core::play_head::{PlayHead, Speed};
 use crate::app::core::presets::{self, PresetListing};
 use crate::app::core::scenario::LoadedScenario;
 use crate::columns::HalfColumns;
@@ -30,13 +30,17 @@ pub struct Session {
     pub loaded: Rc<LoadedScenario>,
     /// The rest of a run that was too long to be made at once.
     pub long_run: Option<LongRun>,
+    /// Where the reader has put the play head. See [`Session::head_in_run`] for the one that is shown.
     pub head: PlayHead,
+    /// The reader has not moved the play head, so it shows the decisive step of whatever run is open.
+    follows_story: bool,
     pub playing: bool,
+    pub speed: Speed,
     /// The instants that the play head goes through while designs are compared.
     pub lockstep: Option<Lockstep>,
     pub selected: Option<MarkerId>,
     /// Scenario and play head before the drag.
-    before_drag: Option<(Rc<LoadedScenario>, PlayHead)>,
+    before_drag: Option<(Rc<LoadedScenario>, PlayHead, bool)>,
     pub history: History,
     /// Typed edits that were neither kept by the browser, nor shared, nor discarded.
     pub unsaved: bool,
@@ -78,7 +82,9 @@ impl Session {
             loaded: Rc::new(loaded),
             long_run: None,
             head: PlayHead::End,
+            follows_story: true,
             playing: false,
+            speed: Speed::default(),
             lockstep: None,
             selected: None,
             before_drag: None,
@@ -143,7 +149,30 @@ impl Session {
 
     /// The play head in the open run: after a number of events, or at the end.
     pub fn head_in_run(&self) -> PlayHead {
-        self.head.within(&self.loaded.run.trace.events)
+        match self.is_at_opening() {
+            true => self.opening(),
+            false => self.head.within(&self.loaded.run.trace.events),
+        }
+    }
+
+    /// The play head with which the run opens: after its decisive step or, for a loss, at its end.
+    fn opening(&self) -> PlayHead {
+        let run = &self.loaded.run;
+        let event = run.decisive(&self.loaded.scenario).opening;
+        event
+            .map_or(PlayHead::End, PlayHead::after_event)
+            .within(&run.trace.events)
+    }
+
+    /// Compared designs have no common decisive step: they open at their end.
+    pub fn is_at_opening(&self) -> bool {
+        self.follows_story && self.lockstep.is_none()
+    }
+
+    /// Puts the play head into the open run; none stands for its opening.
+    fn put_head(&mut self, head: Option<PlayHead>) {
+        self.follows_story = head.is_none();
+        self.head = head.unwrap_or(PlayHead::End).within(&self.loaded.run.trace.events);
     }
 
     /// The play head in the time that compared designs have in common.
@@ -187,6 +216,7 @@ impl Session {
 
     pub fn move_head(&mut self, head: PlayHead, playing: bool) {
         self.playing = playing;
+        self.follows_story = false;
         self.compare(self.lockstep.clone(), head);
         self.address = Some(AddressChange::Replace);
     }
@@ -195,8 +225,9 @@ impl Session {
     pub fn compare(&mut self, lockstep: Option<Lockstep>, head: PlayHead) {
         self.lockstep = lockstep;
         self.head = head;
+        self.follows_story &= head == PlayHead::End;
         if self.lockstep.is_none() {
-            self.head = self.head_in_run();
+            self.head = head.within(&self.loaded.run.trace.events);
         }
     }
 }

@@ -4,9 +4,17 @@ use crate::app::core::command::{Command, Effect};
 use crate::app::core::lockstep::is_shown;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::Session;
+use crate::app::run_view::ViewContext;
+use crate::app::run_view::blocks::{BlockClass, StepKind, StepKinds, event_class};
+use crate::columns::BREAK_MIN;
+use crate::simulation::trace::EventKind;
 
-/// Real time between two events while playing.
-const TICK_MS: u32 = 600;
+/// Real time for which a step is shown at normal speed: a usual one, a `begin`, and a fault or refusal.
+const STEP_MS: u32 = 1_200;
+const BRIEF_MS: u32 = 400;
+const TURN_MS: u32 = 2_000;
+/// Added before an idle span, however long it is.
+const IDLE_MS: u32 = 800;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Message {
@@ -27,26 +35,62 @@ pub fn update(message: Message, session: &Session) -> Vec<Command> {
         Message::ToStart => vec![Command::MovePlayHead(PlayHead::After(0))],
         Message::ToEnd => vec![Command::MovePlayHead(PlayHead::End)],
         Message::PlayPause if session.playing => vec![Command::MovePlayHead(session.head)],
-        Message::PlayPause if session.is_at_end() => play(PlayHead::After(0)),
-        Message::PlayPause => play(session.head),
+        // A run opens at its decisive step, and its story begins at the start.
+        Message::PlayPause if session.is_at_end() || session.is_at_opening() => play(session, PlayHead::After(0)),
+        Message::PlayPause => play(session, session.head),
         Message::Tick if !session.playing => Vec::new(),
         Message::Tick => match step(session, true) {
             PlayHead::End => vec![Command::MovePlayHead(PlayHead::End)],
-            head => play(head),
+            head => play(session, head),
         },
     }
 }
 
-fn play(head: PlayHead) -> Vec<Command> {
-    vec![Command::Play(head), Command::Do(Effect::StartTimer(TICK_MS))]
+fn play(session: &Session, head: PlayHead) -> Vec<Command> {
+    let shown = session.speed.scale(pace(session, head));
+    vec![Command::Play(head), Command::Do(Effect::StartTimer(shown))]
 }
 
-/// The range input of the controls.
+/// Real time for which the step before a play head is shown.
+fn pace(session: &Session, head: PlayHead) -> u32 {
+    let events = &session.loaded.run.trace.events;
+    let PlayHead::After(happened) = head else {
+        return STEP_MS;
+    };
+    let Some((id, event)) = happened
+        .checked_sub(1)
+        .and_then(|id| Some((id, events.get(id as usize)?)))
+    else {
+        return BRIEF_MS;
+    };
+    let is_refusal = ViewContext::of_design(session, &session.loaded)
+        .story()
+        .refusal(id)
+        .is_some();
+    let own = match event.kind {
+        _ if is_refusal || event_class(event) == BlockClass::Fault && event.kind != EventKind::Restart => TURN_MS,
+        EventKind::Step { line, .. } if StepKinds::of(session.loaded.program()).on_line(line) == StepKind::Begin => {
+            BRIEF_MS
+        }
+        _ => STEP_MS,
+    };
+    let next = events[happened as usize..].iter().find(|event| is_shown(event));
+    own + u32::from(next.is_some_and(|next| next.at - event.at >= BREAK_MIN)) * IDLE_MS
+}
+
+/// The range input of the player: the play head after a number of steps.
 pub fn scrub(value: i32, session: &Session) -> Command {
-    Command::MovePlayHead(match &session.lockstep {
-        // A range never goes below its least value, which is 0.
-        Some(lockstep) => lockstep.head_after(usize::try_from(value).unwrap_or(0)),
-        None => session.head_at(value),
+    // A range never goes below its least value, which is 0.
+    let steps = usize::try_from(value).unwrap_or(0);
+    let events = &session.loaded.run.trace.events;
+    let mut shown = events.iter().zip(0..).filter(|(event, _)| is_shown(event));
+    Command::MovePlayHead(match (&session.lockstep, steps.checked_sub(1)) {
+        (Some(lockstep), _) => lockstep.head_after(steps),
+        (None, None) => PlayHead::After(0),
+        (None, Some(last)) => match (shown.nth(last), shown.next()) {
+            (Some((_, event)), Some(_)) => PlayHead::after_event(event),
+            _ => PlayHead::End,
+        },
     })
 }
 

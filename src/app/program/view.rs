@@ -1,12 +1,12 @@
 //! The program panel: the highlighted text, with notes left of each line.
 
 use crate::app::core::highlight::{self, Piece};
-use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::{MarkerId, Tab};
 use crate::app::core::values::LineMark;
 use crate::app::run_view::ViewContext;
 use crate::program::Instruction;
-use crate::simulation::trace::EventKind;
+use crate::simulation::trace::{Event, EventKind};
+use crate::sorting::Inserting;
 use crate::text_error::TextError;
 use crate::texts;
 use std::collections::BTreeMap;
@@ -38,7 +38,7 @@ pub struct ProgramLine {
     /// The whole line, cut into pieces; concatenated they are the line.
     pub pieces: Rc<[Piece]>,
     pub gutter: Gutter,
-    /// Instances whose step at or last before the play head is this line.
+    /// The instance that acts at the play head, if its step is this line.
     pub at_head: Vec<String>,
     pub mark: Option<LineMark>,
     /// Messages of errors in this line.
@@ -284,28 +284,22 @@ impl LineNotes {
     }
 }
 
-/// For each line the instances whose last step before the play head is there. Nothing at the end: all are done.
+/// The line of the step at the play head, with its instance. A crash has the line of the step before it; other events have none.
 fn at_head(context: &ViewContext<'_>) -> BTreeMap<u32, Vec<String>> {
-    let mut lines: BTreeMap<u32, Vec<String>> = BTreeMap::new();
-    let PlayHead::After(happened) = context.head else {
-        return lines;
+    let line = |event: &Event| match event.kind {
+        EventKind::Step { line, .. }
+        | EventKind::Buffered { line, .. }
+        | EventKind::GaveUp { line, .. }
+        | EventKind::PassFailed { line, .. }
+        | EventKind::RequestRefused { line } => Some(line),
+        _ => None,
     };
-    let events = context.run.trace.events.get(..happened as usize).unwrap_or_default();
-    let mut missing: Vec<u16> = (0..context.program.instance_count()).collect();
-    for event in events.iter().rev() {
-        let (EventKind::Step { line, .. }, Some(instance)) = (&event.kind, event.instance) else {
-            continue;
-        };
-        if let Some(position) = missing.iter().position(|other| *other == instance) {
-            missing.swap_remove(position);
-            lines
-                .entry(*line)
-                .or_default()
-                .push(context.program.instance_name(instance));
-        }
-        if missing.is_empty() {
-            break;
-        }
-    }
-    lines
+    let lit = context.event_at_head().and_then(|(id, event)| {
+        let is_fault = matches!(event.kind, EventKind::Crash { .. } | EventKind::Pause { .. });
+        let earlier = context.run.trace.events[..id as usize].iter().rev();
+        let mut earlier = earlier.filter(|other| is_fault && other.instance == event.instance);
+        let line = line(event).or_else(|| earlier.find_map(line))?;
+        Some((line, vec![context.program.instance_name(event.instance?)]))
+    });
+    lit.into_iter().inserted()
 }

@@ -4,7 +4,7 @@ use super::State;
 use super::advice::{Advice, Offer, WeakPlace, missed};
 use crate::app::core::session::Tab;
 use crate::app::run_view::ViewContext;
-use crate::app::run_view::event_lines::{EventLine, event_line};
+use crate::app::run_view::event_lines::{self, EventLine};
 use crate::describe;
 use crate::program::{Fault, FindingKind, Relation};
 use crate::simulation::trace::Ended;
@@ -110,7 +110,7 @@ fn survived(context: &ViewContext<'_>) -> SurvivedView {
     let events = why.events.iter();
     SurvivedView {
         conclusion: why.conclusion(context.program, context.language),
-        why: events.filter_map(|event| event_line(context, *event)).collect(),
+        why: event_lines::in_order(context, events.copied()),
     }
 }
 
@@ -303,7 +303,7 @@ fn finding(context: &ViewContext<'_>, finding: &verdict::Finding, is_worst: bool
         signature,
         line: finding.line,
         conclusion: conclusion.unwrap_or_default(),
-        why: chain.filter_map(|event| event_line(context, event)).collect(),
+        why: event_lines::in_order(context, chain),
     }
 }
 

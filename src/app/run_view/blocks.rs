@@ -181,7 +181,7 @@ pub fn block_texts(context: &ViewContext<'_>, kinds: &StepKinds, event: &Event) 
     }
 }
 
-fn step_name<'a>(context: &'a ViewContext<'_>, event: &Event, step: u16) -> &'a str {
+pub fn step_name<'a>(context: &'a ViewContext<'_>, event: &Event, step: u16) -> &'a str {
     let service = event.instance.and_then(|instance| context.program.service_of(instance));
     service
         .and_then(|service| service.steps.get(usize::from(step)))
@@ -201,6 +201,19 @@ fn class(outcome: &StepOutcome, kind: StepKind) -> BlockClass {
             StepKind::Publish | StepKind::Ack | StepKind::Effect | StepKind::Commit => BlockClass::Effect,
             StepKind::Nack | StepKind::Begin | StepKind::Rollback | StepKind::Other => BlockClass::Ok,
         },
+    }
+}
+
+/// The class of an event on the timeline.
+pub fn block_class(kinds: &StepKinds, event: &Event) -> BlockClass {
+    match &event.kind {
+        EventKind::Step {
+            outcome,
+            line,
+            orphan: false,
+            ..
+        } => class(outcome, kinds.on_line(*line)),
+        _ => event_class(event),
     }
 }
 

@@ -1,9 +1,11 @@
 //! Components that several features draw.
 
 mod buttons;
-mod controls;
+mod caption;
 mod event_list;
+mod player;
 
 pub use buttons::buttons;
-pub use controls::{Controls, zoom};
+pub use caption::caption;
 pub use event_list::EventList;
+pub use player::Player;

@@ -1,68 +1,99 @@
-//! The controls of the play head, of one run or of compared designs.
+//! The player, of one run or of compared designs.
 
-use crate::app::core::lockstep::Lockstep;
-use crate::app::core::play_head::PlayHead;
-use crate::app::run_view::{Button, Place, ViewContext};
-use crate::columns::HalfColumns;
-use crate::texts::{self, instant, rough_duration};
+use crate::app::core::lockstep::{Lockstep, is_shown};
+use crate::app::core::play_head::{PlayHead, Speed};
+use crate::app::run_view::{Button, Place, ViewContext, items};
+use crate::story::Caption;
+use crate::texts::{self, instant};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Controls {
     pub buttons: Vec<Button>,
     pub zoom: Vec<Button>,
-    pub faults: Vec<Button>,
     pub playing: bool,
+    pub is_dragging: bool,
     pub at_start: bool,
     pub at_end: bool,
-    /// "10.003 s · Relay: publish events, ok" or "End of run (15 s)".
-    pub label: String,
-    /// For a range input: 0 = before the first column (or common instant), `max` = the end.
-    pub value: HalfColumns,
-    pub max: HalfColumns,
+    pub speed: Speed,
+    /// The step before the play head in one sentence.
+    pub caption: Caption,
+    /// "step 21 of 24"; while designs are compared, the time.
+    pub step: String,
+    /// Steps (or common instants) before the play head, and all of them.
+    pub value: usize,
+    pub max: usize,
 }
 
 pub fn controls(context: &ViewContext<'_>) -> Controls {
-    let session = context.session;
-    let (label, value, max) = match &session.lockstep {
-        Some(lockstep) => among_instants(context, lockstep),
-        None => (in_run(context), session.head_position(), context.run.columns.end()),
-    };
-    Controls {
-        buttons: context.buttons(Place::Controls),
-        zoom: context.buttons(Place::Zoom),
-        faults: context.buttons(Place::Faults),
-        playing: session.playing,
-        at_start: session.is_at_start(),
-        at_end: session.is_at_end(),
-        label,
-        value,
-        max,
+    Controls::of(context, context.buttons(Place::Controls), context.buttons(Place::Zoom))
+}
+
+impl Controls {
+    /// The player during a drag: its buttons stay as they were.
+    pub fn dragged(&self, context: &ViewContext<'_>) -> Controls {
+        Controls::of(context, self.buttons.clone(), self.zoom.clone())
+    }
+
+    fn of(context: &ViewContext<'_>, buttons: Vec<Button>, zoom: Vec<Button>) -> Controls {
+        let session = context.session;
+        let (step, value, max) = match &session.lockstep {
+            Some(lockstep) => among_instants(context, lockstep),
+            None => in_run(context),
+        };
+        Controls {
+            buttons,
+            zoom,
+            playing: session.playing,
+            is_dragging: session.is_dragging(),
+            at_start: session.is_at_start(),
+            at_end: session.is_at_end(),
+            speed: session.speed,
+            caption: caption(context),
+            step,
+            value,
+            max,
+        }
     }
 }
 
-fn in_run(context: &ViewContext<'_>) -> String {
-    let trace = &context.run.trace;
+fn caption(context: &ViewContext<'_>) -> Caption {
+    let story = context.story();
+    let events = &context.run.trace.events;
     match (context.head, context.event_at_head()) {
-        (PlayHead::After(_), Some((_, event))) => {
-            format!("{} · {}", instant(event.at, context.language), context.explain(event))
-        }
-        (PlayHead::After(_), None) => texts::start_of_run(context.language).to_owned(),
-        (PlayHead::End | PlayHead::At(_), _) => {
-            texts::end_of_run(context.language, &rough_duration(trace.ended_at, context.language))
+        (_, Some((event, _))) => story.sentence(event),
+        (PlayHead::After(_), None) => story.start(),
+        (PlayHead::End | PlayHead::At(_), None) => {
+            let end = story.end(&context.run.assessment, &context.breaches());
+            // The play head has no place between the last event and the end.
+            let last = events
+                .last()
+                .filter(|event| is_shown(event))
+                .map(|_| events.len() as u32 - 1);
+            items::joined(last.map(|last| story.sentence(last)).unwrap_or_default(), end)
         }
     }
 }
 
-fn among_instants(context: &ViewContext<'_>, lockstep: &Lockstep) -> (String, HalfColumns, HalfColumns) {
+fn in_run(context: &ViewContext<'_>) -> (String, usize, usize) {
+    let events = &context.run.trace.events;
+    let happened = match context.head {
+        PlayHead::After(happened) => happened as usize,
+        PlayHead::End | PlayHead::At(_) => events.len(),
+    };
+    let steps = |count: usize| events.iter().take(count).filter(|event| is_shown(event)).count();
+    let (step, all) = (steps(happened), steps(events.len()));
+    (texts::step_of(context.language, &all, &step), step, all)
+}
+
+fn among_instants(context: &ViewContext<'_>, lockstep: &Lockstep) -> (String, usize, usize) {
     let head = context.session.head_in_time();
     let happened = lockstep.happened(head);
     let last = happened.checked_sub(1).and_then(|last| lockstep.instants.get(last));
-    let position = |number: usize| HalfColumns::try_from(number).unwrap_or(HalfColumns::MAX);
     let language = context.language;
     let label = match last {
         _ if head == PlayHead::End => texts::end_of_all_runs(language).to_owned(),
         Some(at) => instant(*at, language),
         None => texts::start_of_run(language).to_owned(),
     };
-    (label, position(happened), position(lockstep.instants.len()))
+    (label, happened, lockstep.instants.len())
 }

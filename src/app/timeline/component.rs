@@ -1,57 +1,68 @@
-//! The timeline: an overview of long runs, the axis, a lane for each party, the drawing over all lanes, and the player.
+//! The timeline: the player, the lanes with their axis, the drawing under and over them, and the faults.
 
 use crate::app::core::command::Command;
+use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::MarkerId;
-use crate::app::run_view::component::{Controls, zoom};
+use crate::app::run_view::component::Player;
 use crate::app::run_view::controls;
 use crate::app::timeline::Message;
-use crate::app::timeline::geometry::{self, LaneLayout};
+use crate::app::timeline::layout::{Room, Sheet};
 use crate::app::timeline::view;
-use crate::columns::{HalfColumns, Scale};
-use crate::texts::Language;
-use crate::ui::browser;
-use crate::ui::list_item::ListItem;
-use axis::Axis;
+use crate::texts::{self, Language};
+use crate::ui::browser::{self, Viewports};
+use faults::Foot;
 use lane::Lane;
-use overlay::{Bands, Overlay};
-use overview::Overview;
+use overlay::{Overlay, Underlay};
+use std::cell::RefCell;
 use std::rc::Rc;
+use tools::Tools;
 use yew::prelude::*;
 
-mod axis;
-mod bars;
-mod blocks;
-mod fault_filter;
 mod faults;
 mod lane;
 mod marker;
 mod menu;
 mod overlay;
-mod overview;
-mod spans;
+mod shape;
 mod strip;
+mod tools;
 
-pub use fault_filter::FaultTools;
-pub use faults::Faults;
 pub use menu::Menu;
 
 /// Kept in view beside a revealed place.
 const AROUND: i32 = 130;
 
-/// Scrolls the timeline sideways, no further than needed, until a position is seen.
-pub fn reveal(position: HalfColumns) {
-    if let Some(viewport) = browser::Viewport::measured() {
-        viewport.reveal(Scale::from_text(&viewport.edges()).x(position), AROUND);
-    }
-}
-
 pub fn focus_marker(marker: MarkerId) {
     browser::focus_first(&[format!("#{}", marker::element_id(marker))]);
 }
 
-/// Moves the focus to the cell of a snap point in a lane's strip.
+/// Moves the focus to the cell of a snap point in a lane's strip, or to the tools if the lane has no strip.
 pub fn focus_cell(lane: usize, point: usize) {
-    browser::focus_first(&[format!(".lane:nth-child({}) .cell[data-stop='{point}']", lane + 1)]);
+    browser::focus_first(&[
+        format!(".strip[data-index='{lane}'] .cell[data-stop='{point}']"),
+        ".fault-add".to_owned(),
+    ]);
+}
+
+/// The sheet that is drawn, and its place on the screen, for the listeners of a pointer. Clones share both.
+#[derive(Clone, Default)]
+struct Surface {
+    sheet: Rc<RefCell<Option<Rc<Sheet>>>>,
+    viewport: Viewports,
+}
+
+impl PartialEq for Surface {
+    fn eq(&self, other: &Surface) -> bool {
+        Rc::ptr_eq(&self.sheet, &other.sheet)
+    }
+}
+
+impl Surface {
+    /// The sheet, and the point of it under a held pointer.
+    fn under(&self, event: &PointerEvent) -> Option<(Rc<Sheet>, i32, i32)> {
+        let (x, y) = self.viewport.place(event);
+        Some((self.sheet.borrow().clone()?, x as i32, y as i32))
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -73,85 +84,120 @@ pub fn Timeline(
         ask,
     }: &TimelineProps,
 ) -> Html {
-    let room = use_state_eq(browser::timeline_room);
-    let (seen, is_narrow) = *room;
-    let opened = use_state_eq(|| None::<usize>);
-    let drawn = use_memo(
-        (timeline.widths.clone(), seen, timeline.zoom),
-        |(widths, seen, zoom)| {
-            let scale = Scale::fitting(widths, *seen, *zoom);
-            (AttrValue::from(scale.to_text()), scale)
-        },
-    );
-    let (edges, scale) = &*drawn;
-    let layout = LaneLayout {
-        is_narrow,
-        opened: *opened,
-    };
-    let shapes: Rc<[geometry::LaneShape]> = layout.shapes(timeline).into();
-    let (width, height) = (scale.width(), geometry::height(&shapes));
-    let viewport = (*use_memo((), |()| browser::Viewports::default())).clone();
-    let pointed = use_state_eq(|| None::<AttrValue>);
-    let point = {
-        let pointed = pointed.setter();
-        use_callback((), move |cell: Option<AttrValue>, ()| pointed.set(cell))
-    };
-    let toggle = use_callback(opened.clone(), |lane: usize, opened| {
-        opened.set(Some(lane).filter(|lane| **opened != Some(*lane)));
+    let surface = (*use_memo((), |()| Surface::default())).clone();
+    let room = use_room(timeline, &surface.viewport);
+    let resting = use_mut_ref(|| None::<Rc<Sheet>>);
+    let sheet = use_memo((timeline.clone(), room), |(timeline, room)| {
+        Sheet::of(timeline, *room, resting.borrow().as_deref())
     });
-    // The selected marker stays in view, also when another scenario opens.
-    let marker = timeline
-        .markers
-        .iter()
-        .find(|marker| marker.selected)
-        .or(timeline.markers.first());
-    let place = marker.map(|marker| (marker.id, marker.position));
-    let moved = {
-        let (viewport, scale) = (viewport.clone(), scale.clone());
-        move |(place, _): &(Option<(MarkerId, HalfColumns)>, i32)| {
-            if let Some((_, position)) = place {
-                viewport.reveal(scale.x(*position), AROUND);
-            }
-        }
-    };
-    use_effect_with((place, timeline.zoom), moved);
-    // A phone that is turned, a window made smaller.
-    let measured = room.setter();
-    use_effect_with((), move |()| {
-        measured.set(browser::timeline_room());
-        let listener = browser::on_resize(move || measured.set(browser::timeline_room()));
-        move || drop(listener)
-    });
+    if !timeline.dragging {
+        *resting.borrow_mut() = Some(sheet.clone());
+    }
+    *surface.sheet.borrow_mut() = Some(sheet.clone());
+    use_following(timeline, &sheet, &surface, send);
     let zoomed = send.reform(Message::Zoom);
     use_effect_with((), move |()| {
         let listeners = browser::on_zoom(zoomed);
         move || drop(listeners)
     });
-    let folds = &timeline.folds;
+    let pointed = use_state_eq(|| None::<AttrValue>);
+    let point = use_callback(pointed.setter(), |cell: Option<AttrValue>, pointed| pointed.set(cell));
+    let onclick = use_callback((send.clone(), ask.clone()), |event: MouseEvent, (send, ask)| {
+        if let Some(id) = browser::closest_number(&event, "data-event").and_then(|id| u32::try_from(id).ok()) {
+            ask.emit(Command::MovePlayHead(PlayHead::after_event(id)));
+        } else if browser::closest_attribute(&event, "data-fold").is_some() {
+            send.emit(Message::Unfold);
+        }
+    });
+    let class = classes!("timeline", timeline.dragging.then_some("timeline-dragging"));
     html! {
-        <div class={classes!("timeline", timeline.dragging.then_some("timeline-dragging"))}>
-            <div class="overview-place" hidden={width <= seen}>
-                { for (width > seen).then(|| html! { <Overview timeline={timeline.clone()} scale={scale.clone()} {seen} /> }) }
-            </div>
-            <div class="timeline-scroller" id={browser::SCROLLER}>
-                <div class="timeline-sheet">
-                    <Bands ticks={timeline.ticks.clone()} {folds} scale={scale.clone()} {width} {height} head={(!timeline.at_end).then_some(timeline.head)} />
-                    <Axis ticks={timeline.ticks.clone()} {folds} scale={scale.clone()} {width} viewport={viewport.clone()} {send} />
-                    <div class="timeline-lanes">
-                        { for ListItem::all(&timeline.lanes).zip(shapes.iter()).enumerate().map(|(index, (lane, shape))| html! {
-                            <Lane key={index} language={*language} {index} {lane} {folds} shape={*shape} scale={scale.clone()} {width} {send} {ask} point={point.clone()} toggle={toggle.clone()} />
-                        }) }
+        <div {class}>
+            <Player language={*language} {controls} {ask} />
+            <div class="timeline-body">
+                <Tools language={*language} choices={timeline.fault_filter.choices.clone()} spare={timeline.spare.clone()}
+                    surface={surface.clone()} {send} />
+                <div class="timeline-scroller" id={browser::SCROLLER} role="group" aria-label={texts::lanes(*language)}
+                    tabindex={(sheet.width > room.width).then_some("0")}>
+                    <div class="timeline-sheet" {onclick}>
+                        <Underlay breaks={sheet.breaks.clone()} width={sheet.width} height={sheet.height} />
+                        <div class="timeline-lanes">
+                            { for sheet.rows.iter().enumerate().map(|(index, row)| {
+                                let lane = row.place.lane.and_then(|lane| timeline.lanes.get(lane));
+                                let owner = lane.map(|lane| (lane.name.clone(), lane.title.clone(), lane.kind));
+                                html! {
+                                    <Lane key={index} {row} {owner} names={sheet.names} width={sheet.width} surface={surface.clone()}
+                                        {send} point={point.clone()} />
+                                }
+                            }) }
+                        </div>
+                        <Overlay language={*language} markers={timeline.markers.clone()} sheet={sheet.clone()} surface={surface.clone()} {send} {ask} />
                     </div>
-                    <Overlay language={*language} timeline={timeline.clone()} {shapes} scale={scale.clone()} edges={edges.clone()} {width} {height} {viewport} {send} {ask} />
                 </div>
+                <Foot language={*language} view={faults::FootView::of(timeline, controls)} pointed={(*pointed).clone()} {send} {ask} />
             </div>
-            <div class="player">
-                <Controls language={*language} controls={controls.clone()} {ask} />
-                <p class="summaries" hidden={pointed.is_some()} title={timeline.fault_filter.count.clone()}>{ &timeline.fault_filter.count }</p>
-                <p class="pointed" hidden={pointed.is_none()}>{ (*pointed).clone().unwrap_or_default() }</p>
-                { zoom(*language, controls, ask) }
-            </div>
-            <p class="timeline-cut" hidden={timeline.cut.is_none()}>{ timeline.cut.clone().unwrap_or_default() }</p>
         </div>
     }
+}
+
+fn measured() -> Room {
+    let (width, height, is_narrow) = browser::timeline_room();
+    Room {
+        width,
+        height,
+        is_narrow,
+    }
+}
+
+/// Measures when the window changes and when another scenario opens, but not after a drop: the lanes would jump.
+#[hook]
+fn use_room(timeline: &view::Timeline, viewport: &Viewports) -> Room {
+    let room = use_state_eq(measured);
+    let (setter, viewport) = (room.setter(), viewport.clone());
+    use_effect_with(
+        (timeline.document, timeline.language, timeline.lanes.len()),
+        move |_| {
+            let measure = move || {
+                if !viewport.is_held() {
+                    setter.set(measured());
+                }
+            };
+            measure();
+            // The parts above take their heights a moment later.
+            let later = [0, 150].map(|delay| browser::after(delay, measure.clone()));
+            let resized = browser::on_resize(move || {
+                measure();
+                browser::after(50, measure.clone()).forget();
+            });
+            move || drop((later, resized))
+        },
+    );
+    *room
+}
+
+/// Keeps the play head and the selected marker in view, whichever has moved.
+#[hook]
+fn use_following(timeline: &view::Timeline, sheet: &Sheet, surface: &Surface, send: &Callback<Message>) {
+    let reveal = {
+        let (viewport, names) = (surface.viewport.clone(), sheet.names);
+        move |x: i32| viewport.reveal(x, names, AROUND)
+    };
+    let (is_dragging, head, hides_head, send) = (timeline.dragging, sheet.head, sheet.hides_head, send.clone());
+    let show = reveal.clone();
+    use_effect_with((timeline.document, timeline.head.happened), move |_| {
+        if hides_head && !is_dragging {
+            send.emit(Message::Unfold);
+        }
+    });
+    use_effect_with((timeline.document, head, sheet.width), move |_| {
+        if !is_dragging {
+            show(head);
+        }
+    });
+    let selected = timeline
+        .markers
+        .iter()
+        .zip(&sheet.markers)
+        .find(|(marker, _)| marker.selected);
+    let x = selected.and_then(|(_, pin)| Some(pin.as_ref()?.x));
+    use_effect_with(x, move |x| x.iter().copied().for_each(reveal));
 }

@@ -19,8 +19,13 @@ pub enum Message {
         lane: usize,
         point: usize,
     },
-    /// Adds a crash near the play head.
-    AddCrash,
+    /// Adds a fault of this kind near the play head.
+    AddFault(FaultFilter),
+    /// Adds a crash at the crash point of a lane that is nearest to a position.
+    DropCrash {
+        lane: usize,
+        position: HalfColumns,
+    },
     MoveMarker {
         marker: MarkerId,
         point: usize,
@@ -76,6 +81,8 @@ pub enum Message {
 
     /// Wider columns if positive, narrower ones if negative; 0 fits the run into the window again.
     Zoom(i32),
+    /// Shows what was folded to fit the window.
+    Unfold,
 
     /// The pointer moves the play head.
     Scrub(HalfColumns),

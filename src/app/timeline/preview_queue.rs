@@ -8,7 +8,7 @@ use crate::app::core::scenario::{JudgedRun, LoadedScenario, events_max};
 use crate::app::core::session::MarkerId;
 use crate::app::core::slices::{Job, WorkBudget};
 use crate::columns::UndisturbedRun;
-use crate::program::{Fault, FaultLocation, Scenario};
+use crate::program::{Fault, FaultLocation, Scenario, Side};
 use crate::search::{Search, SearchAnswer, SearchQuery, TriedSet};
 use crate::simulation::{FaultFilter, RunInProgress};
 use std::collections::{BTreeMap, VecDeque};
@@ -198,11 +198,11 @@ impl AddJob {
         if points.is_empty() {
             return None;
         }
-        let own = previews.marker.and_then(|marker| previews.snap_points.get(marker));
+        let own = previews.left_out().and_then(|marker| previews.snap_points.get(marker));
         let without = own.map_or(&loaded.run, |own| &own.run);
         let query = SearchQuery {
             among: Some(Rc::new(points.keys().cloned().collect())),
-            standing: match previews.marker {
+            standing: match previews.left_out() {
                 Some(marker) => loaded.faults_with(marker, None),
                 None => loaded.bare_faults(),
             },
@@ -238,5 +238,8 @@ impl AddJob {
 /// The marker has the duration that a sweep gives its faults, so a sweep can try it. So can a fault that is added.
 fn is_usual(loaded: &LoadedScenario, marker: Option<MarkerId>, filter: &FaultFilter) -> bool {
     let line = marker.and_then(|marker| loaded.faults.get(marker));
-    line.is_none_or(|line| filter.fault_at(&line.fault.location()).as_ref() == Some(&line.fault))
+    let is_usual = |fault: &Fault| filter.fault_at(&fault.location()).as_ref() == Some(fault);
+    line.is_none_or(|line| {
+        is_usual(&line.fault) || line.fault.with_side(Side::After).is_some_and(|fault| is_usual(&fault))
+    })
 }

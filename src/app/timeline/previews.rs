@@ -26,6 +26,10 @@ pub struct FaultPreviews {
     pub snap_points: Vec<SnapPoints>,
     /// The marker that every strip moves; none: a fault is added.
     pub marker: Option<MarkerId>,
+    /// Without such a marker: the crash or pause whose place the previewed fault takes.
+    pub replaced: Option<MarkerId>,
+    /// The run breaks without the previewed fault, too.
+    pub breaks_anyway: bool,
     /// One for each instance; empty for those without a lane.
     pub strips: Vec<PreviewStrip>,
 }
@@ -66,11 +70,14 @@ impl FaultPreviews {
         filter: &FaultFilter,
         events: &mut usize,
     ) -> FaultPreviews {
-        let snap_points = marker_snap_points(loaded, events);
+        let snap_points = marker_snap_points(loaded, filter, events);
         let shown = lanes::instances(loaded);
         let marker = moved_marker(loaded, selected, filter);
         let lane = marker.and_then(|marker| loaded.instance_of(marker));
-        let run = marker.map_or(&loaded.run, |marker| &snap_points[marker].run); // there is one for each marker
+        let replaced = replaced_marker(loaded, selected, filter);
+        let run = marker
+            .or(replaced)
+            .map_or(&loaded.run, |marker| &snap_points[marker].run); // there is one for each marker
         let strip = |instance: InstanceId| match marker {
             Some(marker) if lane == Some(instance) => moved(loaded, marker, &snap_points),
             _ if shown.contains(&instance) => untried(loaded, run, filter, instance),
@@ -78,15 +85,26 @@ impl FaultPreviews {
         };
         let strips = (0..loaded.program().instance_count()).map(strip).collect();
         FaultPreviews {
+            breaks_anyway: !run.findings().is_empty(),
             snap_points,
             marker,
+            replaced,
             strips,
         }
     }
 
     /// The strips move another marker once this one is selected.
     pub fn changes(&self, loaded: &LoadedScenario, selected: Option<MarkerId>, filter: &FaultFilter) -> bool {
-        self.marker != moved_marker(loaded, selected, filter)
+        (self.marker, self.replaced)
+            != (
+                moved_marker(loaded, selected, filter),
+                replaced_marker(loaded, selected, filter),
+            )
+    }
+
+    /// The marker that the previewed runs do not have where it is now.
+    pub fn left_out(&self) -> Option<MarkerId> {
+        self.marker.or(self.replaced)
     }
 
     /// The snap points of an instance for this marker; none if the strips move another one.
@@ -126,7 +144,7 @@ impl Preview {
     }
 }
 
-fn marker_snap_points(loaded: &LoadedScenario, work: &mut usize) -> Vec<SnapPoints> {
+fn marker_snap_points(loaded: &LoadedScenario, filter: &FaultFilter, work: &mut usize) -> Vec<SnapPoints> {
     let own = |(marker, line): (MarkerId, &FaultLine)| {
         let faults = loaded.faults_with(marker, None);
         let events_max = u32::try_from(WITHOUT_MARKER_MIN.max(*work)).unwrap_or(u32::MAX);
@@ -137,7 +155,7 @@ fn marker_snap_points(loaded: &LoadedScenario, work: &mut usize) -> Vec<SnapPoin
             &loaded.undisturbed,
         ));
         *work = work.saturating_sub(run.trace.cost());
-        let points = snap_points::of_fault(&line.fault, loaded.program(), &run.trace, &run.columns);
+        let points = snap_points::of_fault(&line.fault, filter, loaded.program(), &run.trace, &run.columns);
         let now = snap_points::index_of(&line.fault, &points);
         SnapPoints {
             run,
@@ -174,9 +192,23 @@ fn untried(loaded: &LoadedScenario, run: &JudgedRun, filter: &FaultFilter, insta
 fn moved_marker(loaded: &LoadedScenario, selected: Option<MarkerId>, filter: &FaultFilter) -> Option<MarkerId> {
     let is_of_kind = |marker: &MarkerId| {
         let line = loaded.faults.get(*marker);
-        line.and_then(|line| FaultFilter::of(&line.fault)).as_ref() == Some(filter)
+        line.and_then(|line| snap_points::kind_of(&line.fault, filter)).as_ref() == Some(filter)
     };
     selected
         .filter(is_of_kind)
         .or_else(|| (0..loaded.faults.len()).find(is_of_kind))
+}
+
+/// A result means "this fault instead": a pause is tried without the crash that the run has.
+fn replaced_marker(loaded: &LoadedScenario, selected: Option<MarkerId>, filter: &FaultFilter) -> Option<MarkerId> {
+    let is_replaced = |marker: &MarkerId| {
+        loaded
+            .faults
+            .get(*marker)
+            .is_some_and(|line| line.fault.kind().is_replaced_in_sweeps())
+    };
+    let found = selected
+        .filter(is_replaced)
+        .or_else(|| (0..loaded.faults.len()).find(is_replaced));
+    found.filter(|_| moved_marker(loaded, selected, filter).is_none())
 }

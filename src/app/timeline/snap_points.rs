@@ -4,10 +4,10 @@
 
 use crate::columns::{HalfColumns, TimelineColumns};
 use crate::fact::EventId;
-use crate::program::{Fault, FaultKind, FaultLocation, InstanceId, Point, Program, StepId};
+use crate::program::{Fault, FaultKind, FaultLocation, InstanceId, Point, Program, Side, StepId};
 use crate::simulation::trace::{CrashPoint, EventKind};
 use crate::simulation::{FaultFilter, InjectionSite, Trace};
-use crate::sorting::Inserting;
+use crate::sorting::{Inserting, Sorting};
 use std::collections::BTreeSet;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -20,16 +20,38 @@ pub struct SnapPoint {
     pub line: u32,
 }
 
-/// The snap points of a fault in the run without it.
-pub fn of_fault(fault: &Fault, program: &Program, trace: &Trace, columns: &TimelineColumns) -> Vec<SnapPoint> {
-    let location = fault.location();
-    match (FaultFilter::of(fault), location.step()) {
-        (Some(filter), Some(step)) => match program.instance(&step.service, step.instance) {
-            Some(instance) => of_instance(&filter, instance, program, trace, columns),
-            None => Vec::new(),
-        },
-        _ => times(columns),
+/// The kind of places that a fault is moved to. One that strikes during a step goes between the steps like any other, unless the
+/// previews are about faults during steps (`chosen`).
+pub fn kind_of(fault: &Fault, chosen: &FaultFilter) -> Option<FaultFilter> {
+    match FaultFilter::of(fault)? {
+        own if own.site != InjectionSite::InFlight || own == *chosen => Some(own),
+        _ => FaultFilter::of(&fault.with_side(Side::After)?),
     }
+}
+
+/// The snap points of a fault in the run without it.
+pub fn of_fault(
+    fault: &Fault,
+    chosen: &FaultFilter,
+    program: &Program,
+    trace: &Trace,
+    columns: &TimelineColumns,
+) -> Vec<SnapPoint> {
+    let location = fault.location();
+    let (Some(kind), Some(own), Some(step)) = (kind_of(fault, chosen), FaultFilter::of(fault), location.step()) else {
+        return times(columns);
+    };
+    let Some(instance) = program.instance(&step.service, step.instance) else {
+        return Vec::new();
+    };
+    let mut points = of_instance(&kind, instance, program, trace, columns);
+    if own != kind {
+        let mut during = visits(&own, instance, program, trace, columns).into_iter();
+        points.extend(during.find(|point| point.location == location));
+        points.arrange_by_key(|point| point.position);
+        spread(&mut points);
+    }
+    points
 }
 
 /// The snap points of an instance for one kind of fault.

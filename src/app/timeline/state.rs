@@ -3,8 +3,8 @@
 use super::drag::Drag;
 use super::preview_queue::{PreviewQueue, compute};
 use super::previews::{FaultPreviews, PreviewStrip};
-use super::snap_points::SnapPoint;
-use crate::app::core::command::{Command, Effect};
+use super::snap_points::{self, SnapPoint};
+use crate::app::core::kept::DocumentId;
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::session::{MarkerId, Session};
 use crate::app::core::slices::SLICE;
@@ -27,8 +27,10 @@ pub struct State {
     computed: (Rc<str>, FaultFilter),
     /// A marker was selected: the previews turn to its kind of fault.
     follows_selection: bool,
-    /// This marker was changed and is to be seen.
-    pub(super) reveals: Option<MarkerId>,
+    /// The run is shown whole, also if it is wider than the window.
+    pub is_unfolded: bool,
+    /// The open text, as of the last change.
+    document: Option<DocumentId>,
 }
 
 impl State {
@@ -42,7 +44,8 @@ impl State {
             zoom: 0,
             computed: ("".into(), FaultFilter::CRASH),
             follows_selection: false,
-            reveals: None,
+            is_unfolded: false,
+            document: None,
         }
     }
 
@@ -51,16 +54,26 @@ impl State {
     }
 
     /// Keeps the previews up to date. They are frozen during a drag.
-    pub fn sync(&mut self, session: &Session) -> Vec<Command> {
+    pub fn sync(&mut self, session: &Session) {
         let loaded = &session.loaded;
         let follows = std::mem::take(&mut self.follows_selection);
         let is_other_text = !Rc::ptr_eq(&self.computed.0, &loaded.text);
         if session.is_dragging() && is_other_text {
-            return Vec::new();
+            return;
+        }
+        if self.document.replace(session.document) != Some(session.document) {
+            (self.zoom, self.is_unfolded) = (0, false);
+            // The dots belong to the scenario's own fault: to its crash, if it has one.
+            let kinds = loaded
+                .faults
+                .iter()
+                .filter_map(|line| snap_points::kind_of(&line.fault, &FaultFilter::CRASH));
+            let own = kinds.min_by_key(|kind| *kind != FaultFilter::CRASH);
+            self.fault_filter = own.unwrap_or(FaultFilter::CRASH);
         }
         let selected = session.selected.and_then(|marker| loaded.faults.get(marker));
         if let Some(filter) = selected
-            .and_then(|line| FaultFilter::of(&line.fault))
+            .and_then(|line| snap_points::kind_of(&line.fault, &self.fault_filter))
             .filter(|_| follows)
         {
             self.fault_filter = filter;
@@ -76,15 +89,6 @@ impl State {
             self.previews = Rc::new(previews);
             self.preview_queue = queue;
         }
-        let revealed = self
-            .reveals
-            .take()
-            .and_then(|marker| self.previews.snap_points.get(marker));
-        let position = revealed.and_then(|own| Some(own.points.get(own.now?)?.position));
-        position
-            .map(|position| Command::Do(Effect::Reveal(position)))
-            .into_iter()
-            .collect()
     }
 
     /// Computes one slice of the missing previews.

@@ -3,7 +3,6 @@
 use super::drag::Drag;
 use super::keys::MarkerKey;
 use super::message::Message;
-use super::previews::SnapPoints;
 use super::snap_points::{self, SnapPoint};
 use super::state::{State, process_of};
 use crate::app::core::command::{Command, Effect, Preference};
@@ -11,9 +10,7 @@ use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::session::{MarkerId, NoticeKind, Overlay, Session};
 use crate::columns::HalfColumns;
 use crate::language::edit;
-use crate::program::{
-    Fault, FaultKind, FaultLocation, InstanceId, Instruction, Point, RESTART_DEFAULT, Side, StepName,
-};
+use crate::program::{Fault, FaultLocation, InstanceId, Side};
 use crate::simulation::FaultFilter;
 use crate::value::Name;
 
@@ -31,20 +28,19 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
     match message {
         Message::PutMarker { lane, point } => put_at(state, session, lane, point),
         Message::AddMarker { lane, point } => add_at(state, session, lane, point),
-        Message::AddCrash => add_crash(session),
+        Message::AddFault(filter) => add_near_head(state, session, filter),
+        Message::DropCrash { lane, position } => drop_crash(session, lane, position),
         Message::MoveMarker { marker, point } => move_to(state, session, marker, point),
         Message::NudgeMarker { marker, later } => nudge(state, session, marker, if later { 1 } else { -1 }),
         Message::Key { marker, key } => press(state, session, marker, key),
         Message::SetFaultFilter(filter) => set_fault_filter(state, session, filter),
-        Message::SetKind { marker, kind } => change(state, session, marker, |fault| {
+        Message::SetKind { marker, kind } => change(session, marker, |fault| {
             fault.with_kind(kind, other_party(session, fault))
         }),
-        Message::SetSide { marker, side } => change(state, session, marker, |fault| fault.with_side(side)),
-        Message::SetRestart { marker, restart } => change(state, session, marker, |fault| fault.with_restart(restart)),
-        Message::SetDuration { marker, duration } => {
-            change(state, session, marker, |fault| fault.with_duration(duration))
-        }
-        Message::SetAllLater { marker, all } => change(state, session, marker, |fault| fault.with_repetition(all)),
+        Message::SetSide { marker, side } => change(session, marker, |fault| fault.with_side(side)),
+        Message::SetRestart { marker, restart } => change(session, marker, |fault| fault.with_restart(restart)),
+        Message::SetDuration { marker, duration } => change(session, marker, |fault| fault.with_duration(duration)),
+        Message::SetAllLater { marker, all } => change(session, marker, |fault| fault.with_repetition(all)),
         Message::RemoveMarker(marker) => remove(state, session, marker),
         Message::DragStart(marker) => start_drag(state, session, marker),
         Message::DragTo(position) => drag_to(state, None, position),
@@ -64,6 +60,11 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
         Message::Zoom(by) => {
             let zoom = if by == 0 { 0 } else { state.zoom.saturating_add(by) };
             state.zoom = zoom.clamp(ZOOM_MIN, ZOOM_MAX);
+            state.is_unfolded &= by > 0;
+            Vec::new()
+        }
+        Message::Unfold => {
+            state.is_unfolded = true;
             Vec::new()
         }
         Message::Scrub(position) => vec![Command::MovePlayHead(session.head_at(position))],
@@ -82,20 +83,24 @@ fn set_fault_filter(state: &mut State, session: &Session, filter: FaultFilter) -
         return Vec::new();
     }
     let selected = session.selected.and_then(|marker| session.loaded.faults.get(marker));
-    let is_other = selected.is_some_and(|line| FaultFilter::of(&line.fault).as_ref() != Some(&filter));
+    let is_other = selected.is_some_and(|line| snap_points::kind_of(&line.fault, &filter).as_ref() != Some(&filter));
     state.fault_filter = filter;
     is_other.then_some(Command::Select(None)).into_iter().collect()
 }
 
-/// Moves the previewed marker to a snap point. Adds a fault if no marker is previewed.
-fn put_at(state: &mut State, session: &Session, lane: usize, point: usize) -> Vec<Command> {
-    let Some(marker) = state.previews.marker else {
-        return add_at(state, session, lane, point);
-    };
+/// Moves the previewed marker to a snap point, or puts the previewed fault there in place of the one that it replaces. Without
+/// either it adds the fault.
+fn put_at(state: &State, session: &Session, lane: usize, point: usize) -> Vec<Command> {
     let found = state.strip(lane, session).and_then(|strip| strip.points.get(point));
-    match found.map(|point| point.location.clone()) {
-        Some(location) => change(state, session, marker, |fault| Some(fault.moved(&location))),
-        None => Vec::new(),
+    match (
+        found.map(|point| &point.location),
+        state.previews.marker,
+        state.previews.replaced,
+    ) {
+        (None, ..) => Vec::new(),
+        (Some(location), Some(marker), _) => change(session, marker, |fault| Some(fault.moved(location))),
+        (Some(location), None, Some(marker)) => change(session, marker, |_| state.fault_filter.fault_at(location)),
+        (Some(_), None, None) => add_at(state, session, lane, point),
     }
 }
 
@@ -105,48 +110,67 @@ fn add_at(state: &State, session: &Session, lane: usize, point: usize) -> Vec<Co
     fault.map_or_else(Vec::new, |fault| add(session, fault))
 }
 
-/// Takes the free crash point that is nearest to the play head. At the end of the run it takes the first one after a step that
-/// follows the other faults: an earlier crash could prevent them.
-fn add_crash(session: &Session) -> Vec<Command> {
+/// The snap points of an instance for a kind of fault at which no fault of the text stands.
+fn free_points(session: &Session, filter: &FaultFilter, instance: InstanceId) -> Vec<SnapPoint> {
     let (loaded, run) = (&session.loaded, &session.loaded.run);
-    let is_free = |point: &Point| {
-        loaded
-            .faults
-            .iter()
-            .all(|line| line.fault.location().point().as_ref() != Some(point))
-    };
-    let free = run
-        .trace
-        .crash_points
-        .iter()
-        .filter(|crash_point| is_free(&crash_point.point));
-    let last_fault = run.trace.struck.iter().flatten().max().copied();
-    let nearest = free.min_by_key(|crash_point| match session.is_at_end() {
-        true => 2 * i32::from(crash_point.after < last_fault) + i32::from(crash_point.point.side == Side::Before),
-        false => (run.columns.crash_point(crash_point.after, crash_point.at) - session.head_position()).abs(),
-    });
-    nearest.map_or_else(Vec::new, |crash_point| {
-        add(session, Fault::Crash(crash_point.point.clone(), Some(RESTART_DEFAULT)))
-    })
+    let mut points = snap_points::of_instance(filter, instance, loaded.program(), &run.trace, &run.columns);
+    points.retain(|point| loaded.faults.iter().all(|line| line.fault.location() != point.location));
+    points
 }
 
-fn add(session: &Session, fault: Fault) -> Vec<Command> {
+/// Takes the free snap point that is nearest to the play head. At the end of the run it takes the first one after a step that follows
+/// the other faults: an earlier fault could prevent them.
+fn add_near_head(state: &mut State, session: &Session, filter: FaultFilter) -> Vec<Command> {
+    let run = &session.loaded.run;
+    let instances = lanes::instances(&session.loaded).into_iter();
+    let free = instances.flat_map(|instance| free_points(session, &filter, instance));
+    let last_fault = run
+        .trace
+        .struck
+        .iter()
+        .flatten()
+        .max()
+        .map_or(0, |event| run.columns.before(*event));
+    let (head, is_at_end) = (session.head_position(), session.is_at_end());
+    let nearest = free.min_by_key(|point| {
+        let is_before = point.location.point().is_some_and(|point| point.side == Side::Before);
+        match is_at_end {
+            true => (point.position < last_fault, is_before, point.position),
+            false => (false, false, (point.position - head).abs()),
+        }
+    });
+    let fault = nearest.and_then(|point| filter.fault_at(&point.location));
+    // Without a place for it, the line under the lanes says that it cannot happen.
+    state.fault_filter = filter;
+    fault.map_or_else(Vec::new, |fault| add(session, fault))
+}
+
+fn drop_crash(session: &Session, lane: usize, position: HalfColumns) -> Vec<Command> {
+    let points = process_of(lane, session)
+        .map(|instance| free_points(session, &FaultFilter::CRASH, instance))
+        .unwrap_or_default();
+    let fault =
+        snap_points::nearest(&points, position).and_then(|point| FaultFilter::CRASH.fault_at(&points[point].location));
+    fault.map_or_else(Vec::new, |fault| add(session, fault))
+}
+
+pub(super) fn add(session: &Session, fault: Fault) -> Vec<Command> {
     locked(session).unwrap_or_else(|| {
         let (text, _) = edit::insert(&session.text, &fault);
         vec![Command::Edit(text.into()), Command::SelectFault { fault, focus: true }]
     })
 }
 
-fn move_to(state: &mut State, session: &Session, marker: MarkerId, point: usize) -> Vec<Command> {
+pub(super) fn move_to(state: &State, session: &Session, marker: MarkerId, point: usize) -> Vec<Command> {
     let own = state.previews.snap_points.get(marker);
     match own.and_then(|own| own.points.get(point)).cloned() {
-        Some(point) => change(state, session, marker, |fault| Some(fault.moved(&point.location))),
+        Some(point) => change(session, marker, |fault| Some(fault.moved(&point.location))),
         None => Vec::new(),
     }
 }
 
 /// Moves a marker by a number of snap points, or to the last one. A marker that is not reached goes to the first or last one.
-fn nudge(state: &mut State, session: &Session, marker: MarkerId, by: isize) -> Vec<Command> {
+fn nudge(state: &State, session: &Session, marker: MarkerId, by: isize) -> Vec<Command> {
     let own = state.previews.snap_points.get(marker);
     let Some((own, last)) = own.and_then(|own| Some((own, own.points.len().checked_sub(1)?))) else {
         return Vec::new();
@@ -170,7 +194,7 @@ fn press(state: &mut State, session: &Session, marker: MarkerId, key: MarkerKey)
         MarkerKey::Up | MarkerKey::Down => {
             let is_down = key == MarkerKey::Down;
             match beside(state, session, marker, is_down) {
-                Some(location) => return change(state, session, marker, |fault| Some(fault.moved(&location))),
+                Some(location) => return change(session, marker, |fault| Some(fault.moved(&location))),
                 // A slider that goes up gets a larger value.
                 None if is_down => -1,
                 None => 1,
@@ -203,18 +227,12 @@ fn beside(state: &State, session: &Session, marker: MarkerId, is_below: bool) ->
     (count > 1).then(|| point.location.clone())
 }
 
-fn change(
-    state: &mut State,
-    session: &Session,
-    marker: MarkerId,
-    change: impl FnOnce(&Fault) -> Option<Fault>,
-) -> Vec<Command> {
+fn change(session: &Session, marker: MarkerId, change: impl FnOnce(&Fault) -> Option<Fault>) -> Vec<Command> {
     let line = session.loaded.faults.get(marker);
     let Some((fault, line)) = line.and_then(|line| Some((change(&line.fault)?, line.line))) else {
         return Vec::new();
     };
     locked(session).unwrap_or_else(|| {
-        state.reveals = Some(marker);
         vec![
             Command::Edit(edit::replace(&session.text, line, &fault).into()),
             Command::Select(Some(marker)),
@@ -223,7 +241,7 @@ fn change(
 }
 
 /// Removes a marker and moves the focus to the next marker. After the last marker, the focus moves to its cell.
-fn remove(state: &State, session: &Session, marker: MarkerId) -> Vec<Command> {
+pub(super) fn remove(state: &State, session: &Session, marker: MarkerId) -> Vec<Command> {
     let markers = session.loaded.faults.len();
     let Some(line) = session.loaded.faults.get(marker).map(|line| line.line) else {
         return Vec::new();
@@ -255,68 +273,6 @@ fn other_party(session: &Session, fault: &Fault) -> Option<Name> {
     let program = session.loaded.program();
     let party = program.party_of_step(fault.location().step()?)?;
     Some(program.party_name(party).clone())
-}
-
-// --- The gutter of the program ----------------------------------------------------------------------------------------
-
-/// A crash after the first visit that happened on a line; then after the next; after the last none.
-pub fn click_gutter(state: &mut State, session: &Session, line: u32) -> Vec<Command> {
-    if let Some((marker, own)) = crash_on_line(state, session, line) {
-        let later = own.now.map_or(0, |now| now + 1);
-        let mut points = own.points.iter().enumerate().skip(later);
-        let next = points.find(|(_, point)| is_after_line(point, line));
-        return match next.map(|(index, _)| index) {
-            Some(point) => move_to(state, session, marker, point),
-            None => remove(state, session, marker),
-        };
-    }
-    let mut crash_points = session.loaded.run.trace.crash_points.iter();
-    let happened = crash_points
-        .find(|crash_point| crash_point.line == line && crash_point.point.side == Side::After)
-        .map(|crash_point| crash_point.point.clone());
-    let point = happened.or_else(|| first_visit(session, line));
-    point.map_or_else(Vec::new, |point| {
-        add(session, Fault::Crash(point, Some(RESTART_DEFAULT)))
-    })
-}
-
-fn is_after_line(point: &SnapPoint, line: u32) -> bool {
-    point.line == line && matches!(&point.location, FaultLocation::Point(point) if point.side == Side::After)
-}
-
-/// The crash after a line's step: the selected one first.
-fn crash_on_line<'a>(state: &'a State, session: &Session, line: u32) -> Option<(MarkerId, &'a SnapPoints)> {
-    let crash = |marker: MarkerId| {
-        let fault = &session.loaded.faults.get(marker)?.fault;
-        let own = state.previews.snap_points.get(marker)?;
-        let is_there = match own.now.and_then(|now| own.points.get(now)) {
-            Some(point) => is_after_line(point, line),
-            None => first_visit(session, line).is_some_and(|point| fault.location() == FaultLocation::Point(point)),
-        };
-        (is_there && fault.kind() == FaultKind::Crash).then_some((marker, own))
-    };
-    let selected = session.selected.and_then(crash);
-    selected.or_else(|| (0..session.loaded.faults.len()).find_map(crash))
-}
-
-/// After the first visit of the step on a line, whether it happens or not.
-fn first_visit(session: &Session, line: u32) -> Option<Point> {
-    session.loaded.program().services.iter().find_map(|service| {
-        let step = service.code.iter().find_map(|instruction| match instruction {
-            Instruction::Step { step, line: own, .. } if *own == line => service.steps.get(usize::from(*step)),
-            _ => None,
-        })?;
-        let step = StepName {
-            service: service.name.clone(),
-            instance: 1,
-            step: step.clone(),
-            visit: 1,
-        };
-        Some(Point {
-            side: Side::After,
-            step,
-        })
-    })
 }
 
 // --- Dragging ---------------------------------------------------------------------------------------------------------

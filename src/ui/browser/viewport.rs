@@ -5,7 +5,7 @@
 //!
 //! On a large window the timeline is drawn enlarged. All lengths here are those of the drawing, before that.
 
-use super::{OVERLAY, SCROLLER};
+use super::{OVERLAY, PLAYER, SCROLLER, page_attribute};
 use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use std::cell::{Cell, RefCell};
@@ -14,9 +14,8 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement, PointerEvent};
 
 /// The timeline as measured.
-pub struct Viewport {
+struct Viewport {
     scroller: Element,
-    overlay: Element,
     /// The drawing's left end on the screen if nothing were scrolled, and its top.
     left: f64,
     top: f64,
@@ -24,30 +23,34 @@ pub struct Viewport {
     enlarged: f64,
     /// Scroll offset.
     scrolled: Rc<Cell<i32>>,
-    /// Width of the visible part, without the names.
-    pub seen: i32,
+    /// Width of the visible part.
+    seen: i32,
 }
 
-/// The room for the timeline: width without the names, and whether the window is narrow.
-pub fn timeline_room() -> (i32, bool) {
-    const NAMES: i32 = 136;
-    const NARROW: f64 = 700.0; // as in the stylesheets
-    let window = window()
-        .inner_width()
-        .ok()
-        .and_then(|width| width.as_f64())
-        .unwrap_or(1280.0);
-    let is_narrow = window < NARROW;
-    let estimated = window as i32 - if is_narrow { 0 } else { NAMES };
+/// The room for the timeline: its width, the height down to the bar at the bottom of the window, and whether it is narrow.
+pub fn timeline_room() -> (i32, i32, bool) {
+    const NARROW: i32 = 700; // as in the stylesheets
+    const BAR: f64 = 34.0;
+    /// An embedded page is as high as its content, so its window says nothing.
+    const USUAL: i32 = 340;
+    let root = document().document_element();
+    let (width, height) = root.map_or((1280, 860), |root| (root.client_width(), root.client_height()));
+    let is_narrow = window().inner_width().ok().and_then(|width| width.as_f64()) < Some(f64::from(NARROW));
+    let Some(viewport) = Viewport::measured() else {
+        return (width, USUAL, is_narrow);
+    };
+    let top = viewport.top + window().scroll_y().unwrap_or_default();
+    let below = ((f64::from(height) - top) / viewport.enlarged - BAR) as i32;
     (
-        Viewport::measured().map_or(estimated, |viewport| viewport.seen),
+        viewport.seen,
+        page_attribute("data-embed").map_or(below, |_| USUAL),
         is_narrow,
     )
 }
 
 impl Viewport {
     /// Measures the timeline; none on a page without one.
-    pub fn measured() -> Option<Viewport> {
+    fn measured() -> Option<Viewport> {
         let scroller = document().get_element_by_id(SCROLLER)?;
         let overlay = document().get_element_by_id(OVERLAY)?;
         let (outer, inner) = (scroller.get_bounding_client_rect(), overlay.get_bounding_client_rect());
@@ -60,63 +63,57 @@ impl Viewport {
             left,
             top: inner.top(),
             enlarged,
-            seen: seen as i32,
+            // A length that is enlarged and reduced again may lack a fraction.
+            seen: (seen + 0.01) as i32,
             scrolled: Rc::new(Cell::new(scrolled)),
             scroller,
-            overlay,
         })
     }
 
-    /// Sets the style of the scroller's height, given the present one. With an empty style the content decides.
-    fn set_height(&self, height: fn(i32) -> String) {
-        if let Some(scroller) = self.scroller.dyn_ref::<HtmlElement>() {
+    /// Sets the style of the heights of scroller and player, given the present ones. With an empty style the content decides.
+    fn set_height(&self, height: fn(f64) -> String) {
+        let player = document().get_element_by_id(PLAYER);
+        for element in player
+            .iter()
+            .chain([&self.scroller])
+            .filter_map(|element| element.dyn_ref::<HtmlElement>())
+        {
             // Setting a style cannot fail.
-            let _ = scroller
+            let _ = element
                 .style()
-                .set_property("height", &height(scroller.offset_height()));
+                .set_property("height", &height(element.get_bounding_client_rect().height()));
         }
     }
 
-    /// Scale of the drawing, from its attributes.
-    pub fn edges(&self) -> String {
-        self.overlay.get_attribute("data-edges").unwrap_or_default()
-    }
-
     /// Distance of a pointer from the left end and the top of the timeline's drawing.
-    pub fn place(&self, event: &PointerEvent) -> (f64, f64) {
+    fn place(&self, event: &PointerEvent) -> (f64, f64) {
         let x = f64::from(event.client_x() + self.scrolled.get()) - self.left;
         let y = f64::from(event.client_y()) - self.top;
         (x / self.enlarged, y / self.enlarged)
     }
 
-    /// Scrolls no further than needed until a place and its surroundings are seen.
-    pub fn reveal(&self, x: i32, around: i32) {
-        let (around, scrolled) = (around.min(self.seen / 3), self.scrolled());
-        if x < scrolled + around {
-            self.scroll_to((x - around).max(0));
+    /// Scrolls no further than needed until a place and its surroundings are seen right of the names.
+    fn reveal(&self, x: i32, names: i32, around: i32) {
+        let (around, scrolled) = (around.min((self.seen - names) / 3), self.scrolled());
+        if x < scrolled + names + around {
+            self.scroll_to((x - names - around).max(0));
         } else if x > scrolled + self.seen - around {
             self.scroll_to(x + around - self.seen);
         }
     }
 
     /// The left end of what is seen.
-    pub fn scrolled(&self) -> i32 {
+    fn scrolled(&self) -> i32 {
         (f64::from(self.scrolled.get()) / self.enlarged) as i32
     }
 
-    pub fn scroll_to(&self, left: i32) {
+    fn scroll_to(&self, left: i32) {
         let left = (f64::from(left) * self.enlarged).round() as i32;
         if left != self.scrolled.get() {
             self.scroller.set_scroll_left(left);
             self.scrolled.set(self.scroller.scroll_left());
         }
     }
-}
-
-/// Calls when the timeline is scrolled.
-pub fn on_scroll(scrolled: impl Fn() + 'static) -> Option<EventListener> {
-    let scroller = document().get_element_by_id(SCROLLER)?;
-    Some(EventListener::new(&scroller, "scroll", move |_| scrolled()))
 }
 
 /// The timeline's place while a pointer is down on it. Clones share it.
@@ -150,6 +147,10 @@ impl Viewports {
         });
     }
 
+    pub fn is_held(&self) -> bool {
+        self.0.borrow().is_some()
+    }
+
     /// The pointer is let go.
     pub fn release(&self) {
         *self.0.borrow_mut() = None;
@@ -161,19 +162,21 @@ impl Viewports {
         held.as_ref().map_or((0.0, 0.0), |held| held.viewport.place(event))
     }
 
-    /// As [`Viewport::reveal`], measured again if no pointer is down.
-    pub fn reveal(&self, x: i32, around: i32) {
-        match self.0.borrow().as_ref() {
-            Some(held) => held.viewport.reveal(x, around),
-            None => Viewport::measured()
-                .into_iter()
-                .for_each(|viewport| viewport.reveal(x, around)),
-        }
+    /// The place in the window of a point of the drawing, while a pointer is held.
+    pub fn on_screen(&self, x: i32, y: i32) -> Option<(f64, f64)> {
+        let held = self.0.borrow();
+        let viewport = &held.as_ref()?.viewport;
+        let left = viewport.left - f64::from(viewport.scrolled.get());
+        Some((
+            left + f64::from(x) * viewport.enlarged,
+            viewport.top + f64::from(y) * viewport.enlarged,
+        ))
     }
-}
 
-impl PartialEq for Viewports {
-    fn eq(&self, other: &Viewports) -> bool {
-        Rc::ptr_eq(&self.0, &other.0)
+    /// Scrolls until `x` is seen, with `around` pixels beside it. Nothing scrolls under a held pointer.
+    pub fn reveal(&self, x: i32, names: i32, around: i32) {
+        if let Some(viewport) = self.0.borrow().is_none().then(Viewport::measured).flatten() {
+            viewport.reveal(x, names, around);
+        }
     }
 }

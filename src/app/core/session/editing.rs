@@ -78,15 +78,16 @@ impl Session {
         self.history.push(self.entry());
         self.begin_document();
         self.unsaved = false;
-        self.head = PlayHead::End;
+        self.put_head(None);
+        self.playing = false;
         self.selected = None;
         self.load(text);
         self.address = Some(AddressChange::Push);
         self.unannounced = true;
     }
 
-    /// Opens a text that came with a link, and puts the play head where it was.
-    pub fn open_shared(&mut self, text: &str, head: PlayHead) {
+    /// Opens a text that came with a link, and puts the play head where it was; without one, at the opening of its run.
+    pub fn open_shared(&mut self, text: &str, head: Option<PlayHead>) {
         self.forget_failed_openings();
         if *text != *self.text {
             self.history.push(self.entry());
@@ -94,8 +95,8 @@ impl Session {
             self.load(text.into());
         }
         self.unsaved = false;
-        self.head = head;
-        self.head = self.head_in_run();
+        self.playing = false;
+        self.put_head(head);
         self.address = Some(AddressChange::Replace);
         self.unannounced = true;
     }
@@ -134,12 +135,13 @@ impl Session {
         }
     }
 
-    /// The play head as a link to one scenario carries it.
+    /// The play head as a link to one scenario carries it. A link without one opens at the decisive step.
     pub fn shared_view(&self) -> SharedView {
         SharedView {
             play_head: match self.head_in_run() {
+                head if head == self.opening() => None,
                 PlayHead::After(events) => Some(events),
-                PlayHead::End | PlayHead::At(_) => None,
+                PlayHead::End | PlayHead::At(_) => u32::try_from(self.loaded.run.trace.events.len()).ok(),
             },
         }
     }
@@ -190,8 +192,7 @@ impl Session {
         let Some(entry) = entry else { return };
         self.document = entry.document;
         self.load(entry.text);
-        self.head = entry.head;
-        self.head = self.head_in_run();
+        self.put_head(Some(entry.head).filter(|head| *head != PlayHead::End));
         self.address = Some(AddressChange::Replace);
         self.unannounced = true;
     }
@@ -218,8 +219,8 @@ impl Session {
     }
 
     fn show(&mut self, loaded: Rc<LoadedScenario>) {
+        self.head = self.head.within(&loaded.run.trace.events);
         self.loaded = loaded;
-        self.head = self.head_in_run();
     }
 
     /// The whole of a long run takes the place of its beginning.
@@ -242,10 +243,12 @@ impl Session {
 
     pub fn start_preview(&mut self) {
         self.playing = false;
-        self.before_drag = Some((self.loaded.clone(), self.head));
+        self.before_drag = Some((self.loaded.clone(), self.head, self.follows_story));
     }
 
+    /// Shows another run, at its decisive step.
     pub fn preview(&mut self, loaded: Rc<LoadedScenario>) {
+        self.put_head(None);
         self.text = loaded.text.clone();
         self.show(loaded);
     }
@@ -253,21 +256,23 @@ impl Session {
     /// Back to what was open before the drag or, with `keep`, one undo entry to what was shown last. Its run is used as it is,
     /// unless it was cut or other lines have moved.
     pub fn end_preview(&mut self, keep: bool) {
-        let Some((before, head)) = self.before_drag.take() else {
+        let Some((before, head, follows_story)) = self.before_drag.take() else {
             return;
         };
         let last = std::mem::replace(&mut self.loaded, before);
         self.text = self.loaded.text.clone();
-        self.head = head;
+        (self.head, self.follows_story) = (head, follows_story);
         if !keep {
             return;
         }
         if last.run.is_cut() || last.lines.len() != self.loaded.lines.len() {
-            return self.edit(last.text.clone());
+            self.edit(last.text.clone());
+            return self.put_head(None);
         }
         self.history.push(self.entry());
         self.text = last.text.clone();
         self.copied = false;
+        self.put_head(None);
         self.adopt(last);
         self.address = Some(AddressChange::Replace);
         self.unannounced = true;

@@ -1,5 +1,6 @@
 //! Events as a list of sentences to read and to jump to. It also says in words what the timeline draws.
 
+use super::caption;
 use crate::app::core::command::Command;
 use crate::app::core::play_head::PlayHead;
 use crate::app::run_view::event_lines::EventLine;
@@ -32,11 +33,11 @@ struct LineProps {
 #[component]
 fn Line(LineProps { line, ask }: &LineProps) -> Html {
     html! {
-        <li class={classes!("event", format!("event-{}", line.class.slug()))}>
+        <li class={classes!("event", format!("event-{}", line.class.slug()), line.is_decisive.then_some("event-decisive"))}>
             <button type="button" class="event-button" aria-current={line.at_head.then_some("step")}
                 onclick={sends(ask, Command::MovePlayHead(PlayHead::after_event(line.event)))}>
                 <span class="event-time">{ &line.time }</span>
-                <span class="event-text">{ &line.text }</span>
+                <span class="event-text">{ caption(&line.text) }</span>
             </button>
         </li>
     }

@@ -1,60 +1,127 @@
-//! Markers without dragging: the selected one between "earlier" and "later", its menu, and the markers that this run does not reach.
+//! The line under the lanes: what the dots mean and their count, the selected marker between "earlier" and "later", the markers that
+//! this run does not reach, and the zoom.
 
 use crate::app::core::command::Command;
 use crate::app::core::session::Overlay;
+use crate::app::run_view::controls::Controls;
 use crate::app::run_view::{Button, component::buttons, icons};
 use crate::app::timeline::Message;
-use crate::app::timeline::view::{Marker, NotReached, Timeline};
-use crate::texts;
-use crate::texts::Language;
+use crate::app::timeline::view::{FaultFilterView, Marker, NotReached, Timeline};
+use crate::texts::{self, Language};
+use crate::ui::browser;
 use crate::ui::icon::{self, Drawing, Icon};
 use crate::ui::send::sends;
-use std::rc::Rc;
 use yew::prelude::*;
 
+#[derive(Clone, PartialEq)]
+pub(super) struct FootView {
+    filter: FaultFilterView,
+    marker: Option<Marker>,
+    not_reached: Vec<NotReached>,
+    cut: Option<String>,
+    zoom: Vec<Button>,
+    has_spare: bool,
+    is_playing: bool,
+}
+
+impl FootView {
+    /// None during a drag: the line stays as it is.
+    pub fn of(timeline: &Timeline, controls: &Controls) -> Option<FootView> {
+        let markers = &timeline.markers;
+        (!timeline.dragging).then(|| FootView {
+            filter: timeline.fault_filter.clone(),
+            marker: markers
+                .iter()
+                .find(|marker| marker.selected)
+                .or(markers.first())
+                .cloned(),
+            not_reached: timeline.not_reached.clone(),
+            cut: timeline.cut.clone(),
+            zoom: controls.zoom.clone(),
+            has_spare: !timeline.spare.is_empty(),
+            is_playing: timeline.head.playing,
+        })
+    }
+}
+
 #[derive(PartialEq, Properties)]
-pub struct FaultsProps {
+pub(super) struct FootProps {
     pub language: Language,
-    pub timeline: Rc<Timeline>,
-    pub is_broken: bool,
-    pub actions: Vec<Button>,
+    pub view: Option<FootView>,
+    /// The title of the dot under the pointer or focus.
+    pub pointed: Option<AttrValue>,
     pub send: Callback<Message>,
     pub ask: Callback<Command>,
 }
 
 #[component]
-pub fn Faults(
-    FaultsProps {
+pub(super) fn Foot(
+    FootProps {
         language,
-        timeline,
-        is_broken,
-        actions,
+        view,
+        pointed,
         send,
         ask,
-    }: &FaultsProps,
+    }: &FootProps,
 ) -> Html {
-    let markers = &timeline.markers;
-    let shown = markers.iter().find(|marker| marker.selected).or(markers.first());
+    let (language, select) = (*language, use_node_ref());
+    let last = use_mut_ref(|| None::<FootView>);
+    if view.is_some() {
+        last.borrow_mut().clone_from(view);
+    }
+    let view = last.borrow().clone();
+    let chosen = view
+        .iter()
+        .flat_map(|view| &view.filter.choices)
+        .find(|choice| choice.chosen);
+    let (shown, chosen) = (
+        select.clone(),
+        chosen.map(|choice| choice.value.clone()).unwrap_or_default(),
+    );
+    // The element keeps the reader's own choice whatever its options say; a selected marker must show there too.
+    use_effect_with(chosen, move |chosen| browser::choose(&shown, chosen));
+    let Some(view) = view else {
+        return Html::default();
+    };
+    let (choices, chose) = (view.filter.choices.clone(), send.clone());
+    let onchange = Callback::from(move |event: Event| {
+        let value = browser::chosen_option(&event);
+        if let Some(choice) = choices.iter().find(|choice| choice.value == value) {
+            chose.emit(Message::SetFaultFilter(choice.filter.clone()));
+        }
+    });
+    let spare = html! { <p key="none" class="fault-none" hidden={!view.has_spare}>{ texts::no_crash(language) }</p> };
     html! {
-        <div class="faults" role="group" aria-label={texts::faults(*language)}>
-            <div class="fault-shown">
-                { shown.map_or_else(|| none(*language, timeline, *is_broken), |marker| steps(*language, marker, send, ask)) }
-                <span key="actions" class="fault-actions">{ buttons(actions, ask) }</span>
+        <div class={classes!("timeline-foot", view.is_playing.then_some("timeline-foot-playing"))}>
+            <div class="timeline-bar">
+                <div class="what-if" hidden={!view.filter.has_dots}>
+                    <label>
+                        <span>{ texts::what_if(language) }</span>
+                        <select ref={select} class="strikes-select" {onchange}>
+                            { for view.filter.choices.iter().map(|choice| html! {
+                                <option key={choice.value.clone()} value={choice.value.clone()} selected={choice.chosen}>{ &choice.label }</option>
+                            }) }
+                        </select>
+                    </label>
+                    <span class="legend legend-holds">{ texts::point_holds(language) }</span>
+                    <span class="legend legend-breaks">{ texts::point_breaks(language) }</span>
+                    <span class="legend legend-hollow" hidden={!view.filter.breaks_anyway}>{ texts::point_breaks_anyway(language) }</span>
+                </div>
+                <div class="faults" role="group" aria-label={texts::faults(language)}>
+                    { view.marker.as_ref().map_or(spare, |marker| steps(language, marker, send, ask)) }
+                </div>
+                <span class="zoom" role="group" aria-label={texts::zoom(language)}>{ buttons(&view.zoom, ask) }</span>
             </div>
-            <ul class="not-reached" hidden={timeline.not_reached.is_empty()}>
-                { for timeline.not_reached.iter().map(|fault| not_reached(fault, ask)) }
+            <ul class="not-reached" hidden={view.not_reached.is_empty()}>
+                { for view.not_reached.iter().map(|fault| not_reached(fault, ask)) }
             </ul>
+            <div class={classes!("summary", pointed.is_some().then_some("summary-pointed"))}>
+                <p class="summaries">{ &view.filter.count }</p>
+                <p class="pointed">{ pointed.clone().unwrap_or_default() }</p>
+            </div>
+            <p class="timeline-cut" hidden={view.cut.is_none()}>{ view.cut.clone().unwrap_or_default() }</p>
         </div>
     }
-}
-
-fn none(language: Language, timeline: &Timeline, is_broken: bool) -> Html {
-    let text = if is_broken {
-        texts::breaks_without_fault
-    } else {
-        texts::no_fault
-    };
-    html! { <p key="none" class="fault-none" hidden={!timeline.not_reached.is_empty()}>{ text(language) }</p> }
 }
 
 fn steps(language: Language, marker: &Marker, send: &Callback<Message>, ask: &Callback<Command>) -> Html {
@@ -84,7 +151,6 @@ fn steps(language: Language, marker: &Marker, send: &Callback<Message>, ask: &Ca
             </button>
             <span class="fault-place">
                 <Icon drawing={icon::fault(marker.kind)} />
-                <span class="fault-label">{ &marker.label }</span>
                 <span class="fault-short">{ &marker.short }</span>
             </span>
             <button type="button" class="tool fault-later" title={later.clone()} aria-label={later}

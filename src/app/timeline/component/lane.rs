@@ -1,121 +1,106 @@
-//! The row of one party: its name, and to the right its events.
+//! One row: the name of a party and, to the right, its shapes. A press or drag on the axis moves the play head.
+//!
+//! The shapes are for the eye and the pointer; the player and the list of events say the same to screen readers and keys.
 
-use super::bars::Bars;
-use super::blocks::{Blocks, transaction};
-use super::spans::Spans;
 use super::strip::Strip;
-use crate::app::core::command::Command;
+use super::{Surface, shape};
 use crate::app::run_view::icons;
 use crate::app::timeline::Message;
-use crate::app::timeline::geometry::LaneShape;
-use crate::app::timeline::view::{self, Block, FoldedRounds, LaneKind};
-use crate::columns::Scale;
-use crate::texts::{self, Language};
-use crate::ui::icon::{Drawing, Icon};
-use crate::ui::list_item::ListItem;
+use crate::app::timeline::layout::{ICON, Row};
+use crate::app::timeline::view::LaneKind;
+use crate::ui::browser;
+use gloo::events::EventListener;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
-pub struct LaneProps {
-    pub language: Language,
-    pub index: usize,
-    pub lane: ListItem<view::Lane>,
-    pub folds: Rc<[FoldedRounds]>,
-    pub shape: LaneShape,
-    pub scale: Scale,
+pub(super) struct LaneProps {
+    pub row: Rc<Row>,
+    /// Name, title and kind of its lane; none for the axis and a divider.
+    pub owner: Option<(String, String, LaneKind)>,
+    pub names: i32,
     pub width: i32,
+    pub surface: Surface,
     pub send: Callback<Message>,
-    pub ask: Callback<Command>,
     /// Gets the title of the cell under the pointer or focus.
     pub point: Callback<Option<AttrValue>>,
-    /// Opens or closes a lane that is one line.
-    pub toggle: Callback<usize>,
 }
 
 #[component]
-pub fn Lane(props: &LaneProps) -> Html {
-    let LaneProps {
-        lane,
-        shape,
-        scale,
+pub(super) fn Lane(
+    LaneProps {
+        row,
+        owner,
+        names,
         width,
-        ask,
-        ..
-    } = props;
-    let kind = match lane.kind {
-        LaneKind::Instance => "instance",
-        LaneKind::Queue => "queue",
-        LaneKind::Outside => "outside",
-        LaneKind::Database => "database",
-        LaneKind::Table => "table",
-    };
-    let nothing = || Rc::<[Block]>::from([]);
-    let (blocks, signs) = match lane.kind {
-        _ if shape.is_closed => (nothing(), nothing()),
-        LaneKind::Instance => (lane.blocks.clone(), nothing()),
-        _ => (nothing(), lane.blocks.clone()),
-    };
-    let icon = match lane.kind {
-        LaneKind::Queue => Some(icons::QUEUE),
-        LaneKind::Table => Some(icons::TABLE),
-        LaneKind::Instance | LaneKind::Outside | LaneKind::Database => None,
-    };
-    let more = match shape.is_closed {
-        true => texts::lane_steps(props.language, &lane.blocks.len()),
-        false => lane.more.clone(),
-    };
-    let transactions = lane.transactions.iter().filter(|_| !shape.is_closed);
-    let (toggle, index) = (props.toggle.clone(), props.index);
-    html! {
-        <div class={classes!("lane", format!("lane-{kind}"), shape.is_closed.then_some("lane-closed"))} data-lane={lane.name.clone()}>
-            <div class="lane-name" title={lane.title.clone()} onclick={Callback::from(move |_: MouseEvent| toggle.emit(index))}>
-                <span class="lane-title">
-                    { for icon.into_iter().map(|icon| html! { <Icon drawing={Drawing(icon)} /> }) }
-                    <span>{ breakable(&lane.name) }</span>
-                </span>
-                <small class="lane-more">{ more }</small>
+        surface,
+        send,
+        point,
+    }: &LaneProps,
+) -> Html {
+    let followed = use_mut_ref(|| None::<[EventListener; 3]>);
+    let (width, height) = (width.to_string(), row.place.height.to_string());
+    let Some((name, title, kind)) = owner else {
+        let is_axis = row.place.top == 0;
+        return html! {
+            <div class={if is_axis { "axis" } else { "lane-divider" }}>
+                <svg class="lane-name" width={names.to_string()} height={height.clone()} aria-hidden="true" />
+                <svg class={classes!("lane-drawing", is_axis.then_some("axis-times"))} {width} {height} aria-hidden="true"
+                    onpointerdown={is_axis.then(|| scrub(&followed, surface, send))}>
+                    { shape::shapes(&row.shapes) }
+                </svg>
             </div>
-            <svg class="lane-drawing" width={width.to_string()} height={shape.height.to_string()}>
-                <g>{ for transactions.enumerate().map(|(index, band)| transaction(index, band, shape, scale)) }</g>
-                <Spans kind={lane.kind} spans={lane.spans.clone()} shape={*shape} scale={scale.clone()} width={*width} />
-                <Bars bars={lane.bars.clone()} {signs} shape={*shape} scale={scale.clone()} {ask} />
-                <Blocks {blocks} folds={&props.folds} shape={*shape} scale={scale.clone()} {ask} />
-                <g>{ strip(props) }</g>
+        };
+    };
+    let (class, icon) = match kind {
+        LaneKind::Instance => ("lane lane-instance", None),
+        LaneKind::Queue => ("lane lane-queue", Some(icons::QUEUE)),
+        LaneKind::Outside => ("lane lane-outside", Some(icons::OUTSIDE)),
+        LaneKind::Database => ("lane lane-database", Some(icons::DATABASE)),
+        LaneKind::Table => ("lane lane-table", Some(icons::TABLE)),
+    };
+    let icon = icon.zip(row.names.first()).map(|(icon, name)| {
+        html! {
+            <path class="lane-icon" d={icon} transform={format!("translate({} {})", name.x - ICON, name.y - 12)} />
+        }
+    });
+    html! {
+        <div {class} data-lane={name.clone()}>
+            <svg class="lane-name" width={names.to_string()} height={height.clone()} role="img" aria-label={title.clone()}>
+                { icon.unwrap_or_default() }
+                { for row.names.iter().map(shape::text) }
+            </svg>
+            <svg class="lane-drawing" {width} {height}>
+                <g aria-hidden="true">{ shape::shapes(&row.shapes) }</g>
+                { for row.dots.iter().map(|dots| html! { <Strip {dots} {send} {point} /> }) }
             </svg>
         </div>
     }
 }
 
-/// `RefundRequested` and `refund_requests` break between their words.
-fn breakable(name: &str) -> Html {
-    let mut words = vec![String::new()];
-    for (before, letter) in " ".chars().chain(name.chars()).zip(name.chars()) {
-        match words.last_mut() {
-            Some(word) if before != '_' && !(before.is_lowercase() && letter.is_uppercase()) => word.push(letter),
-            _ => words.push(letter.into()),
-        }
-    }
-    words.into_iter().map(|word| html! { <>{ word }<wbr /></> }).collect()
-}
-
-fn strip(props: &LaneProps) -> Html {
-    let LaneProps {
-        language,
-        index,
-        lane,
-        folds,
-        shape,
-        scale,
-        send,
-        point,
-        ..
-    } = props;
-    match lane.strip.as_ref().filter(|_| !shape.is_closed) {
-        Some(strip) => html! {
-            <Strip key="strip" language={*language} lane={*index} name={lane.name.clone()} strip={strip.clone()} {folds} shape={*shape}
-                scale={scale.clone()} {send} {point} />
-        },
-        None => html! { <g key="none" /> },
-    }
+fn scrub(
+    followed: &Rc<RefCell<Option<[EventListener; 3]>>>,
+    surface: &Surface,
+    send: &Callback<Message>,
+) -> Callback<PointerEvent> {
+    let (followed, surface, send) = (followed.clone(), surface.clone(), send.clone());
+    Callback::from(move |event: PointerEvent| {
+        browser::capture(&event);
+        surface.viewport.hold();
+        let (held, send, sent) = (surface.clone(), send.clone(), Cell::new(None));
+        let moved = Callback::from(move |event: PointerEvent| {
+            let position = held.under(&event).map(|(sheet, x, _)| sheet.position_at(x, 0));
+            if let Some(position) = position.filter(|_| sent.replace(position) != position) {
+                send.emit(Message::Scrub(position));
+            }
+        });
+        moved.emit(event.clone());
+        let (ended, viewport) = (followed.clone(), surface.viewport.clone());
+        let end = Callback::from(move |_: PointerEvent| {
+            viewport.release();
+            *ended.borrow_mut() = None;
+        });
+        *followed.borrow_mut() = Some(browser::track_pointer(event.pointer_id(), moved, end.clone(), end));
+    })
 }

@@ -1,18 +1,19 @@
 //! A fault on the timeline: a slider over its snap points, for mouse, finger and keys.
 //!
-//! The whole drag uses pointer events, wherever the pointer is. Only a move to another half column is sent.
+//! The whole drag uses pointer events, wherever the pointer is. Only a move to another place is sent.
 
+use super::Surface;
 use crate::app::core::command::Command;
 use crate::app::core::keys;
 use crate::app::core::session::{MarkerId, Overlay};
 use crate::app::timeline::Message;
-use crate::app::timeline::geometry::{HANDLE, LaneShape, lane_at};
 use crate::app::timeline::keys::{MARKER, MarkerKey};
+use crate::app::timeline::layout::{HANDLE, Pin};
 use crate::app::timeline::view;
-use crate::columns::{HalfColumns, Scale};
+use crate::columns::HalfColumns;
 use crate::texts;
 use crate::texts::Language;
-use crate::ui::browser::{self, Viewports};
+use crate::ui::browser;
 use crate::ui::icon;
 use crate::ui::send::{sends, sends_on_press};
 use gloo::events::EventListener;
@@ -29,52 +30,47 @@ pub fn element_id(marker: MarkerId) -> String {
 const TARGET: i32 = 44;
 
 #[derive(PartialEq, Properties)]
-pub struct MarkerProps {
+pub(super) struct MarkerProps {
     pub language: Language,
     pub marker: view::Marker,
-    pub shape: LaneShape,
-    /// All lanes: the marker can be dragged to another process.
-    pub shapes: Rc<[LaneShape]>,
-    pub scale: Scale,
-    pub viewport: Viewports,
+    pub pin: Pin,
+    pub surface: Surface,
     pub send: Callback<Message>,
     pub ask: Callback<Command>,
 }
 
 struct ActiveDrag {
-    scale: Scale,
-    shapes: Rc<[LaneShape]>,
-    offset: f64,
+    /// Distance of the pointer from the middle of the handle when it came down.
+    offset: (i32, i32),
     /// The lane and the position that were sent last.
     sent: (usize, HalfColumns),
     /// The lane that the marker comes from.
     own: usize,
-    viewport: Viewports,
+    /// It goes from dot to dot. A fault at a time has none, and goes from column to column.
+    has_dots: bool,
+    surface: Surface,
     _followed: [EventListener; 3],
 }
 
 impl Drop for ActiveDrag {
     fn drop(&mut self) {
-        self.viewport.release();
+        self.surface.viewport.release();
     }
 }
 
 #[component]
-pub fn Marker(
+pub(super) fn Marker(
     MarkerProps {
         language,
         marker,
-        shape,
-        shapes,
-        scale,
-        viewport,
+        pin,
+        surface,
         send,
         ask,
     }: &MarkerProps,
 ) -> Html {
     let hold = use_mut_ref(|| None::<ActiveDrag>);
-    let place = format!("translate({} {})", scale.x(marker.position), shape.top + shape.handles);
-    let down = (shape.strip - shape.handles - 1).to_string();
+    let place = format!("translate({} {})", pin.x, pin.y);
     let class = classes!(
         "marker",
         format!("marker-{}", marker.kind.name()),
@@ -86,13 +82,13 @@ pub fn Marker(
             <g {class} id={element_id(marker.id)} role="slider" tabindex="0" aria-orientation="horizontal"
                 aria-label={marker.label.clone()} aria-valuemin="0" aria-valuemax={marker.max.to_string()}
                 aria-valuenow={marker.now.to_string()} aria-valuetext={marker.value_text.clone()}
-                onpointerdown={take(&hold, marker, (scale, shapes), viewport, send)} onkeydown={keys(&hold, marker, send)} onfocus={select(marker, ask)}>
+                onpointerdown={take(&hold, marker, *pin, surface, send)} onkeydown={keys(&hold, marker, send)} onfocus={select(marker, ask)}>
                 <title>{ &marker.value_text }</title>
-                <path class="marker-stem" d={format!("M0 {}V{down}", HANDLE / 2)} />
+                <path class="marker-stem" d={format!("M0 0V{}", pin.top - pin.y)} />
                 <rect class="marker-target" x={(-TARGET / 2).to_string()} y={(-TARGET / 2).to_string()}
                     width={TARGET.to_string()} height={TARGET.to_string()} />
-                <circle class="marker-ring" r={(HANDLE / 2 + 3).to_string()} />
-                <circle class="marker-handle" r={(HANDLE / 2).to_string()} />
+                <circle class="marker-ring" r={(HANDLE + 3).to_string()} />
+                <circle class="marker-handle" r={HANDLE.to_string()} />
                 <path class="marker-icon" transform="translate(-8 -8)" d={icon::fault(marker.kind).0} />
             </g>
             <g class="marker-side">{ beside(texts::change_fault(*language), marker, ask) }</g>
@@ -107,7 +103,7 @@ fn beside(change: &'static str, marker: &view::Marker, ask: &Callback<Command>) 
     }
     let open = Command::Show(Some(Overlay::Menu(marker.id)));
     html! {
-        <g key="menu" class="marker-menu" role="button" tabindex="0" aria-label={change} aria-haspopup="dialog" transform="translate(-34 0)"
+        <g key="menu" class="marker-menu" role="button" tabindex="0" aria-label={change} aria-haspopup="dialog" transform="translate(-30 0)"
             onclick={sends(ask, open.clone())} onkeydown={sends_on_press(ask, open)}>
             <title>{ change }</title>
             <rect class="marker-target" x="-12" y="-16" width="28" height="32" />
@@ -122,13 +118,12 @@ type HeldPointer = Rc<RefCell<Option<ActiveDrag>>>;
 fn take(
     hold: &HeldPointer,
     marker: &view::Marker,
-    (scale, shapes): (&Scale, &Rc<[LaneShape]>),
-    viewport: &Viewports,
+    pin: Pin,
+    surface: &Surface,
     send: &Callback<Message>,
 ) -> Callback<PointerEvent> {
-    let (hold, viewport, send) = (hold.clone(), viewport.clone(), send.clone());
-    let (scale, shapes) = (scale.clone(), shapes.clone());
-    let (id, position, lane) = (marker.id, marker.position, marker.lane);
+    let (hold, surface, send) = (hold.clone(), surface.clone(), send.clone());
+    let (id, position, lane, has_dots) = (marker.id, marker.position, marker.lane, marker.has_dots);
     Callback::from(move |event: PointerEvent| {
         if event.button() != 0 {
             return;
@@ -136,8 +131,7 @@ fn take(
         browser::capture(&event);
         // Releases a drag whose end was never reported: otherwise it would release this one's viewport.
         drop(hold.borrow_mut().take());
-        viewport.hold();
-        let offset = viewport.place(&event).0 - f64::from(scale.x(position));
+        surface.viewport.hold();
         let followed = browser::track_pointer(
             event.pointer_id(),
             pull(&hold, &send),
@@ -145,12 +139,11 @@ fn take(
             lose(&hold, &send),
         );
         *hold.borrow_mut() = Some(ActiveDrag {
-            scale: scale.clone(),
-            shapes: shapes.clone(),
-            offset,
+            offset: surface.under(&event).map_or((0, 0), |(_, x, y)| (x - pin.x, y - pin.y)),
             sent: (lane, position),
             own: lane,
-            viewport: viewport.clone(),
+            has_dots,
+            surface: surface.clone(),
             _followed: followed,
         });
         send.emit(Message::DragStart(id));
@@ -161,12 +154,15 @@ fn pull(hold: &HeldPointer, send: &Callback<Message>) -> Callback<PointerEvent> 
     let (hold, send) = (hold.clone(), send.clone());
     Callback::from(move |event: PointerEvent| {
         let mut held = hold.borrow_mut();
-        let Some(held) = held.as_mut() else {
+        let Some((held, (sheet, x, y))) = held
+            .as_mut()
+            .and_then(|held| held.surface.under(&event).map(|under| (held, under)))
+        else {
             return;
         };
-        let (x, y) = held.viewport.place(&event);
-        let position = held.scale.position(x - held.offset);
-        let lane = lane_at(&held.shapes, y).unwrap_or(held.own);
+        let (x, y) = (x - held.offset.0, y - held.offset.1);
+        let dot = sheet.dot_at(held.own, x, y).filter(|_| held.has_dots);
+        let (lane, position) = dot.unwrap_or_else(|| (held.own, sheet.position_at(x, y)));
         if (lane, position) != held.sent {
             held.sent = (lane, position);
             send.emit(match lane == held.own {

@@ -1,175 +1,37 @@
-//! Under a lane: a cell for each snap point with the result of a fault there. Arrow keys go from cell to cell, Enter or a click puts
+//! Under a lane: a dot for each snap point with the result of a fault there. Arrow keys go from dot to dot, Enter or a click puts
 //! the marker there.
 
 use crate::app::core::keys::meaning;
 use crate::app::timeline::Message;
-use crate::app::timeline::geometry::{CELL, HANDLE, LaneShape};
 use crate::app::timeline::keys::{self, CellKey};
-use crate::app::timeline::view::{self, FoldedRounds, PreviewCell};
-use crate::columns::Scale;
-use crate::columns::label::shortened;
-use crate::texts;
-use crate::texts::Language;
+use crate::app::timeline::layout::{Dot, Dots};
 use crate::ui::browser;
-use crate::ui::list_item::ListItem;
-use crate::verdict::Verdict;
 use std::rc::Rc;
 use yew::prelude::*;
 
-const BETWEEN: i32 = 2;
-/// A cell that is at least this wide has its word beside the symbol.
-const WORD_MIN: i32 = 70;
-/// Width of a result at most.
-const PILL: i32 = 104;
-/// Room right of the middle of the marker for its result.
-const BESIDE: i32 = 88;
-
 #[derive(PartialEq, Properties)]
-pub struct StripProps {
-    pub language: Language,
-    pub lane: usize,
-    pub name: String,
-    pub strip: view::StripView,
-    pub folds: Rc<[FoldedRounds]>,
-    pub shape: LaneShape,
-    pub scale: Scale,
+pub(super) struct StripProps {
+    pub dots: Rc<Dots>,
     pub send: Callback<Message>,
     pub point: Callback<Option<AttrValue>>,
 }
 
 #[component]
-pub fn Strip(props: &StripProps) -> Html {
-    let StripProps {
-        language,
-        lane,
-        name,
-        strip,
-        folds,
-        shape,
-        scale,
-        send,
-        point,
-    } = props;
-    let seen = seen(strip, folds);
-    let places: Vec<i32> = seen.iter().map(|cell| scale.x(cell.position)).collect();
-    let is_tight = places.windows(2).any(|pair| pair[1] - pair[0] < PILL + HANDLE);
-    let marker = strip
-        .current
-        .and_then(|current| seen.iter().position(|cell| cell.point == strip.cells[current].point));
-    html! {
-        <g class={classes!("strip", strip.marker.map(|_| "strip-own"))} role="group"
-            aria-label={format!("{}: {}. {}", name, texts::results_by_point(*language), strip.summary)}
-            transform={format!("translate(0 {})", shape.strip)}>
-            <path key="rail" class="strip-rail" d={rail(&places)} />
-            { for seen.into_iter().enumerate().map(|(index, cell)| {
-                let is_current = marker == Some(index);
-                // One cell can be reached with the Tab key: the marker's, or the first.
-                let reachable = if strip.current.is_some() { is_current } else { index == 0 };
-                let (left, right) = edges(&places, index);
-                // The result beside the marker reaches into the next cell.
-                let left = match marker.filter(|marker| marker + 1 == index) {
-                    Some(marker) => left.max(places[marker] + beside(&places, marker) + BETWEEN),
-                    None => left,
-                };
-                let (key, covered) = (cell.point, strip.covered.contains(&cell.position));
-                html! {
-                    <StripCell {key} lane={*lane} edges={(left, right)} middle={places[index]} beside={beside(&places, index)} {cell} current={is_current} {covered} {is_tight} {reachable} {send} {point} />
-                }
-            }) }
-        </g>
-    }
-}
-
-/// The cells that are drawn: of those in repeated rounds the first one that breaks something, and the marker's.
-fn seen(strip: &view::StripView, folds: &[FoldedRounds]) -> Vec<ListItem<PreviewCell>> {
-    let mut seen: Vec<(Option<usize>, ListItem<PreviewCell>)> = Vec::new();
-    for (index, cell) in ListItem::all(&strip.cells).enumerate() {
-        let hidden = folds.iter().position(|folded| folded.fold.hides(cell.position));
-        let is_fine = cell.verdict.is_none_or(Verdict::is_healthy);
-        match seen.last_mut().filter(|(fold, _)| hidden.is_some() && *fold == hidden) {
-            _ if strip.current == Some(index) => seen.push((None, cell)),
-            None => seen.push((hidden, cell)),
-            Some((_, last)) if !is_fine && last.verdict.is_none_or(Verdict::is_healthy) => *last = cell,
-            Some(_) => {}
-        }
-    }
-    seen.into_iter().map(|(_, cell)| cell).collect()
-}
-
-/// The track that joins the cells.
-fn rail(places: &[i32]) -> String {
-    match places {
-        [first, .., last] => format!("M{first} {}H{last}", CELL / 2),
-        _ => String::new(),
-    }
-}
-
-/// Left and right edge of a cell: half of the way to its neighbours.
-fn edges(places: &[i32], index: usize) -> (i32, i32) {
-    let at = |index: usize| places.get(index).copied();
-    let Some(here) = at(index) else {
-        return (0, 0);
-    };
-    let reach = |neighbour: Option<i32>| {
-        neighbour
-            .map_or(PILL, |there| (there - here).abs())
-            .clamp(BETWEEN, PILL)
-            / 2
-            - BETWEEN / 2
-    };
-    let left = reach(index.checked_sub(1).and_then(at));
-    let right = reach(at(index + 1));
-    (here - left, here + right)
-}
-
-/// Width right of the middle of a cell up to the sign of the next one.
-fn beside(places: &[i32], index: usize) -> i32 {
-    let next = places.get(index + 1).map(|next| next - places[index] - CELL / 2);
-    next.unwrap_or(BESIDE).clamp(0, BESIDE)
-}
-
-#[derive(PartialEq, Properties)]
-struct CellProps {
-    lane: usize,
-    edges: (i32, i32),
-    middle: i32,
-    beside: i32,
-    cell: ListItem<PreviewCell>,
-    current: bool,
-    /// Another marker stands here.
-    covered: bool,
-    /// Not every cell of the strip has room for a word. Then only broken ones get theirs.
-    is_tight: bool,
-    reachable: bool,
-    send: Callback<Message>,
-    point: Callback<Option<AttrValue>>,
-}
-
-#[component]
-fn StripCell(
-    CellProps {
-        lane,
-        edges: (left, right),
-        middle,
-        beside,
-        cell,
-        current,
-        covered,
-        is_tight,
-        reachable,
-        send,
-        point,
-    }: &CellProps,
-) -> Html {
-    let put = Message::PutMarker {
-        lane: *lane,
-        point: cell.point,
-    };
-    let add = Message::AddMarker {
-        lane: *lane,
-        point: cell.point,
-    };
-    let (press, pressed, added) = (send.clone(), put.clone(), add.clone());
+pub(super) fn Strip(StripProps { dots, send, point }: &StripProps) -> Html {
+    let put = use_callback(
+        (dots.lane, send.clone()),
+        |(event, adds): (Event, bool), (lane, send)| {
+            if let Some(point) = browser::closest_number(&event, "data-stop") {
+                let lane = *lane;
+                send.emit(if adds {
+                    Message::AddMarker { lane, point }
+                } else {
+                    Message::PutMarker { lane, point }
+                });
+            }
+        },
+    );
+    let onclick = put.reform(|event: MouseEvent| (Event::from(event.clone()), event.shift_key()));
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         let Some(key) = meaning(keys::CELL, &browser::key_name(&event)) else {
             return;
@@ -177,42 +39,68 @@ fn StripCell(
         event.prevent_default();
         match key {
             CellKey::Previous | CellKey::Next => browser::focus_sibling(&event, key == CellKey::Next),
-            CellKey::Put => press.emit(pressed.clone()),
-            CellKey::Add => press.emit(added.clone()),
+            CellKey::Put | CellKey::Add => put.emit((event.into(), key == CellKey::Add)),
         }
     });
-    let click = send.clone();
-    let onclick = Callback::from(move |event: MouseEvent| {
-        click.emit(if event.shift_key() { add.clone() } else { put.clone() });
-    });
-    let title = AttrValue::from(cell.title.clone());
-    let middle = *middle;
-    // The marker covers the middle of its cell, so the result stands right of it.
-    let (left, right, center) = match current {
-        true => (middle, middle + beside, middle + (HANDLE / 2 + beside) / 2),
-        false => {
-            // The same room on both sides, and inside the drawing.
-            let half = (middle - left).min(right - middle).min(middle).max(1);
-            (middle - half, middle + half, middle)
-        }
-    };
-    let room = if *current { beside - HANDLE / 2 } else { right - left };
-    let is_quiet = *is_tight && cell.verdict.is_none_or(Verdict::is_healthy);
-    let fits = room >= WORD_MIN && shortened(&cell.word, room - 24) == cell.word;
-    let word = (fits && !covered && !is_quiet).then(|| format!(" {}", cell.word));
-    // Voice control needs the visible word in the name.
-    let name = format!("{title}{}", word.as_deref().unwrap_or_default());
-    let (said, focused) = (Some(title.clone()), Some(title.clone()));
+    let title = |event: &Event| browser::closest_attribute(event, "aria-label").map(AttrValue::from);
+    // One dot can be reached with the Tab key: the marker's, or the first.
+    let reachable = dots.list.iter().position(|dot| dot.is_current).unwrap_or(0);
     html! {
-        <g class={classes!("cell", format!("tone-{}", cell.slug), current.then_some("cell-current"))} role="button"
-            tabindex={if *reachable { "0" } else { "-1" }} aria-label={name} aria-pressed={current.to_string()}
-            data-stop={cell.point.to_string()} {onclick} {onkeydown}
-            onpointerenter={point.reform(move |_: PointerEvent| said.clone())} onpointerleave={point.reform(|_: PointerEvent| None)}
-            onfocus={point.reform(move |_: FocusEvent| focused.clone())} onblur={point.reform(|_: FocusEvent| None)}>
-            <rect x={left.to_string()} y="0" width={(right - left).to_string()} height={CELL.to_string()} rx="14" />
-            <text x={center.to_string()} y={(CELL - 9).to_string()} text-anchor="middle">
-                { cell.symbol }{ word.unwrap_or_default() }
-            </text>
+        <g class="strip" role="group" aria-label={dots.label.clone()} data-index={dots.lane.to_string()}
+            transform={format!("translate(0 {})", dots.middle)} {onclick} {onkeydown}
+            onpointerover={point.reform(move |event: PointerEvent| title(&event))} onpointerout={point.reform(|_: PointerEvent| None)}
+            onfocusin={point.reform(move |event: FocusEvent| title(&event))} onfocusout={point.reform(|_: FocusEvent| None)}>
+            { for dots.list.iter().enumerate().map(|(index, dot)| html! {
+                <Cell key={dot.cell.point} dot={dot.clone()} height={dots.height} is_reachable={index == reachable} />
+            }) }
+        </g>
+    }
+}
+
+#[derive(PartialEq, Properties)]
+struct CellProps {
+    dot: Dot,
+    height: i32,
+    is_reachable: bool,
+}
+
+#[component]
+fn Cell(
+    CellProps {
+        dot,
+        height,
+        is_reachable,
+    }: &CellProps,
+) -> Html {
+    let Dot {
+        cell,
+        x,
+        reach: (left, right),
+        ..
+    } = dot;
+    let breaks = !dot.is_hollow && cell.verdict.is_some_and(|verdict| verdict.kind().is_some());
+    // A diamond breaks, a round dot holds: the colour is not the only sign.
+    let sign = match breaks {
+        true => format!("M{x} -5l5 5-5 5-5-5z"),
+        false => format!("M{x} -3a3 3 0 1 0 .01 0z"),
+    };
+    let class = classes!(
+        "cell",
+        format!("tone-{}", cell.slug),
+        dot.is_hollow.then_some("cell-hollow"),
+        breaks.then_some("cell-breaks")
+    );
+    // Voice control needs the visible word in the name.
+    let name = match dot.word {
+        Some(_) if !cell.title.to_lowercase().contains(&cell.word) => format!("{} ({})", cell.title, cell.word),
+        _ => cell.title.clone(),
+    };
+    html! {
+        <g {class} role="button" tabindex={if *is_reachable { "0" } else { "-1" }} aria-label={name} aria-pressed={dot.is_current.to_string()}
+            data-stop={cell.point.to_string()} data-symbol={cell.symbol.to_string()}>
+            <rect x={left.to_string()} y={(-height / 2).to_string()} width={(right - left).to_string()} height={height.to_string()} rx="5" />
+            <path d={sign} />
+            { for dot.word.map(|x| html! { <text x={x.to_string()} y="4">{ &cell.word }</text> }) }
         </g>
     }
 }

@@ -1,101 +1,243 @@
-//! Blocks: one for each event that has a column, and the arrows between lanes.
+//! Blocks: one for each event that has a column, with its words.
 
-use super::bars::MessageRows;
-use super::{Arrow, ArrowKind, Block, TransactionStep, arrow, transactions};
+use super::{Block, BlockForm, TimelineContext, TransactionStep, transactions};
 use crate::app::core::lanes::LaneOwner;
-use crate::app::run_view::ViewContext;
-use crate::app::run_view::blocks::{BlockClass, StepKind, StepKinds, block_texts};
-use crate::columns::HalfColumns;
+use crate::app::run_view::blocks::{BlockClass, StepKind, block_class, step_name};
+use crate::app::run_view::items::ItemTag;
+use crate::columns::{BREAK_MIN, HalfColumns, TimelineColumns};
 use crate::describe;
 use crate::fact::EventId;
-use crate::program::{Destination, Relation, StepId};
+use crate::journey::{Entry, HopKind};
+use crate::program::{Destination, Request};
 use crate::simulation::trace::{Event, EventKind, StepOutcome};
-use crate::texts;
+use crate::texts::{self, rough_duration};
 
-pub(super) fn blocks(
-    context: &ViewContext<'_>,
-    kinds: &StepKinds,
-    rows: &MessageRows,
-    arrows: &mut Vec<Arrow>,
-) -> Vec<Vec<Block>> {
+/// The blocks of each lane, from left to right.
+pub(super) fn blocks(context: &TimelineContext<'_>) -> Vec<Vec<Block>> {
     let mut lanes: Vec<Vec<Block>> = vec![Vec::new(); context.lanes.len()];
-    for (id, event) in context.drawn().iter().enumerate() {
-        // A trace numbers its events with 32 bits.
-        let id = id as EventId;
-        let Some(lane) = lane(context, event) else { continue };
-        let columns = &context.run.columns;
-        let row = event.kind.message().and_then(|message| rows.get(&message)).copied();
-        if let Some(row) = row {
-            connect(context, kinds, (id, event), (lane, row), arrows);
+    let (events, undisturbed) = (&context.run.trace.events, &context.loaded.undisturbed.events);
+    for (column, index) in context.run.columns.iter().zip(0..) {
+        let (id, event) = match (column.event, column.prevented) {
+            (Some(id), _) => (id, &events[id as usize]),
+            (None, Some(id)) => (id, &undisturbed[id as usize]),
+            (None, None) => continue,
+        };
+        let Some(own) = lane(context, event).map(|lane| &mut lanes[lane]) else {
+            continue;
+        };
+        let mut block = match column.event {
+            Some(_) => happened(context, id, event, index),
+            None => prevented(context, id, event, index),
+        };
+        // A bar would cover the prevented steps that lie between its request and its effect.
+        let mut between = own
+            .iter()
+            .rev()
+            .take_while(|other| 2 * other.column as HalfColumns >= block.from);
+        if block.form == BlockForm::Long
+            && column.event.is_some()
+            && between.any(|other| other.class == BlockClass::Prevented)
+        {
+            block.form = BlockForm::Boxed;
         }
-        let Some(column) = columns.column(id) else { continue };
-        let (label, detail, class) = block_texts(context, kinds, event);
-        let Some(blocks) = lanes.get_mut(lane) else { continue };
-        blocks.push(Block {
-            event: id,
-            column,
-            from: columns.sent(id, event),
-            to: columns.replied(id, event),
-            label,
-            detail,
-            class,
-            title: context.explain(event),
-            at_head: context.is_at_head(id),
-            transaction: transactions::step(kinds, event),
-            is_undone: false,
-            row: row.filter(|_| event.instance.is_none()).unwrap_or(0),
-        });
+        own.push(block);
     }
-    calls(context, arrows);
-    prevented(context, kinds, &mut lanes);
     lanes
 }
 
-/// Steps of the run without faults that did not happen at their place.
-fn prevented(context: &ViewContext<'_>, kinds: &StepKinds, lanes: &mut [Vec<Block>]) {
-    let undisturbed = &context.loaded.undisturbed;
-    for (column, index) in context.run.columns.iter().zip(0..) {
-        let event = column.prevented.and_then(|id| undisturbed.events.get(id as usize));
-        let Some((event, instance)) = event.and_then(|event| Some((event, event.instance?))) else {
-            continue;
-        };
-        let EventKind::Step { step, visit, line, .. } = event.kind else {
-            continue;
-        };
-        let name = context.program.step_name(StepId { instance, step, visit });
-        let (Some(name), Some(lane)) = (name, lane(context, event)) else {
-            continue;
-        };
-        let (label, detail) = name.step.split_once('-').unwrap_or((&name.step, ""));
-        let at = 2 * index as HalfColumns; // bounded by COLUMNS_MAX
-        let blocks = &mut lanes[lane];
-        let place = blocks.partition_point(|block| block.column < index);
-        let block = Block {
-            event: context.run.columns.event_before(at).unwrap_or(0),
-            column: index,
-            from: at,
-            to: at + 2,
-            label: label.to_owned(),
-            detail: detail.to_owned(),
-            class: BlockClass::Prevented,
-            title: texts::prevented(
-                context.language,
-                &describe::step(&name.step, name.visit, context.language),
-            ),
-            at_head: false,
-            transaction: match kinds.on_line(line) {
-                StepKind::Commit | StepKind::Rollback => TransactionStep::Rollback,
-                _ => TransactionStep::Other,
-            },
-            is_undone: false,
-            row: 0,
-        };
-        blocks.insert(place, block);
+/// A block with the name of its event, as it is in any run.
+fn bare(
+    context: &TimelineContext<'_>,
+    columns: &TimelineColumns,
+    (id, event): (EventId, &Event),
+    column: u32,
+) -> Block {
+    let edge = 2 * column as HalfColumns; // bounded by COLUMNS_MAX
+    let is_long = event.at - event.sent_at >= BREAK_MIN;
+    let is_late = event.replied_at.is_some_and(|replied| replied - event.at >= BREAK_MIN);
+    let (label, detail) = words(context, event);
+    let from = if is_long {
+        columns.sent(id, event).min(edge)
+    } else {
+        edge
+    };
+    let form = match event.kind {
+        _ if from < edge => BlockForm::Long,
+        EventKind::Step { line, .. } => match context.steps.on_line(line) {
+            StepKind::Begin | StepKind::Commit | StepKind::Rollback if detail.is_empty() => BlockForm::Plain,
+            _ => BlockForm::Boxed,
+        },
+        EventKind::Start | EventKind::Restart => BlockForm::Minor,
+        _ => BlockForm::Boxed,
+    };
+    Block {
+        event: id,
+        column,
+        from,
+        to: if is_late { columns.replied(id, event) } else { edge + 2 },
+        label,
+        detail,
+        has_outcome: false,
+        class: BlockClass::Prevented,
+        form,
+        title: String::new(),
+        transaction: TransactionStep::Other,
+        is_undone: false,
+        entry: event.kind.message().map(|(_, message)| u64::from(message)),
+        item: ItemTag::default(),
     }
 }
 
+fn words(context: &TimelineContext<'_>, event: &Event) -> (String, String) {
+    let language = context.language;
+    let (label, detail) = match event.kind {
+        EventKind::Step { step, .. } | EventKind::Buffered { step, .. } | EventKind::GaveUp { step, .. } => {
+            let name = step_name(context, event, step);
+            name.split_once('-').unwrap_or((name, ""))
+        }
+        EventKind::Start => (texts::block_starts(language), ""),
+        EventKind::Restart => (texts::block_restarts(language), texts::block_memory_empty(language)),
+        EventKind::Exit { .. } => (texts::block_exits(language), ""),
+        EventKind::PassFailed { .. } => (texts::block_fails(language), ""),
+        EventKind::RequestRefused { .. } => (texts::block_request(language), texts::block_refused(language)),
+        EventKind::Disconnected { .. } => (texts::block_disconnected(language), ""),
+        EventKind::Followed { .. } => (texts::block_reads(language), ""),
+        EventKind::Rebalanced { .. } => (texts::block_rebalance(language), ""),
+        EventKind::Acknowledged { .. } => (texts::message_acknowledged(language), ""),
+        EventKind::Due { .. } => (texts::block_due(language), ""),
+        // The story has the words of the others. These keep the room for them where they did not happen.
+        EventKind::LeaseEnded { .. } => return (texts::refusal_lease_ended(language, &"000 s"), String::new()),
+        EventKind::Returned { .. } => (texts::refusal_returned(language), ""),
+        EventKind::Exhausted { .. } => (texts::refusal_exhausted(language), ""),
+        EventKind::Expired { .. } => (texts::refusal_expired(language), ""),
+        _ => (texts::refusal_dropped(language), ""),
+    };
+    (label.to_owned(), detail.to_owned())
+}
+
+fn happened(context: &TimelineContext<'_>, id: EventId, event: &Event, column: u32) -> Block {
+    let mut block = Block {
+        class: block_class(&context.steps, event),
+        transaction: transactions::step(&context.steps, event),
+        item: ItemTag::of(context.journeys.of_event(id)),
+        ..bare(context, &context.run.columns, (id, event), column)
+    };
+    let is_taken = context
+        .journeys
+        .hops_of(id)
+        .iter()
+        .any(|hop| hop.kind == HopKind::Refused);
+    let name_in_full =
+        |block: &mut Block| block.label = format!("{} {}", block.label, block.detail).trim_end().to_owned();
+    match (context.story().refusal(id), &event.kind) {
+        (Some(words), _) if event.instance.is_none() || !is_step(event) => block.label = words,
+        (Some(words), _) => {
+            if block.form == BlockForm::Long || is_taken && block.class == BlockClass::Error {
+                name_in_full(&mut block);
+            }
+            block.detail = match (is_taken, block.class) {
+                (true, BlockClass::Error) => texts::block_refused(context.language).to_owned(),
+                (true, BlockClass::Ok | BlockClass::Effect) => texts::block_skipped(context.language).to_owned(),
+                _ => words,
+            };
+            block.has_outcome = true;
+            if block.form == BlockForm::Plain {
+                block.form = BlockForm::Boxed;
+            }
+        }
+        (None, _) if block.form == BlockForm::Long => {
+            name_in_full(&mut block);
+            let time = rough_duration(event.at - event.sent_at, context.language);
+            block.detail = match context.run.trace.request(id) {
+                Some(Request::Sql { .. }) => texts::block_waits(context.language, &time),
+                _ => texts::block_takes(context.language, &time),
+            };
+        }
+        (None, EventKind::PassFailed { .. }) => {
+            let cause = event.cause.and_then(|cause| context.story().refusal(cause));
+            block.form = cause.map_or(block.form, |_| BlockForm::Minor);
+        }
+        (None, _) => block.detail = subject(context, id, event).unwrap_or(block.detail),
+    }
+    if !matches!(block.class, BlockClass::Ok | BlockClass::Effect) {
+        block.title = context.story().sentence(id).to_string();
+    }
+    block
+}
+
+fn is_step(event: &Event) -> bool {
+    matches!(event.kind, EventKind::Step { .. } | EventKind::GaveUp { .. })
+}
+
+/// The second line of a step, where its message or row says more than the rest of its name.
+fn subject(context: &TimelineContext<'_>, id: EventId, event: &Event) -> Option<String> {
+    let (journeys, language) = (context.journeys, context.language);
+    let hop = journeys.hops_of(id).first();
+    match &event.kind {
+        EventKind::Followed { .. } => Some(journeys.label(hop?.entry).to_owned()),
+        EventKind::Buffered { .. } => Some(texts::block_buffered(language).to_owned()),
+        EventKind::Step {
+            outcome: StepOutcome::Rows(0),
+            ..
+        } => Some(texts::block_no_row(language).to_owned()),
+        EventKind::Step {
+            line, message, step, ..
+        } => match (context.steps.on_line(*line), message) {
+            (StepKind::Publish, Some((queue, number))) => {
+                Some(journeys.label(Entry::message(*queue, *number)).to_owned())
+            }
+            (StepKind::Other, None) if !step_name(context, event, *step).contains('-') => {
+                let entry = hop.filter(|hop| hop.kind == HopKind::Write)?.entry;
+                let detail = journeys.detail(entry, journeys.row(entry, Some(id))?, language);
+                // A long value would widen the column; its row shows it.
+                (detail.chars().count() <= 10).then_some(detail)
+            }
+            _ => None,
+        },
+        _ => None,
+    }
+}
+
+/// An event of the run without faults that did not happen at its place.
+fn prevented(context: &TimelineContext<'_>, id: EventId, event: &Event, column: u32) -> Block {
+    let mut block = Block {
+        event: context.run.columns.event_before(2 * column as HalfColumns).unwrap_or(0),
+        ..bare(context, &context.loaded.undisturbed.columns, (id, event), column)
+    };
+    let EventKind::Step { step, visit, line, .. } = event.kind else {
+        return Block {
+            form: BlockForm::Absent,
+            ..block
+        };
+    };
+    let is_same = |other: &&Event| {
+        other.instance == event.instance
+            && matches!(other.kind, EventKind::Step { step: own, visit: count, .. } if (own, count) == (step, visit))
+    };
+    let is_struck = |marker| context.loaded.instance_of(marker) == event.instance;
+    let elsewhere = context
+        .drawn()
+        .iter()
+        .find(is_same)
+        .filter(|_| !(0..context.faults.len()).any(is_struck));
+    block.form = match (elsewhere, block.form) {
+        (Some(_), _) => BlockForm::Postponed,
+        (None, BlockForm::Long) => BlockForm::Long,
+        (None, _) => BlockForm::Boxed,
+    };
+    if elsewhere.is_some_and(|other| other.at > event.at) {
+        block.detail = texts::block_later(context.language).to_owned();
+    }
+    let name = describe::step(step_name(context, event, step), visit, context.language);
+    block.title = texts::prevented(context.language, &name);
+    if matches!(context.steps.on_line(line), StepKind::Commit | StepKind::Rollback) {
+        block.transaction = TransactionStep::Rollback;
+    }
+    block
+}
+
 /// The lane an event belongs to: its process's, or its queue's.
-fn lane(context: &ViewContext<'_>, event: &Event) -> Option<usize> {
+pub(super) fn lane(context: &TimelineContext<'_>, event: &Event) -> Option<usize> {
     match event.kind {
         EventKind::LeaseEnded { queue, .. }
         | EventKind::Returned { queue, .. }
@@ -117,69 +259,10 @@ fn lane(context: &ViewContext<'_>, event: &Event) -> Option<usize> {
 const DELAY_MAX: usize = 500;
 
 /// The step with which a receiver begins the work on a delivery.
-fn first_step(context: &ViewContext<'_>, delivery: EventId) -> Option<HalfColumns> {
-    let later = context
-        .drawn()
-        .iter()
-        .zip(0..)
-        .skip(delivery as usize + 1)
-        .take(DELAY_MAX);
-    let (_, step) = later.into_iter().find(|(event, _)| event.cause == Some(delivery))?;
-    context.run.columns.column(step)?;
-    Some(context.run.columns.middle(step))
-}
-
-fn connect(
-    context: &ViewContext<'_>,
-    kinds: &StepKinds,
-    (id, event): (EventId, &Event),
-    (lane, row): (usize, u32),
-    arrows: &mut Vec<Arrow>,
-) {
-    match &event.kind {
-        EventKind::Delivery { queue, .. } => {
-            let queue = context.lane(LaneOwner::Queue(*queue));
-            let first = first_step(context, id);
-            arrows.extend(
-                queue
-                    .zip(first)
-                    .map(|(queue, at)| arrow((queue, lane), at, ArrowKind::Delivery, row)),
-            );
-        }
-        EventKind::Step {
-            line,
-            outcome,
-            message: Some((queue, _)),
-            ..
-        } => {
-            let happened = matches!(
-                outcome,
-                StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::ReplyLost { .. }
-            );
-            // The commit of a transaction on a broker publishes too.
-            if happened && matches!(kinds.on_line(*line), StepKind::Publish | StepKind::Commit) {
-                let queue = context.lane(LaneOwner::Queue(*queue));
-                arrows.extend(
-                    queue.map(|queue| arrow((lane, queue), context.run.columns.middle(id), ArrowKind::Publish, row)),
-                );
-            }
-        }
-        _ => {}
-    }
-}
-
-/// From each call to the outside party where it had an effect.
-fn calls(context: &ViewContext<'_>, arrows: &mut Vec<Arrow>) {
-    for (index, of) in context.lanes.iter().enumerate() {
-        let LaneOwner::Outside(outside) = of else { continue };
-        for fact in context.run.trace.last.facts(Relation::Outside(*outside)).iter() {
-            let id = fact.stamp.event;
-            let columns = &context.run.columns;
-            let event = context.run.trace.events.get(id as usize);
-            let caller = event.filter(|_| columns.column(id).is_some());
-            if let Some(caller) = caller.and_then(|event| lane(context, event)) {
-                arrows.push(arrow((caller, index), columns.middle(id), ArrowKind::Call, 0));
-            }
-        }
-    }
+pub(super) fn first_step(context: &TimelineContext<'_>, delivery: EventId) -> Option<EventId> {
+    let events = context.drawn();
+    let receiver = events.get(delivery as usize)?.instance;
+    let mut later = events.iter().zip(0..).skip(delivery as usize + 1).take(DELAY_MAX);
+    let (_, step) = later.find(|(event, _)| event.cause == Some(delivery) && event.instance == receiver)?;
+    context.run.columns.column(step).map(|_| step)
 }

@@ -2,6 +2,7 @@
 
 use super::{TimelineContext, strip};
 use crate::app::core::lanes::LaneOwner;
+use crate::app::core::session::MarkerId;
 use crate::describe;
 use crate::simulation::FaultFilter;
 use crate::texts;
@@ -9,6 +10,11 @@ use crate::texts;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct FaultFilterView {
     pub choices: Vec<FaultFilterOption>,
+    /// The marker that the dots move.
+    pub marker: Option<MarkerId>,
+    pub has_dots: bool,
+    /// The run breaks without the previewed fault, too.
+    pub breaks_anyway: bool,
     /// "31 of 34 crash points hold, 2 lose something, 1 duplicates something." Empty while a marker is dragged.
     pub count: String,
 }
@@ -36,6 +42,9 @@ pub(super) fn view(context: &TimelineContext<'_>) -> FaultFilterView {
     };
     FaultFilterView {
         choices: all.into_iter().map(choice).collect(),
+        marker: context.state.previews.marker,
+        has_dots: strip::has_dots(context),
+        breaks_anyway: context.state.previews.breaks_anyway,
         count: count(context),
     }
 }
@@ -43,6 +52,9 @@ pub(super) fn view(context: &TimelineContext<'_>) -> FaultFilterView {
 fn count(context: &TimelineContext<'_>) -> String {
     if context.state.drag.as_ref().is_some_and(|drag| drag.at.is_some()) {
         return String::new();
+    }
+    if !strip::has_dots(context) {
+        return texts::breaks_without_fault(context.language).to_owned();
     }
     let instances = context.lanes.iter().filter_map(|lane| match lane {
         LaneOwner::Instance(instance) => Some(*instance),

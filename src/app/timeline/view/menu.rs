@@ -40,14 +40,10 @@ const RESTARTS: [Option<Millis>; 5] = [Some(1_000), Some(5_000), Some(30_000), S
 const DURATIONS: [Millis; 5] = [1_000, 5_000, 30_000, 60_000, 600_000];
 
 pub fn menu(state: &State, view: &ViewContext<'_>) -> Option<MarkerMenu> {
-    let context = &TimelineContext {
-        view,
-        state,
-        before: None,
-    };
-    let Some(Overlay::Menu(marker)) = context.session.overlay else {
+    let Some(Overlay::Menu(marker)) = view.session.overlay else {
         return None;
     };
+    let context = &TimelineContext::new(state, view, None);
     let fault = &context.loaded.faults.get(marker)?.fault;
     let groups = [
         kinds(context, marker, fault),

@@ -1,54 +1,67 @@
-//! Parts of the timeline.
+//! Parts of the timeline, without pixels: positions are half columns.
 
 use super::{FaultFilterView, StripView};
+use crate::app::core::kept::DocumentId;
 use crate::app::core::session::MarkerId;
 use crate::app::run_view::blocks::BlockClass;
-use crate::columns::{ColumnWidth, Fold, HalfColumns};
+use crate::app::run_view::items::ItemTag;
+use crate::columns::{Fold, HalfColumns};
 use crate::fact::EventId;
 use crate::program::FaultKind;
-use std::rc::Rc;
+use crate::texts::Language;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline {
-    /// Number of columns. A drag does not change it, nor their widths.
-    pub columns: u32,
-    pub widths: Rc<[ColumnWidth]>,
-    pub folds: Rc<[FoldedRounds]>,
-    pub ticks: Rc<[Tick]>,
-    pub lanes: Rc<[Lane]>,
-    pub arrows: Rc<[Arrow]>,
+    pub document: DocumentId,
+    pub language: Language,
+    pub columns: Vec<Column>,
+    /// Columns that a drag can add to those of this run.
+    pub reserve: usize,
+    /// Repeated rounds.
+    pub rounds: Vec<Fold>,
+    pub lanes: Vec<Lane>,
+    pub arrows: Vec<Arrow>,
     pub markers: Vec<Marker>,
     /// Markers whose location does not exist in this run.
     pub not_reached: Vec<NotReached>,
-    pub head: HalfColumns,
-    /// The play head is at the end of the run, where it is not drawn.
-    pub at_end: bool,
+    /// Lane and position of each place for the spare crash. Empty if the run has a crash.
+    pub spare: Vec<(usize, HalfColumns)>,
+    pub head: Head,
     /// "Drag the crash" refers to this marker, until the first drag.
     pub hint: Option<MarkerId>,
     pub dragging: bool,
     pub zoom: i32,
+    /// Nothing is folded to fit the window.
+    pub is_unfolded: bool,
     pub fault_filter: FaultFilterView,
-    /// Events beyond the last column that is drawn ("… and 3,200 more events").
+    /// Events beyond the last column that is drawn.
     pub cut: Option<String>,
 }
 
-/// Rounds that are drawn as one column.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct FoldedRounds {
-    pub fold: Fold,
-    /// "249 × the same".
+pub struct Head {
+    pub position: HalfColumns,
+    /// Number of events before it; none at the end of the run.
+    pub happened: Option<u32>,
+    /// "15 s", "end".
     pub label: String,
+    pub playing: bool,
+}
+
+impl Head {
+    pub fn is_before(&self, event: EventId) -> bool {
+        self.happened.is_some_and(|happened| happened <= event)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Tick {
-    pub column: u32,
-    /// "10.003 s", or "⋯ 9.9 s" over a break.
-    pub label: String,
-    /// The column is an idle span, shrunk to one column.
-    pub is_break: bool,
-    /// "3 idle polls"; empty if none.
-    pub title: String,
+pub struct Column {
+    /// "10 s", for the first column and those after a break; else empty.
+    pub time: String,
+    /// An idle span, shrunk to one column: "10 s later". Empty if this run does not get there.
+    pub idle: Option<String>,
+    /// It has the cause, the breach or a fault, so it is never folded.
+    pub is_decisive: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -56,11 +69,9 @@ pub enum LaneKind {
     /// A process: steps, down times, markers, strip.
     Instance,
     Queue,
-    /// An outside party's effects.
     Outside,
     /// Shown only where something happens to it (down, cut).
     Database,
-    /// The content of a table that a promise speaks of.
     Table,
 }
 
@@ -69,44 +80,64 @@ pub struct Lane {
     /// "Shop", "Relay#2", "events".
     pub name: String,
     pub kind: LaneKind,
-    /// For screen readers: "Shop, service", "events, queue of rabbit".
+    /// "Shop, service", "events, queue of rabbit".
     pub title: String,
-    pub blocks: Rc<[Block]>,
-    pub transactions: Rc<[TransactionBand]>,
-    pub spans: Rc<[LaneSpan]>,
-    /// Messages of a queue in rows; the content of a table or an outside party in one row.
-    pub bars: Rc<[Bar]>,
-    /// Rows of bars that are needed; at least 1.
-    pub rows: u32,
-    /// Messages for which there is no row or, below the last one shown, instances without a lane ("… and 40 more"); empty if none.
-    pub more: String,
+    pub blocks: Vec<Block>,
+    pub transactions: Vec<TransactionBand>,
+    pub spans: Vec<LaneSpan>,
+    /// Rows, messages or calls, the most important first.
+    pub tracks: Vec<Track>,
+    pub notes: Vec<Note>,
+    /// Decisive events that have no other shape.
+    pub moments: Vec<Moment>,
+    /// Tracks side by side in the runs that a drag can bring.
+    pub reserve: usize,
+    /// Entries without a track or, below the last one shown, instances without a lane.
+    pub more: usize,
     pub strip: Option<StripView>,
-    /// A process without a fault, while another one has some.
-    pub is_quiet: bool,
 }
 
-/// One step (or one thing that happened to the lane) in one column.
+/// One step, or one event of a queue, in one column.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Block {
+    /// For a prevented step: the last event before its place.
     pub event: EventId,
     pub column: u32,
-    /// Position of its request, `2 * column` at most: further left if it waited or took long.
+    /// Position of its request, `2 * column` at most: further left if it took long.
     pub from: HalfColumns,
-    /// Position of its reply, `2 * column + 2` at least; equal to it if it never was.
+    /// Position of its reply, `2 * column + 2` at least.
     pub to: HalfColumns,
-    /// "commit", "publish", "↻".
+    /// "commit", "publish", "lease ended (30 s)".
     pub label: String,
-    /// Second line: "events", "orders", "evt-1003"; may be empty.
+    /// Second line: "orders", "evt-1003", "too late"; may be empty.
     pub detail: String,
+    /// The second line says how the step ended, and stays when others are dropped.
+    pub has_outcome: bool,
     pub class: BlockClass,
-    /// The event in one sentence: "Shop: commit, first time, at 7 ms: ok".
+    pub form: BlockForm,
+    /// The event in one sentence.
     pub title: String,
-    pub at_head: bool,
     pub transaction: TransactionStep,
     /// Its transaction was rolled back.
     pub is_undone: bool,
-    /// For a queue's event: the row of its message.
-    pub row: u32,
+    /// For a queue's event: the number of its message.
+    pub entry: Option<u64>,
+    pub item: ItemTag,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum BlockForm {
+    Boxed,
+    /// A bar from its request to its effect.
+    Long,
+    /// A word on the band of its transaction.
+    Plain,
+    /// It follows from the event before, and shrinks to a line if room is short.
+    Minor,
+    /// A step of the undisturbed run that has another place in this run.
+    Postponed,
+    /// Another event of the undisturbed run that did not happen. It only keeps its room.
+    Absent,
 }
 
 /// The part that an event has in the transaction of its process.
@@ -129,10 +160,12 @@ pub struct TransactionBand {
     pub is_undone: bool,
 }
 
-/// A stretch of a lane: hatched while the process is down, dotted while it is paused or stopping.
+/// A stretch in which the party of a lane is down, paused, stopping or cut off.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct LaneSpan {
     pub kind: SpanKind,
+    /// The event that begins it; none before the first start.
+    pub event: Option<EventId>,
     pub from: HalfColumns,
     pub to: HalfColumns,
     /// "down for 5 s".
@@ -147,52 +180,87 @@ pub enum SpanKind {
     Cut,
 }
 
-/// A message on its queue's lane, from acceptance to its end; or what a table or an outside party contains for a time.
+/// One row, message or call in the course of the run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Track {
+    /// Its number in the relation; none for a breach that has no row.
+    pub entry: Option<u64>,
+    /// "evt-1003".
+    pub name: String,
+    pub item: ItemTag,
+    /// It has the cause or the breach.
+    pub is_decisive: bool,
+    /// Its states from left to right; at least one.
+    pub bars: Vec<Bar>,
+}
+
+/// One state of a track.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Bar {
-    /// Its row within the lane, from 0.
-    pub row: u32,
-    pub label: String,
-    /// "2nd copy"; may be empty.
-    pub note: String,
-    /// It breaks a promise: one too many, without a cause, or left over.
-    pub is_wrong: bool,
+    pub kind: BarKind,
+    /// "open", "held by Warehouse", "a second time"; may be empty.
+    pub state: String,
+    /// The event that begins it; none for an initial row and for the verdict at the end.
+    pub event: Option<EventId>,
     pub from: HalfColumns,
-    pub to: HalfColumns,
-    /// Stretches in which a receiver holds it.
-    pub held: Vec<(HalfColumns, HalfColumns)>,
-    pub end: BarEnd,
-    /// "evt-1003, accepted at 10.002 s, delivered twice, acknowledged at …".
-    pub title: String,
+    /// None: to the end of the run.
+    pub to: Option<HalfColumns>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum BarEnd {
-    Done,
-    /// Still there at the end of the run.
-    Open,
-    /// Moved to a dead-letter queue, dropped or lost with its broker.
-    Dead,
-    /// Promised effects that never came.
+pub enum BarKind {
+    Uncommitted,
+    Present,
+    /// A consumer holds the message, or the row waits for a later change.
+    Held,
+    /// It breaks a promise: one too many, without a cause, out of order, or left over.
+    Wrong,
+    /// A promised effect that never came.
     Missing,
 }
 
-/// From a publish to the queue, from the queue to its receiver, from a call to the one called.
+impl BarKind {
+    pub fn is_breach(self) -> bool {
+        matches!(self, BarKind::Wrong | BarKind::Missing)
+    }
+}
+
+/// A refusal, at the row that refuses: "already there".
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Note {
+    pub event: EventId,
+    pub column: u32,
+    pub entry: u64,
+    pub text: String,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Moment {
+    pub event: EventId,
+    pub position: HalfColumns,
+    pub title: String,
+}
+
+/// Between a step and a row, message or call.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Arrow {
-    pub from_lane: usize,
-    pub to_lane: usize,
-    pub at: HalfColumns,
     pub kind: ArrowKind,
-    /// The message's row on its queue's lane.
-    pub row: u32,
+    pub event: EventId,
+    /// Column and lane of the step.
+    pub column: u32,
+    pub process: usize,
+    /// Lane of the table, queue or outside party.
+    pub store: usize,
+    pub entry: u64,
+    pub item: ItemTag,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum ArrowKind {
-    Publish,
-    Delivery,
-    Call,
+    /// To the step: a row that it found, or a delivery.
+    Read,
+    Write,
+    Refused,
 }
 
 /// A fault on the timeline: a slider (`role="slider"`) over its snap points.
@@ -214,6 +282,8 @@ pub struct Marker {
     pub now: usize,
     pub selected: bool,
     pub dragging: bool,
+    /// It is named after a step, so its snap points are dots.
+    pub has_dots: bool,
     /// "before publish": what the phone's control says between its two buttons.
     pub short: String,
     /// Labels of the snap point to the left and to the right; none at the ends.

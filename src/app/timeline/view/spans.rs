@@ -25,6 +25,7 @@ pub(super) fn spans(context: &ViewContext<'_>) -> Vec<Vec<LaneSpan>> {
             if let Some(spans) = lanes.get_mut(lane) {
                 spans.push(LaneSpan {
                     kind,
+                    event: Some(id),
                     from,
                     to,
                     title: title.clone(),
@@ -46,6 +47,7 @@ fn before_start(context: &ViewContext<'_>, lane: LaneOwner) -> Vec<LaneSpan> {
     let start = context.drawn().iter().position(start).map(|id| id as EventId);
     let span = LaneSpan {
         kind: SpanKind::Down,
+        event: None,
         from: 0,
         to: start.map_or(context.run.columns.end() + 2, |start| context.run.columns.before(start)),
         title: texts::starts_at(context.language, &instant(from, context.language)),
@@ -121,9 +123,11 @@ fn begins(context: &ViewContext<'_>, event: &Event) -> Option<(SpanKind, SpanEnd
 }
 
 /// The lanes an event concerns.
-fn touched(context: &ViewContext<'_>, event: &Event) -> Vec<usize> {
+pub(super) fn touched(context: &ViewContext<'_>, event: &Event) -> Vec<usize> {
     match &event.kind {
-        EventKind::Down { party, .. } => lanes::of_party(context.program, &context.lanes, *party),
+        EventKind::Down { party, .. } | EventKind::Up { party } => {
+            lanes::of_party(context.program, &context.lanes, *party)
+        }
         EventKind::Cut { fault, .. } => match context.faults.get(usize::from(*fault)) {
             Some(Fault::Cut(one, other, ..)) => {
                 let parties = [one, other].into_iter().filter_map(|name| context.program.party(name));

@@ -5,8 +5,8 @@ use crate::app::core::session::MarkerId;
 use crate::app::timeline::previews::{Preview, PreviewStrip};
 use crate::app::timeline::snap_points::SnapPoint;
 use crate::columns::{COLUMNS_MAX, HalfColumns};
-use crate::program::{Fault, FaultKind, FaultLocation};
-use crate::simulation::trace::InstanceId;
+use crate::program::{Fault, FaultKind, FaultLocation, Side};
+use crate::simulation::trace::{Event, EventKind, InstanceId};
 use crate::texts;
 use crate::verdict::{self, Finding, Verdict};
 use std::rc::Rc;
@@ -18,8 +18,15 @@ pub struct StripView {
     pub cells: Rc<[PreviewCell]>,
     /// The cell that the marker is on: index into `cells`.
     pub current: Option<usize>,
-    /// Places of other markers on this lane: they cover their cells.
-    pub covered: Vec<HalfColumns>,
+    /// False in a run that breaks without a fault: it shows its cause, not a row of red marks.
+    pub is_shown: bool,
+    /// The run breaks without the previewed fault, too.
+    pub breaks_anyway: bool,
+    /// "if it crashed here", and the same for a phone.
+    pub label: &'static str,
+    pub short_label: &'static str,
+    /// Its name for screen readers, with the summary.
+    pub description: String,
     /// Another marker has left its place, so these previews are no longer valid.
     pub stale: bool,
     /// "Shop: 4 of 5 crash points hold, 1 loses order 1001."
@@ -31,6 +38,10 @@ pub struct PreviewCell {
     /// Index of the snap point, for [`Message::PutMarker`](crate::app::timeline::Message::PutMarker).
     pub point: usize,
     pub position: HalfColumns,
+    /// Where it is drawn: at its step, which has another column in the shown run if an earlier fault changes its way.
+    pub place: HalfColumns,
+    /// It lies between two steps, not within one.
+    pub is_between: bool,
     /// None: not computed, or another fault strikes first.
     pub verdict: Option<Verdict>,
     /// For class names and tests: the verdict's, "pending" or "unreached".
@@ -78,24 +89,32 @@ pub(super) fn view(context: &TimelineContext<'_>, instance: InstanceId, who: &st
             cell(context, fault, (index, point), preview)
         })
         .collect();
-    let others = (0..context.loaded.faults.len()).filter(|other| previews.marker != Some(*other));
-    let others = others.filter(|other| context.loaded.instance_of(*other) == Some(instance));
-    let covered = others.filter_map(|other| {
-        let (points, now) = context.state.snap_points(other)?;
-        Some(points.get(now?)?.position)
-    });
+    let language = context.language;
+    let summary = if is_stale {
+        String::new()
+    } else {
+        count(context, &[strip], Some(who))
+    };
+    let (label, short_label) = match context.state.fault_filter.kind {
+        FaultKind::Crash => (texts::if_crashed_here(language), texts::if_crashed(language)),
+        _ => (texts::if_struck_here(language), texts::if_struck(language)),
+    };
     Some(StripView {
         marker,
-        covered: covered.collect(),
         current: cells.iter().position(|cell| now == Some(cell.point)),
+        is_shown: has_dots(context),
+        breaks_anyway: previews.breaks_anyway,
+        label,
+        short_label,
+        description: format!("{who}: {}. {summary}", texts::results_by_point(language)),
         stale: is_stale,
         cells,
-        summary: if is_stale {
-            String::new()
-        } else {
-            count(context, &[strip], Some(who))
-        },
+        summary,
     })
+}
+
+pub(super) fn has_dots(context: &TimelineContext<'_>) -> bool {
+    !context.faults.is_empty() || !context.state.previews.breaks_anyway
 }
 
 /// The strip one step of a drag before: the previews are frozen in between, so its cells are the same.
@@ -125,6 +144,8 @@ fn cell(
     PreviewCell {
         point: index,
         position: point.position,
+        place: place(context, point).unwrap_or(point.position),
+        is_between: point.location.point().is_some_and(|point| point.side != Side::During),
         verdict,
         slug,
         symbol,
@@ -137,6 +158,40 @@ fn cell(
             _ => word.to_lowercase(),
         },
     }
+}
+
+/// The position of a snap point in the run before any drag; none if it is on the columns that all runs share, or if its step does not
+/// happen.
+fn place(context: &TimelineContext<'_>, point: &SnapPoint) -> Option<HalfColumns> {
+    let shared = context.loaded.undisturbed.columns.end();
+    let named = point
+        .location
+        .step()
+        .filter(|_| (shared + 1..=LAST).contains(&point.position))?;
+    let run = context.state.drag.as_ref().map_or(context.run, |drag| &drag.before.run);
+    let instance = context.program.instance(&named.service, named.instance)?;
+    let step = context
+        .program
+        .service_of(instance)?
+        .steps
+        .iter()
+        .position(|name| *name == named.step)?;
+    let is_named = |event: &Event| {
+        let is_step = matches!(event.kind, EventKind::Step { step: own, visit, .. } if (usize::from(own), visit) == (step, named.visit));
+        is_step && event.instance == Some(instance)
+    };
+    let (event, id) = run
+        .trace
+        .events
+        .iter()
+        .zip(0..)
+        .take(run.columns.drawn())
+        .find(|(event, _)| is_named(event))?;
+    Some(match point.location.point().map(|point| point.side) {
+        Some(Side::Before) => run.columns.sent(id, event),
+        Some(Side::After) => run.columns.after(Some(id)),
+        Some(Side::During) | None => run.columns.on_its_way(id, event),
+    })
 }
 
 fn not_computed(context: &TimelineContext<'_>) -> &'static str {
@@ -205,9 +260,10 @@ pub(super) fn count(context: &TimelineContext<'_>, strips: &[&PreviewStrip], who
 /// Names the conditions under which the count differs from the number of the design: other crashes and pauses, or another duration.
 fn condition(context: &TimelineContext<'_>) -> Option<String> {
     let (language, moved) = (context.language, context.state.previews.marker);
+    let left_out = context.state.previews.left_out();
     let faults = || context.faults.iter().enumerate();
     let is_other =
-        |(marker, fault): &(MarkerId, &Fault)| Some(*marker) != moved && fault.kind().is_replaced_in_sweeps();
+        |(marker, fault): &(MarkerId, &Fault)| Some(*marker) != left_out && fault.kind().is_replaced_in_sweeps();
     let others: Vec<String> = faults()
         .filter(is_other)
         .map(|(_, fault)| context.describe_fault(fault))

@@ -1,0 +1,65 @@
+//! The player: buttons that move the play head, the sentence of its step, the speed, and a range to scrub.
+
+use super::{buttons, caption};
+use crate::app::core::command::Command;
+use crate::app::core::play_head::Speed;
+use crate::app::run_view::Button;
+use crate::app::run_view::controls::Controls;
+use crate::texts::{self, Language};
+use crate::ui::browser;
+use crate::ui::icon::{Drawing, Icon};
+use crate::ui::send::sends;
+use std::rc::Rc;
+use yew::prelude::*;
+
+#[derive(PartialEq, Properties)]
+pub struct PlayerProps {
+    pub language: Language,
+    pub controls: Rc<Controls>,
+    pub ask: Callback<Command>,
+}
+
+#[component]
+pub fn Player(
+    PlayerProps {
+        language,
+        controls,
+        ask,
+    }: &PlayerProps,
+) -> Html {
+    let scrub = ask.reform(|event: InputEvent| Command::Scrub(browser::chosen_number(&event)));
+    let button = |button: &Button| match button.id {
+        "play" => html! {
+            <button type="button" class="player-play" title={button.tooltip.clone()} aria-label={button.label}
+                onclick={sends(ask, Command::Act(button.id))}>
+                <Icon drawing={Drawing(button.icon)} />
+                <span>{ button.label }</span>
+            </button>
+        },
+        _ => buttons([button], ask),
+    };
+    let speed = |speed: Speed| {
+        html! {
+            <button type="button" aria-pressed={(speed == controls.speed).to_string()} onclick={sends(ask, Command::SetSpeed(speed))}>
+                { speed.label() }
+            </button>
+        }
+    };
+    html! {
+        <div class="player" id={browser::PLAYER} role="group" aria-label={texts::player(*language)}>
+            <div class="player-row">
+                <div class="controls-buttons">{ for controls.buttons.iter().map(button) }</div>
+                // A drag announces its result, not each sentence on the way.
+                <p class="caption" aria-live={if controls.is_dragging { "off" } else { "polite" }} aria-atomic="true">
+                    { caption(&controls.caption) }
+                </p>
+                <span class="player-step">{ &controls.step }</span>
+                <div class="player-speed" role="group" aria-label={texts::speed(*language)} title={texts::speed(*language)}>
+                    { for Speed::ALL.map(speed) }
+                </div>
+            </div>
+            <input class="controls-range" type="range" min="0" max={controls.max.to_string()} value={controls.value.to_string()}
+                aria-label={texts::play_head(*language)} aria-valuetext={controls.step.clone()} oninput={scrub} />
+        </div>
+    }
+}

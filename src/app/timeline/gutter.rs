@@ -1,0 +1,69 @@
+//! A click on the gutter of the program puts a crash after that line.
+
+use super::previews::SnapPoints;
+use super::snap_points::SnapPoint;
+use super::state::State;
+use super::update::{add, move_to, remove};
+use crate::app::core::command::Command;
+use crate::app::core::session::{MarkerId, Session};
+use crate::program::{Fault, FaultKind, FaultLocation, Instruction, Point, RESTART_DEFAULT, Side, StepName};
+
+/// A crash after the first visit that happened on a line; then after the next; after the last none.
+pub fn click_gutter(state: &State, session: &Session, line: u32) -> Vec<Command> {
+    if let Some((marker, own)) = crash_on_line(state, session, line) {
+        let later = own.now.map_or(0, |now| now + 1);
+        let mut points = own.points.iter().enumerate().skip(later);
+        let next = points.find(|(_, point)| is_after_line(point, line));
+        return match next.map(|(index, _)| index) {
+            Some(point) => move_to(state, session, marker, point),
+            None => remove(state, session, marker),
+        };
+    }
+    let mut crash_points = session.loaded.run.trace.crash_points.iter();
+    let happened = crash_points
+        .find(|crash_point| crash_point.line == line && crash_point.point.side == Side::After)
+        .map(|crash_point| crash_point.point.clone());
+    let point = happened.or_else(|| first_visit(session, line));
+    point.map_or_else(Vec::new, |point| {
+        add(session, Fault::Crash(point, Some(RESTART_DEFAULT)))
+    })
+}
+
+fn is_after_line(point: &SnapPoint, line: u32) -> bool {
+    point.line == line && matches!(&point.location, FaultLocation::Point(point) if point.side == Side::After)
+}
+
+/// The crash after a line's step: the selected one first.
+fn crash_on_line<'a>(state: &'a State, session: &Session, line: u32) -> Option<(MarkerId, &'a SnapPoints)> {
+    let crash = |marker: MarkerId| {
+        let fault = &session.loaded.faults.get(marker)?.fault;
+        let own = state.previews.snap_points.get(marker)?;
+        let is_there = match own.now.and_then(|now| own.points.get(now)) {
+            Some(point) => is_after_line(point, line),
+            None => first_visit(session, line).is_some_and(|point| fault.location() == FaultLocation::Point(point)),
+        };
+        (is_there && fault.kind() == FaultKind::Crash).then_some((marker, own))
+    };
+    let selected = session.selected.and_then(crash);
+    selected.or_else(|| (0..session.loaded.faults.len()).find_map(crash))
+}
+
+/// After the first visit of the step on a line, whether it happens or not.
+fn first_visit(session: &Session, line: u32) -> Option<Point> {
+    session.loaded.program().services.iter().find_map(|service| {
+        let step = service.code.iter().find_map(|instruction| match instruction {
+            Instruction::Step { step, line: own, .. } if *own == line => service.steps.get(usize::from(*step)),
+            _ => None,
+        })?;
+        let step = StepName {
+            service: service.name.clone(),
+            instance: 1,
+            step: step.clone(),
+            visit: 1,
+        };
+        Some(Point {
+            side: Side::After,
+            step,
+        })
+    })
+}

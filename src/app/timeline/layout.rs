@@ -1,0 +1,185 @@
+//! The timeline in pixels: a function of its view and of the room for it.
+//!
+//! No text is cut: a shape is as wide as its text, or has a shorter text. During a drag the columns that the runs have in common, the
+//! lanes and the dots keep the places that they had before it.
+
+use super::view::Timeline;
+use crate::columns::HalfColumns;
+use crate::sorting::Sorting;
+use std::rc::Rc;
+
+mod axis;
+mod dots;
+mod fit;
+mod grid;
+mod rows;
+mod shape;
+mod slots;
+mod steps;
+mod tracks;
+
+pub use dots::{Dot, Dots};
+pub use rows::{ICON, RowPlace};
+pub use shape::{AFTER_NAME, Figure, Shape, Text, Wire};
+
+use grid::Grid;
+
+/// Radius of a marker's handle.
+pub const HANDLE: i32 = 12;
+
+/// Room for the lanes with their names and the axis.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Room {
+    pub width: i32,
+    pub height: i32,
+    /// A phone: the timeline breaks into lines.
+    pub is_narrow: bool,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Sheet {
+    pub width: i32,
+    pub height: i32,
+    /// Width of the names, left of the drawing.
+    pub names: i32,
+    /// From top to bottom, without gaps.
+    pub rows: Vec<Rc<Row>>,
+    /// Idle spans and folds, under the lanes.
+    pub breaks: Rc<[Shape]>,
+    pub wires: Rc<[Wire]>,
+    /// The labels of folds and play head, and the hint.
+    pub cover: Rc<[Shape]>,
+    /// One for each marker; none if its lane is not drawn.
+    pub markers: Vec<Option<Pin>>,
+    /// One for each place of the spare crash.
+    pub spare: Vec<Option<Pin>>,
+    /// Distance of the play head from the left end.
+    pub head: i32,
+    /// The step before the play head is folded away to fit the window.
+    pub hides_head: bool,
+    grid: Rc<Grid>,
+}
+
+/// The axis, a lane or, on a phone, the divider between two lines.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Row {
+    pub place: RowPlace,
+    /// Left of the drawing.
+    pub names: Vec<Text>,
+    /// Measured from the top of the row.
+    pub shapes: Vec<Shape>,
+    pub dots: Option<Rc<Dots>>,
+}
+
+/// A marker's handle, and the upper end of its stem.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Pin {
+    pub x: i32,
+    pub y: i32,
+    pub top: i32,
+}
+
+impl Sheet {
+    /// `resting` is the sheet as it was before a drag.
+    pub fn of(timeline: &Timeline, room: Room, resting: Option<&Sheet>) -> Sheet {
+        let resting = resting.filter(|_| timeline.dragging).map(|sheet| &*sheet.grid);
+        let grid = Grid::of(timeline, room, resting);
+        let still = resting.unwrap_or(&grid);
+        let packed = tracks::packed(timeline, &grid);
+        let row = |place: &RowPlace| {
+            let lane = place.lane.and_then(|lane| timeline.lanes.get(lane));
+            let shapes = match lane {
+                Some(lane) if place.tracks == 0 => steps::shapes(timeline, &grid, place, lane),
+                Some(lane) => tracks::shapes(timeline, &grid, place, lane, &packed),
+                None => axis::shapes(timeline, &grid, place),
+            };
+            Rc::new(Row {
+                place: *place,
+                names: lane.map_or_else(Vec::new, |lane| rows::names(&grid, place, lane)),
+                shapes,
+                dots: dots::of(timeline, still, place).map(Rc::new),
+            })
+        };
+        let rows: Vec<Rc<Row>> = grid.rows.iter().map(row).collect();
+        let pin = |marker| dots::marker(timeline, still, &rows, marker);
+        let markers: Vec<Option<Pin>> = timeline.markers.iter().map(pin).collect();
+        let spare = timeline
+            .spare
+            .iter()
+            .map(|(lane, position)| still.pin(*lane, *position));
+        let wires = tracks::wires(timeline, &grid, &packed)
+            .into_iter()
+            .chain(axis::head_line(timeline, &grid));
+        Sheet {
+            width: grid.width,
+            height: grid.height(),
+            names: grid.names,
+            breaks: axis::breaks(timeline, &grid).into(),
+            wires: wires.map(|wire| behind_texts(wire, &rows)).collect(),
+            cover: axis::cover(timeline, &grid, &markers).into(),
+            spare: spare.collect(),
+            head: axis::head(timeline, &grid).x,
+            hides_head: grid.hides(timeline.head.position),
+            markers,
+            rows,
+            grid: Rc::new(grid),
+        }
+    }
+
+    /// The edge between two columns that is nearest to a point.
+    pub fn position_at(&self, x: i32, y: i32) -> HalfColumns {
+        self.grid.position_at(self.row_at(y).map_or(0, |row| row.place.line), x)
+    }
+
+    /// Lane and position of the dot nearest to a point: on the lane under it, else on the lane `own`.
+    pub fn dot_at(&self, own: usize, x: i32, y: i32) -> Option<(usize, HalfColumns)> {
+        let under = self.row_at(y).filter(|row| row.dots.is_some());
+        let own_rows = self.rows.iter().filter(|row| row.place.lane == Some(own));
+        let nearest = || {
+            own_rows
+                .filter(|row| row.dots.is_some())
+                .min_by_key(|row| (row.place.strip_y() - y).abs())
+        };
+        let row = under.or_else(nearest)?;
+        let dot = row.dots.as_ref()?.list.iter().min_by_key(|dot| (dot.x - x).abs())?;
+        Some((row.place.lane?, dot.cell.position))
+    }
+
+    /// Index of the place of the spare crash that is nearest to a point on the lanes.
+    pub fn spare_at(&self, x: i32, y: i32) -> Option<usize> {
+        let is_on_lanes = x >= self.names - HANDLE
+            && self
+                .row_at(y)
+                .is_some_and(|row| row.place.top > 0 || row.place.lane.is_some());
+        let pins = self.spare.iter().enumerate().filter(|_| is_on_lanes);
+        let pins = pins.filter_map(|(index, pin)| Some((index, (*pin)?)));
+        let nearest = pins.min_by_key(|(_, pin)| ((pin.top.midpoint(pin.y) - y).abs(), (pin.x - x).abs()));
+        nearest.map(|(index, _)| index)
+    }
+
+    fn row_at(&self, y: i32) -> Option<&Rc<Row>> {
+        let is_under = |row: &&Rc<Row>| (row.place.top..row.place.top + row.place.height).contains(&y);
+        self.rows.iter().find(is_under)
+    }
+}
+
+/// Leaves a gap in a line where it crosses a text.
+fn behind_texts(mut wire: Wire, rows: &[Rc<Row>]) -> Wire {
+    let (top, bottom) = (wire.from.min(wire.to), wire.from.max(wire.to));
+    for row in rows
+        .iter()
+        .filter(|row| row.place.top < bottom && top < row.place.top + row.place.height)
+    {
+        let near = row
+            .shapes
+            .iter()
+            .filter(|shape| (shape.x..=shape.right()).contains(&wire.x));
+        let crossed = near
+            .flat_map(|shape| &shape.texts)
+            .filter(|text| text.is_crossed_at(wire.x));
+        let gaps = crossed.map(|text| (row.place.top + text.y - 10, row.place.top + text.y + 3));
+        wire.gaps.extend(gaps.filter(|gap| top < gap.0 && gap.1 < bottom));
+    }
+    wire.gaps.arrange();
+    wire
+}

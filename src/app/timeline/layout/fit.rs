@@ -1,0 +1,232 @@
+//! Makes a run fit its room: services share columns, second lines go, and at last the stretches between the decisive events fold.
+
+use super::Room;
+use super::slots::{Cell, Placer, Slot, Spacing, cells};
+use crate::app::timeline::view::{BlockForm, Timeline};
+use crate::columns::Fold;
+use crate::sorting::Sorting;
+
+/// Room right of the last column.
+pub const MARGIN: i32 = 16;
+const TAIL: i32 = 12;
+/// Spare room goes first to the labels of bars that begin at the last step.
+const TAIL_WANTED: i32 = 110;
+/// Usual width of a column that a drag adds.
+const RESERVED: i32 = 70;
+const GROWTH_MAX: i32 = 110;
+/// Growth for each step of the zoom.
+const ZOOM: i32 = 20;
+/// Lines on a phone, beyond which stretches fold.
+const LINES_MAX: usize = 9;
+
+/// More columns than these fit no window.
+const WHOLE_MAX: usize = 100;
+
+const ROOMY: Spacing = Spacing {
+    padding: 8,
+    gap: 4,
+    shares_columns: false,
+    has_minor_blocks: true,
+    has_details: true,
+    is_low: false,
+    growth: 0,
+};
+const SHARED: Spacing = Spacing {
+    padding: 6,
+    shares_columns: true,
+    ..ROOMY
+};
+const TIGHT: Spacing = Spacing {
+    padding: 4,
+    gap: 3,
+    has_minor_blocks: false,
+    ..SHARED
+};
+const BARE: Spacing = Spacing {
+    has_details: false,
+    ..TIGHT
+};
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Plan {
+    pub spacing: Spacing,
+    pub slots: Vec<Slot>,
+    /// A fold with 0 rounds is there to fit the window.
+    pub folds: Vec<Fold>,
+    /// Number of columns that keep their slots during a drag.
+    pub frozen: usize,
+}
+
+impl Plan {
+    /// Width of the sheet that has all columns.
+    pub fn width(&self) -> i32 {
+        let rights = self
+            .slots
+            .iter()
+            .map(|slot| slot.start.map_or(0, |(_, start)| start.right).max(slot.own.right));
+        rights.max().unwrap_or(0) + TAIL + MARGIN
+    }
+}
+
+struct Fitter<'a> {
+    timeline: &'a Timeline,
+    cells: Vec<Cell<'a>>,
+    room: Room,
+    origin: i32,
+    is_low: bool,
+    frozen: &'a [Slot],
+    frozen_folds: Vec<Fold>,
+}
+
+/// `origin` is the left edge of the first column; `resting` the plan before a drag.
+pub fn plan(timeline: &Timeline, room: Room, origin: i32, is_low: bool, resting: Option<&Plan>) -> Plan {
+    let cells = cells(timeline);
+    let before = resting.map_or(&[][..], |plan| &plan.slots);
+    let is_same = |(cell, slot): &(&Cell<'_>, &Slot)| {
+        (cell.is_break, cell.block.map(|(lane, _)| lane)) == (slot.is_break, slot.lane)
+    };
+    let same = cells.iter().zip(before).take_while(is_same).count();
+    let folds = resting
+        .iter()
+        .flat_map(|plan| &plan.folds)
+        .filter(|fold| fold.from < same);
+    let fitter = Fitter {
+        timeline,
+        cells,
+        room,
+        origin,
+        is_low,
+        frozen: &before[..same],
+        frozen_folds: folds
+            .map(|fold| Fold {
+                to: fold.to.min(same),
+                ..*fold
+            })
+            .collect(),
+    };
+    fitter.plan(resting.map(|plan| plan.spacing))
+}
+
+impl Fitter<'_> {
+    fn plan(&self, resting: Option<Spacing>) -> Plan {
+        let zoom = self.timeline.zoom;
+        let usual: &[Spacing] = match zoom {
+            _ if self.room.is_narrow => &[TIGHT],
+            ..=-2 => &[BARE],
+            -1 => &[TIGHT, BARE],
+            0 => &[ROOMY, SHARED, TIGHT, BARE],
+            1.. => &[ROOMY],
+        };
+        let spacings = || resting.iter().chain(usual);
+        // Repeated rounds fold before second lines go.
+        let may_be_whole = !self.room.is_narrow && self.cells.len() <= WHOLE_MAX;
+        let unfolded = spacings()
+            .filter(|spacing| spacing.has_details && may_be_whole)
+            .map(|spacing| (spacing, &[][..]));
+        let tried = unfolded.chain(spacings().map(|spacing| (spacing, &self.timeline.rounds[..])));
+        let whole = tried
+            .map(|(spacing, rounds)| self.placed(*spacing, self.folds(rounds, &|_| false)))
+            .find(|plan| self.fits(plan));
+        let widest = usual[0];
+        match whole {
+            Some(plan) if resting.is_some() || zoom < 0 || self.room.is_narrow => plan,
+            Some(plan) => self.grown(&plan),
+            None if zoom > 0 || self.timeline.is_unfolded => {
+                self.grown(&self.placed(widest, self.folds(&self.timeline.rounds, &|_| false)))
+            }
+            None => self.folded(usual[usual.len() - 1]),
+        }
+    }
+
+    fn fits(&self, plan: &Plan) -> bool {
+        match self.room.is_narrow {
+            true => plan.slots.last().is_none_or(|slot| slot.own.line < LINES_MAX),
+            false => plan.width() <= self.room.width,
+        }
+    }
+
+    fn placed(&self, spacing: Spacing, folds: Vec<Fold>) -> Plan {
+        let spacing = Spacing {
+            is_low: self.is_low,
+            ..spacing
+        };
+        let wrap = self.room.is_narrow.then_some(self.room.width - TAIL);
+        let placer = Placer::new(spacing, self.origin, wrap, self.timeline.lanes.len());
+        Plan {
+            spacing,
+            slots: placer.place(&self.cells, &folds, self.frozen),
+            folds,
+            frozen: self.frozen.len(),
+        }
+    }
+
+    /// `hidden` tells the columns that fold beside the repeated rounds.
+    fn folds(&self, rounds: &[Fold], hidden: &dyn Fn(usize) -> bool) -> Vec<Fold> {
+        let is_hidden =
+            |column: usize| hidden(column) || rounds.iter().any(|fold| (fold.from..fold.to).contains(&column));
+        let mut folds = self.frozen_folds.clone();
+        let mut from = self.frozen.len();
+        while from < self.cells.len() {
+            let to = (from..self.cells.len())
+                .find(|column| !is_hidden(*column))
+                .unwrap_or(self.cells.len());
+            // A fold of idle spans alone would save nothing.
+            if self.cells[from..to].iter().any(|cell| cell.block.is_some()) {
+                let repeated = rounds.iter().find(|fold| (fold.from, fold.to) == (from, to));
+                folds.push(repeated.copied().unwrap_or(Fold { from, to, rounds: 0 }));
+            }
+            from = to + 1;
+        }
+        folds
+    }
+
+    /// Gives the spare room to the steps, except for the room that a drag may need.
+    fn grown(&self, plan: &Plan) -> Plan {
+        let count = |number: usize| i32::try_from(number).unwrap_or(i32::MAX);
+        let steps = plan
+            .slots
+            .iter()
+            .filter(|slot| slot.lane.is_some() && !slot.is_folded)
+            .count();
+        let reserved = count(self.timeline.reserve.min(steps)) * RESERVED;
+        let spare = (self.room.width - plan.width() - TAIL_WANTED.max(reserved)).max(0);
+        let growth = (spare / count(steps).max(1)).min(GROWTH_MAX) + ZOOM * self.timeline.zoom.max(0);
+        self.placed(Spacing { growth, ..plan.spacing }, plan.folds.clone())
+    }
+
+    /// Keeps as many columns around the decisive ones as fit.
+    fn folded(&self, spacing: Spacing) -> Plan {
+        let distances = self.distances();
+        let within = |radius: usize| {
+            self.placed(
+                spacing,
+                self.folds(&self.timeline.rounds, &|column| distances[column] > radius),
+            )
+        };
+        let mut radii = distances.clone();
+        radii.arrange();
+        radii.dedup();
+        let fitting = radii.partition_point(|radius| self.fits(&within(*radius)));
+        within(radii.get(fitting.saturating_sub(1)).copied().unwrap_or(0))
+    }
+
+    /// For each column the distance to the next decisive one, or to the first column. Postponed steps are the farthest.
+    fn distances(&self) -> Vec<usize> {
+        let columns = &self.timeline.columns;
+        let decisive: Vec<usize> = (0..columns.len())
+            .filter(|column| columns[*column].is_decisive)
+            .collect();
+        let distance = |(column, cell): (usize, &Cell<'_>)| {
+            let nearest = decisive
+                .iter()
+                .map(|other| other.abs_diff(column))
+                .min()
+                .unwrap_or(column);
+            match cell.block.map(|(_, block)| block.form) {
+                Some(BlockForm::Postponed | BlockForm::Absent) if nearest > 0 => nearest + columns.len(),
+                _ => nearest,
+            }
+        };
+        self.cells.iter().enumerate().map(distance).collect()
+    }
+}

@@ -1,0 +1,155 @@
+//! Places of all columns and rows, and of the positions between them.
+
+use super::fit::{self, MARGIN, Plan};
+use super::rows::{self, Heights, RowPlace};
+use super::slots::{Extent, Slot};
+use super::{HANDLE, Pin, Room};
+use crate::app::timeline::view::Timeline;
+use crate::columns::HalfColumns;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grid {
+    pub is_narrow: bool,
+    pub names: i32,
+    pub width: i32,
+    pub heights: Heights,
+    pub plan: Plan,
+    pub rows: Vec<RowPlace>,
+}
+
+/// A point of a line, sideways.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Spot {
+    pub line: usize,
+    pub x: i32,
+}
+
+impl Grid {
+    pub fn of(timeline: &Timeline, room: Room, resting: Option<&Grid>) -> Grid {
+        let names = resting.map_or_else(|| rows::names_width(timeline, room), |grid| grid.names);
+        let heights = resting.map_or_else(|| Heights::fitting(timeline, room), |grid| grid.heights);
+        let plan = fit::plan(
+            timeline,
+            room,
+            names + HANDLE,
+            heights.is_low(),
+            resting.map(|grid| &grid.plan),
+        );
+        let needed = plan.width() - if room.is_narrow { MARGIN } else { 0 };
+        let rows = match (room.is_narrow, resting) {
+            (true, _) => rows::in_lines(timeline, heights, &plan, resting.map_or(&[], |grid| &grid.rows)),
+            (false, Some(grid)) => grid.rows.clone(),
+            (false, None) => heights.rows(timeline),
+        };
+        Grid {
+            is_narrow: room.is_narrow,
+            names,
+            width: needed.max(resting.map_or(room.width, |grid| grid.width)),
+            heights,
+            plan,
+            rows,
+        }
+    }
+
+    pub fn height(&self) -> i32 {
+        self.rows.last().map_or(0, |row| row.top + row.height)
+    }
+
+    /// Right end of the lanes.
+    pub fn end(&self) -> Spot {
+        Spot {
+            line: self.plan.slots.last().map_or(0, |slot| slot.own.line),
+            x: self.width - if self.is_narrow { 6 } else { MARGIN },
+        }
+    }
+
+    pub fn slot(&self, column: u32) -> Option<&Slot> {
+        self.plan.slots.get(column as usize)
+    }
+
+    pub fn row(&self, line: usize, lane: usize) -> Option<&RowPlace> {
+        self.rows.iter().find(|row| row.line == line && row.lane == Some(lane))
+    }
+
+    /// The middle of a column for an odd position, else the edge right of the column before.
+    pub fn spot(&self, position: HalfColumns) -> Spot {
+        let slots = &self.plan.slots;
+        let position = usize::try_from(position).unwrap_or(0);
+        let at = |own: Extent, x| Spot { line: own.line, x };
+        match (slots.get(position / 2), (position / 2).min(slots.len()).checked_sub(1)) {
+            (Some(slot), _) if position % 2 == 1 => at(slot.own, slot.own.middle()),
+            (_, Some(last)) => at(slots[last].own, slots[last].own.right + self.plan.spacing.gap / 2),
+            (_, None) => at(Extent::default(), self.names + HANDLE - 2),
+        }
+    }
+
+    /// The spot of a position among the steps of one lane, which may overlap those of others.
+    pub fn spot_on(&self, lane: usize, position: HalfColumns) -> Spot {
+        let half = self.plan.spacing.gap / 2;
+        let (mut before, mut after) = (None, None);
+        for (slot, own) in self.plan.slots.iter().zip((0..).step_by(2)) {
+            if slot.lane != Some(lane) || slot.is_folded {
+                continue;
+            }
+            let (from, first) = slot.start.unwrap_or((own, slot.own));
+            match slot.start {
+                Some((_, start)) if position % 2 == 1 && (from..own).contains(&position) => {
+                    return Spot {
+                        line: start.line,
+                        x: start.right,
+                    };
+                }
+                _ if position == own + 1 => return self.spot(position),
+                _ if own < position => before = Some(slot.own),
+                _ if from >= position => after = after.or(Some(first)),
+                _ => {}
+            }
+        }
+        let before = before.map(|own| (own.line, own.right + half));
+        let after = after.map(|own| (own.line, own.left - half));
+        let Spot { line, mut x } = self.spot(position);
+        if self.row(line, lane).is_none() {
+            let (line, x) = after.or(before).unwrap_or((line, x));
+            return Spot { line, x };
+        }
+        x = after.filter(|after| after.0 == line).map_or(x, |after| x.min(after.1));
+        x = before
+            .filter(|before| before.0 == line)
+            .map_or(x, |before| x.max(before.1));
+        Spot { line, x }
+    }
+
+    /// A marker at a position of a lane.
+    pub fn pin(&self, lane: usize, position: HalfColumns) -> Option<Pin> {
+        let spot = self.spot_on(lane, position);
+        let any = || self.rows.iter().find(|row| row.lane == Some(lane));
+        Some(self.row(spot.line, lane).or_else(any)?.pin(spot.x))
+    }
+
+    /// The part of a stretch that lies in one line.
+    pub fn in_line(&self, line: usize, from: Spot, to: Spot) -> Option<(i32, i32)> {
+        let left = if from.line < line { self.names } else { from.x };
+        let right = if to.line > line { self.end().x } else { to.x };
+        (from.line..=to.line).contains(&line).then_some((left, right))
+    }
+
+    /// The edge between two columns of a line that is nearest to `x`.
+    pub fn position_at(&self, line: usize, x: i32) -> HalfColumns {
+        let edges = (0..).step_by(2).take(self.plan.slots.len() + 1);
+        let distance = |position: &HalfColumns| {
+            let spot = self.spot(*position);
+            (spot.line.abs_diff(line), (spot.x - x).abs())
+        };
+        let seen = edges.filter(|position| !self.hides(*position));
+        seen.min_by_key(distance).unwrap_or(0)
+    }
+
+    /// Whether the column left of a position is folded to fit the window. The end of the run is always seen.
+    pub fn hides(&self, position: HalfColumns) -> bool {
+        let column = u32::try_from(position / 2 - 1)
+            .ok()
+            .filter(|column| *column as usize + 1 < self.plan.slots.len());
+        let mut folds = self.plan.folds.iter().filter(|fold| fold.rounds == 0);
+        column.is_some_and(|column| folds.any(|fold| fold.hides_column(column)))
+    }
+}

@@ -1,0 +1,286 @@
+//! Left and right edge of each column.
+//!
+//! Columns of different lanes may overlap, but their middles and their right edges keep the order of the events: an effect never
+//! stands left of its cause, and all that has happened is left of the play head.
+
+use crate::app::timeline::view::{Block, BlockForm, LaneKind, Timeline, TransactionStep};
+use crate::columns::{Fold, label};
+
+/// Width of an idle span, of a fold, and of a minor block that has shrunk to a line.
+const BREAK: i32 = 8;
+const FOLD: i32 = 20;
+pub const THIN: i32 = 4;
+/// Least distance between the middles of two columns.
+const STAGGER: i32 = 16;
+/// Width of the end of a long bar, where its effect is.
+const EFFECT: i32 = 24;
+const BLOCK_MIN: i32 = 30;
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Spacing {
+    /// Beside a text within its box, and between two boxes.
+    pub padding: i32,
+    pub gap: i32,
+    pub shares_columns: bool,
+    pub has_minor_blocks: bool,
+    pub has_details: bool,
+    /// Steps have room for one line only.
+    pub is_low: bool,
+    /// Added to the width of each step.
+    pub growth: i32,
+}
+
+/// The content of a column.
+#[derive(Clone, Copy)]
+pub struct Cell<'a> {
+    pub is_break: bool,
+    /// None in a break.
+    pub block: Option<(usize, &'a Block)>,
+    /// The block is an event of a queue.
+    pub is_note: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Extent {
+    pub line: usize,
+    pub left: i32,
+    pub right: i32,
+}
+
+impl Extent {
+    pub fn middle(self) -> i32 {
+        self.left.midpoint(self.right)
+    }
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct Slot {
+    pub lane: Option<usize>,
+    pub is_break: bool,
+    pub is_folded: bool,
+    pub own: Extent,
+    /// A long bar: the position of its request, and the place of its label there.
+    pub start: Option<(i32, Extent)>,
+}
+
+pub fn cells(timeline: &Timeline) -> Vec<Cell<'_>> {
+    let empty = timeline.columns.iter().map(|column| Cell {
+        is_break: column.idle.is_some(),
+        block: None,
+        is_note: false,
+    });
+    let mut cells: Vec<Cell<'_>> = empty.collect();
+    for (index, lane) in timeline.lanes.iter().enumerate() {
+        for block in &lane.blocks {
+            if let Some(cell) = cells.get_mut(block.column as usize).filter(|cell| !cell.is_break) {
+                (cell.block, cell.is_note) = (Some((index, block)), lane.kind != LaneKind::Instance);
+            }
+        }
+    }
+    cells
+}
+
+impl Spacing {
+    /// The two lines of a step; the second may be empty.
+    pub fn lines(self, block: &Block) -> (String, &str) {
+        match (block.has_outcome, self.is_low) {
+            (true, true) => (format!("{}: {}", block.label, block.detail), ""),
+            (false, _) if self.is_low || !self.has_details => (block.label.clone(), ""),
+            _ => (block.label.clone(), &block.detail),
+        }
+    }
+
+    fn width(self, block: &Block, is_note: bool) -> i32 {
+        let (first, second) = self.lines(block);
+        match block.form {
+            BlockForm::Minor if !self.has_minor_blocks => THIN,
+            _ if is_note => label::bold_width(&first) + 12,
+            BlockForm::Plain => label::width(&first) + self.padding + self.growth / 2,
+            _ => (label::bold_width(&first).max(label::width(second)) + 2 * self.padding).max(BLOCK_MIN) + self.growth,
+        }
+    }
+}
+
+/// Places columns from left to right.
+pub struct Placer {
+    spacing: Spacing,
+    origin: i32,
+    /// A line ends here, and at each break; none: there is one line.
+    wrap: Option<i32>,
+    line: usize,
+    /// Least left edge, least middle and least right edge of the next column.
+    floor: i32,
+    middle: i32,
+    edge: i32,
+    /// Right edge of the last box of each lane.
+    lanes: Vec<i32>,
+}
+
+impl Placer {
+    pub fn new(spacing: Spacing, origin: i32, wrap: Option<i32>, lanes: usize) -> Placer {
+        Placer {
+            spacing,
+            origin,
+            wrap,
+            line: 0,
+            floor: origin,
+            middle: origin,
+            edge: origin,
+            lanes: vec![origin - spacing.gap; lanes],
+        }
+    }
+
+    /// The first columns take the slots of `frozen`.
+    pub fn place(mut self, cells: &[Cell<'_>], folds: &[Fold], frozen: &[Slot]) -> Vec<Slot> {
+        let fold_of = |column: usize| folds.iter().find(|fold| (fold.from..fold.to).contains(&column));
+        let mut slots = frozen.to_vec();
+        slots.resize(cells.len(), Slot::default());
+        let long = cells.iter().enumerate().skip(frozen.len());
+        let long = long.filter_map(|(column, cell)| Some((column, cell.block?)));
+        let long: Vec<_> = long.filter(|(_, (_, block))| block.form == BlockForm::Long).collect();
+        for (column, cell) in cells.iter().enumerate() {
+            if let Some(slot) = frozen.get(column) {
+                self.pass(*cell, slot);
+                continue;
+            }
+            let fold = fold_of(column);
+            for (own, (lane, block)) in long.iter().filter(|(_, (_, block))| block.from as usize / 2 == column) {
+                if fold.is_none() || fold_of(*own).is_none() {
+                    slots[*own].start = Some((block.from, self.start(*lane, block)));
+                }
+            }
+            if fold.is_none() {
+                self.hand_over(&cells[column..]);
+            }
+            let start = slots[column].start;
+            let own = match (fold, cell.block) {
+                (Some(fold), _) if fold.from == column => self.barrier(FOLD),
+                (None, _) if cell.is_break => self.barrier(BREAK),
+                (None, Some((lane, _))) if start.is_some() => self.effect(lane),
+                (None, Some((lane, block))) => self.block(lane, self.spacing.width(block, cell.is_note)),
+                _ => self.extent(self.edge, 0),
+            };
+            slots[column] = Slot {
+                lane: cell.block.map(|(lane, _)| lane),
+                is_break: cell.is_break,
+                is_folded: fold.is_some(),
+                own,
+                start,
+            };
+            self.pass(*cell, &slots[column]);
+        }
+        slots
+    }
+
+    fn extent(&self, left: i32, width: i32) -> Extent {
+        Extent {
+            line: self.line,
+            left,
+            right: left + width,
+        }
+    }
+
+    fn begin_line(&mut self, line: usize) {
+        *self = Placer {
+            line,
+            ..Placer::new(self.spacing, self.origin, self.wrap, self.lanes.len())
+        };
+    }
+
+    fn is_line_used(&self) -> bool {
+        self.lanes.iter().any(|right| *right > self.origin)
+    }
+
+    /// A break or a fold: all lanes continue right of it, or in the next line.
+    fn barrier(&mut self, width: i32) -> Extent {
+        if self.wrap.is_none() {
+            return self.extent(self.edge + self.spacing.gap, width);
+        }
+        if self.is_line_used() {
+            self.begin_line(self.line + 1);
+        }
+        self.extent(self.origin, 0)
+    }
+
+    /// The box at `left`, or at the beginning of the next line if it does not fit into this one.
+    fn wrapped(&mut self, left: i32, width: i32) -> Extent {
+        if self.wrap.is_some_and(|wrap| left + width > wrap) && self.is_line_used() {
+            self.begin_line(self.line + 1);
+            return self.extent(self.origin, width);
+        }
+        self.extent(left, width)
+    }
+
+    /// Begins a line where another process takes over, if its steps up to the next break do not fit into this one.
+    fn hand_over(&mut self, cells: &[Cell<'_>]) {
+        let (Some(wrap), Some((lane, _))) = (self.wrap, cells[0].block.filter(|_| !cells[0].is_note)) else {
+            return;
+        };
+        let burst = cells
+            .iter()
+            .take_while(|cell| !cell.is_break)
+            .filter_map(|cell| cell.block);
+        let own = burst.filter(|(other, _)| *other == lane);
+        let width: i32 = own
+            .map(|(_, block)| self.spacing.width(block, false) + self.spacing.gap)
+            .sum();
+        let is_alone = cells
+            .iter()
+            .skip(1)
+            .take(2)
+            .all(|cell| cell.block.is_none_or(|(other, _)| other == lane));
+        if self.lanes[lane] < self.origin && self.is_line_used() && is_alone && self.middle + width > wrap {
+            self.begin_line(self.line + 1);
+        }
+    }
+
+    fn free(&self, lane: usize) -> i32 {
+        self.floor.max(self.lanes[lane] + self.spacing.gap)
+    }
+
+    fn block(&mut self, lane: usize, width: i32) -> Extent {
+        let left = self.free(lane).max(self.middle - width / 2).max(self.edge + 2 - width);
+        self.wrapped(left, width)
+    }
+
+    fn start(&mut self, lane: usize, block: &Block) -> Extent {
+        let left = self.free(lane).max(self.middle - STAGGER);
+        let start = self.wrapped(left, self.spacing.width(block, false));
+        self.lanes[lane] = start.right;
+        start
+    }
+
+    fn effect(&mut self, lane: usize) -> Extent {
+        let left = self
+            .floor
+            .max(self.edge - EFFECT / 2)
+            .max(self.lanes[lane] - EFFECT / 2);
+        self.wrapped(left, EFFECT)
+    }
+
+    /// Moves on behind a column.
+    fn pass(&mut self, cell: Cell<'_>, slot: &Slot) {
+        let own = slot.own;
+        if own.line != self.line {
+            self.begin_line(own.line);
+        }
+        if own.left == own.right {
+            return;
+        }
+        self.edge = own.right;
+        self.middle = own.middle() + STAGGER;
+        match cell.block.filter(|_| !slot.is_folded) {
+            Some((lane, block)) => {
+                self.lanes[lane] = own.right;
+                // The bar of a committed row or of a returned message begins at this edge, and an arrow leaves from the bar.
+                if cell.is_note || block.transaction == TransactionStep::Commit {
+                    self.middle = own.right + STAGGER;
+                }
+                if !self.spacing.shares_columns {
+                    self.floor = own.right + self.spacing.gap;
+                }
+            }
+            None => self.floor = own.right + self.spacing.gap,
+        }
+    }
+}

@@ -1,0 +1,281 @@
+//! The shapes on the lane of a process: its life line, transactions and steps.
+
+use super::grid::{Grid, Spot};
+use super::rows::RowPlace;
+use super::shape::{Shape, Text};
+use super::slots::{Slot, THIN};
+use super::{Figure, axis};
+use crate::app::run_view::blocks::BlockClass;
+use crate::app::timeline::view::{Block, BlockForm, Lane, LaneSpan, SpanKind, Timeline, TransactionBand};
+use crate::columns::label;
+use crate::fact::EventId;
+use crate::texts;
+
+/// Draws one row.
+pub struct Painter<'a> {
+    pub timeline: &'a Timeline,
+    pub grid: &'a Grid,
+    pub place: &'a RowPlace,
+    pub lane: &'a Lane,
+}
+
+pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace, lane: &Lane) -> Vec<Shape> {
+    let painter = Painter {
+        timeline,
+        grid,
+        place,
+        lane,
+    };
+    let blocks: Vec<Shape> = lane.blocks.iter().filter_map(|block| painter.block(block)).collect();
+    let mut shapes = painter.life();
+    shapes.extend(lane.transactions.iter().filter_map(|band| painter.transaction(band)));
+    shapes.extend(lane.spans.iter().filter_map(|span| painter.span(span, &blocks)));
+    shapes.extend(lane.blocks.iter().filter_map(|block| painter.flight(block)));
+    shapes.extend(painter.moments());
+    shapes.extend(blocks);
+    shapes.extend(painter.more(lane.more, (0, 16)));
+    shapes
+}
+
+impl Painter<'_> {
+    fn index(&self) -> usize {
+        self.place.lane.unwrap_or(0)
+    }
+
+    fn middle(&self) -> i32 {
+        self.place.content.0 + self.place.content.1 / 2
+    }
+
+    /// The part of a stretch that is in this row's line and, while playing, left of the play head.
+    pub fn seen(&self, from: Spot, to: Spot) -> Option<(i32, i32)> {
+        let head = self.timeline.head.playing.then(|| axis::head(self.timeline, self.grid));
+        let to = head.filter(|head| (head.line, head.x) < (to.line, to.x)).unwrap_or(to);
+        self.grid
+            .in_line(self.place.line, from, to)
+            .filter(|(left, right)| left < right)
+    }
+
+    /// The class of what an event brings: pale if it is still to come, and none while playing.
+    pub fn tense(&self, event: EventId) -> Option<&'static str> {
+        match (self.timeline.head.is_before(event), self.timeline.head.playing) {
+            (false, _) => Some(""),
+            (true, false) => Some(" later"),
+            (true, true) => None,
+        }
+    }
+
+    fn stretch(&self, span: &LaneSpan) -> (Spot, Spot) {
+        let is_open = span.to as usize > 2 * self.timeline.columns.len();
+        let to = if is_open {
+            self.grid.end()
+        } else {
+            self.grid.spot_on(self.index(), span.to)
+        };
+        (self.grid.spot_on(self.index(), span.from), to)
+    }
+
+    /// A line while the process is up.
+    fn life(&self) -> Vec<Shape> {
+        let mut from = Spot {
+            line: 0,
+            x: self.grid.names,
+        };
+        let downs = self.lane.spans.iter().filter(|span| span.kind == SpanKind::Down);
+        let ends = downs
+            .map(|span| self.stretch(span))
+            .chain([(self.grid.end(), self.grid.end())]);
+        let up = ends.filter_map(|(down, up)| self.seen(std::mem::replace(&mut from, up), down));
+        up.map(|span| Shape::line("life", span, (self.middle(), 0))).collect()
+    }
+
+    fn transaction(&self, band: &TransactionBand) -> Option<Shape> {
+        let (first, last) = (
+            self.grid.slot(band.from as u32 / 2)?,
+            self.grid.slot(band.to as u32 / 2 - 1)?,
+        );
+        let first = first.start.map_or(first.own, |(_, start)| start);
+        let from = Spot {
+            line: first.line,
+            x: first.left - 1,
+        };
+        let span = self.seen(
+            from,
+            Spot {
+                line: last.own.line,
+                x: last.own.right + 1,
+            },
+        )?;
+        let head = &self.timeline.head;
+        let is_undone = band.is_undone && (!head.playing || band.to <= head.position);
+        let (top, height) = self.place.content;
+        let class = if is_undone { "transaction undone" } else { "transaction" };
+        (!head.playing || band.from < head.position).then(|| Shape::new(class, span, (top - 2, height + 4)))
+    }
+
+    /// A down time or a pause, with its words in the widest gap between the shapes in `taken`.
+    pub fn span(&self, span: &LaneSpan, taken: &[Shape]) -> Option<Shape> {
+        let tense = span.event.map_or(Some(""), |event| self.tense(event))?;
+        let (from, to) = self.stretch(span);
+        let (left, right) = self.seen(
+            from,
+            Spot {
+                x: to.x.max(from.x + THIN),
+                ..to
+            },
+        )?;
+        let kind = match span.kind {
+            SpanKind::Down => "down",
+            SpanKind::Paused => "paused",
+            SpanKind::Stopping => "stopping",
+            SpanKind::Cut => "cut",
+        };
+        let class = format!("span span-{kind}{tense}");
+        let mut shape = match span.kind == SpanKind::Down && self.place.tracks == 0 {
+            true => Shape::line(class, (left, right), (self.middle(), 0)),
+            false => Shape::new(class, (left, right), self.place.content),
+        };
+        let starts = std::iter::once(left)
+            .chain(taken.iter().map(Shape::right))
+            .filter(|x| (left..right).contains(x));
+        let gap = |start: i32| {
+            let next = taken.iter().filter(|shape| shape.right() > start).map(|shape| shape.x);
+            (start, next.min().unwrap_or(right).min(right))
+        };
+        let widest = starts.map(gap).max_by_key(|(left, right)| right - left);
+        if let Some((left, right)) = widest.filter(|(left, right)| right - left >= label::width(&span.title) + 8) {
+            shape
+                .texts
+                .push(Text::new("middle", left.midpoint(right), self.middle(), &span.title));
+        }
+        Some(Shape {
+            event: span.event,
+            title: span.title.clone(),
+            ..shape
+        })
+    }
+
+    /// Whether another box of the lane lies between the request and the effect of a long step.
+    fn is_interrupted(&self, block: &Block) -> bool {
+        let is_within = |other: &&Block| (block.from / 2..block.column as i32).contains(&(other.column as i32));
+        self.lane
+            .blocks
+            .iter()
+            .filter(is_within)
+            .any(|other| other.form != BlockForm::Absent)
+    }
+
+    /// A low bar behind other steps, for the time in which a request or its reply is under way.
+    fn flight(&self, block: &Block) -> Option<Shape> {
+        let (slot, own) = (self.grid.slot(block.column)?, 2 * block.column as i32);
+        let is_bar = slot.start.is_some() && !self.is_interrupted(block);
+        let from = if is_bar { own + 1 } else { block.from.min(own + 1) };
+        if block.class == BlockClass::Prevented || from >= own && block.to <= own + 2 {
+            return None;
+        }
+        let spot = |position| self.grid.spot_on(self.index(), position);
+        let span = self.seen(spot(from), spot(block.to))?;
+        Some(Shape::new("flight", span, (self.middle() - 5, 10)))
+    }
+
+    /// Left and right edge of a block, and its class.
+    fn extent(&self, block: &Block, slot: &Slot) -> Option<((i32, i32), &'static str)> {
+        let own = slot.own;
+        let Some((from, start)) = slot.start else {
+            let is_seen = own.line == self.place.line && !slot.is_folded;
+            return is_seen.then_some((own.left, own.right)).zip(self.tense(block.event));
+        };
+        let last = if self.is_interrupted(block) { start } else { own };
+        let to = Spot {
+            line: last.line,
+            x: last.right,
+        };
+        let has_begun = from <= self.timeline.head.position + 1 && block.class != BlockClass::Prevented;
+        let tense = if has_begun { "" } else { self.tense(block.event)? };
+        Some((
+            self.seen(
+                Spot {
+                    line: start.line,
+                    x: start.left,
+                },
+                to,
+            )?,
+            tense,
+        ))
+    }
+
+    fn block(&self, block: &Block) -> Option<Shape> {
+        let slot = self
+            .grid
+            .slot(block.column)
+            .filter(|_| block.form != BlockForm::Absent)?;
+        let (span, tense) = self.extent(block, slot)?;
+        let form = match block.form {
+            BlockForm::Plain => " plain",
+            BlockForm::Postponed => " postponed",
+            _ => "",
+        };
+        let is_real = block.class != BlockClass::Prevented;
+        let now = if is_real && self.timeline.head.happened == Some(block.event + 1) {
+            " now"
+        } else {
+            ""
+        };
+        let undone = if block.is_undone && !self.timeline.head.playing {
+            " undone"
+        } else {
+            ""
+        };
+        let class = format!("block block-{}{form}{now}{undone}{tense}", block.class.slug());
+        let mut shape = Shape {
+            event: is_real.then_some(block.event),
+            item: block.item.clone(),
+            title: block.title.clone(),
+            ..Shape::new(class, span, self.place.content)
+        };
+        shape.texts = self.texts(block, &shape, slot.start.is_some());
+        if shape.texts.is_empty() && shape.width <= 2 * THIN {
+            (shape.figure, shape.x, shape.width) = (Figure::Line, shape.x + shape.width / 2, 0);
+        }
+        Some(shape)
+    }
+
+    /// The lines of a step that fit its box: a drag can bring longer ones than the column was made for.
+    fn texts(&self, block: &Block, shape: &Shape, is_long: bool) -> Vec<Text> {
+        let (first, second) = self.grid.plan.spacing.lines(block);
+        let (x, strong, quiet) = match (is_long, block.form) {
+            (true, _) => (shape.x + self.grid.plan.spacing.padding, "strong", "quiet"),
+            (false, BlockForm::Plain) => (shape.x + shape.width / 2, "middle", "middle quiet"),
+            (false, _) => (shape.x + shape.width / 2, "middle strong", "middle quiet"),
+        };
+        let fits = |text: &Text| !text.text.is_empty() && text.width() + 2 <= shape.width;
+        let line =
+            |class, offset: i32, text: &str| Some(Text::new(class, x, self.middle() + offset, text)).filter(fits);
+        let word = block.label.split(' ').next().unwrap_or_default();
+        let lower = line(quiet, 7, second);
+        let offset = if lower.is_some() { -7 } else { 0 };
+        let upper = [(strong, first.as_str()), (strong, word), (quiet, word)].into_iter();
+        let upper = upper.filter_map(|(class, text)| line(class, offset, text)).next();
+        upper.into_iter().chain(lower).collect()
+    }
+
+    pub fn moments(&self) -> impl Iterator<Item = Shape> {
+        self.lane.moments.iter().filter_map(|moment| {
+            let spot = self.grid.spot_on(self.index(), moment.position);
+            let class = format!("moment{}", self.tense(moment.event)?);
+            (spot.line == self.place.line).then(|| Shape {
+                event: Some(moment.event),
+                title: moment.title.clone(),
+                ..Shape::line(class, (spot.x, spot.x), (self.middle() - 5, 10))
+            })
+        })
+    }
+
+    /// "and 12 more" at the right end of the lane.
+    pub fn more(&self, count: usize, down: (i32, i32)) -> Option<Shape> {
+        if count == 0 || self.timeline.head.playing || self.grid.is_narrow {
+            return None;
+        }
+        let (text, right) = (texts::lane_more(self.timeline.language, &count), self.grid.end().x);
+        Some(Shape::new("more", (right - label::width(&text) - 10, right), down).saying("middle quiet", &text))
+    }
+}

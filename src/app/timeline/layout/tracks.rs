@@ -1,0 +1,298 @@
+//! The shapes on the lane of a table, a queue or an outside party, and the arrows to and from them.
+
+use super::grid::{Grid, Spot};
+use super::rows::RowPlace;
+use super::shape::{Shape, Text, Wire};
+use super::steps::Painter;
+use crate::app::timeline::view::{Arrow, ArrowKind, Bar, BarKind, Block, BlockForm, Lane, Note, Timeline, Track};
+use crate::columns::{HalfColumns, label};
+use crate::sorting::Sorting;
+
+/// A bar begins this far left of the arrow that brings it.
+const LEAD: i32 = 12;
+const PADDING: i32 = 6;
+/// Space between two rows of bars.
+const BETWEEN: i32 = 4;
+
+/// For each lane and each of its tracks the row, if it has one.
+pub type Packed = Vec<Vec<Option<usize>>>;
+
+fn stretch(track: &Track) -> (HalfColumns, HalfColumns) {
+    let from = track.bars.first().map_or(0, |bar| bar.from);
+    (
+        from,
+        track.bars.last().and_then(|bar| bar.to).unwrap_or(HalfColumns::MAX),
+    )
+}
+
+/// Gives each track, in their order, the first of `rows` rows that is free. The row that begins first is on top.
+fn pack(tracks: &[Track], rows: usize) -> Vec<Option<usize>> {
+    let mut taken: Vec<Vec<(HalfColumns, HalfColumns)>> = vec![Vec::new(); rows];
+    let place = |track: &Track| {
+        let (from, to) = stretch(track);
+        let row = taken
+            .iter()
+            .position(|row| row.iter().all(|other| other.1 <= from || to <= other.0))?;
+        taken[row].push((from, to));
+        Some(row)
+    };
+    let found: Vec<Option<usize>> = tracks.iter().map(place).collect();
+    let mut order: Vec<usize> = (0..rows).collect();
+    order.arrange_by_key(|row| {
+        taken[*row]
+            .iter()
+            .map(|(from, _)| *from)
+            .min()
+            .unwrap_or(HalfColumns::MAX)
+    });
+    let sorted = |row: Option<usize>| order.iter().position(|other| Some(*other) == row);
+    found.into_iter().map(sorted).collect()
+}
+
+/// Rows that the tracks fill, up to `limit`.
+pub fn needed(tracks: &[Track], limit: usize) -> usize {
+    pack(tracks, limit)
+        .into_iter()
+        .flatten()
+        .max()
+        .map_or(0, |last| last + 1)
+}
+
+pub fn packed(timeline: &Timeline, grid: &Grid) -> Packed {
+    let rows = |lane| {
+        grid.rows
+            .iter()
+            .find(|row| row.lane == Some(lane))
+            .map_or(0, |row| row.tracks)
+    };
+    let lanes = timeline.lanes.iter().enumerate();
+    lanes.map(|(index, lane)| pack(&lane.tracks, rows(index))).collect()
+}
+
+fn row_of(lane: &Lane, rows: &[Option<usize>], entry: Option<u64>) -> Option<usize> {
+    let track = lane
+        .tracks
+        .iter()
+        .position(|track| entry.is_some() && track.entry == entry)?;
+    rows[track]
+}
+
+/// Top and height of the bars of a row.
+fn down(grid: &Grid, row: usize) -> (i32, i32) {
+    let height = grid.heights.track;
+    let between = if height > 20 { BETWEEN } else { BETWEEN / 2 };
+    (row as i32 * height + between / 2, height - between) // a lane has few rows
+}
+
+pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace, lane: &Lane, packed: &Packed) -> Vec<Shape> {
+    let painter = Painter {
+        timeline,
+        grid,
+        place,
+        lane,
+    };
+    let rows = &packed[place.lane.unwrap_or(0)];
+    let hidden = lane.more + rows.iter().filter(|row| row.is_none()).count();
+    let more = painter.more(hidden, down(grid, place.tracks - 1));
+    let mut notes: Vec<Shape> = lane
+        .blocks
+        .iter()
+        .filter_map(|block| painter.queue_event(block, rows))
+        .collect();
+    notes.extend(lane.notes.iter().filter_map(|note| painter.refusal(note, rows)));
+    let mut bars = Vec::new();
+    for row in 0..place.tracks {
+        let own = lane.tracks.iter().zip(rows).filter(|(_, own)| **own == Some(row));
+        let mut states: Vec<(&Track, &Bar)> = own
+            .flat_map(|(track, _)| track.bars.iter().map(move |bar| (track, bar)))
+            .collect();
+        states.arrange_by_key(|(_, bar)| bar.from);
+        let last = more.as_ref().filter(|_| row + 1 == place.tracks);
+        let mut limit = last.map_or(grid.end().x, |more| more.x - 2);
+        // From the right: a breach takes the room for its words from the bar before it.
+        let first = bars.len();
+        for (track, bar) in states.into_iter().rev() {
+            if let Some(shape) = painter.bar(track, bar, down(grid, row), limit, &notes) {
+                limit = shape.x - 2;
+                bars.insert(first, shape);
+            }
+        }
+    }
+    bars.extend(notes);
+    let mut shapes: Vec<Shape> = lane.spans.iter().filter_map(|span| painter.span(span, &bars)).collect();
+    shapes.extend(bars.into_iter().chain(painter.moments()).chain(more));
+    shapes
+}
+
+impl Painter<'_> {
+    /// The end of a bar at a position. It stops at an event of its own queue, and begins left of an arrow.
+    fn bar_end(&self, position: HalfColumns, is_start: bool) -> Spot {
+        let spot = self.grid.spot(position);
+        let slot = self
+            .grid
+            .slot(position as u32 / 2)
+            .filter(|slot| position % 2 == 1 && !slot.is_folded);
+        let x = match slot {
+            Some(slot) if slot.lane == self.place.lane && is_start => slot.own.right + 2,
+            Some(slot) if slot.lane == self.place.lane => slot.own.left - 2,
+            Some(_) => spot.x - LEAD,
+            None if position == 0 => self.grid.names,
+            None => spot.x,
+        };
+        Spot { x, ..spot }
+    }
+
+    fn bar(&self, track: &Track, bar: &Bar, down: (i32, i32), limit: i32, notes: &[Shape]) -> Option<Shape> {
+        let is_breach = bar.kind.is_breach();
+        let tense = match bar.event {
+            Some(event) => self.tense(event)?,
+            // The verdict comes at the end.
+            None if is_breach && self.timeline.head.playing => return None,
+            None => "",
+        };
+        let to = bar.to.map_or(self.grid.end(), |to| self.bar_end(to, false));
+        let from = self.bar_end(bar.from, true);
+        let least = if is_breach && from.line == to.line {
+            to.x - 1
+        } else {
+            from.x
+        };
+        let (mut left, right) = self.seen(
+            Spot {
+                x: from.x.min(least),
+                ..from
+            },
+            to,
+        )?;
+        let right = right.min(limit);
+        let class = if is_breach { "strong" } else { "" };
+        let text = |name: &str, state: &str| Text {
+            name: name.to_owned(),
+            ..Text::new(class, 0, down.0 + down.1 / 2, state)
+        };
+        let (name, state) = (track.name.as_str(), bar.state.as_str());
+        let is_first = track.bars.iter().find(|bar| bar.kind != BarKind::Uncommitted) == Some(bar);
+        let choices = match bar.kind {
+            BarKind::Uncommitted => [text(name, state), text("", state), text(name, "")],
+            _ if is_first && !is_breach => [text(name, state), text(name, ""), text("", state)],
+            _ => [text(name, state), text("", state), text(name, "")],
+        };
+        // A breach always has its words, and the last state of a row its name.
+        let needed = match (is_breach, bar.to) {
+            (true, _) if self.grid.is_narrow || right - left >= choices[1].width() + 2 * PADDING => choices[1].width(),
+            (true, _) => choices[0].width(),
+            (false, None) if !self.timeline.head.playing && !self.grid.is_narrow => choices[1].width(),
+            (false, _) => 0,
+        };
+        if needed > 0 {
+            left = left.min(right - needed - 2 * PADDING).max(self.grid.names);
+        }
+        let covering = notes.iter().filter(|note| note.y == down.0 && note.right() > left);
+        let room = covering.map(|note| note.x).min().unwrap_or(right).min(right) - left - PADDING - 2;
+        let fitting = choices.into_iter().find(|text| (1..=room).contains(&text.width()));
+        let is_whole = fitting
+            .as_ref()
+            .is_some_and(|text| (text.name.as_str(), text.text.as_str()) == (name, state));
+        let kind = match bar.kind {
+            BarKind::Uncommitted => "bar-uncommitted",
+            BarKind::Present => "bar-present",
+            BarKind::Held => "bar-held",
+            BarKind::Wrong => "bar-wrong breach",
+            BarKind::Missing => "bar-missing breach",
+        };
+        (right - left >= 3).then(|| Shape {
+            texts: fitting
+                .map(|text| Text {
+                    x: left + PADDING,
+                    ..text
+                })
+                .into_iter()
+                .collect(),
+            event: bar.event,
+            item: track.item.clone(),
+            title: if is_whole {
+                String::new()
+            } else {
+                format!("{name} {state}")
+            },
+            ..Shape::new(format!("bar {kind}{tense}"), (left, right), down)
+        })
+    }
+
+    /// "lease ended (30 s)", on the row of its message.
+    fn queue_event(&self, block: &Block, rows: &[Option<usize>]) -> Option<Shape> {
+        let slot = self
+            .grid
+            .slot(block.column)
+            .filter(|slot| !slot.is_folded && slot.own.line == self.place.line)?;
+        let class = format!(
+            "note{}",
+            self.tense(block.event).filter(|_| block.form != BlockForm::Absent)?
+        );
+        let row = row_of(self.lane, rows, block.entry).unwrap_or(0);
+        let shape = Shape {
+            event: Some(block.event),
+            item: block.item.clone(),
+            title: block.title.clone(),
+            ..Shape::new(class, (slot.own.left, slot.own.right), down(self.grid, row))
+        };
+        let fits = label::bold_width(&block.label) <= shape.width;
+        Some(shape.saying("middle strong", if fits { &block.label } else { "" }))
+    }
+
+    /// "already there", under the refused step and not right of it.
+    fn refusal(&self, note: &Note, rows: &[Option<usize>]) -> Option<Shape> {
+        let slot = self
+            .grid
+            .slot(note.column)
+            .filter(|slot| !slot.is_folded && slot.own.line == self.place.line)?;
+        let width = label::bold_width(&note.text) + 2 * PADDING;
+        let right = (slot.own.middle() + width / 2)
+            .min(slot.own.right)
+            .max(self.grid.names + width);
+        let down = down(self.grid, row_of(self.lane, rows, Some(note.entry)).unwrap_or(0));
+        let shape = Shape::new(format!("note{}", self.tense(note.event)?), (right - width, right), down);
+        Some(Shape {
+            event: Some(note.event),
+            ..shape.saying("middle strong", &note.text)
+        })
+    }
+}
+
+pub fn wires(timeline: &Timeline, grid: &Grid, packed: &Packed) -> Vec<Wire> {
+    let wire = |arrow: &Arrow| {
+        let slot = grid.slot(arrow.column).filter(|slot| !slot.is_folded)?;
+        let (line, x) = match slot.start {
+            Some((_, start)) if arrow.kind == ArrowKind::Read => (start.line, start.left + 2 * LEAD),
+            _ => (slot.own.line, slot.own.middle()),
+        };
+        let (process, store) = (grid.row(line, arrow.process)?, grid.row(line, arrow.store)?);
+        let row = row_of(&timeline.lanes[arrow.store], &packed[arrow.store], Some(arrow.entry))?;
+        let (step, bar) = (process.content, down(grid, row));
+        let (step, bar) = match process.top < store.top {
+            true => (process.top + step.0 + step.1, store.top + bar.0),
+            false => (process.top + step.0, store.top + bar.0 + bar.1),
+        };
+        let (from, to) = if arrow.kind == ArrowKind::Read {
+            (bar, step)
+        } else {
+            (step, bar)
+        };
+        let is_later = timeline.head.is_before(arrow.event);
+        let refused = if arrow.kind == ArrowKind::Refused {
+            " arrow-refused"
+        } else {
+            ""
+        };
+        (!is_later || !timeline.head.playing).then(|| Wire {
+            class: format!("arrow{refused}{}", if is_later { " later" } else { "" }),
+            x,
+            from,
+            to,
+            has_tip: true,
+            gaps: Vec::new(),
+            item: arrow.item.clone(),
+        })
+    };
+    timeline.arrows.iter().filter_map(wire).collect()
+}

@@ -1,0 +1,146 @@
+//! Lanes of tables, queues and outside parties: the states of rows and messages in words, arrows, refusals and breaches.
+
+use super::layout::{LAPTOP, shapes, sheet};
+use super::*;
+use crashpoint::app::run_view::blocks::BlockClass;
+use crashpoint::app::timeline::view::{ArrowKind, BarKind, BlockForm};
+
+/// Each track of a lane as "name: state, state".
+fn tracks(model: &Model, name: &str) -> Vec<String> {
+    let shown = view(model);
+    let tracks = lane(&shown, name).1.tracks.iter().map(|track| {
+        let states: Vec<&str> = track.bars.iter().map(|bar| bar.state.as_str()).collect();
+        format!("{}: {}", track.name, states.join(", "))
+    });
+    tracks.collect()
+}
+
+fn steps(model: &Model, name: &str) -> Vec<String> {
+    let shown = view(model);
+    let blocks = lane(&shown, name).1.blocks.iter();
+    blocks
+        .map(|block| format!("{} / {}", block.label, block.detail))
+        .collect()
+}
+
+#[test]
+fn an_outbox_row_is_not_committed_then_open_then_sent() {
+    let model = preset("O10");
+    assert_eq!(tracks(&model, "outbox"), ["evt-1003: not committed yet, open, sent"]);
+    assert_eq!(
+        tracks(&model, "events"),
+        ["evt-1003: held by Warehouse", "evt-1003: copy 2"]
+    );
+    let shown = view(&model);
+    let tracks = shown.timeline.lanes.iter().flat_map(|lane| &lane.tracks);
+    let colours: Vec<&str> = tracks.map(|track| track.item.class).collect();
+    assert_eq!(
+        colours, ["item-1"; 6],
+        "order, outbox row, two messages, inbox row, parcel"
+    );
+}
+
+#[test]
+fn arrows_lead_from_the_row_to_the_relay_to_the_queue_to_the_consumer() {
+    let timeline = view(&preset("O10")).timeline;
+    let name = |lane: usize| timeline.lanes[lane].name.as_str();
+    let arrows = timeline.arrows.iter().map(|arrow| match arrow.kind {
+        ArrowKind::Read => format!("{} > {}", name(arrow.store), name(arrow.process)),
+        ArrowKind::Write => format!("{} > {}", name(arrow.process), name(arrow.store)),
+        ArrowKind::Refused => format!("{} x {}", name(arrow.process), name(arrow.store)),
+    });
+    let way = ["outbox > Relay", "Relay > events", "events > Warehouse"];
+    assert_eq!(
+        arrows.collect::<Vec<_>>(),
+        [&way[..], &way, &["Relay > outbox", "Warehouse x inbox"]].concat()
+    );
+}
+
+#[test]
+fn a_refusal_of_the_inbox_is_said_at_the_step_and_at_the_row() {
+    let model = preset("I2");
+    assert!(steps(&model, "Claims").contains(&"insert inbox / refused".to_owned()));
+    let shown = view(&model);
+    let notes: Vec<&str> = lane(&shown, "inbox")
+        .1
+        .notes
+        .iter()
+        .map(|note| note.text.as_str())
+        .collect();
+    assert_eq!(notes, ["already there"]);
+}
+
+#[test]
+fn a_long_call_is_a_bar_from_its_request_past_the_end_of_the_lease() {
+    let model = preset("P5");
+    let sheet = sheet(&model, LAPTOP);
+    let saying = |words: &str| {
+        let found = shapes(&sheet).find(|shape| shape.texts.iter().any(|text| text.text == words));
+        found.unwrap_or_else(|| panic!("nothing says {words}"))
+    };
+    let (call, lease) = (saying("takes 40 s"), saying("lease ended (30 s)"));
+    assert!(call.x < lease.x && lease.right() < call.right(), "{call:?} {lease:?}");
+    assert!(saying("a second time").class.contains("breach"));
+    assert!(saying("too late").x > call.right());
+    assert!(
+        sheet.rows.iter().all(|row| row.dots.is_none()),
+        "it breaks without a fault"
+    );
+}
+
+#[test]
+fn a_missing_effect_never_came() {
+    let shown = view(&open_at(""));
+    let bars = &lane(&shown, "events").1.tracks[0].bars;
+    assert_eq!((bars[0].kind, bars[0].state.as_str()), (BarKind::Missing, "never came"));
+}
+
+#[test]
+fn a_crash_before_the_commit_rolls_the_row_back() {
+    let mut model = open_at("");
+    update(&mut model, Timeline::PutMarker { lane: 0, point: 2 });
+    assert_eq!(tracks(&model, "orders"), ["1001: rolled back"]);
+    update(&mut model, Command::MovePlayHead(PlayHead::after_event(1)));
+    assert_eq!(
+        tracks(&model, "orders"),
+        ["1001: not committed yet"],
+        "the crash is still to come"
+    );
+}
+
+#[test]
+fn a_lane_shows_each_value_of_an_updated_row() {
+    let model = preset("I6");
+    let shown = view(&model);
+    let row = lane(&shown, "counter")
+        .1
+        .tracks
+        .iter()
+        .find(|track| track.entry.is_some());
+    let committed = row
+        .expect("the row")
+        .bars
+        .iter()
+        .filter(|bar| bar.kind != BarKind::Uncommitted);
+    let digits: String = committed
+        .filter_map(|bar| bar.state.chars().find(char::is_ascii_digit))
+        .collect();
+    assert_eq!(digits, "678");
+}
+
+#[test]
+fn steps_of_a_service_that_works_later_are_not_struck_out() {
+    let mut model = preset("O10");
+    let relay = lane(&view(&model), "Relay").0;
+    update(&mut model, Timeline::PutMarker { lane: relay, point: 0 });
+    let shown = view(&model);
+    let prevented = |name| -> Vec<BlockForm> {
+        let blocks = lane(&shown, name).1.blocks.iter();
+        blocks
+            .filter(|block| block.class == BlockClass::Prevented)
+            .map(|block| block.form)
+            .collect()
+    };
+    assert_eq!(prevented("Relay"), [BlockForm::Boxed; 2]);
+    assert_eq!(prevented("Warehouse"), [BlockForm::Postponed; 5]);
+}
