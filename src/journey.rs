@@ -100,6 +100,7 @@ impl Journeys {
             labels: BTreeMap::new(),
         };
         journeys.find_items(scenario, trace);
+        naming::tell_apart(&journeys.program, &mut journeys.items);
         journeys.hops = hops::of(&journeys, trace);
         journeys.events = journeys.items_of_events(trace);
         journeys.labels = naming::labels(&journeys);
@@ -202,10 +203,20 @@ impl Journeys {
     pub fn entry_of(&self, subject: &Subject, trace: &Trace) -> Option<Entry> {
         let (relation, row) = (subject.relation.source(), subject.row.as_ref()?);
         // A row of `changes` has one more value.
-        let identity = trace.last.facts(relation).iter().find_map(|fact| {
-            let is_made = subject.made.is_none_or(|event| fact.stamp.event == event);
-            (is_made && row.values().starts_with(fact.row.values())).then_some(fact.identity)
-        })?;
+        let alike = trace
+            .last
+            .facts(relation)
+            .iter()
+            .filter(|fact| row.values().starts_with(fact.row.values()));
+        let mut made = alike.filter(|fact| subject.made.is_none_or(|event| fact.stamp.event == event));
+        let identity = made.next()?.identity;
         Some(Entry { relation, identity })
+    }
+
+    /// Returns the place of a message after its last move to or from a dead-letter queue; any other entry stays as it is.
+    pub fn last_place(&self, entry: Entry) -> Entry {
+        let origin = self.lineage.moved.get(&entry).map_or(entry, |origin| origin.entry);
+        let moves = self.lineage.moved.iter().filter(|(_, from)| from.entry == origin);
+        moves.max_by_key(|(_, from)| from.at).map_or(entry, |(place, _)| *place)
     }
 }

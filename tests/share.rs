@@ -84,16 +84,24 @@ fn texts(picture: &str) -> Vec<(i32, i32, i32)> {
 #[test]
 fn a_picture_of_any_run_has_large_type_within_its_borders() {
     for (id, words) in [
-        ("O1", ["Lost", "1 missing", "commit"]),
-        ("O3", ["Duplicate", "evt-1003", "mark"]),
-        ("O10", ["Healthy", "parcels", "Relay"]),
+        ("O1", ["Lost", "never came", "memory wiped"]),
+        ("O3", ["Duplicate", "evt-1003", "a second time"]),
+        ("O10", ["outbox", "is already there", "Warehouse"]),
         ("C15", ["", "", ""]),
         ("I8-long", ["", "", ""]),
     ] {
         for theme in ["light", "dark"] {
             let picture = out(&[id, "--as", "svg", "--theme", theme]);
             assert!(words.iter().all(|word| picture.contains(word)), "{id}: {picture}");
-            for (x, y, size) in texts(&picture) {
+            assert!(!picture.contains('…'), "{id}: a text is cut: {picture}");
+            // The system picture has its own coordinates, which tests/picture checks.
+            let (around, system) = picture.split_once("<g transform").expect("the system picture");
+            let scale = system
+                .split(['(', ')'])
+                .nth(3)
+                .and_then(|scale| scale.parse::<f64>().ok());
+            assert!(scale >= Some(0.95), "{id}: the system picture has the scale {scale:?}");
+            for (x, y, size) in texts(around) {
                 assert!((0..=1280).contains(&x) && (20..=710).contains(&y), "{id}: {x} {y}");
                 assert!(size >= 17, "{id}: a text of {size}");
             }
@@ -105,7 +113,7 @@ fn a_picture_of_any_run_has_large_type_within_its_borders() {
 fn comment_and_picture_are_available_in_german() {
     let comment = out(&["O1", "--as", "markdown", "--language", "de"]);
     assert!(comment.contains("Bestellung 1001 ist gespeichert"), "{comment}");
-    assert!(out(&["O1", "--as", "svg", "--language", "de"]).contains("1 fehlt"));
+    assert!(out(&["O1", "--as", "svg", "--language", "de"]).contains("kam nie an"));
 }
 
 #[test]

@@ -5,7 +5,7 @@ pages-about = Was geht verloren, kommt doppelt oder bleibt hängen, wenn ein Ser
 pages-all = Alle Fragen
 pages-questions = Fragen
 pages-instead = Die Alternative „{ $design }“: { $result }
-pages-holds = Dieser Entwurf hält an { $points ->
+pages-holds = Dieser Entwurf ist korrekt an { $points ->
     [one] seiner einzigen Absturzstelle
    *[other] allen { $points } Absturzstellen
 }.
@@ -17,7 +17,7 @@ pages-result = Ergebnis
 pages-consequence = Folge
 pages-same-result = { $first }, bis: { $last } ({ $points } Absturzstellen)
 pages-more-points = { $points } weitere Absturzstellen
-pages-design-that-holds = Der Entwurf, der hält
+pages-design-that-holds = Der korrekte Entwurf
 pages-better-design = Ein besserer Entwurf
 pages-open-design = Diesen Entwurf öffnen
 pages-same-design = Mehr zu diesem Entwurf

@@ -7,6 +7,7 @@ use crate::program::{Relation, Request};
 use crate::simulation::Trace;
 use crate::simulation::trace::{EventKind, StepOutcome};
 use crate::sql::Statement;
+use std::collections::BTreeSet;
 
 /// One arrow between the instance of an event and an entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,6 +71,15 @@ fn others(journeys: &Journeys, trace: &Trace, id: EventId, written: &[Entry]) ->
                 Statement::Insert(_) if is_done || is_duplicate => HopKind::Refused,
                 _ => return Vec::new(),
             };
+            let returned = journeys.lineage.step(id).and_then(|step| step.returned.as_ref());
+            if let Some(returned) = returned.filter(|_| hop == HopKind::Read) {
+                let mut known = BTreeSet::new();
+                return returned
+                    .iter()
+                    .filter(|entry| known.insert(**entry))
+                    .map(|entry| (*entry, hop))
+                    .collect();
+            }
             let found = trace.history().step(id).into_iter().flat_map(|step| &step.found);
             let found = found.map(|&(relation, identity)| Entry { relation, identity });
             found

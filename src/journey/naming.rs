@@ -3,11 +3,12 @@
 use super::{Entry, Item, ItemId, Journeys};
 use crate::expression::{Function, SqlType};
 use crate::program::{Program, Relation, Request};
+use crate::sorting::Inserting;
 use crate::sql::{Column, Default, Statement, TableSchema};
 use crate::texts::{self, Language};
 use crate::value::{Name, Row, Value};
 use crate::verdict;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Characters of a name. A longer value is a text, not an id, and is shortened.
 const NAME_MAX: usize = 40;
@@ -39,7 +40,7 @@ pub(super) fn label(journeys: &Journeys, relation: Relation, row: &Row, items: &
             .find(|(_, value)| mentions(value, item))
             .map(|(_, value)| value.to_string());
         named
-            .filter(|text| text.chars().count() <= VALUE_MAX)
+            .filter(|text| text.chars().count() <= VALUE_MAX && !item.words.contains(text))
             .map_or(item.key.clone(), |text| shortened(&text))
     };
     let key = own_key(&journeys.program, relation, row).or_else(|| item.map(of_item));
@@ -68,6 +69,31 @@ pub(super) fn item_key(program: &Program, relation: Relation, row: &Row, promise
             .filter(|value| **value != Value::Null)
             .map_or("–".to_owned(), |value| shortened(&value.to_string()))
     })
+}
+
+/// Adds a value to the keys of items that have the same one: two prices of product 7 are "7, 100" and "7, 120".
+pub(super) fn tell_apart(program: &Program, items: &mut [Item]) {
+    let mut namesakes: BTreeMap<(Relation, String), Vec<usize>> = BTreeMap::new();
+    for (index, item) in items.iter().enumerate() {
+        namesakes
+            .entry((item.relation, item.key.clone()))
+            .or_default()
+            .push(index);
+    }
+    for ((relation, key), own) in namesakes.into_iter().filter(|(_, own)| own.len() > 1) {
+        let value = |item: usize, column: usize| items[item].row.values().get(column);
+        let differs = |column: &usize| {
+            let values: BTreeSet<Option<&Value>> = own.iter().map(|item| value(*item, *column)).inserted();
+            values.len() == own.len()
+        };
+        let columns = (0..items[own[0]].row.values().len()).filter(differs);
+        let Some(column) = columns.min_by_key(|column| is_generated(program.table_schema(relation), *column)) else {
+            continue;
+        };
+        for item in own {
+            items[item].key = shortened(&format!("{key}, {}", items[item].row.values()[column]));
+        }
+    }
 }
 
 /// Returns the id of a message, or the key of a row unless the database has generated it.
@@ -116,7 +142,7 @@ pub(super) fn mentions(value: &Value, item: &Item) -> bool {
     })
 }
 
-/// Returns the column that the program updates, else the first one that is neither in the name nor in a key.
+/// Returns the column that the program updates, else one that is neither in the name nor in a key.
 pub(super) fn detail(program: &Program, relation: Relation, row: &Row, label: &str, language: Language) -> String {
     let Some(schema) = program.table_schema(relation) else {
         return String::new();
@@ -129,11 +155,12 @@ pub(super) fn detail(program: &Program, relation: Relation, row: &Row, label: &s
     let others = (0..schema.columns.len())
         .filter(|column| !is_key(*column))
         .filter_map(cell);
-    let mut shown = others.filter(|(_, value)| {
+    let shown = others.filter(|(_, value)| {
         let text = value.to_string();
         matches!(value, Value::Int(_) | Value::Text(_) | Value::Numeric(_)) && text != label && text.len() <= VALUE_MAX
     });
-    match shown.next() {
+    // An amount says more than an account number, which is a text.
+    match shown.min_by_key(|(column, _)| (!is_status(&column.name), column.kind == SqlType::Text)) {
         Some((column, value)) => state(column, value, label, language),
         // Two parcels of one order differ in their serial key only.
         None => match schema
@@ -158,10 +185,14 @@ fn state(column: &Column, value: &Value, label: &str, language: Language) -> Str
         Value::Bool(true) => texts::row_marked(language, &name),
         Value::Time(_) if is_done_mark(name) => texts::row_marked(language, &name.trim_end_matches("_at")),
         Value::Time(at) => format!("{name} {}", texts::instant(*at, language)),
-        Value::Text(_) if ["status", "state", "result"].contains(&name) => shortened(&value.to_string()),
+        Value::Text(_) if is_status(name) => shortened(&value.to_string()),
         _ if name == label => shortened(&value.to_string()),
         _ => format!("{name} {}", shortened(&value.to_string())),
     }
+}
+
+fn is_status(name: &str) -> bool {
+    ["status", "state", "result"].contains(&name)
 }
 
 /// True for the name of a column that says that the work on a row is done.
@@ -215,7 +246,7 @@ pub(super) fn updated_column(program: &Program, relation: Relation) -> Option<u1
     columns.into_iter().min_by_key(|column| {
         let column = &schema.columns[usize::from(*column)];
         match column.kind {
-            _ if is_done_mark(&column.name) || ["status", "state"].contains(&&*column.name) => 0,
+            _ if is_done_mark(&column.name) || is_status(&column.name) => 0,
             SqlType::Timestamptz => 2,
             _ => 1,
         }

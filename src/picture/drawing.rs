@@ -48,7 +48,7 @@ pub fn svg(
     for route in layout
         .routes
         .iter()
-        .filter(|route| active.is_none_or(|(own, _)| own != *route))
+        .filter(|route| !route.is_spare && active.is_none_or(|(own, _)| own != *route))
     {
         let wire = &wiring.wires[route.wire];
         let contents = match wire.target {

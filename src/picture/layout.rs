@@ -17,7 +17,7 @@ const MARGIN: i32 = 10;
 /// Length of a wire between two columns.
 const WIRE: std::ops::RangeInclusive<i32> = 32..=280;
 /// Between the services and the stores of an upright picture.
-pub(super) const CHANNEL: i32 = 26;
+pub(super) const CHANNEL: i32 = 22;
 /// Between boxes above each other, and between the bands of an upright picture.
 const GAP: i32 = 12;
 pub(super) const BAND_GAP: i32 = 20;
@@ -28,7 +28,11 @@ pub(super) const ROW: i32 = 24;
 pub(super) const NOTE: i32 = 18;
 pub(super) const PADDING: i32 = 6;
 pub(super) const SERVICE_PADDING: i32 = 10;
+/// Height and least width of an instance.
 const SERVICE: i32 = 76;
+const SERVICE_MIN: i32 = 104;
+/// Width of "+9" after the items of an instance.
+pub(super) const MORE: i32 = 20;
 /// Instances of a service that get a box each.
 pub(super) const BOXES_MAX: usize = 2;
 
@@ -164,17 +168,30 @@ impl Layout {
     }
 
     fn upright(wiring: &Wiring, room: &Room, width: i32) -> Layout {
-        let rooms = folded(room, if width < 600 { 1 } else { 2 }, true);
-        let widest = |is_service: bool| {
+        let mut rooms = folded(room, if width < 600 { 1 } else { 2 }, true);
+        let widest = |is_service: bool, rooms: &BTreeMap<Relation, RelationRoom>| {
             let own = wiring
                 .nodes
                 .iter()
                 .filter(|node| matches!(node.party, Party::Service(_)) == is_service);
-            own.map(|node| sized(node, room, &rooms, None).frame.width)
+            own.map(|node| sized(node, room, rooms, None).frame.width)
                 .max()
                 .unwrap_or_default()
         };
-        let (services, stores) = (widest(true), widest(false));
+        let services = widest(true, &rooms);
+        for (relation, room) in rooms.iter_mut().filter(|(_, room)| room.rows > 0) {
+            let padding = if matches!(relation, Relation::Outside(_)) {
+                2 * PADDING
+            } else {
+                4 * PADDING
+            };
+            if services + CHANNEL + room.wide + padding > width {
+                (room.wide, room.is_tight) = (room.tight, true);
+            }
+        }
+        let stores = widest(false, &rooms);
+        // The longest remark of a service is rare, and is set narrower rather than pushing the stores out of the window.
+        let services = services.min(width - CHANNEL - stores).max(services * 2 / 3);
         let channel = (width - services - 2 * stores).clamp(CHANNEL, 3 * CHANNEL);
         let stores = (width - services - channel).clamp(stores, 3 * stores);
         let left = (width - services - channel - stores).max(0) / 2;
@@ -237,10 +254,10 @@ fn folded(room: &Room, rows: usize, is_narrow: bool) -> BTreeMap<Relation, Relat
     for room in rooms.values_mut() {
         room.rows = room.rows.min(rows).max(room.rows_min);
         room.notes *= usize::from(room.rows > 0);
-        room.wide = if is_narrow || room.rows == 0 {
-            room.narrow
-        } else {
-            room.wide
+        room.wide = match room.rows {
+            0 => room.folded,
+            _ if is_narrow => room.narrow,
+            _ => room.wide,
         };
     }
     rooms
@@ -267,7 +284,8 @@ fn service_boxes(node: &Node, (texts, has_variable): (i32, bool), width: Option<
     let count = node.instances.len().min(INSTANCES_MAX) as i32;
     if node.instances.len() > BOXES_MAX {
         let name = heading(&node.name) + plain(&format!(" × {}", node.instances.len()));
-        let width = width.unwrap_or(name.max(texts + instance_number_width(node)) + 2 * SERVICE_PADDING);
+        let width =
+            width.unwrap_or(name.max(texts.max(SERVICE_MIN) + instance_number_width(node)) + 2 * SERVICE_PADDING);
         return PlacedNode {
             frame: Frame::new(0, 0, width, HEAD + PADDING + count * (ROW + 2) + 2),
             parts: (0..count)
@@ -275,7 +293,7 @@ fn service_boxes(node: &Node, (texts, has_variable): (i32, bool), width: Option<
                 .collect(),
         };
     }
-    let width = width.unwrap_or((texts + 2 * SERVICE_PADDING).max(104));
+    let width = width.unwrap_or((texts + 2 * SERVICE_PADDING).max(SERVICE_MIN));
     let height = SERVICE + if has_variable { NOTE } else { 0 };
     PlacedNode {
         frame: Frame::new(0, 0, width, count * (height + GAP) - GAP),
@@ -299,7 +317,7 @@ fn store_box(node: &Node, rooms: &BTreeMap<Relation, RelationRoom>, given: Optio
     };
     let size = |(relation, _): &(Relation, String)| {
         let room = rooms[relation];
-        let lines = room.rows as i32 * ROW + room.notes as i32 * NOTE;
+        let lines = room.rows as i32 * room.row_height() + room.notes as i32 * NOTE;
         (room.wide + 2 * PADDING, title + lines + if lines > 0 { 3 } else { 0 })
     };
     let sizes: Vec<(i32, i32)> = node.relations.iter().map(size).collect();

@@ -1,6 +1,7 @@
 //! The room that each box needs at any moment of a run.
 
 use super::contents::OFFSETS_MAX;
+use super::layout::ROW;
 use super::measure::{bold, heading, plain};
 use super::wiring::{Node, Target};
 use super::{PicturedRun, Wiring};
@@ -41,14 +42,33 @@ pub(super) struct RelationRoom {
     pub wide: i32,
     /// Width without the values that never change.
     pub narrow: i32,
+    /// Width if each value stands below its key.
+    pub tight: i32,
+    /// Set by the layout: each value stands below its key.
+    pub is_tight: bool,
+    /// Width of its name with the number of its entries.
+    pub folded: i32,
 }
 
 impl RelationRoom {
     fn fit(&mut self, width: i32) {
-        (self.wide, self.narrow) = (self.wide.max(width), self.narrow.max(width));
+        self.fit_line(width, 0);
+    }
+
+    /// Makes room for a key with its padding, and for words that are never left out.
+    fn fit_line(&mut self, key: i32, words: i32) {
+        let both = key + if words > 1 { VALUE_GAP + words } else { 0 };
+        (self.wide, self.narrow) = (self.wide.max(both), self.narrow.max(both));
+        self.tight = self.tight.max(key).max(words + 2 * LINE_PADDING);
+    }
+
+    /// Height of a row with the space below it.
+    pub fn row_height(self) -> i32 {
+        if self.is_tight { ROW + 14 } else { ROW }
     }
 }
 
+/// Returns the width of a row; `detail` is that of its value.
 pub(super) fn line_width(key: &str, detail: i32) -> i32 {
     2 * LINE_PADDING + bold(key) + if detail > 1 { VALUE_GAP + detail } else { 0 }
 }
@@ -69,7 +89,7 @@ impl Room {
         {
             if let Some((relation, line)) = run.refusal(event) {
                 let own = room.relations.entry(relation).or_default();
-                own.fit(line_width(&line.key, bold(&line.detail)));
+                own.fit_line(line_width(&line.key, 0), bold(&line.detail));
                 (own.rows, own.rows_min) = (own.rows.max(2), 2);
             }
             let process = run.trace.events[event as usize]
@@ -94,6 +114,9 @@ impl Room {
                 notes: own.notes.max(other.notes),
                 wide: own.wide.max(other.wide),
                 narrow: own.narrow.max(other.narrow),
+                tight: own.tight.max(other.tight),
+                is_tight: false,
+                folded: own.folded.max(other.folded),
             };
         }
         for (service, (width, _)) in &other.services {
@@ -108,7 +131,7 @@ impl Room {
 impl PicturedRun<'_> {
     fn room(&self, wiring: &Wiring, relation: Relation, name: &str) -> RelationRoom {
         let (language, journeys) = (self.language, self.journeys);
-        let mut room = RelationRoom::default();
+        let (mut room, has_state) = (RelationRoom::default(), journeys.has_state(relation));
         let initial = self
             .trace
             .last
@@ -130,6 +153,7 @@ impl PicturedRun<'_> {
             entries.insert(identity);
             key_width = key_width.max(line_width(key, 0));
             room.wide = room.wide.max(line_width(key, detail));
+            room.fit_line(line_width(key, 0), if has_state { detail } else { 0 });
         }
         let keys = journeys
             .items()
@@ -141,26 +165,42 @@ impl PicturedRun<'_> {
         } else {
             key_width
         };
-        room.narrow = if journeys.has_state(relation) {
-            room.wide
-        } else {
-            key_width
-        };
+        room.fit(key_width);
         let is_wired = wiring
             .wires
             .iter()
             .any(|wire| wire.target == Target::Relation(relation) && wire.is_outward);
-        room.rows = entries.len().max(usize::from(is_wired)).min(ROWS_MAX);
+        room.rows = self
+            .most_at_once(relation)
+            .unwrap_or(entries.len())
+            .max(usize::from(is_wired))
+            .min(ROWS_MAX);
         if !matches!(relation, Relation::Outside(_)) {
             let count = match entries.len() {
-                0 | 1 => texts::picture_empty(language).to_owned(),
+                0 | 1 if room.rows > 0 => String::new(),
+                0 => texts::picture_empty(language).to_owned(),
                 count => texts::picture_more(language, &count),
             };
             room.fit(bold(name) + VALUE_GAP + plain(&count));
+            room.folded = bold(name) + VALUE_GAP + plain(&texts::picture_count(language, &entries.len()));
         }
         self.add_notes(wiring, relation, key_width, &mut room);
         self.add_promises(relation, name, key_width, &mut room);
         room
+    }
+
+    /// Returns the most messages that a queue has at one time, counting each until its first ack.
+    fn most_at_once(&self, relation: Relation) -> Option<usize> {
+        let (mut present, mut most) = (BTreeSet::new(), 0);
+        for hop in self.journeys.hops().iter().filter(|hop| hop.entry.relation == relation) {
+            match (hop.kind, self.trace.request(hop.event)) {
+                (HopKind::Write, _) => _ = present.insert(hop.entry),
+                (HopKind::Answer, Some(Request::Ack(_))) => _ = present.remove(&hop.entry),
+                _ => {}
+            }
+            most = most.max(present.len());
+        }
+        matches!(relation, Relation::Queue(_)).then_some(most)
     }
 
     fn add_notes(&self, wiring: &Wiring, relation: Relation, key_width: i32, room: &mut RelationRoom) {
@@ -176,7 +216,12 @@ impl PicturedRun<'_> {
                 let names: Vec<String> = last
                     .map(|node| program.instance_name(wiring.nodes[node].instances.end - 1))
                     .collect();
-                let time = schema.rules.lease.map(|lease| rough_duration(lease, language));
+                // The last second of a lease has the widest text.
+                let time = schema
+                    .rules
+                    .lease
+                    .map(|lease| [lease, 99].map(|left| rough_duration(left, language)));
+                let time = time.and_then(|both| both.into_iter().max_by_key(|time| plain(time)));
                 for who in &names {
                     room.fit(time.as_ref().map_or(plain(&texts::held_by(language, who)), |time| {
                         RING + plain(&texts::held_by_for(language, time, who))
@@ -194,7 +239,7 @@ impl PicturedRun<'_> {
                 } else {
                     &state
                 };
-                room.fit(key_width + VALUE_GAP + plain(state).max(plain(texts::message_waiting(language))));
+                room.fit_line(key_width, plain(state).max(plain(texts::message_waiting(language))));
                 let offsets = (schema.groups.len() * schema.rules.partitions.unwrap_or(0) as usize).min(OFFSETS_MAX);
                 for group in schema.groups.iter() {
                     room.fit(plain(&self.offset(
@@ -207,6 +252,7 @@ impl PicturedRun<'_> {
                 room.notes = usize::from(!names.is_empty()) + offsets;
             }
             Relation::Outside(outside) => {
+                room.fit(plain(texts::picture_no_call(language)) + 2 * LINE_PADDING);
                 let takes = program.outsides[usize::from(outside)].takes;
                 if takes >= 1_000 {
                     let time = rough_duration(takes, language);
@@ -232,16 +278,19 @@ impl PicturedRun<'_> {
             is_kept |= waiting.iter().any(|set| set.relation.source() == relation);
             if effect.relation.source() == relation {
                 let words = bold(texts::breach_missing(language)).max(bold(texts::breach_second(language)));
-                room.fit(key_width + VALUE_GAP + words);
-                (room.rows, room.rows_min) = (room.rows.max(2), 2);
+                room.fit_line(key_width, words);
+                room.rows = room.rows.max(2);
             }
         }
         for breach in self.breaches.iter().filter(|breach| breach.relation == relation) {
             is_kept = true;
             room.rows = room.rows.max(1);
+            room.rows_min = room.rows_min.max(2 * usize::from(breach.kind == BreachKind::Wrong));
             room.notes = room.notes.max(usize::from(breach.kind == BreachKind::Total));
-            room.fit(line_width(&breach.label, bold(&breach.words)));
+            room.fit_line(line_width(&breach.label, 0), bold(&breach.words));
         }
+        is_kept |= matches!(relation, Relation::Outside(_));
+        room.rows = room.rows.max(usize::from(matches!(relation, Relation::Outside(_))));
         room.rows_min = room.rows_min.max(usize::from(is_kept)).min(room.rows);
     }
 
@@ -254,15 +303,12 @@ impl PicturedRun<'_> {
             .iter()
             .take(MEASURED_MAX)
             .map(|item| line_width(&item.key, 0));
-        let more = if self.journeys.items().len() > 1 {
-            plain(" +9") + 4
-        } else {
-            0
-        };
+
         let mut widths = vec![
             heading(&program.instance_name(node.instances.end.saturating_sub(1))),
             plain(texts::memory_wiped(language)),
-            keys.max().unwrap_or_default() + more,
+            bold(texts::tag_restarted(language)),
+            keys.max().unwrap_or_default(),
         ];
         widths.extend(
             service

@@ -21,6 +21,8 @@ pub(super) struct Route {
     pub instances: Range<InstanceId>,
     /// From the service to the target. Two points are joined by a curve, more by straight lines.
     pub points: Vec<Point>,
+    /// Drawn only while it is in use: an upright picture has no room for the wires of a second instance.
+    pub is_spare: bool,
 }
 
 impl Route {
@@ -86,11 +88,13 @@ pub(super) fn add(layout: &mut Layout, wiring: &Wiring) {
                 true => in_channel(layout, ends, y, wiring.wires[ends.wire].is_inward, &mut lanes),
                 false => across(layout, ends, y, floor, &mut lanes),
             };
-            layout.routes.push(Route {
+            let route = Route {
                 wire: ends.wire,
                 instances: ends.instances.clone(),
+                is_spare: layout.is_upright && layout.routes.iter().any(|route| route.wire == ends.wire),
                 points,
-            });
+            };
+            layout.routes.push(route);
         }
     }
     if !layout.is_upright && lanes > 0 {
@@ -192,13 +196,13 @@ fn in_channel(layout: &Layout, ends: &Ends, y: i32, is_inward: bool, lanes: &mut
         is_above || !is_own && other.y < between + 4 && other.bottom() > between - 4
     };
     let is_lowest = store.bottom() - ends.part.bottom() < TITLE;
-    if is_inward && is_lowest && between < service.y && store.x > service.x && !layout.boxes().any(is_in_the_way) {
+    if is_inward && between < service.y && store.x > service.x && !layout.boxes().any(is_in_the_way) {
         let (x, from) = (service.x + 16, ends.part.x + ends.part.width / 2);
         return vec![
             (x, service.y),
             (x, between),
             (from, between),
-            (from, ends.part.bottom()),
+            (from, if is_lowest { ends.part.bottom() } else { store.bottom() }),
         ];
     }
     if store.x > service.x && (service.y - 2 * ROW..service.bottom() + 2 * ROW).contains(&ends.y) {
@@ -210,7 +214,7 @@ fn in_channel(layout: &Layout, ends: &Ends, y: i32, is_inward: bool, lanes: &mut
         };
         return vec![(service.right(), y), (to, ends.y)];
     }
-    let x = service.right() + 7 + *lanes % 3 * (CHANNEL - 14) / 3;
+    let x = service.right() + 6 + *lanes % 3 * (CHANNEL - 13) / 3;
     *lanes += 1;
     let to = if store.x > service.x { store.x } else { store.right() };
     vec![(service.right(), y), (x, y), (x, ends.y), (to, ends.y)]

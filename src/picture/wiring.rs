@@ -116,6 +116,7 @@ fn add_wires(program: &Program, (number, service): (u16, &Service), language: La
             .find(|wire| (wire.service, wire.target) == (number, target))
         {
             // An ack or a mark uses the wire that the work came by.
+            Some(wire) if is_new_work && !wire.is_inward => wire.label = label,
             Some(wire) => wire.is_outward |= is_new_work,
             None => wires.push(Wire {
                 service: number,

@@ -59,7 +59,7 @@ fn system(
 ) {
     let wiring = Wiring::of(&scenario.program, language);
     let (room, height) = (Room::of(run, &wiring), (bottom - top).max(1));
-    // Wider layouts are for programs whose columns do not fit: they are scaled down rather than set upright.
+    // Columns, as on the page, win against an upright picture unless that is a third larger.
     let widths = SCALES
         .into_iter()
         .chain([90, 80, 70])
@@ -67,7 +67,7 @@ fn system(
     let layouts = widths.map(|width| Layout::of(&wiring, &room, width));
     let scale =
         |layout: &Layout| ((WIDTH - MARGIN) * 100 / layout.width).min((height - 8) * 100 / layout.height.max(1));
-    let Some(layout) = layouts.max_by_key(scale) else {
+    let Some(layout) = layouts.max_by_key(|layout| scale(layout) * if layout.is_upright { 3 } else { 4 }) else {
         return;
     };
     let band = Area {

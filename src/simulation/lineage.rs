@@ -43,6 +43,7 @@ pub struct Source {
 
 /// The entries behind a step.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
 pub struct StepSources {
     /// Entries that its arguments were computed from.
     pub arguments: Vec<Source>,
@@ -50,6 +51,8 @@ pub struct StepSources {
     pub round: Vec<Source>,
     /// The message or change that began its pass.
     pub trigger: Vec<Source>,
+    /// The rows behind the result of a statement; none if no reply was sent.
+    pub returned: Option<Vec<Entry>>,
     /// `insert … select`: each new row, and the rows that it was made of.
     pub copied: Vec<(Entry, Vec<Source>)>,
 }
@@ -112,7 +115,8 @@ impl Lineage {
 
     fn add_event(&mut self, id: EventId, trace: &Trace, world: &World, recorder: &mut VariableRecorder<'_>) {
         let event = &trace.events[id as usize];
-        self.steps.extend(recorder.add_event(id).map(|sources| (id, sources)));
+        self.steps
+            .extend(recorder.add_event(id, world).map(|sources| (id, sources)));
         let moves = match event.kind {
             EventKind::Exhausted { .. } | EventKind::Expired { .. } => true,
             EventKind::Step { .. } => matches!(trace.request(id), Some(Request::Redrive { .. } | Request::Nack { .. })),

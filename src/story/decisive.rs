@@ -98,10 +98,15 @@ pub fn breaches(
     for finding in assessment.findings.iter().take(FINDINGS_MAX) {
         let at = |kind, subject: &Subject| {
             let entry = journeys.entry_of(subject, trace);
+            let entry = if kind == BreachKind::Left {
+                entry.map(|entry| left(entry, finding, journeys))
+            } else {
+                entry
+            };
             let items = entry
                 .map_or(&[][..], |entry| journeys.of_entry_at(entry, subject.made))
                 .to_vec();
-            let relation = subject.relation.source();
+            let relation = entry.map_or(subject.relation.source(), |entry| entry.relation);
             let known = entry
                 .map(|entry| journeys.label(entry).to_owned())
                 .filter(|label| !label.is_empty());
@@ -138,6 +143,20 @@ pub fn breaches(
         }
     }
     all
+}
+
+/// Returns the entry that is left at the end: of equal messages the one that the finding names, in the queue that has it now.
+fn left(entry: Entry, finding: &Finding, journeys: &Journeys) -> Entry {
+    let mut named = finding
+        .messages
+        .iter()
+        .rev()
+        .map(|(queue, number)| Entry::message(*queue, *number as u32));
+    journeys.last_place(
+        named
+            .find(|message| message.relation == entry.relation)
+            .unwrap_or(entry),
+    )
 }
 
 /// Returns the effects that break a promise by happening.

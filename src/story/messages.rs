@@ -4,6 +4,7 @@ use super::Story;
 use crate::fact::EventId;
 use crate::journey::Entry;
 use crate::program::Relation;
+use crate::simulation::PassOutcome;
 use crate::simulation::trace::EventKind;
 use crate::texts;
 use crate::value::Millis;
@@ -95,7 +96,7 @@ impl Story<'_> {
         let history = self.trace.history();
         let pass = &history.passes[history.pass_of(self.last_delivery(id)?)?];
         let is_other = Some(pass.instance) != self.trace.events[id as usize].instance;
-        let goes_on = pass.end == crate::simulation::PassOutcome::Done && pass.steps.last() > Some(&id);
+        let goes_on = !matches!(pass.end, PassOutcome::ProcessEnded(end) if end < id) && pass.steps.last() > Some(&id);
         (is_other && goes_on).then(|| self.trace.program.instance_name(pass.instance))
     }
 }

@@ -55,6 +55,8 @@ impl Story<'_> {
                     ErrorClass::Duplicate => texts::refusal_already_there(language),
                     ErrorClass::Timeout => texts::refusal_no_answer(language),
                     ErrorClass::Unreachable => texts::refusal_unreachable(language),
+                    ErrorClass::Serialization => texts::refusal_conflict(language),
+                    ErrorClass::Aborted => texts::refusal_aborted(language),
                     class => describe::error(class, language),
                 },
                 StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held => return None,

@@ -87,7 +87,9 @@ impl Component for SystemPicture {
         );
         let (width, height) = (self.layout.width, self.layout.height);
         // One string instead of some hundred nodes to compare; `picture` escapes every text in it.
-        let svg = format!("<svg width=\"{width}\" height=\"{height}\" aria-hidden=\"true\">{elements}</svg>");
+        let svg = format!(
+            "<svg width=\"{width}\" height=\"{height}\" overflow=\"visible\" aria-hidden=\"true\">{elements}</svg>"
+        );
         let onclick = show_rows.clone().map(|show| {
             Callback::from(move |event: MouseEvent| {
                 if browser::asks_for_rows(&event) {

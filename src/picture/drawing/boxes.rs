@@ -2,7 +2,7 @@
 
 use super::pen::{Anchor, Pen, Type, item_token};
 use crate::picture::layout::{
-    BOXES_MAX, Frame, Layout, NOTE, PADDING, PlacedNode, ROW, SERVICE_PADDING, TITLE, instance_number_width,
+    BOXES_MAX, Frame, Layout, MORE, NOTE, PADDING, PlacedNode, ROW, SERVICE_PADDING, TITLE, instance_number_width,
 };
 use crate::picture::measure::{bold, heading, plain};
 use crate::picture::room::{LINE_PADDING, RING, VALUE_GAP, line_width};
@@ -53,7 +53,11 @@ fn instance(pen: &mut Pen, state: &InstanceState, frame: Frame, language: Langua
         room,
     );
     remark(pen, &state.status, (x, frame.y + 39), room);
-    memory(pen, &state.memory, Frame::new(x, frame.y + 46, room, ROW - 3), language);
+    let more = memory(pen, &state.memory, Frame::new(x, frame.y + 46, room, ROW - 3), language);
+    // The count stands on the lower edge, where it takes no room from a name.
+    if !more.is_empty() {
+        edge_note(pen, &more, frame);
+    }
     pen.text(
         (x, frame.y + 84),
         Anchor::Start,
@@ -111,23 +115,22 @@ fn workers(pen: &mut Pen, node: &Node, placed: &PlacedNode, scene: &Scene, langu
                 room - number,
             ),
             (None, Some(_)) => remark(pen, &state.status, (x + number, part.y + 17), room - number),
-            (None, None) => memory(
-                pen,
-                &state.memory,
-                Frame::new(x + number, part.y + 2, room - number, ROW - 3),
-                language,
-            ),
+            (None, None) => {
+                let chips = Frame::new(x + number, part.y + 2, room - number - MORE, ROW - 3);
+                let more = memory(pen, &state.memory, chips, language);
+                pen.text((x + room, part.y + 17), Anchor::End, Type::Plain, "muted", &more, MORE);
+            }
         }
     }
     pen.close();
 }
 
-/// The items in memory side by side, and the number of those that do not fit.
-fn memory(pen: &mut Pen, items: &[Line], frame: Frame, language: Language) {
+/// Draws the items in memory side by side. Returns "+2" for those that do not fit.
+fn memory(pen: &mut Pen, items: &[Line], frame: Frame, language: Language) -> String {
     if items.is_empty() {
         pen.rect(frame, 4, "sunken", None);
         let text = texts::memory_nothing(language);
-        return pen.text(
+        pen.text(
             (frame.x + LINE_PADDING, frame.y + 15),
             Anchor::Start,
             Type::Plain,
@@ -138,18 +141,9 @@ fn memory(pen: &mut Pen, items: &[Line], frame: Frame, language: Language) {
     }
     let mut x = frame.x;
     for (index, item) in items.iter().enumerate() {
-        let (width, after) = (line_width(&item.key, 0), items.len() - index - 1);
-        let room = frame.right() - x - if after > 0 { plain(&format!("+{after}")) + 4 } else { 0 };
+        let (width, room) = (line_width(&item.key, 0), frame.right() - x);
         if index > 0 && width > room {
-            let more = format!("+{}", after + 1);
-            return pen.text(
-                (frame.right(), frame.y + 15),
-                Anchor::End,
-                Type::Plain,
-                "muted",
-                &more,
-                frame.width,
-            );
+            return format!("+{}", items.len() - index);
         }
         line(
             pen,
@@ -157,12 +151,13 @@ fn memory(pen: &mut Pen, items: &[Line], frame: Frame, language: Language) {
             Frame::new(
                 x,
                 frame.y,
-                if after == 0 { room } else { width.min(room) },
+                if items.len() == 1 { room } else { width.min(room) },
                 frame.height,
             ),
         );
         x += width + 3;
     }
+    String::new()
 }
 
 /// A word on the upper edge of a box: "crashed".
@@ -213,6 +208,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
         let (lines, more) = contents.folded(room.rows);
         let (x, width, mut y) = (part.x + PADDING, part.width - 2 * PADDING, part.y);
         let count = match (contents.count, lines.is_empty()) {
+            (0, true) if room.rows > 0 => String::new(),
             (0, true) => texts::picture_empty(language).to_owned(),
             (count, true) => texts::picture_count(language, &count),
             _ if more > 0 => texts::picture_more(language, &more),
@@ -235,7 +231,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
                     text: count,
                     ..Remark::default()
                 }),
-                _ if more > 0 => tag_count(pen, &count, frame),
+                _ if more > 0 => edge_note(pen, &count, frame),
                 _ => {}
             }
         } else {
@@ -250,12 +246,27 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
                 width - bold(name) - 4,
             );
             y += TITLE;
+            if lines.is_empty() && room.rows > 0 {
+                pen.text(
+                    (x, y + 14),
+                    Anchor::Start,
+                    Type::Plain,
+                    "muted",
+                    texts::picture_empty(language),
+                    width,
+                );
+            }
         }
-        for (own, row) in lines.into_iter().zip(0..) {
-            line(pen, own, Frame::new(x, y + row * ROW, width, ROW - 3));
+        for (own, row) in lines.iter().zip(0..) {
+            line(
+                pen,
+                own,
+                Frame::new(x, y + row * room.row_height(), width, room.row_height() - 3),
+            );
         }
+        y += lines.len().max(1) as i32 * room.row_height();
         for (own, row) in notes.iter().take(room.notes).zip(0..) {
-            remark(pen, own, (x, y + room.rows as i32 * ROW + row * NOTE + 12), width);
+            remark(pen, own, (x, y + row * NOTE + 12), width);
         }
         pen.close();
     }
@@ -264,7 +275,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
 }
 
 /// "3 more" on the lower edge of a box.
-fn tag_count(pen: &mut Pen, text: &str, frame: Frame) {
+fn edge_note(pen: &mut Pen, text: &str, frame: Frame) {
     let width = plain(text) + 8;
     let own = Frame::new(frame.right() - width - 8, frame.bottom() - 9, width, 15);
     pen.rect(own, 4, "surface", None);
@@ -300,7 +311,13 @@ fn line(pen: &mut Pen, line: &Line, frame: Frame) {
     };
     let colour = if line.items.is_empty() { "text" } else { &item };
     pen.text((x, y), Anchor::Start, key, colour, &line.key, room);
-    let rest = room - bold(&line.key) - VALUE_GAP;
+    // A high row has its value below its key.
+    let is_high = frame.height > ROW;
+    let (y, rest) = if is_high {
+        (y + 14, room)
+    } else {
+        (y, room - bold(&line.key) - VALUE_GAP)
+    };
     match tone {
         Some(tone) => pen.text((x + room, y), Anchor::End, Type::Bold, tone, &line.detail, rest.max(20)),
         // The value gives way before the key does.
@@ -315,11 +332,11 @@ fn line(pen: &mut Pen, line: &Line, frame: Frame) {
 /// `y` is the base line.
 fn remark(pen: &mut Pen, remark: &Remark, (x, y): (i32, i32), room: i32) {
     let (colour, kind) = remark.tone.map_or(("muted", Type::Plain), |tone| (tone, Type::Bold));
-    let indent = if remark.ring.is_some() { RING } else { 0 };
+    // The words say what the ring shows, so it gives way first.
+    let ring = remark.ring.filter(|_| kind.width(&remark.text) + RING <= room);
+    let indent = if ring.is_some() { RING } else { 0 };
     pen.open(if colour == "bad" { "breach" } else { "" }, &[], "");
-    remark
-        .ring
-        .into_iter()
+    ring.into_iter()
         .for_each(|share| pen.ring((x + 7, y - 4), share, remark.tone.unwrap_or("accent")));
     pen.text(
         (x + indent, y),

@@ -44,32 +44,41 @@ impl KnownRows {
         event: EventId,
     ) -> Vec<Vec<Source>> {
         let changed = step.changed.iter().map(|row| (row.relation, row.identity));
-        let mut found: Vec<Entry> = match step.changed.is_empty() {
+        let found: Vec<Entry> = match step.changed.is_empty() {
             true => step.found.iter().copied().map(entry).collect(),
             false => changed.map(entry).collect(),
         };
-        // After a wait for a lock, and through a union, the history has no found rows.
-        let is_certain = !found.is_empty();
-        if !is_certain {
-            found = self.of_tables(database, &statement.tables_read());
-        }
-        let compares = found.len() * result.len() <= COMPARISONS_MAX;
         let behind = |(position, value): (usize, &Value)| {
-            let by_position = found
-                .get(position)
-                .filter(|_| is_certain && found.len() == result.len());
+            let by_position = found.get(position).filter(|_| found.len() == result.len());
             let best = match value {
-                Value::Row(row) if compares => self.most_alike(row, &found),
+                Value::Row(row) if found.len() * result.len() <= COMPARISONS_MAX => {
+                    // The history's rows are those before any lock: `skip locked` and a wait can give others, and a union has none.
+                    let is_found = found.iter().any(|entry| self.agrees(row, *entry));
+                    let others = (!is_found).then(|| self.of_tables(database, &statement.tables_read(), result.len()));
+                    let agreeing: Vec<Entry> = others
+                        .into_iter()
+                        .flatten()
+                        .filter(|entry| self.agrees(row, *entry))
+                        .collect();
+                    self.most_alike(row, if agreeing.is_empty() { &found } else { &agreeing })
+                }
                 _ => Vec::new(),
             };
             let entries = match by_position {
                 Some(own) if best.is_empty() || best.contains(own) => vec![*own],
-                _ if best.is_empty() && is_certain && result.len() == 1 => found.clone(),
+                _ if best.is_empty() && result.len() == 1 => found.clone(),
                 _ => best,
             };
             sources(entries, event)
         };
         result.iter().enumerate().map(behind).collect()
+    }
+
+    /// True if a known row has the value of the first column that it shares with a result's row.
+    fn agrees(&self, row: &Row, entry: Entry) -> bool {
+        let Some(known) = self.0.get(&entry) else { return false };
+        let mut shared = row.fields().filter_map(|(name, value)| Some(known.get(name)? == value));
+        shared.next().unwrap_or(false)
     }
 
     /// Returns the sources of the rows that an `insert … select` has made.
@@ -87,7 +96,7 @@ impl KnownRows {
             }
             let mut tables = statement.tables_read();
             tables.retain(|table| *table != insert.table);
-            let read = self.of_tables(database, &tables);
+            let read = self.of_tables(database, &tables, 1);
             let table = insert.table;
             let new = step.changed.iter().take(COMPARISONS_MAX / read.len().max(1));
             for changed in new.filter(|changed| changed.relation == Relation::Table { database, table }) {
@@ -98,7 +107,8 @@ impl KnownRows {
         copied
     }
 
-    fn of_tables(&self, database: u16, tables: &[u16]) -> Vec<Entry> {
+    /// Returns as many rows of tables as can be compared with this number of others.
+    fn of_tables(&self, database: u16, tables: &[u16], others: usize) -> Vec<Entry> {
         let of_table = |table: &u16| {
             let relation = Relation::Table {
                 database,
@@ -106,7 +116,7 @@ impl KnownRows {
             };
             self.0.range(entry((relation, 0))..=entry((relation, u64::MAX)))
         };
-        let rows = tables.iter().flat_map(of_table).take(COMPARISONS_MAX);
+        let rows = tables.iter().flat_map(of_table).take(COMPARISONS_MAX / others.max(1));
         rows.map(|(entry, _)| *entry).collect()
     }
 

@@ -6,6 +6,7 @@ use crate::expression::Expr;
 use crate::fact::EventId;
 use crate::program::{AssignTarget, Instruction, Pc, Request, Service, TriggerKind};
 use crate::simulation::Trace;
+use crate::simulation::agenda::AgendaEntry;
 use crate::simulation::kernel::Recorder;
 use crate::simulation::trace::{EventKind, InstanceId};
 use crate::simulation::world::{Task, TaskId, TaskState, World};
@@ -44,6 +45,8 @@ pub(super) struct VariableRecorder<'a> {
     memory: BTreeMap<(InstanceId, u32, u16), ValueSources>,
     /// By instance, step and visit.
     visits: BTreeMap<(InstanceId, u16, u32), StepSources>,
+    /// The rows that statements have returned, until a variable gets them.
+    results: BTreeMap<EventId, ValueSources>,
     /// Instances that did something in this turn of the kernel.
     active: BTreeSet<InstanceId>,
 }
@@ -77,12 +80,13 @@ impl<'a> VariableRecorder<'a> {
             passes: BTreeMap::new(),
             memory: BTreeMap::new(),
             visits: BTreeMap::new(),
+            results: BTreeMap::new(),
             active: BTreeSet::new(),
         }
     }
 
     /// Notes an event that has happened, and returns its sources if it is a step.
-    pub fn add_event(&mut self, id: EventId) -> Option<StepSources> {
+    pub fn add_event(&mut self, id: EventId, world: &World) -> Option<StepSources> {
         let event = &self.trace.events[id as usize];
         let instance = event.instance?;
         self.active.insert(instance);
@@ -99,8 +103,13 @@ impl<'a> VariableRecorder<'a> {
             }) = self.trace.request(id)
             {
                 sources.copied = self.rows.behind_inserts((*database, statement), detail, id);
+                self.rows.add(detail);
+                if let Some(rows) = reply(world, id) {
+                    let behind = self.rows.behind_result(rows, (*database, statement), detail, id);
+                    sources.returned = Some(behind.iter().flatten().map(|source| source.entry).collect());
+                    self.results.insert(id, Rc::new(behind));
+                }
             }
-            self.rows.add(detail);
         }
         Some(sources)
     }
@@ -173,7 +182,7 @@ impl<'a> VariableRecorder<'a> {
                     arguments: union(arguments.iter().flat_map(latest).collect()),
                     round: pass.round().cloned().unwrap_or_default(),
                     trigger: pass.trigger.clone(),
-                    copied: Vec::new(),
+                    ..StepSources::default()
                 };
                 (pass.sent, pass.arguments, pass.returned) = (Some(task.pc), arguments, Rc::default());
                 let visit = world.instance(task.instance).visits[usize::from(*step)] + 1;
@@ -232,23 +241,13 @@ impl<'a> VariableRecorder<'a> {
         else {
             return;
         };
-        let value = match *place {
-            AssignTarget::Local(slot) => local(world, id, slot),
-            AssignTarget::Memory(slot) => &world.instance(task.instance).memory[usize::from(slot)],
-        };
         let pass = self.passes.entry(id).or_default();
-        let step = task.last_event.filter(|_| task.live);
-        let step = step.and_then(|event| Some((event, self.trace.history().step(event)?)));
-        *self.variable(world, id, *place) = match (request, value, step) {
-            (
-                Request::Sql {
-                    database, statement, ..
-                },
-                Value::List(rows),
-                Some((event, step)),
-            ) => Rc::new(self.rows.behind_result(rows, (*database, statement), step, event)),
-            (Request::Sql { .. }, ..) => Rc::default(),
-            (Request::CallService { .. }, ..) if !pass.returned.is_empty() => pass.returned.clone(),
+        *self.variable(world, id, *place) = match request {
+            Request::Sql { .. } => task
+                .last_event
+                .and_then(|event| self.results.remove(&event))
+                .unwrap_or_default(),
+            Request::CallService { .. } if !pass.returned.is_empty() => pass.returned.clone(),
             _ => single(union(pass.arguments.iter().flat_map(latest).collect())),
         };
     }
@@ -300,6 +299,21 @@ impl PassSources {
             .map(|(_, round)| round)
             .rfind(|round| !round.is_empty())
     }
+}
+
+/// Returns the rows in the reply to a statement that has just taken effect; none if that reply is lost.
+fn reply(world: &World, event: EventId) -> Option<&[Value]> {
+    world.agenda.entries().find_map(|(_, entry)| match entry {
+        AgendaEntry::Reply {
+            task,
+            answer: Ok(Value::List(rows)),
+            ..
+        } => {
+            let sent = world.tasks.get(task)?.request.as_ref()?;
+            (sent.event == Some(event)).then_some(rows.as_slice())
+        }
+        _ => None,
+    })
 }
 
 fn place_of(expr: &Expr) -> Option<AssignTarget> {

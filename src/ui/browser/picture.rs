@@ -7,6 +7,9 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, Event, MouseEvent};
 use yew::NodeRef;
 
+/// Padding of the sheet, for the outlines of the outer boxes.
+const OUTLINE: i32 = 2;
+
 /// Returns the width for the first drawing, before the picture can be measured: that of the window without the gutters.
 pub fn likely_picture_width() -> i32 {
     let window = document_element().client_width();
@@ -21,7 +24,7 @@ pub fn picture_width(picture: &NodeRef) -> Option<i32> {
         .get_property_value("zoom")
         .ok()
         .map(|zoom| js_sys::parse_float(&zoom));
-    let width = f64::from(sheet.client_width()) / zoom.filter(|zoom| *zoom > 0.0).unwrap_or(1.0);
+    let width = f64::from(sheet.client_width() - 2 * OUTLINE) / zoom.filter(|zoom| *zoom > 0.0).unwrap_or(1.0);
     Some(width as i32).filter(|width| *width > 0)
 }
 

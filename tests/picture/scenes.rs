@@ -1,0 +1,200 @@
+//! The boxes of the system picture, and what they hold at the play head.
+
+use crate::Run;
+use crashpoint::picture::{self, Frame, Layout, Look, Moment, Palette, Room, Scene, Wiring};
+use crashpoint::story::Decisive;
+use crashpoint::texts::Language;
+
+/// Room for the picture in windows of 1280 and 390 pixels, and beside the panel.
+const WIDTHS: [i32; 3] = [1248, 366, 800];
+
+fn spoken(run: &Run, moment: Moment) -> Vec<String> {
+    let wiring = Wiring::of(&run.scenario.program, Language::En);
+    picture::spoken(
+        &wiring,
+        &Scene::of(&run.pictured(Language::En), &wiring, moment),
+        Language::En,
+    )
+}
+
+fn assert_says(run: &Run, moment: Moment, lines: &[&str]) {
+    let said = spoken(run, moment);
+    for line in lines {
+        assert!(said.iter().any(|own| own == line), "{line:?} is not among {said:#?}");
+    }
+}
+
+fn layout(run: &Run, language: Language, width: i32) -> (Wiring, Layout) {
+    let wiring = Wiring::of(&run.scenario.program, language);
+    let layout = Layout::of(&wiring, &Room::of(&run.pictured(language), &wiring), width);
+    (wiring, layout)
+}
+
+#[test]
+fn the_outbox_and_the_inbox_are_seen_at_work() {
+    let run = Run::preset("O10");
+    let after = |words| Moment::After(run.event(words));
+    assert_says(
+        &run,
+        Moment::Start,
+        &["database shop, outbox: empty", "Shop, in memory: nothing"],
+    );
+    assert_says(
+        &run,
+        after("into the outbox"),
+        &[
+            "database shop, outbox: evt-1003 (open, not final yet)",
+            "Shop, in memory: 1003",
+        ],
+    );
+    assert_says(
+        &run,
+        after("Relay crashes"),
+        &[
+            "database shop, outbox: evt-1003 (open)",
+            "Relay, crashed, memory wiped: 1003 (removed)",
+        ],
+    );
+    assert_says(
+        &run,
+        after("already has"),
+        &[
+            "database shop, outbox: evt-1003 (sent)",
+            "broker rabbit, events: evt-1003 (copy 2); held by Warehouse",
+            "database warehouse, inbox: evt-1003; evt-1003 (is already there, refused)",
+        ],
+    );
+}
+
+#[test]
+fn a_lease_runs_out_while_a_call_is_under_way() {
+    let run = Run::preset("P5");
+    assert_says(
+        &run,
+        Moment::After(run.event("still works")),
+        &[
+            "Payment#1, its lease ended: pay-4711-01",
+            "broker sqs, payments: pay-4711-01 (delivery 2); Payment#2, 30 s left",
+            "outside bank: pay-4711-01 (amount 1200, not final yet); working, 30 s of 40 s",
+        ],
+    );
+}
+
+#[test]
+fn a_loss_shows_only_at_the_end() {
+    let run = Run::preset("O1");
+    assert_says(
+        &run,
+        Moment::After(run.event("crashes")),
+        &["broker rabbit, events: empty"],
+    );
+    assert_says(&run, Moment::End, &["broker rabbit, events: 1001 (never came)"]);
+}
+
+#[test]
+fn a_partitioned_queue_shows_its_offsets() {
+    let run = Run::of(
+        "scenario log\nbroker kafka\n  queue events partitions 1\nservice Shop\n  at 0s\n    publish events (id = 'a')\n    \
+         publish events (id = 'b')\nservice Reader\n  receive events as m\n    if m.id = 'a'\n      ack m\n",
+    );
+    let said = spoken(&run, Moment::End).join("\n");
+    assert!(said.contains("partition 0: offset 1 of 2"), "{said}");
+}
+
+#[test]
+fn many_rows_fold_to_the_one_in_use_and_a_count() {
+    let run = Run::preset("P10-four");
+    let (wiring, layout) = layout(&run, Language::En, WIDTHS[0]);
+    let scene = Scene::of(
+        &run.pictured(Language::En),
+        &wiring,
+        Moment::After(run.event("writes pay-8")),
+    );
+    let (paid, contents) = scene.stores.first_key_value().expect("the table");
+    let (lines, more) = contents.folded(layout.rows(*paid));
+    assert!(
+        lines.iter().any(|line| line.key == "pay-8" && line.is_active),
+        "{lines:?}"
+    );
+    assert!(more > 0 && lines.len() + more == contents.count);
+}
+
+#[test]
+fn the_boxes_of_a_pipeline_stand_in_its_order() {
+    let (_, layout) = layout(&Run::preset("I15"), Language::De, WIDTHS[0]);
+    let boxes: Vec<Frame> = layout.boxes().collect();
+    assert!(
+        boxes.len() == 6 && boxes.is_sorted_by(|one, next| one.right() < next.x),
+        "{boxes:?}"
+    );
+}
+
+#[test]
+fn every_preset_has_boxes_apart_whole_texts_and_its_breach_in_sight() {
+    let mut faults = Vec::new();
+    for (id, run) in Run::presets() {
+        let opening = Decisive::of(&run.scenario, &run.trace, &run.assessment).opening;
+        for (language, width) in Language::ALL
+            .into_iter()
+            .flat_map(|language| WIDTHS.map(|width| (language, width)))
+        {
+            let mut check =
+                |holds: bool, what: &str| faults.extend((!holds).then(|| format!("{id} {language:?} {width}: {what}")));
+            let (wiring, layout) = layout(&run, language, width);
+            let boxes: Vec<Frame> = layout.boxes().collect();
+            for (index, own) in boxes.iter().enumerate() {
+                let meets = |other: &Frame| {
+                    other.x < own.right() && own.x < other.right() && other.y < own.bottom() && own.y < other.bottom()
+                };
+                check(!boxes[..index].iter().any(meets), "boxes overlap");
+                check(
+                    own.x >= 0 && own.right() <= layout.width && own.bottom() <= layout.height,
+                    "a box is outside",
+                );
+            }
+            check(layout.width == width, "too wide");
+            let scene = Scene::of(
+                &run.pictured(language),
+                &wiring,
+                opening.map_or(Moment::End, Moment::After),
+            );
+            let svg = picture::svg((&wiring, &layout, &scene), None, Palette::Light, language);
+            let narrowed = svg
+                .split("textLength")
+                .nth(1)
+                .and_then(|rest| rest.split(['>', '<']).nth(1));
+            check(narrowed.is_none(), &format!("no room for {narrowed:?}"));
+            check(!svg.contains("#000000"), "a colour is not in the palette");
+            check(
+                svg.contains("breach") != run.assessment.findings.is_empty(),
+                "the breach is not marked",
+            );
+            for (relation, contents) in &scene.stores {
+                let name = run.scenario.program.short_relation_name(*relation);
+                let is_drawn = contents
+                    .folded(layout.rows(*relation))
+                    .0
+                    .iter()
+                    .any(|line| line.look != Look::Missing);
+                check(
+                    is_drawn || contents.count == 0 || !["outbox", "inbox"].contains(&name),
+                    "a folded outbox or inbox",
+                );
+            }
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}
+
+#[test]
+fn a_name_with_markup_stays_text() {
+    let run =
+        Run::of("scenario x\nbroker mq\n  queue work\nservice Client\n  at 0s publish work (id = '<script>\"&')\n");
+    let (wiring, layout) = layout(&run, Language::En, WIDTHS[0]);
+    let scene = Scene::of(&run.pictured(Language::En), &wiring, Moment::End);
+    let svg = picture::svg((&wiring, &layout, &scene), None, Palette::Page, Language::En);
+    assert!(
+        svg.contains("&lt;script&gt;&quot;&amp;") && !svg.contains("<script"),
+        "{svg}"
+    );
+}

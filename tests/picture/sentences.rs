@@ -1,0 +1,68 @@
+//! The sentence of each event, and the moment at which a run opens.
+
+use crate::Run;
+use crashpoint::journey::ItemId;
+use crashpoint::story::{Decisive, breaches};
+use crashpoint::texts::Language;
+
+fn opening(id: &str, language: Language) -> String {
+    let run = Run::preset(id);
+    let found = breaches(&run.scenario, &run.trace, &run.assessment, &run.journeys, language);
+    match Decisive::of(&run.scenario, &run.trace, &run.assessment).opening {
+        Some(event) => run.story(language).sentence(event).to_string(),
+        None => run.story(language).end(&run.assessment, &found).to_string(),
+    }
+}
+
+#[test]
+fn a_run_opens_at_the_step_that_saves_it_or_at_its_breach() {
+    assert_eq!(
+        opening("I2", Language::En),
+        "The inbox already has n-9921, so Claims rolls back."
+    );
+    assert_eq!(
+        opening("I2", Language::De),
+        "Die Inbox hat n-9921 schon, also rollt Claims zurück."
+    );
+    assert_eq!(
+        opening("O5", Language::En),
+        "Relay publishes evt-1003 to the queue events again."
+    );
+    assert_eq!(
+        opening("O1", Language::En),
+        "The run has ended, and the queue events got nothing for order 1001."
+    );
+}
+
+#[test]
+fn a_name_in_a_sentence_knows_its_item() {
+    let run = Run::preset("O7");
+    let caption = run.story(Language::En).sentence(run.event("finds evt-1005"));
+    let named: Vec<_> = caption
+        .pieces
+        .iter()
+        .filter_map(|piece| Some((piece.text.as_str(), piece.item?)))
+        .collect();
+    assert_eq!(named, [("evt-1005", ItemId(0)), ("evt-1006", ItemId(1))]);
+}
+
+#[test]
+fn a_lease_that_ends_during_the_work_is_told_in_words() {
+    let run = Run::preset("P5");
+    let refusal = |words| run.story(Language::En).refusal(run.event(words));
+    assert_eq!(refusal("The lease on").as_deref(), Some("lease ended (30 s)"));
+    assert_eq!(refusal("answers too late").as_deref(), Some("too late"));
+    assert_eq!(refusal("to Payment#2 while Payment#1 still works"), None);
+}
+
+#[test]
+fn every_event_of_every_preset_has_a_whole_sentence_without_raw_state() {
+    for (id, run) in Run::presets().filter(|(_, run)| run.trace.events.len() < 300) {
+        for sentence in Language::ALL.into_iter().flat_map(|language| run.sentences(language)) {
+            let is_raw = ["null", "receipt ", "  ", " .", "\u{1}", "{"]
+                .iter()
+                .any(|raw| sentence.contains(raw));
+            assert!(sentence.ends_with('.') && !is_raw, "{id}: {sentence}");
+        }
+    }
+}
