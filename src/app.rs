@@ -333,6 +333,9 @@ fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects: &mut Vec<E
     let shown = model.import.sync(&model.session);
     execute_all(model, shown.into_iter().collect(), effects);
     model.sharing.sync(&model.session);
+    if model.session.overlay == Some(sharing::DIALOG) && model.sharing.embed_height.is_none() {
+        model.sharing.embed_height = Some(embed_height(model));
+    }
     model.timeline.sync(&model.session);
     let mut commands = Vec::from_iter(model.comparison.sync(&model.session));
     commands.extend(model.own.sync(&model.session));
@@ -356,6 +359,27 @@ fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects: &mut Vec<E
     let commands = model.fault_search.sync(&model.session);
     execute_all(model, commands, effects);
     model.challenge.sync(&model.session);
+}
+
+/// The height at which an embedded page shows all lanes in a column of text, on either side of the width of a phone's layout.
+fn embed_height(model: &Model) -> i32 {
+    /// Result card, player, foot and source, with room for long sentences.
+    const AROUND: i32 = 340;
+    const GUTTERS: i32 = 32;
+    const LANES_ROOM: i32 = 340;
+    let context = ViewContext::of(&model.session);
+    let picture = picture::view::view(&context, None);
+    let lanes = timeline::view::view(&model.timeline, &context, None);
+    let height = |width, is_narrow| {
+        let room = timeline::layout::Room {
+            width,
+            height: LANES_ROOM,
+            is_narrow,
+        };
+        let picture = crate::picture::Layout::of(&picture.wiring, &picture.room, width - GUTTERS);
+        picture.height + timeline::layout::Sheet::of(&lanes, room, None).height
+    };
+    AROUND + height(600, true).max(height(700, false))
 }
 
 fn execute_all(model: &mut Model, commands: Vec<Command>, effects: &mut Vec<Effect>) {

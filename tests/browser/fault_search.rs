@@ -273,7 +273,12 @@ fn preview_strips_show_the_selected_fault_kind() {
         page.open(&preset("O3")).await;
         let cells = "document.querySelectorAll('.cell').length";
         let before = page.value(cells).await;
-        page.click("[data-fault='lose-reply']").await;
+        page.run(
+            "const kind = document.querySelector('.strikes-select');
+             kind.value = 'lose-reply';
+             kind.dispatchEvent(new Event('change', { bubbles: true }));",
+        )
+        .await;
         page.wait_until(&format!("{cells} !== {before}")).await;
         page.wait_until("/loses the reply/.test(document.querySelector('.cell').getAttribute('aria-label'))")
             .await;

@@ -5,7 +5,7 @@ use crate::page::with_page;
 use crate::selectors::{HEALTHY, LOST, MARKERS, SCENARIO, VERDICT, strip};
 use serde_json::json;
 
-const HINT: &str = "document.querySelector('.fault-tools-hint')?.textContent.trim() ?? null";
+const HINT: &str = "document.querySelector('.hint')?.textContent.trim() ?? null";
 
 #[test]
 fn the_first_visit_shows_a_lost_order() {
@@ -45,7 +45,7 @@ fn the_verdict_is_red_or_green_and_grey_for_a_healthy_run_of_a_failing_design() 
 fn the_drag_hint_disappears_after_the_first_drag() {
     with_page(async |page| {
         page.open("").await;
-        page.becomes(HINT, "Drag the crash to another step.").await;
+        page.becomes(HINT, "Drag the crash to another step").await;
         let (handle, cell) = (page.handle(0).await, page.cell("Shop", 2).await);
         page.drag(Pointer::Mouse, handle, handle.moved(cell.x - handle.x, 0.0))
             .await;

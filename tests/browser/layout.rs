@@ -21,11 +21,13 @@ const LAYOUT_ERRORS: &str = "(() => {
             }
         }
     };
-    for (const lane of document.querySelectorAll('.lane')) {
-        overlap(lane, '.block-box');
-        overlap(lane, '.cell:not(.cell-current) rect');
-        const name = lane.querySelector('.lane-name');
-        if (name.scrollWidth > name.clientWidth + 1) errors.push(`the name of lane ${lane.dataset.lane} is cut`);
+    if (!document.querySelector('[data-lane] .block rect')) errors.push('no step is drawn');
+    for (const lane of document.querySelectorAll('[data-lane]')) {
+        overlap(lane, '.block rect');
+        const names = lane.querySelector('.lane-name');
+        for (const name of names?.querySelectorAll('text') ?? []) {
+            if (name.getBoundingClientRect().right > names.getBoundingClientRect().right + 1) errors.push(`the name ${name.textContent} is cut`);
+        }
     }
 
     const cut = (element) => {
@@ -46,8 +48,8 @@ const LAYOUT_ERRORS: &str = "(() => {
     for (const element of document.querySelectorAll('header *, .scenario *, .verdict *, .faults button, .tabs, .notices *')) {
         if (!element.closest('.off-screen') && outside(element)) errors.push(`${element.tagName}.${element.getAttribute('class')} sticks out`);
     }
-    const texts = [...document.querySelectorAll('.block-label, .block-detail')].filter((text) => {
-        const box = text.closest('.block').querySelector('.block-box').getBoundingClientRect();
+    const texts = [...document.querySelectorAll('.block text')].filter((text) => {
+        const box = text.closest('.block').querySelector('rect').getBoundingClientRect();
         const own = text.getBoundingClientRect();
         return own.width > 0 && (own.left < box.left - 1 || own.right > box.right + 1);
     });

@@ -70,6 +70,37 @@ fn an_embedded_run_tells_its_height_and_takes_changes_along() {
 }
 
 #[test]
+fn an_embedded_run_hides_no_lane_at_the_height_of_its_snippet() {
+    with_page(async |page| {
+        page.language("de-DE").await;
+        for id in ["O1", "O10", "P5"] {
+            page.resize(1280, 900).await;
+            page.open(id).await;
+            allow_clipboard(page).await;
+            page.click(".header-share").await;
+            page.click(".sharing-choice:nth-child(4)").await;
+            page.click(".sharing-copy").await;
+            page.wait_for_text(".sharing-copy", "Kopiert").await;
+            let snippet = clipboard(page).await;
+            let height = snippet
+                .split("height=\"")
+                .nth(1)
+                .and_then(|rest| rest.split('"').next());
+            let height = height.and_then(|height| height.parse().ok()).expect("a height");
+            page.load("/?embed=1", id).await;
+            for width in [600, 720, 1100] {
+                page.resize(width, height).await;
+                page.settle().await;
+                let is_whole = "document.querySelector('.picture-place svg') !== null
+                    && document.querySelector('.timeline-sheet').getBoundingClientRect().bottom + scrollY
+                        <= document.querySelector('.embedded-source').getBoundingClientRect().top";
+                page.becomes(is_whole, true).await;
+            }
+        }
+    });
+}
+
+#[test]
 fn a_published_page_works_without_a_network_after_the_first_visit() {
     // The browser may report requests that got no answer.
     with_broken_page(async |page| {

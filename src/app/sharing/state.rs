@@ -46,6 +46,8 @@ pub struct State {
     pub theme: Option<Theme>,
     /// The form that was copied last.
     pub copied: Option<Pane>,
+    /// Height of the embedded page until it has told its own, in pixels. The root sets it while the menu is open.
+    pub embed_height: Option<i32>,
     /// The running or finished job, with its run and language.
     of: Option<(Rc<LoadedScenario>, Language)>,
     /// Empty once it is done.
@@ -57,7 +59,7 @@ impl State {
     /// Begins when the menu is opened, and stops when it is closed.
     pub fn sync(&mut self, session: &Session) {
         if session.overlay != Some(super::DIALOG) {
-            self.copied = None;
+            (self.copied, self.embed_height) = (None, None);
             if self.task.take().is_some() {
                 self.of = None;
             }

@@ -43,7 +43,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             let text = match state.pane {
                 Pane::Link => return vec![Command::Share],
                 Pane::Comment => state.result.as_ref().map(|result| result.markdown.clone()),
-                Pane::Embed => Some(embed_snippet(session)),
+                Pane::Embed => Some(embed_snippet(state, session)),
                 Pane::Picture => None,
             };
             let copy = text.map(|text| Command::Do(Effect::CopyShared(text)));

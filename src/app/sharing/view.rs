@@ -9,9 +9,6 @@ use crate::share::{MatrixPicture, Theme, matrix_picture};
 use crate::texts;
 use std::rc::Rc;
 
-/// Height of an embedded page until it has told its own, in pixels.
-const EMBED_HEIGHT: u32 = 420;
-
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct SharingView {
     pub pane: Pane,
@@ -58,7 +55,7 @@ pub fn view(state: &State, session: &Session, matrix: impl FnOnce() -> Option<Ma
         result: state.result.clone(),
         picture: matrix.or_else(run),
         theme,
-        snippet: embed_snippet(session),
+        snippet: embed_snippet(state, session),
     })
 }
 
@@ -82,12 +79,13 @@ pub fn address(session: &Session) -> String {
 }
 
 /// HTML that shows the open run in another page. It has no `style`, which MDX reads differently.
-pub fn embed_snippet(session: &Session) -> String {
+pub fn embed_snippet(state: &State, session: &Session) -> String {
     format!(
-        "<iframe src=\"{}?embed=1#{}\" title=\"{}\" width=\"100%\" height=\"{EMBED_HEIGHT}\" loading=\"lazy\"></iframe>",
+        "<iframe src=\"{}?embed=1#{}\" title=\"{}\" width=\"100%\" height=\"{}\" loading=\"lazy\"></iframe>",
         session.page,
         session.link,
-        escaped(&title(session))
+        escaped(&title(session)),
+        state.embed_height.unwrap_or_default()
     )
 }
 

@@ -22,20 +22,22 @@ pub struct HelpProps {
 }
 
 /// Signs of the page: the class that draws it, its text, and the meaning.
-fn signs(language: Language) -> [(&'static str, &'static str, &'static str); 13] {
+fn signs(language: Language) -> [(&'static str, &'static str, &'static str); 15] {
     let step = texts::sign_step(language);
     [
-        ("holds", "✓", texts::sign_holds(language)),
-        ("breaks", "✗", texts::sign_breaks(language)),
         ("bolt", "⚡", texts::sign_bolt(language)),
-        ("dashed", step, texts::sign_dashed(language)),
-        ("pale", step, texts::sign_pale(language)),
-        ("refused", step, texts::sign_refused(language)),
-        ("double", step, texts::sign_double(language)),
-        ("grey", "–", texts::sign_grey(language)),
+        ("holds", "●", texts::sign_holds(language)),
+        ("breaks", "◆", texts::sign_breaks(language)),
+        ("grey", "○", texts::sign_grey(language)),
         ("band", "", texts::sign_band(language)),
-        ("hatched", "", texts::sign_hatched(language)),
-        ("restart", "↻", texts::sign_restart(language)),
+        ("dashed", step, texts::sign_dashed(language)),
+        ("refused", step, texts::sign_refused(language)),
+        ("pale", step, texts::sign_pale(language)),
+        ("fold", "3", texts::sign_fold(language)),
+        ("down", "", texts::sign_down(language)),
+        ("uncommitted", "1003", texts::sign_uncommitted(language)),
+        ("held", "1003", texts::sign_held(language)),
+        ("breach", "1003", texts::sign_breach(language)),
         ("head", "", texts::sign_head(language)),
         ("wrong", "abc", texts::sign_wrong(language)),
     ]
