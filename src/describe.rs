@@ -6,7 +6,7 @@ mod event;
 mod fault;
 mod steps;
 
-pub use event::{error, event, event_in, message_key, message_name};
+pub use event::{error, event, event_in, key_or_first_value, message_key, message_name};
 pub use fault::{fault, fault_filter, fault_kind, marker, missing_fault, missing_site, short_place};
 pub use steps::{StepWords, beside_noun};
 

@@ -136,7 +136,7 @@ why-skipped-without-ack = { $who } does not acknowledge the message, which was d
     [one] once
    *[other] { $count } times
 }.
-why-behind-other = { $reason } This one waits behind { $key }.
+why-behind-other = { $reason } This one waits behind { $head }.
 why-blocks-others = { $reason } The rows behind it wait.
 why-row-in-the-way = A row in { $place } is in the way of { $who } ({ $step }), and nothing deletes it.
 why-row-in-the-way-of = A row in { $place } is in the way of { $who } ({ $step }). { $other } wrote it ({ $written }), and nothing deletes it.

@@ -22,14 +22,23 @@ pub fn event_in(trace: &Trace, event: &Event, faults: &[Fault], language: Langua
     sentence(event, &trace.program, faults, &name, language)
 }
 
-/// Returns the [`message_key`] of a message; without one, its number in the queue.
+/// Returns the [`key_or_first_value`] of a message; without any, its number in the queue.
 pub fn message_name(trace: &Trace, queue: u16, number: u64) -> String {
     let mut facts = trace.last.facts(Relation::Queue(queue)).iter();
     let key = facts
         .find(|fact| fact.identity == number)
-        .map(|fact| message_key(&fact.row));
+        .map(|fact| key_or_first_value(&message_key(&fact.row), &fact.row));
     key.filter(|key| *key != Value::Null)
         .map_or_else(|| number.to_string(), |key| key.to_string())
+}
+
+/// Returns the key of a row, or its first value if the key is null: a sender need not give a message an id.
+pub fn key_or_first_value(key: &Value, row: &Row) -> Value {
+    let mut values = std::iter::once(key).chain(row.values());
+    values
+        .find(|value| **value != Value::Null)
+        .cloned()
+        .unwrap_or(Value::Null)
 }
 
 /// Returns a message's id; without one its key or body.

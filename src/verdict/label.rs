@@ -1,22 +1,37 @@
 //! Names of rows and relations: `order 1001`, `shop.orders`.
 
 use super::{Subject, nouns};
+use crate::describe;
 use crate::program::{Program, Relation};
 use crate::texts::{self, Language};
 use crate::value::Value;
 use std::fmt::Display;
 
-/// The English [`subject_name`], as reports have it.
+/// The name of a subject in reports. Baselines store it, so it keeps a key that is null.
 pub fn subject_label(subject: &Subject, program: &Program) -> String {
-    subject_name(subject, program, Language::En)
+    named(subject, &subject.key, program, Language::En)
 }
 
 /// The [`entry_name`] of a subject: `order 1001`. A relation as a whole has its full name.
 pub fn subject_name(subject: &Subject, program: &Program, language: Language) -> String {
+    named(subject, &subject.shown_key(), program, language)
+}
+
+fn named(subject: &Subject, key: &Value, program: &Program, language: Language) -> String {
     match (&subject.row, &subject.name) {
         (None, _) => program.relation_name(subject.relation),
-        (Some(_), Some(name)) => texts::subject(language, &subject.key, name),
-        (Some(_), None) => entry_name(program, subject.relation, &subject.key, language),
+        (Some(_), Some(name)) => texts::subject(language, key, name),
+        (Some(_), None) => entry_name(program, subject.relation, key, language),
+    }
+}
+
+impl Subject {
+    /// The key for a reader. The key of a group is the value that its rows share, even if that is null.
+    pub(super) fn shown_key(&self) -> Value {
+        match (&self.row, &self.name) {
+            (Some(row), None) => describe::key_or_first_value(&self.key, row),
+            _ => self.key.clone(),
+        }
     }
 }
 

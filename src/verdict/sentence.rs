@@ -119,7 +119,7 @@ impl SentenceWriter<'_> {
             FindingDetails::Left(held) => self.left(finding.kind, held),
             FindingDetails::Sequence { per, items, late, .. } => {
                 let item = match per {
-                    Some(_) => format!("{about}: {}", quoted(&late.key)),
+                    Some(_) => format!("{about}: {}", quoted(&late.shown_key())),
                     None => about.clone(),
                 };
                 texts::out_of_order(language, &item, &self.relation(late.relation), &sequence(items))
@@ -146,7 +146,7 @@ impl SentenceWriter<'_> {
             }
             (None, Some(PromiseKind::Each { cause, .. })) if is_call => texts::phantom_call(
                 self.language,
-                &quoted(&effect.key),
+                &quoted(&effect.shown_key()),
                 &self.relation(cause.relation),
                 &place,
             ),
@@ -185,7 +185,7 @@ impl SentenceWriter<'_> {
         let (about, place) = (&self.subject(cause), &self.relation(cause.relation));
         match cause.relation {
             Relation::Queue(_) | Relation::Dead(_) => texts::cause_accepted(self.language, about, place),
-            Relation::Outside(_) => texts::cause_happened(self.language, &cause.key, place),
+            Relation::Outside(_) => texts::cause_happened(self.language, &cause.shown_key(), place),
             Relation::Table { .. } | Relation::Changes { .. } => texts::cause_committed(self.language, about, place),
         }
     }

@@ -65,7 +65,7 @@ impl SignatureWriter<'_> {
         else {
             return Vec::new();
         };
-        let (place, key) = (&self.relation(cause.relation), &quoted(&cause.key));
+        let (place, key) = (&self.relation(cause.relation), &quoted(&cause.shown_key()));
         let seen = match left {
             true => texts::sign_has(self.language, key, place),
             false => texts::sign_gone(self.language, key, place),
@@ -94,17 +94,22 @@ impl SignatureWriter<'_> {
             (None, _) => texts::sign_missing_then(language, place),
         };
         let home = self.relation(effect.relation);
-        vec![texts::sign_has(language, &quoted(&effect.key), &home), missing]
+        vec![texts::sign_has(language, &quoted(&effect.shown_key()), &home), missing]
     }
 
     fn duplicate(&self, cause: &Subject, effects: &[Subject]) -> Option<String> {
         let first = effects.first()?;
         let (place, count) = (&self.relation(first.relation), &effects.len());
-        if effects.iter().all(|effect| effect.key == first.key) {
-            return Some(texts::sign_duplicate(self.language, count, &quoted(&first.key), place));
+        if effects.iter().all(|effect| effect.shown_key() == first.shown_key()) {
+            return Some(texts::sign_duplicate(
+                self.language,
+                count,
+                &quoted(&first.shown_key()),
+                place,
+            ));
         }
-        let keys: Vec<Value> = effects.iter().map(|effect| effect.key.clone()).collect();
-        let (key, origin) = (quoted(&cause.key), self.relation(cause.relation));
+        let keys: Vec<Value> = effects.iter().map(|effect| effect.shown_key()).collect();
+        let (key, origin) = (quoted(&cause.shown_key()), self.relation(cause.relation));
         Some(texts::sign_duplicates(
             self.language,
             count,
@@ -117,7 +122,10 @@ impl SignatureWriter<'_> {
 
     fn held(&self, kind: FindingKind, held: &Leftover) -> String {
         let language = self.language;
-        let (key, place) = (&quoted(&held.subject.key), &self.relation(held.subject.relation));
+        let (key, place) = (
+            &quoted(&held.subject.shown_key()),
+            &self.relation(held.subject.relation),
+        );
         let since = &instant(held.since, language);
         let mut notes = vec![match held.subject.relation {
             Relation::Queue(_) | Relation::Dead(_) => texts::sign_accepted_at(language, key, place, since),

@@ -182,3 +182,32 @@ fn a_balance_that_two_services_raise_names_both() {
         "Ledger changed books.accounts (update-accounts), and then Nightly changed it, too (update-accounts).",
     );
 }
+
+#[test]
+fn a_message_without_an_id_is_named_by_its_first_value() {
+    let (scenario, _, findings) = judged(
+        "scenario no-id
+database stock
+  table widgets (id serial primary key, sku text)
+broker bus
+  queue deliveries lease 30s
+service Supplier
+  at 0s publish deliveries (sku = 'W-77', amount = 2)
+service Stock on stock
+  receive deliveries as m
+    insert into widgets (sku) values (:m.sku)
+    ack m
+crash after Stock.insert-widgets.1 restart 5s
+promise one stock.widgets for each bus.deliveries matching effect.sku = cause.sku
+",
+    );
+    assert_eq!(
+        [Language::En, Language::De].map(|language| verdict::sentence(&findings[0], &scenario, language)),
+        [
+            "Delivery W-77 has 2 rows in stock.widgets instead of 1.",
+            "Nachricht W-77 hat 2 Zeilen in stock.widgets statt einer."
+        ]
+    );
+    let stored = verdict::subject_label(&findings[0].subject, &scenario.program);
+    assert_eq!(stored, "delivery null", "baselines have this name");
+}

@@ -7,6 +7,7 @@ mod row;
 use super::interruption::Interruption;
 use super::reason::{Loss, Obstacle, Reason, ReasonWithEvents, point};
 use super::trace_query::{MessageRef, TraceQuery};
+use crate::describe;
 use crate::expression::ErrorClass;
 use crate::fact::EventId;
 use crate::program::{Party, Relation, Request, TriggerKind};
@@ -164,8 +165,9 @@ fn behind_other(trace: &TraceQuery<'_>, message: MessageRef) -> Option<ReasonWit
         .filter(|other| other.identity < message.1 && other.deliveries > 0);
     let head = before.next_back()?;
     let found = message_left(trace, (message.0, head.identity))?;
+    let key = describe::key_or_first_value(&subject::message_key(&head.row), &head.row);
     point(
-        Obstacle::BehindOther(Box::new(found.reason), subject::message_key(&head.row)),
+        Obstacle::BehindOther(Box::new(found.reason), Relation::Queue(message.0), key),
         found.events,
     )
 }

@@ -184,6 +184,9 @@ impl<'s> LeftRow<'_, 's> {
         let (_, first) = rows.iter().find(|(other, _)| *other == identity)?;
         let key = subject::shown_key(trace.program, self.place, first);
         let found = obstacle(trace, pass, 1)?;
-        point(Obstacle::BehindOther(Box::new(found.reason), key), found.events)
+        point(
+            Obstacle::BehindOther(Box::new(found.reason), self.place, key),
+            found.events,
+        )
     }
 }

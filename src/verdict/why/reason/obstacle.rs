@@ -5,7 +5,7 @@ use crate::program::{Party, Relation};
 use crate::simulation::trace::InstanceId;
 use crate::texts;
 use crate::value::{Name, Value};
-use crate::verdict::label::quoted;
+use crate::verdict::label::{entry_name, quoted};
 use crate::verdict::why::interruption::Interruption;
 
 /// Each variant is explained by its sentence in `locales/en/explanations.ftl`: `FailsAfterError` by `why-fails-after-error`. The first instance is the one that acted.
@@ -15,7 +15,7 @@ pub(in crate::verdict) enum Obstacle {
     FailsAfterError(Interruption, Made),
     FindsNothing(Made, u32),
     SkippedWithoutAck(InstanceId, u32),
-    BehindOther(Box<Reason>, Value),
+    BehindOther(Box<Reason>, Relation, Value),
     BlocksOthers(Box<Reason>),
     /// The step that the row keeps from its work, and the one that wrote the row.
     RowInTheWay(Made, Relation, Option<Made>),
@@ -67,7 +67,10 @@ impl Obstacle {
             Obstacle::SkippedWithoutAck(who, count) => {
                 texts::why_skipped_without_ack(language, count, &words.name(who))
             }
-            Obstacle::BehindOther(head, key) => texts::why_behind_other(language, &quoted(key), &words.sentence(head)),
+            Obstacle::BehindOther(head, relation, key) => {
+                let name = entry_name(words.program, *relation, key, language);
+                texts::why_behind_other(language, &name, &words.sentence(head))
+            }
             Obstacle::BlocksOthers(head) => texts::why_blocks_others(language, &words.sentence(head)),
             Obstacle::RowInTheWay(made, table, None) => texts::why_row_in_the_way(
                 language,
