@@ -9,6 +9,7 @@
 //! | keyboard; accessibility | `keyboard`; `accessibility` |
 //! | play head; verdict at first visit | `play_head`; `first_visit` |
 //! | patterns and stories, result card, panel, splitter, welcome | `frame` |
+//! | system picture; all presets as they open | `picture`; `every_preset` |
 //! | text editor, undo of typing | `editing` |
 //! | broker products, visibility timeout | `brokers` |
 //! | comparison of designs; fault search; challenges | `comparison`; `fault_search`; `challenges` |
@@ -56,6 +57,7 @@ mod comparison;
 mod dragging;
 mod editing;
 mod endless_runs;
+mod every_preset;
 mod fault_search;
 mod first_visit;
 mod frame;
@@ -67,6 +69,7 @@ mod links;
 mod markers;
 mod own;
 mod picker;
+mod picture;
 mod play_head;
 mod preferences;
 mod released;
