@@ -11,7 +11,7 @@ const FIRST = 'first';
 /** Table through which the first part calls the second. It is empty until the second part is instantiated. */
 const SECOND = 'second';
 const MEMORY = '0';
-const DATA_SECTIONS = [11, 12];
+const [CUSTOM_SECTIONS, DATA_SECTIONS] = [[0], [11, 12]];
 
 const list = (count, at) => Array.from({ length: count }, (_, index) => at(index));
 const functions = (module) => list(module.getNumFunctions(), (index) => binaryen.getFunctionInfo(module.getFunctionByIndex(index)));
@@ -20,7 +20,8 @@ const globals = (module) => list(module.getNumGlobals(), (index) => binaryen.get
 const tables = (module) => list(module.getNumTables(), (index) => binaryen.getTableInfo(module.getTableByIndex(index)));
 
 function changed(bytes, change) {
-  const module = binaryen.readBinary(bytes);
+  // Without the names of a debug build, functions are numbered, and so cannot clash with an export.
+  const module = binaryen.readBinary(without(CUSTOM_SECTIONS, bytes));
   module.setFeatures(FEATURES);
   change(module);
   if (!module.validate()) throw new Error('the changed Wasm module is not valid');
@@ -52,15 +53,15 @@ function imported(module, replaced) {
   return functions(module).filter((own) => own.module === FIRST);
 }
 
-/** A second instance with the data would overwrite the memory. Binaryen has no function that removes it. */
-function withoutData(bytes) {
+/** Removes the sections with these ids. Binaryen has no function for it. */
+function without(sections, bytes) {
   const kept = [bytes.subarray(0, 8)];
   for (let start = 8, end; start < bytes.length; start = end) {
     let size = 0;
     end = start + 1;
     for (let shift = 0, more = true; more; shift += 7, end++) [size, more] = [size | (bytes[end] & 127) << shift, bytes[end] > 127];
     end += size;
-    if (!DATA_SECTIONS.includes(bytes[start])) kept.push(bytes.subarray(start, end));
+    if (!sections.includes(bytes[start])) kept.push(bytes.subarray(start, end));
   }
   return Buffer.concat(kept);
 }
@@ -94,7 +95,8 @@ export function split(bytes, called) {
   const first = changed(bytes, (module) => {
     shared(module);
     const entries = imported(module, part(module, false));
-    second = changed(withoutData(bytes), (other) => {
+    // A second instance with the data would overwrite the memory.
+    second = changed(without(DATA_SECTIONS, bytes), (other) => {
       list(other.getNumExports(), (index) => binaryen.getExportInfo(other.getExportByIndex(index)).name).forEach((name) => other.removeExport(name));
       list(other.getNumElementSegments(), (index) => binaryen.getElementSegmentInfo(other.getElementSegmentByIndex(index)).name)
         .forEach((name) => other.removeElementSegment(name));
