@@ -79,10 +79,11 @@ reality: conformance
 dist: export CRASHPOINT_URL := $(URL)
 dist: tools-release
 	$(TRUNK_RELEASE)
+	$(WITH) node tools/publish.mjs dist $(URL)
 	$(WITH) node tools/split.mjs dist
 	$(WITH) node tools/screenshot.mjs dist dist/screenshot.png
 	$(WITH) node tools/first-content.mjs dist
-	$(WITH) node tools/finish.mjs dist $(URL)
+	$(WITH) node tools/finish.mjs dist
 	$(WITH) cargo run -q --locked -- pages dist $(if $(URL),--url $(URL))
 	$(WITH) node tools/previews.mjs dist
 

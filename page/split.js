@@ -123,7 +123,8 @@ __wbg_finalize_init = async (instance, module) => {
   useInstance(instance.exports, module);
   // Requested only now, so that it does not slow down the first part.
   const whole = download(new URL(SECOND_PART, import.meta.url), showProgress).then(async (second) => {
-    new WebAssembly.Instance(second, { ...imports, first: wasm });
+    // A rollback may replace the first instance meanwhile.
+    for (let first; first !== wasm;) await WebAssembly.instantiate(second, { ...imports, first: (first = wasm) });
     isWhole = true;
     earlyClosures.filter(({ isDropped }) => isDropped).forEach(({ own }) => own._wbg_cb_unref());
     await runWaiting();

@@ -1,16 +1,11 @@
-// Finishes a release build: `node tools/finish.mjs dist [https://example.org/crashpoint/]` restricts the content security policy
-// to the page's own scripts, marks the page as published, at this address if one is given, and prints the download sizes.
+// Finishes a release build: `node tools/finish.mjs dist` restricts the content security policy to the page's own scripts, and
+// prints the download sizes.
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { brotliCompressSync, constants } from 'node:zlib';
 
-const [folder, url = ''] = process.argv.slice(2);
-if (!folder || (url && !/^https?:\/\/[^\s"<>?#]+$/.test(url))) {
-  console.error('usage: node tools/finish.mjs DIST [URL]; URL is the address of the page: https://example.org/crashpoint/');
-  process.exit(2);
-}
-const address = url && url.replace(/\/*$/, '/');
+const folder = process.argv[2];
 
 /** Allows only the page's own inline scripts, by their hashes, and no live reload. */
 function restrictPolicy(html) {
@@ -26,24 +21,12 @@ function restrictPolicy(html) {
   }, html);
 }
 
-/** `page/boot.js` and the app read the attribute. Chat programs need whole addresses in `og:` tags. */
-function publish(html) {
-  const tags = [
-    `<link rel="canonical" href="${address}" />`,
-    `<meta property="og:url" content="${address}" />`,
-    `<meta property="og:image" content="${address}screenshot.png" />`,
-    '<meta name="twitter:card" content="summary_large_image" />',
-  ];
-  const marked = html.replace(/<html\b/, `<html data-published="${address}"`);
-  return address ? marked.replace('</head>', `${tags.join('\n')}\n</head>`) : marked;
-}
-
 function brotli(bytes) {
   return brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY } }).length;
 }
 
 const page = join(folder, 'index.html');
-writeFileSync(page, publish(restrictPolicy(readFileSync(page, 'utf8'))));
+writeFileSync(page, restrictPolicy(readFileSync(page, 'utf8')));
 
 const sum = { raw: 0, brotli: 0 };
 const row = (name, raw, packed) => console.log(name.padEnd(44), String(raw).padStart(9), String(packed).padStart(9));

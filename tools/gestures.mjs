@@ -47,19 +47,20 @@ export async function press(tab, key) {
 }
 
 /**
- * Drags the first marker over some of the crash points, if there are both.
- * @param {(cells: Array<{ x: number }>) => Array<{ x: number }>} choose
+ * Drags the first marker, or else the spare crash, over some of the crash points, if there are any.
+ * @param {(cells: Array<{ x: number, y: number }>) => Array<{ x: number, y: number }>} choose
  */
 export async function drag(tab, choose, restMs = REST_MS) {
-  const handle = await reach(tab, '.marker-handle');
-  const stops = choose(await centres(tab, '.cell'));
+  const marker = await reach(tab, '.marker-handle');
+  const handle = marker ?? await reach(tab, '.fault-spare');
+  const stops = choose(await centres(tab, '.cell')).map(({ x, y }) => ({ x, y: marker?.y ?? y }));
   if (!handle || !stops.length) return;
   await mouse(tab, 'mouseMoved', handle, 0);
   await mouse(tab, 'mousePressed', handle, 1);
-  for (const { x } of stops) {
-    await mouse(tab, 'mouseMoved', { x, y: handle.y }, 1);
+  for (const stop of stops) {
+    await mouse(tab, 'mouseMoved', stop, 1);
     await sleep(restMs);
   }
-  await mouse(tab, 'mouseReleased', { x: stops.at(-1).x, y: handle.y }, 0);
+  await mouse(tab, 'mouseReleased', stops.at(-1), 0);
   await rest(tab);
 }

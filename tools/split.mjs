@@ -1,6 +1,7 @@
 // Splits the Wasm module of a release build, so that the page starts before all of it has arrived: `node tools/split.mjs dist`,
 // before tools/first-content.mjs. Visits in Chromium find the functions of the first part; `page/split.js` loads both.
 import { readdirSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { withChromium } from './chromium.mjs';
 import { centres, click, drag, mouse, open, press, rest } from './gestures.mjs';
 import { calledFunctions, writeParts } from './two-parts.mjs';
@@ -14,16 +15,21 @@ const PRESETS = ['outbox', 'inbox', 'channel'].flatMap((name) => readdirSync(`sr
 const OTHER_STARTS = ['', '?theme=dark', '?embed=1#1/O5.kzym', '#1/O5.kzym', '#1/O5~kzym/own/event,11/38xz292'];
 /** Crash points at which a drag in a preset stops. */
 const STOPS_MAX = 8;
+/** Long enough for two steps. */
+const PLAY_MS = 3000;
 
 const address = (tab) => tab.run(() => location.search + location.hash);
 
-/** The first seconds on the front page: point at things, drag the crash, use keys, turn the phone, follow the links that result. */
+/** The first seconds on the front page: point at things, drag the crash, use keys, play, turn the phone, follow the links that result. */
 async function visitFront(tab, language, width) {
   await open(tab, `?lang=${language}`);
   for (const point of await centres(tab, '.cell, [data-item]')) await mouse(tab, 'mouseMoved', point, 0);
   await drag(tab, (cells) => [...cells.toReversed(), ...cells]);
   await drag(tab, (cells) => cells.slice(0, 1));
   for (const key of ['ArrowRight', 'ArrowLeft', 'Shift']) await press(tab, key);
+  await click(tab, '.player-play');
+  await sleep(PLAY_MS);
+  for (const key of ['p', 'PageDown', 'PageUp']) await press(tab, key);
   await tab.send('Emulation.setDeviceMetricsOverride', { width: width + 400, height: 600, deviceScaleFactor: 1, mobile: false });
   await rest(tab);
   await tab.send('Emulation.setDeviceMetricsOverride', { width, height: 860, deviceScaleFactor: 1, mobile: false });

@@ -7,28 +7,47 @@ import { withChromium } from './chromium.mjs';
 import { instrumented, split } from './wasm-parts.mjs';
 
 const LOADER = ['page/split/download.js', 'page/split/rollback.js', 'page/split/waiting.js', 'page/split.js'];
+/** Appended to the loader of a module that `instrumented` has changed. */
+const PROFILER = `
+  const called = (window.called = new Uint8Array(1 << 18));
+  const profiledImports = { ...__wbg_get_imports(), profile: { called(number) { called[number] = 1; } } };
+  __wbg_get_imports = () => profiledImports;`;
 
-/** @param {string} folder */
-function program(folder) {
+/**
+ * Replaces the module by two parts and their loader. The same source can be split differently, so the names get a new hash: a
+ * cached part must never meet a part of another split.
+ * @param {string} folder
+ * @param {(whole: Uint8Array) => [Uint8Array, Uint8Array]} divide
+ * @param {string} [appendix] Script that follows the loader.
+ */
+function rewrite(folder, divide, appendix = '') {
   const wasm = readdirSync(folder).find((name) => name.endsWith('_bg.wasm'));
   const stem = wasm.replace('_bg.wasm', '');
-  return { wasm, stem, bytes: readFileSync(join(folder, wasm)), script: readFileSync(join(folder, `${stem}.js`), 'utf8') };
+  const [bytes, script, html] = [wasm, `${stem}.js`, 'index.html'].map((name) => readFileSync(join(folder, name)));
+  const [first, second] = divide(bytes);
+  const loader = LOADER.map((path) => readFileSync(path, 'utf8').replace(/^\s*(\/\/.*|\/\*\*[\s\S]*?\*\/)\n/gm, '')).join('\n');
+  const hash = createHash('sha256').update(first).update(second).update(script).update(loader).digest('hex').slice(0, 16);
+  const [renamed, secondName] = [`crashpoint-${hash}`, `second-${hash}.wasm`];
+  [wasm, `${stem}.js`].forEach((name) => rmSync(join(folder, name)));
+  writeFileSync(join(folder, `${renamed}_bg.wasm`), first);
+  writeFileSync(join(folder, secondName), second);
+  writeFileSync(join(folder, `${renamed}.js`), `${script}\nconst SECOND_PART = '${secondName}';\n${loader}${appendix}`);
+  // The service worker stores the files that the page names.
+  const named = String(html).replace('</head>', `<meta name="second-part" content="${secondName}" /></head>`);
+  writeFileSync(join(folder, 'index.html'), named.replaceAll(stem, renamed));
 }
 
 /**
- * Returns the numbers of the functions that are called in the tabs that `visit` opens and closes.
+ * Returns the numbers of the functions that are called in the tabs that `visit` opens and closes. The page runs as it does before
+ * its second part has arrived, where Yew's scheduler takes other paths.
  * @param {string} folder
  * @param {Parameters<typeof withChromium>[1]} visit
  * @returns {Promise<Set<number>>}
  */
 export async function calledFunctions(folder, visit) {
-  const { wasm, stem, bytes, script } = program(folder);
   const copy = mkdtempSync(join(tmpdir(), 'crashpoint-'));
   cpSync(folder, copy, { recursive: true });
-  writeFileSync(join(copy, wasm), instrumented(bytes));
-  writeFileSync(join(copy, `${stem}.js`), `${script}
-    const [ownImports, called] = [__wbg_get_imports(), (window.called = new Uint8Array(1 << 18))];
-    __wbg_get_imports = () => ({ ...ownImports, profile: { called(number) { called[number] = 1; } } });`);
+  rewrite(copy, (whole) => [instrumented(whole), new Uint8Array()], PROFILER);
   const called = new Set();
   const collecting = (tab) => {
     const collect = async () => {
@@ -46,22 +65,8 @@ export async function calledFunctions(folder, visit) {
 }
 
 /**
- * Replaces the module by its two parts. The same source can be split differently, so the names get a new hash: a cached part must
- * never meet a part of another split.
+ * Splits the page's module. The first part gets the functions with these numbers.
  * @param {string} folder
  * @param {Set<number>} called
  */
-export function writeParts(folder, called) {
-  const { wasm, stem, bytes, script } = program(folder);
-  const [first, second] = split(bytes, called);
-  const loader = LOADER.map((path) => readFileSync(path, 'utf8').replace(/^\s*(\/\/.*|\/\*\*[\s\S]*?\*\/)\n/gm, '')).join('\n');
-  const hash = createHash('sha256').update(first).update(second).update(script).update(loader).digest('hex').slice(0, 16);
-  const [renamed, secondName] = [`crashpoint-${hash}`, `second-${hash}.wasm`];
-  [wasm, `${stem}.js`].forEach((name) => rmSync(join(folder, name)));
-  writeFileSync(join(folder, `${renamed}_bg.wasm`), first);
-  writeFileSync(join(folder, secondName), second);
-  writeFileSync(join(folder, `${renamed}.js`), `${script}\nconst SECOND_PART = '${secondName}';\n${loader}`);
-  // The service worker stores the files that the page names.
-  const named = readFileSync(join(folder, 'index.html'), 'utf8').replace('</head>', `<meta name="second-part" content="${secondName}" /></head>`);
-  writeFileSync(join(folder, 'index.html'), named.replaceAll(stem, renamed));
-}
+export const writeParts = (folder, called) => rewrite(folder, (whole) => split(whole, called));

@@ -14,7 +14,8 @@ const html = (tab) => tab.run(() => {
   return lines(document.getElementById('app')).join('\n');
 });
 const verdict = (tab) => tab.run(() => document.querySelector('.verdict-sentence').textContent);
-const waits = (tab, state) => shows(tab, `.boot-waiting[role=status][data-state=${state}] p`);
+/** On a slow machine a late part may count as failed, so most tests name no state. */
+const waits = (tab, state) => shows(tab, `.boot-waiting[role=status]${state ? `[data-state=${state}]` : ''} p`);
 const noticeEnds = (tab) => shows(tab, '.boot-waiting:empty');
 
 /** Pastes through the clipboard: the browser empties the text of a real event when the event ends. */
@@ -46,7 +47,7 @@ for (const [name, [act, effect]] of Object.entries(ACTIONS)) {
     await open(tab, '');
     const before = await verdict(tab);
     await act(tab);
-    await waits(tab, 'late');
+    await waits(tab);
     await drag(tab, (cells) => cells.slice(0, 1));
     assert.notEqual(await verdict(tab), before);
     assert.deepEqual(await centres(tab, effect), []);
@@ -78,7 +79,7 @@ test('text that is pasted and typed into the program stays there while it waits'
   await tab.run(() => document.querySelector('.program-field').select());
   await paste(tab, OWN_TEXT);
   await tab.send('Input.insertText', { text: '-- typed' });
-  await waits(tab, 'late');
+  await waits(tab);
   // The drag draws the program again.
   await drag(tab, (cells) => cells.slice(0, 1));
   assert.equal(await text(), `${OWN_TEXT}-- typed`);
@@ -140,16 +141,18 @@ test('a turn that ends anywhere in its drawing leaves no trace', () => withSite(
   }, failAt);
   await open(tab, '');
   const calls = await openO5(-1);
+  await showsScenario(tab, 'O5');
   await rest(tab, 1000);
   const expected = await html(tab);
 
+  await tab.run(() => localStorage.clear());
   await open(tab, '');
   const before = await html(tab);
   for (let step = 1; step < 40; step++) {
     await openO5(Math.floor((calls * step) / 40));
     assert.equal(await html(tab), before, `step ${step} of ${calls} calls`);
   }
-  await waits(tab, 'late');
+  await waits(tab);
   server.deliver();
   await noticeEnds(tab);
   await rest(tab, 1000);

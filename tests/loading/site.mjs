@@ -1,5 +1,6 @@
 // The built page in two parts, on a server whose network a test can break.
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withChromium } from '../../tools/chromium.mjs';
@@ -23,25 +24,34 @@ process.on('exit', () => rmSync(folder, { recursive: true }));
 
 export const go = (tab, fragment) => tab.run((value) => { location.hash = value; }, fragment);
 
-/** Splits the page that `make page` has built. The first part has the front page, its drag, the program's panel and the way to O5. */
-export async function build() {
-  cpSync(process.env.CRASHPOINT_DIST ?? 'dist', folder, { recursive: true });
-  writeParts(folder, await calledFunctions(folder, async (openTab) => {
-    const tab = await openTab(1280, 860);
-    await open(tab, '');
-    await drag(tab, (cells) => [...cells, cells[0]]);
-    await open(tab, '');
+/** What the first part can do from the front page, on a first visit and on a later one. */
+const FIRST_STEPS = [
+  (tab) => drag(tab, (cells) => [...cells, cells[0]]),
+  (tab) => drag(tab, (cells) => cells.slice(0, 1)),
+  (tab) => go(tab, 'O5'),
+  async (tab) => {
     await click(tab, '.tab-program');
-    await rest(tab);
+    await rest(tab, 1000);
     await click(tab, '.program-field');
     await drag(tab, (cells) => cells.slice(0, 1));
-    await open(tab, '');
-    await go(tab, 'O5');
-    await rest(tab, 1000);
-    await tab.close();
+  },
+];
+
+/** Publishes and splits a copy of the page that `make page` has built. */
+export async function build() {
+  cpSync(process.env.CRASHPOINT_DIST ?? 'dist', folder, { recursive: true });
+  execFileSync(process.execPath, ['tools/publish.mjs', folder]);
+  writeParts(folder, await calledFunctions(folder, async (openTab) => {
+    for (const step of FIRST_STEPS) {
+      const tab = await openTab(1280, 860);
+      for (let visit = 0; visit < 2; visit++) {
+        await open(tab, '');
+        await step(tab);
+        await rest(tab, 500);
+      }
+      await tab.close();
+    }
   }));
-  const page = join(folder, 'index.html');
-  writeFileSync(page, readFileSync(page, 'utf8').replace('<html', '<html data-published=""'));
 }
 
 /**
