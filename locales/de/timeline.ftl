@@ -50,6 +50,10 @@ fold-steps = { $steps ->
     [one] 1 Schritt
    *[other] { $steps } Schritte
 }
+show-lanes = { $count ->
+    [one] 1 weitere Spur
+   *[other] { $count } weitere Spuren
+} zeigen
 fold-prevented = verhinderte Schritte
 block-starts = Start
 block-memory-empty = Speicher leer
@@ -63,6 +67,7 @@ block-rebalance = Rebalance
 block-due = fällig
 block-buffered = im Puffer
 block-no-row = keine Zeile
+block-done = fertig
 block-later = später
 block-takes = dauert { $time }
 block-waits = wartet { $time }

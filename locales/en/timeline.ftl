@@ -50,6 +50,10 @@ fold-steps = { $steps ->
     [one] 1 step
    *[other] { $steps } steps
 }
+show-lanes = Show { $count ->
+    [one] 1 more lane
+   *[other] { $count } more lanes
+}
 fold-prevented = prevented steps
 block-starts = starts
 block-memory-empty = memory empty
@@ -63,6 +67,7 @@ block-rebalance = rebalance
 block-due = due
 block-buffered = buffered
 block-no-row = no row
+block-done = done
 block-later = later
 block-takes = takes { $time }
 block-waits = waits { $time }

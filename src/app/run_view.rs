@@ -105,7 +105,7 @@ impl<'a> ViewContext<'a> {
     }
 
     pub fn explain(&self, event: &Event) -> String {
-        describe::event(event, self.program, &self.faults, self.language)
+        describe::event_in(&self.run.trace, event, &self.faults, self.language)
     }
 
     pub fn describe_fault(&self, fault: &Fault) -> String {

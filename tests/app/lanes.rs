@@ -144,3 +144,24 @@ fn steps_of_a_service_that_works_later_are_not_struck_out() {
     assert_eq!(prevented("Relay"), [BlockForm::Boxed; 2]);
     assert_eq!(prevented("Warehouse"), [BlockForm::Postponed; 5]);
 }
+
+#[test]
+fn tables_of_the_same_name_are_told_apart_by_their_database() {
+    let model = text(
+        "scenario T\ndatabase a\n  table outbox (id int)\ndatabase b\n  table outbox (id int)\n\
+         service A on a\n  at 0s insert into outbox (id) values (1)\nservice B on b\n  at 0s insert into outbox (id) values (2)\n",
+    );
+    let shown = view(&model);
+    let labels: Vec<&str> = shown.timeline.lanes.iter().map(|lane| lane.label.as_str()).collect();
+    assert_eq!(labels, ["A", "a.outbox", "B", "b.outbox"]);
+}
+
+#[test]
+fn a_service_that_is_down_has_one_span_that_ends_with_its_restart() {
+    let shown = view(&preset("P11"));
+    let own = lane(&shown, "Payment#2").1;
+    assert_eq!(
+        own.spans.iter().map(|span| span.to).collect::<Vec<_>>(),
+        [own.blocks[0].from]
+    );
+}

@@ -277,3 +277,17 @@ fn up_and_down_move_a_marker_to_another_service() {
     key(&mut model, MarkerKey::Down);
     assert_eq!(marker(&view(&model)).lane, from);
 }
+
+#[test]
+fn lanes_without_a_decisive_event_fold_in_a_low_window_and_open_on_request() {
+    let mut model = preset("P10-four");
+    let low = Room { height: 200, ..LAPTOP };
+    let folded = sheet(&model, low);
+    assert!(
+        folded.folded_lanes > 0 && folded.height <= low.height,
+        "{}",
+        folded.height
+    );
+    update(&mut model, Timeline::Unfold);
+    assert_eq!(sheet(&model, low).folded_lanes, 0);
+}

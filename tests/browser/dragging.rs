@@ -160,17 +160,19 @@ fn a_phone_keeps_marker_and_verdict_visible() {
                     if page.value(&at_end).await == true {
                         break;
                     }
-                    page.click(control).await;
+                    tap(page, control).await;
                     page.becomes(MARKER_SHOWN, true).await;
                 }
                 assert_eq!(page.value(&at_end).await, true, "{control} leads to an end");
             }
             page.run("scrollTo(0, document.documentElement.scrollHeight)").await;
+            page.press_at(Pointer::Finger, page.handle(0).await).await;
             let shown = "(() => {
                 const box = document.querySelector('.verdict-sentence').getBoundingClientRect();
                 return box.top >= 0 && box.bottom <= innerHeight;
             })()";
             page.becomes(shown, true).await;
+            page.release(Pointer::Finger).await;
         }
     });
 }
@@ -180,11 +182,11 @@ fn buttons_move_the_marker_without_a_drag() {
     with_page(async |page| {
         phone(page, "").await;
         page.wait_for_text(".fault-place", "after commit").await;
-        page.click(".fault-earlier").await;
+        tap(page, ".fault-earlier").await;
         page.becomes(VERDICT, HEALTHY).await;
-        page.click(".fault-later").await;
+        tap(page, ".fault-later").await;
         page.becomes(VERDICT, LOST).await;
-        page.click(".fault-later").await;
+        tap(page, ".fault-later").await;
         page.becomes(VERDICT, HEALTHY).await;
         page.wait_for_text(".fault-place", "after publish-events").await;
         page.becomes("document.querySelector('.fault-later').disabled", true)
@@ -198,6 +200,12 @@ const MARKER_SHOWN: &str = "(() => {
     const names = document.querySelector('.lane-name').getBoundingClientRect();
     return handle.left >= names.right && handle.right <= innerWidth;
 })()";
+
+/// Scrolls a button out from under the bar at the bottom, and clicks it.
+async fn tap(page: &Page, selector: &str) {
+    page.centre(selector).await;
+    page.click(selector).await;
+}
 
 async fn phone(page: &Page, fragment: &str) {
     page.resize(390, 844).await;

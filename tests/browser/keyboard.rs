@@ -292,6 +292,7 @@ fn tab_and_letters_in_the_program_leave_the_broker_as_it_is() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
+        page.open_panel("program").await;
         page.focus(".program-field").await;
         page.keys(&["Tab", "a", "c", "k"]).await;
         page.settle().await;

@@ -121,7 +121,7 @@ impl Page {
 
     /// Centre of a cell in a preview strip.
     pub async fn cell(&self, lane: &str, stop: usize) -> Point {
-        self.centre(&cell(lane, stop)).await
+        self.centre(&format!("{} rect", cell(lane, stop))).await
     }
 
     /// Places the caret after the first line with this text.

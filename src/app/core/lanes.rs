@@ -96,14 +96,15 @@ pub fn of(loaded: &LoadedScenario) -> Vec<LaneOwner> {
         (0..own.tables.len() as u16).map(move |table| LaneOwner::Table { database, table })
     });
     tables.filter(is_used).for_each(&mut add);
-    // A promise can miss its effects where no service writes.
+    // A promise can break where no service writes. A queue that must stay empty has a lane only if it does not.
     for promise in &loaded.scenario.promises {
-        let is_dead_letter_queue = |lane: &LaneOwner| {
-            matches!(lane, LaneOwner::Queue(_))
-                && !matches!(promise.kind, PromiseKind::Each { effect: ref set, .. } if LaneOwner::of(set.relation) == *lane)
-        };
-        let promised = promise.relations().into_iter().map(LaneOwner::of);
-        promised.filter(|lane| !is_dead_letter_queue(lane)).for_each(&mut add);
+        let tables = promise.relations().into_iter().map(LaneOwner::of);
+        tables
+            .filter(|lane| matches!(lane, LaneOwner::Table { .. }))
+            .for_each(&mut add);
+        if let PromiseKind::Each { effect, .. } = &promise.kind {
+            add(LaneOwner::of(effect.relation));
+        }
     }
     faulty_databases(loaded).into_iter().for_each(&mut add);
     let named = |lane: &LaneOwner| {

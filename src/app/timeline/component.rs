@@ -133,7 +133,7 @@ pub fn Timeline(
                         <Overlay language={*language} markers={timeline.markers.clone()} sheet={sheet.clone()} surface={surface.clone()} {send} {ask} />
                     </div>
                 </div>
-                <Foot language={*language} view={faults::FootView::of(timeline, controls)} pointed={(*pointed).clone()} {send} {ask} />
+                <Foot language={*language} view={faults::FootView::of(timeline, controls, sheet.folded_lanes)} pointed={(*pointed).clone()} {send} {ask} />
             </div>
         </div>
     }

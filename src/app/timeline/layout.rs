@@ -4,7 +4,7 @@
 //! lanes and the dots keep the places that they had before it.
 
 use super::view::Timeline;
-use crate::columns::HalfColumns;
+use crate::columns::{HalfColumns, label};
 use crate::sorting::Sorting;
 use std::rc::Rc;
 
@@ -12,13 +12,14 @@ mod axis;
 mod dots;
 mod fit;
 mod grid;
+mod lines;
 mod rows;
 mod shape;
 mod slots;
 mod steps;
 mod tracks;
 
-pub use dots::{Dot, Dots};
+pub use dots::{Dot, Dots, menu_offset};
 pub use rows::{ICON, RowPlace};
 pub use shape::{AFTER_NAME, Figure, Shape, Text, Wire};
 
@@ -57,6 +58,8 @@ pub struct Sheet {
     pub head: i32,
     /// The step before the play head is folded away to fit the window.
     pub hides_head: bool,
+    /// Number of lanes with steps or rows that are left out to fit the window.
+    pub folded_lanes: usize,
     grid: Rc<Grid>,
 }
 
@@ -120,6 +123,7 @@ impl Sheet {
             spare: spare.collect(),
             head: axis::head(timeline, &grid).x,
             hides_head: grid.hides(timeline.head.position),
+            folded_lanes: rows::folded(timeline, &grid),
             markers,
             rows,
             grid: Rc::new(grid),
@@ -178,6 +182,15 @@ fn behind_texts(mut wire: Wire, rows: &[Rc<Row>]) -> Wire {
             .flat_map(|shape| &shape.texts)
             .filter(|text| text.is_crossed_at(wire.x));
         let gaps = crossed.map(|text| (row.place.top + text.y - 10, row.place.top + text.y + 3));
+        let dots = row.dots.iter().flat_map(|dots| &dots.list);
+        let is_crossed = |dot: &&Dot| {
+            dot.word
+                .is_some_and(|left| (left..=left + label::bold_width(&dot.cell.word)).contains(&wire.x))
+        };
+        let gaps = gaps.chain(
+            dots.filter(is_crossed)
+                .map(|_| (row.place.strip_y() - 6, row.place.strip_y() + 7)),
+        );
         wire.gaps.extend(gaps.filter(|gap| top < gap.0 && gap.1 < bottom));
     }
     wire.gaps.arrange();

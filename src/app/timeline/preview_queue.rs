@@ -236,7 +236,7 @@ impl AddJob {
 }
 
 /// The marker has the duration that a sweep gives its faults, so a sweep can try it. So can a fault that is added.
-fn is_usual(loaded: &LoadedScenario, marker: Option<MarkerId>, filter: &FaultFilter) -> bool {
+pub fn is_usual(loaded: &LoadedScenario, marker: Option<MarkerId>, filter: &FaultFilter) -> bool {
     let line = marker.and_then(|marker| loaded.faults.get(marker));
     let is_usual = |fault: &Fault| filter.fault_at(&fault.location()).as_ref() == Some(fault);
     line.is_none_or(|line| {

@@ -12,6 +12,7 @@ use crate::journey::{ItemId, Journeys};
 use crate::program::{FaultKind, Party};
 use crate::story::Breach;
 use crate::texts::{self, rough_duration};
+use std::mem::discriminant;
 use std::ops::Deref;
 
 mod arrows;
@@ -31,11 +32,11 @@ pub use fault_filter::{FaultFilterOption, FaultFilterView};
 pub use menu::{MarkerMenu, MenuEntry, MenuGroup, menu};
 pub use shapes::{
     Arrow, ArrowKind, Bar, BarKind, Block, BlockForm, Column, Head, Lane, LaneKind, LaneSpan, Marker, Moment,
-    NotReached, Note, SpanKind, Timeline, Track, TransactionBand, TransactionStep,
+    NotReached, Note, SpanKind, Timeline, Track, TransactionBand, TransactionStep, Weight,
 };
 pub use strip::{PreviewCell, StripView};
 
-/// Events of an explanation that are never folded, beside its cause and its breach.
+/// Events of an explanation that fold last, beside its cause and its breach.
 const DECISIVE_MAX: usize = 10;
 
 /// The run, and the timeline's own state.
@@ -50,6 +51,8 @@ struct TimelineContext<'a> {
     breaches: Vec<Breach>,
     /// Cause, breach, and the other events of the explanation.
     decisive: Vec<EventId>,
+    /// Number of those that are cause or breach.
+    main: usize,
     decisive_items: Vec<ItemId>,
 }
 
@@ -77,6 +80,7 @@ impl<'a> TimelineContext<'a> {
             journeys,
             breaches,
             decisive: main().chain(story.events.iter().copied().take(DECISIVE_MAX)).collect(),
+            main: main().count(),
             decisive_items,
         }
     }
@@ -94,7 +98,7 @@ pub fn view(state: &State, view: &ViewContext<'_>, before: Option<&Timeline>) ->
         possible_runs(context)
     };
     let added = possible.iter().map(|run| run.columns.added()).max().unwrap_or(0);
-    let main = &context.decisive[..context.decisive.len().min(2)];
+    let main = &context.decisive[..context.main];
     Timeline {
         document: context.session.document,
         language,
@@ -166,16 +170,28 @@ fn columns(context: &TimelineContext<'_>, markers: &[Marker]) -> Vec<Column> {
                 String::new()
             },
             idle: (column.idle > 0).then(|| has(later())),
-            is_decisive: false,
+            is_stable: index + own.added() < all.len(),
+            weight: Weight::Usual,
         }
     };
     let mut columns: Vec<Column> = all.iter().enumerate().map(column).collect();
-    let events = context.decisive.iter().map(|event| own.after(Some(*event)));
+    let weight = |index| {
+        if index < context.main {
+            Weight::Decisive
+        } else {
+            Weight::Explaining
+        }
+    };
+    let events = context
+        .decisive
+        .iter()
+        .enumerate()
+        .map(|(index, event)| (own.after(Some(*event)), weight(index)));
     // The step before a fault, and the one that it prevents.
     let faults = markers.iter().flat_map(|marker| [marker.position, marker.position + 2]);
-    for position in events.chain(faults) {
+    for (position, weight) in events.chain(faults.map(|position| (position, Weight::Decisive))) {
         if let Some(column) = columns.get_mut(usize::try_from((position - 1) / 2).unwrap_or(0)) {
-            column.is_decisive = true;
+            column.weight = column.weight.max(weight);
         }
     }
     columns
@@ -194,6 +210,7 @@ fn lanes(context: &TimelineContext<'_>, arrows: &[Arrow], possible: &[&JudgedRun
         };
         let left = |run: &&JudgedRun| of.relation().map(|relation| tracks::left(run, relation));
         Lane {
+            label: label(context, &name, *of),
             title: title(context, &name, *of),
             kind: match of {
                 LaneOwner::Instance(_) => LaneKind::Instance,
@@ -224,7 +241,7 @@ fn lanes(context: &TimelineContext<'_>, arrows: &[Arrow], possible: &[&JudgedRun
 fn moments(context: &TimelineContext<'_>, lane: usize, spans: &[LaneSpan]) -> Vec<Moment> {
     let columns = &context.run.columns;
     let mut moments: Vec<Moment> = Vec::new();
-    for &id in context.decisive.iter().take(2) {
+    for &id in context.decisive.iter().take(context.main) {
         let is_drawn = columns.column(id).is_some()
             || spans.iter().any(|span| span.event == Some(id))
             || moments.iter().any(|moment| moment.event == id);
@@ -238,6 +255,14 @@ fn moments(context: &TimelineContext<'_>, lane: usize, spans: &[LaneSpan]) -> Ve
         }
     }
     moments
+}
+
+fn label(context: &TimelineContext<'_>, name: &str, lane: LaneOwner) -> String {
+    let is_twin = |other: &LaneOwner| {
+        *other != lane && discriminant(other) == discriminant(&lane) && lanes::name(context.program, *other) == name
+    };
+    let shared = lane.relation().filter(|_| context.lanes.iter().any(is_twin));
+    shared.map_or(name.to_owned(), |relation| context.program.relation_name(relation))
 }
 
 fn title(context: &TimelineContext<'_>, name: &str, lane: LaneOwner) -> String {

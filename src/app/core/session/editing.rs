@@ -92,6 +92,7 @@ impl Session {
         if *text != *self.text {
             self.history.push(self.entry());
             self.begin_document();
+            self.selected = None;
             self.load(text.into());
         }
         self.unsaved = false;

@@ -20,13 +20,14 @@ pub(super) struct FootView {
     not_reached: Vec<NotReached>,
     cut: Option<String>,
     zoom: Vec<Button>,
+    folded_lanes: usize,
     has_spare: bool,
     is_playing: bool,
 }
 
 impl FootView {
     /// None during a drag: the line stays as it is.
-    pub fn of(timeline: &Timeline, controls: &Controls) -> Option<FootView> {
+    pub fn of(timeline: &Timeline, controls: &Controls, folded_lanes: usize) -> Option<FootView> {
         let markers = &timeline.markers;
         (!timeline.dragging).then(|| FootView {
             filter: timeline.fault_filter.clone(),
@@ -38,6 +39,7 @@ impl FootView {
             not_reached: timeline.not_reached.clone(),
             cut: timeline.cut.clone(),
             zoom: controls.zoom.clone(),
+            folded_lanes,
             has_spare: !timeline.spare.is_empty(),
             is_playing: timeline.head.playing,
         })
@@ -107,6 +109,9 @@ pub(super) fn Foot(
                     <span class="legend legend-breaks">{ texts::point_breaks(language) }</span>
                     <span class="legend legend-hollow" hidden={!view.filter.breaks_anyway}>{ texts::point_breaks_anyway(language) }</span>
                 </div>
+                <button type="button" class="lanes-unfold" hidden={view.folded_lanes == 0} onclick={sends(send, Message::Unfold)}>
+                    { texts::show_lanes(language, &view.folded_lanes) }
+                </button>
                 <div class="faults" role="group" aria-label={texts::faults(language)}>
                     { view.marker.as_ref().map_or(spare, |marker| steps(language, marker, send, ask)) }
                 </div>

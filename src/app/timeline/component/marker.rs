@@ -34,6 +34,8 @@ pub(super) struct MarkerProps {
     pub language: Language,
     pub marker: view::Marker,
     pub pin: Pin,
+    /// Distance to the button of its menu.
+    pub menu: i32,
     pub surface: Surface,
     pub send: Callback<Message>,
     pub ask: Callback<Command>,
@@ -64,6 +66,7 @@ pub(super) fn Marker(
         language,
         marker,
         pin,
+        menu,
         surface,
         send,
         ask,
@@ -91,7 +94,7 @@ pub(super) fn Marker(
                 <circle class="marker-handle" r={HANDLE.to_string()} />
                 <path class="marker-icon" transform="translate(-8 -8)" d={icon::fault(marker.kind).0} />
             </g>
-            <g class="marker-side">{ beside(texts::change_fault(*language), marker, ask) }</g>
+            <g class="marker-side" transform={format!("translate({menu} 0)")}>{ beside(texts::change_fault(*language), marker, ask) }</g>
         </g>
     }
 }
@@ -103,7 +106,7 @@ fn beside(change: &'static str, marker: &view::Marker, ask: &Callback<Command>) 
     }
     let open = Command::Show(Some(Overlay::Menu(marker.id)));
     html! {
-        <g key="menu" class="marker-menu" role="button" tabindex="0" aria-label={change} aria-haspopup="dialog" transform="translate(-30 0)"
+        <g key="menu" class="marker-menu" role="button" tabindex="0" aria-label={change} aria-haspopup="dialog"
             onclick={sends(ask, open.clone())} onkeydown={sends_on_press(ask, open)}>
             <title>{ change }</title>
             <rect class="marker-target" x="-12" y="-16" width="28" height="32" />

@@ -3,7 +3,7 @@
 use super::marker::Marker;
 use super::{Surface, shape};
 use crate::app::core::command::Command;
-use crate::app::timeline::layout::{Shape, Sheet, Wire};
+use crate::app::timeline::layout::{Shape, Sheet, Wire, menu_offset};
 use crate::app::timeline::{Message, view};
 use crate::texts::Language;
 use crate::ui::browser;
@@ -22,13 +22,13 @@ pub(super) struct UnderlayProps {
 pub(super) fn Underlay(UnderlayProps { breaks, width, height }: &UnderlayProps) -> Html {
     html! {
         <svg class="underlay" width={width.to_string()} height={height.to_string()} aria-hidden="true">
-            { shape::shapes(breaks.iter()) }
+            { shape::shapes(breaks) }
         </svg>
     }
 }
 
 /// Line and tip are one path: a marker element would not take the item's colour.
-fn wire(wire: &Wire) -> Html {
+fn wire((key, wire): (usize, &Wire)) -> Html {
     let Wire { x, from, to, .. } = *wire;
     let back = if to > from { -1 } else { 1 };
     let end = if wire.has_tip { to + 4 * back } else { to };
@@ -41,7 +41,7 @@ fn wire(wire: &Wire) -> Html {
     if wire.has_tip {
         let _ = write!(path, "M{x} {}l-2.5 {}h5z", to + back, 4 * back);
     }
-    html! { <path class={format!("{} {}", wire.class, wire.item.class)} data-item={wire.item.ids.clone()} d={path} /> }
+    html! { <path {key} class={format!("{} {}", wire.class, wire.item.class)} data-item={wire.item.ids.clone()} d={path} /> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -67,11 +67,12 @@ pub(super) fn Overlay(
 ) -> Html {
     html! {
         <svg class="overlay" id={browser::OVERLAY} width={sheet.width.to_string()} height={sheet.height.to_string()}>
-            <g>{ for sheet.wires.iter().map(wire) }</g>
-            <g aria-hidden="true">{ shape::shapes(sheet.cover.iter()) }</g>
+            <g>{ for sheet.wires.iter().enumerate().map(wire) }</g>
+            <g aria-hidden="true">{ shape::shapes(&sheet.cover) }</g>
             <g class="markers">
                 { for markers.iter().zip(&sheet.markers).filter_map(|(marker, pin)| Some(html! {
-                    <Marker key={marker.id} language={*language} marker={marker.clone()} pin={(*pin)?} surface={surface.clone()} {send} {ask} />
+                    <Marker key={marker.id} language={*language} marker={marker.clone()} pin={(*pin)?} menu={menu_offset(sheet.names, (*pin)?.x)}
+                        surface={surface.clone()} {send} {ask} />
                 })) }
             </g>
         </svg>

@@ -3,12 +3,20 @@
 use crate::app::timeline::layout::{AFTER_NAME, Figure, Shape, Text};
 use yew::prelude::*;
 
-/// Shapes without keys: Yew then changes the attributes of an element instead of replacing it.
-pub fn shapes<'a>(shapes: impl IntoIterator<Item = &'a Shape>) -> Html {
-    shapes
-        .into_iter()
-        .map(|shape| html! { <Drawn shape={shape.clone()} /> })
-        .collect()
+/// Each shape has its number among those of its kind as its key, so one bar more leaves the steps after it untouched.
+pub fn shapes(shapes: &[Shape]) -> Html {
+    let mut counts: Vec<(&str, usize)> = Vec::new();
+    let mut drawn = Vec::with_capacity(shapes.len());
+    for shape in shapes {
+        let kind = shape.class.split(' ').next().unwrap_or_default();
+        let index = counts.iter().position(|(own, _)| *own == kind).unwrap_or(counts.len());
+        if index == counts.len() {
+            counts.push((kind, 0));
+        }
+        counts[index].1 += 1;
+        drawn.push(html! { <Drawn key={format!("{kind}{}", counts[index].1)} shape={shape.clone()} /> });
+    }
+    drawn.into_iter().collect()
 }
 
 #[derive(PartialEq, Properties)]

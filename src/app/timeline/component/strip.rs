@@ -92,8 +92,8 @@ fn Cell(
     );
     // Voice control needs the visible word in the name.
     let name = match dot.word {
-        Some(_) if !cell.title.to_lowercase().contains(&cell.word) => format!("{} ({})", cell.title, cell.word),
-        _ => cell.title.clone(),
+        Some(_) => format!("{} {}", cell.title, cell.word),
+        None => cell.title.clone(),
     };
     html! {
         <g {class} role="button" tabindex={if *is_reachable { "0" } else { "-1" }} aria-label={name} aria-pressed={dot.is_current.to_string()}

@@ -70,6 +70,13 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
         .filter(|marker| marker.lane == lane && strip.marker != Some(marker.id));
     let mut handles: Vec<i32> = others.map(|marker| grid.spot_on(lane, marker.position).x).collect();
     handles.extend(list.iter().filter(|dot| dot.is_current).map(|dot| dot.x));
+    if timeline
+        .markers
+        .iter()
+        .any(|marker| marker.lane == lane && marker.selected && !marker.dragging)
+    {
+        handles.extend(handles.clone().into_iter().map(|x| x + menu_offset(grid.names, x)));
+    }
     for (index, dot) in list.iter_mut().enumerate() {
         let before = index
             .checked_sub(1)
@@ -79,7 +86,7 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
         dot.reach = (dot.x - reach, dot.x + reach);
         let left = dot.x + if handles.contains(&dot.x) { HANDLE + 7 } else { 8 };
         let right = left + label::bold_width(&dot.cell.word) + 6;
-        let is_free = right <= next && !handles.iter().any(|x| (left..right + HANDLE).contains(x));
+        let is_free = right <= next && !handles.iter().any(|x| (left - HANDLE..right + HANDLE).contains(x));
         let is_wanted =
             place.strip >= WORDY || place.strip >= 16 && dot.cell.verdict.is_some_and(|verdict| !verdict.is_healthy());
         dot.word = (is_free && is_wanted && !dot.is_hollow).then_some(left);
@@ -91,6 +98,11 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
         height: place.strip,
         list,
     })
+}
+
+/// Distance from a marker at `x` to the button of its menu: left of it, if there is room.
+pub fn menu_offset(names: i32, x: i32) -> i32 {
+    if x - names < 44 { 30 } else { -30 }
 }
 
 /// The cells that are drawn, each with whether the marker is on it. A fold has one: the first that breaks something.

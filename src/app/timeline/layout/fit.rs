@@ -2,7 +2,8 @@
 
 use super::Room;
 use super::slots::{Cell, Placer, Slot, Spacing, cells};
-use crate::app::timeline::view::{BlockForm, Timeline};
+use crate::app::run_view::blocks::BlockClass;
+use crate::app::timeline::view::{BlockForm, Column, Timeline, Weight};
 use crate::columns::Fold;
 use crate::sorting::Sorting;
 
@@ -82,10 +83,16 @@ struct Fitter<'a> {
 pub fn plan(timeline: &Timeline, room: Room, origin: i32, is_low: bool, resting: Option<&Plan>) -> Plan {
     let cells = cells(timeline);
     let before = resting.map_or(&[][..], |plan| &plan.slots);
-    let is_same = |(cell, slot): &(&Cell<'_>, &Slot)| {
-        (cell.is_break, cell.block.map(|(lane, _)| lane)) == (slot.is_break, slot.lane)
+    let is_same = |((cell, slot), column): &((&Cell<'_>, &Slot), &Column)| {
+        let has_room = column.is_stable || resting.is_some_and(|plan| plan.spacing.suits(**cell, slot));
+        has_room && (cell.is_break, cell.block.map(|(lane, _)| lane)) == (slot.is_break, slot.lane)
     };
-    let same = cells.iter().zip(before).take_while(is_same).count();
+    let same = cells
+        .iter()
+        .zip(before)
+        .zip(&timeline.columns)
+        .take_while(is_same)
+        .count();
     let folds = resting
         .iter()
         .flat_map(|plan| &plan.folds)
@@ -127,12 +134,17 @@ impl Fitter<'_> {
         let whole = tried
             .map(|(spacing, rounds)| self.placed(*spacing, self.folds(rounds, &|_| false)))
             .find(|plan| self.fits(plan));
-        let widest = usual[0];
         match whole {
             Some(plan) if resting.is_some() || zoom < 0 || self.room.is_narrow => plan,
             Some(plan) => self.grown(&plan),
             None if zoom > 0 || self.timeline.is_unfolded => {
-                self.grown(&self.placed(widest, self.folds(&self.timeline.rounds, &|_| false)))
+                let growth = ZOOM * zoom;
+                let own = if zoom > 0 && !self.room.is_narrow {
+                    Spacing { growth, ..ROOMY }
+                } else {
+                    TIGHT
+                };
+                self.placed(resting.unwrap_or(own), self.folds(&self.timeline.rounds, &|_| false))
             }
             None => self.folded(usual[usual.len() - 1]),
         }
@@ -170,8 +182,9 @@ impl Fitter<'_> {
             let to = (from..self.cells.len())
                 .find(|column| !is_hidden(*column))
                 .unwrap_or(self.cells.len());
-            // A fold of idle spans alone would save nothing.
-            if self.cells[from..to].iter().any(|cell| cell.block.is_some()) {
+            // A fold of idle spans or of one short step would save nothing.
+            let weight = |cell: &Cell<'_>| usize::from(cell.block.is_some()) + usize::from(cell.is_note);
+            if self.cells[from..to].iter().map(weight).sum::<usize>() > 1 {
                 let repeated = rounds.iter().find(|fold| (fold.from, fold.to) == (from, to));
                 folds.push(repeated.copied().unwrap_or(Fold { from, to, rounds: 0 }));
             }
@@ -197,33 +210,35 @@ impl Fitter<'_> {
     /// Keeps as many columns around the decisive ones as fit.
     fn folded(&self, spacing: Spacing) -> Plan {
         let distances = self.distances();
-        let within = |radius: usize| {
-            self.placed(
-                spacing,
-                self.folds(&self.timeline.rounds, &|column| distances[column] > radius),
-            )
+        let within = |last: (usize, usize)| {
+            let is_hidden = |column: usize| distances[column] > 0 && (distances[column], column) > last;
+            self.placed(spacing, self.folds(&self.timeline.rounds, &is_hidden))
         };
-        let mut radii = distances.clone();
-        radii.arrange();
-        radii.dedup();
-        let fitting = radii.partition_point(|radius| self.fits(&within(*radius)));
-        within(radii.get(fitting.saturating_sub(1)).copied().unwrap_or(0))
+        let mut order: Vec<(usize, usize)> = distances.iter().copied().zip(0..).collect();
+        order.arrange();
+        let fitting = order.partition_point(|last| self.fits(&within(*last)));
+        within(order.get(fitting.saturating_sub(1)).copied().unwrap_or_default())
     }
 
-    /// For each column the distance to the next decisive one, or to the first column. Postponed steps are the farthest.
+    /// For each column how far it is from the decisive ones, or from the first column. The explanation's other events are next to
+    /// them, prevented steps are further, and postponed ones are the furthest.
     fn distances(&self) -> Vec<usize> {
         let columns = &self.timeline.columns;
-        let decisive: Vec<usize> = (0..columns.len())
-            .filter(|column| columns[*column].is_decisive)
+        let weighty = columns
+            .iter()
+            .enumerate()
+            .filter(|(_, column)| column.weight > Weight::Usual);
+        let weighty: Vec<(usize, bool)> = weighty
+            .map(|(index, column)| (index, column.weight == Weight::Decisive))
             .collect();
         let distance = |(column, cell): (usize, &Cell<'_>)| {
-            let nearest = decisive
+            let distances = weighty
                 .iter()
-                .map(|other| other.abs_diff(column))
-                .min()
-                .unwrap_or(column);
-            match cell.block.map(|(_, block)| block.form) {
-                Some(BlockForm::Postponed | BlockForm::Absent) if nearest > 0 => nearest + columns.len(),
+                .map(|(other, is_decisive)| 2 * other.abs_diff(column) + usize::from(!is_decisive));
+            let nearest = distances.min().unwrap_or(column);
+            match cell.block.map(|(_, block)| (block.form, block.class)) {
+                Some((BlockForm::Postponed | BlockForm::Absent, _)) => nearest * columns.len(),
+                Some((_, BlockClass::Prevented)) => nearest * 3,
                 _ => nearest,
             }
         };

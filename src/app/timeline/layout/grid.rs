@@ -3,7 +3,7 @@
 use super::fit::{self, MARGIN, Plan};
 use super::rows::{self, Heights, RowPlace};
 use super::slots::{Extent, Slot};
-use super::{HANDLE, Pin, Room};
+use super::{HANDLE, Pin, Room, lines};
 use crate::app::timeline::view::Timeline;
 use crate::columns::HalfColumns;
 
@@ -31,13 +31,13 @@ impl Grid {
         let plan = fit::plan(
             timeline,
             room,
-            names + HANDLE,
+            names + HANDLE + 2,
             heights.is_low(),
             resting.map(|grid| &grid.plan),
         );
         let needed = plan.width() - if room.is_narrow { MARGIN } else { 0 };
         let rows = match (room.is_narrow, resting) {
-            (true, _) => rows::in_lines(timeline, heights, &plan, resting.map_or(&[], |grid| &grid.rows)),
+            (true, _) => lines::rows(timeline, heights, &plan, resting.map_or(&[], |grid| &grid.rows)),
             (false, Some(grid)) => grid.rows.clone(),
             (false, None) => heights.rows(timeline),
         };
@@ -79,7 +79,7 @@ impl Grid {
         match (slots.get(position / 2), (position / 2).min(slots.len()).checked_sub(1)) {
             (Some(slot), _) if position % 2 == 1 => at(slot.own, slot.own.middle()),
             (_, Some(last)) => at(slots[last].own, slots[last].own.right + self.plan.spacing.gap / 2),
-            (_, None) => at(Extent::default(), self.names + HANDLE - 2),
+            (_, None) => at(Extent::default(), self.names + HANDLE),
         }
     }
 
@@ -100,17 +100,17 @@ impl Grid {
                     };
                 }
                 _ if position == own + 1 => return self.spot(position),
-                _ if own < position => before = Some(slot.own),
-                _ if from >= position => after = after.or(Some(first)),
+                _ if own < position => before = Some((slot.own, position - own - 2)),
+                _ if from >= position => after = after.or(Some((first, from - position))),
                 _ => {}
             }
         }
-        let before = before.map(|own| (own.line, own.right + half));
-        let after = after.map(|own| (own.line, own.left - half));
+        let before = before.map(|(own, distance)| (own.line, own.right + half, distance));
+        let after = after.map(|(own, distance)| (own.line, own.left - half, distance));
         let Spot { line, mut x } = self.spot(position);
         if self.row(line, lane).is_none() {
-            let (line, x) = after.or(before).unwrap_or((line, x));
-            return Spot { line, x };
+            let nearest = before.into_iter().chain(after).min_by_key(|(.., distance)| *distance);
+            return nearest.map_or(Spot { line, x }, |(line, x, _)| Spot { line, x });
         }
         x = after.filter(|after| after.0 == line).map_or(x, |after| x.min(after.1));
         x = before

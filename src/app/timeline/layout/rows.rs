@@ -1,21 +1,19 @@
 //! Heights of the lanes, and their names.
 
-use super::fit::Plan;
 use super::grid::Grid;
 use super::shape::Text;
 use super::{HANDLE, Pin, Room, tracks};
-use crate::app::run_view::blocks::BlockClass;
-use crate::app::timeline::view::{BarKind, BlockForm, Lane, LaneKind, PreviewCell, Timeline};
-use crate::columns::{HalfColumns, label};
+use crate::app::timeline::view::{BarKind, Lane, LaneKind, PreviewCell, Timeline, Weight};
+use crate::columns::label;
 
 pub const AXIS: i32 = 32;
 /// Height of the line under the lanes. It is in sight before lanes get more air.
 const FOOT: i32 = 24;
-const DIVIDER: i32 = 20;
 /// Room for the hint below the first marker.
 pub const HINT: i32 = 34;
-/// Lanes are not squeezed for less room than this: the page scrolls anyway.
-const ROOM_MIN: i32 = 230;
+/// With less room than this the page scrolls anyway, and the lanes then have the second height.
+const ROOM_MIN: i32 = 190;
+const SCROLLED: i32 = 440;
 /// Width of a store's icon with its space.
 pub const ICON: i32 = 21;
 /// Tracks of one lane at most.
@@ -119,18 +117,19 @@ impl Heights {
                 ..USUAL
             };
         }
-        if timeline.zoom > 0 || timeline.is_unfolded {
+        if timeline.zoom > 0 {
             return USUAL;
         }
+        let room = if room.height < ROOM_MIN { SCROLLED } else { room.height };
         let fits = |heights: &Heights| {
             let last = heights.rows(timeline).last().map_or(0, |row| row.top + row.height);
             let foot = if heights.air > USUAL.air { FOOT } else { 0 };
-            last + foot <= room.height.max(ROOM_MIN)
+            last + foot <= room && !(heights.is_essential && timeline.is_unfolded)
         };
-        [ROOMY, AIRY, USUAL, SNUG, FEW, LOW]
+        [ROOMY, AIRY, USUAL, SNUG, FEW, LOW, ESSENTIAL]
             .into_iter()
             .find(fits)
-            .unwrap_or(ESSENTIAL)
+            .unwrap_or(SNUG)
     }
 
     pub fn is_low(self) -> bool {
@@ -161,7 +160,7 @@ impl Heights {
             timeline
                 .columns
                 .get(column as usize)
-                .is_some_and(|column| column.is_decisive)
+                .is_some_and(|column| column.weight > Weight::Usual)
         };
         let is_idle = match self.is_essential {
             true => {
@@ -176,13 +175,19 @@ impl Heights {
         self.is_ample || !is_idle || is_needed || is_marked(timeline, index)
     }
 
-    fn row(self, timeline: &Timeline, index: usize, is_marked: bool, has_dots: bool) -> RowPlace {
+    pub fn row(self, timeline: &Timeline, index: usize, is_marked: bool, has_dots: bool) -> RowPlace {
         let lane = &timeline.lanes[index];
         let tracks = match lane.kind {
             LaneKind::Instance => 0,
             _ => {
                 let reserve = if self.is_ample { lane.reserve } else { 0 };
                 let decisive = lane.tracks.iter().take_while(|track| track.is_decisive).count();
+                // A wrong entry is understood beside the one that it repeats or has overtaken.
+                let is_wrong = lane
+                    .tracks
+                    .first()
+                    .is_some_and(|track| track.bars.iter().any(|bar| bar.kind == BarKind::Wrong));
+                let decisive = decisive.max(2 * usize::from(is_wrong)).min(lane.tracks.len());
                 let least = tracks::needed(&lane.tracks[..decisive], self.tracks_max.max(2));
                 tracks::needed(&lane.tracks, self.tracks_max)
                     .max(reserve.min(self.tracks_max))
@@ -222,80 +227,18 @@ fn is_marked(timeline: &Timeline, lane: usize) -> bool {
     timeline.markers.iter().any(|marker| marker.lane == lane)
 }
 
-fn cells(timeline: &Timeline, lane: usize) -> impl Iterator<Item = &PreviewCell> {
+pub fn cells(timeline: &Timeline, lane: usize) -> impl Iterator<Item = &PreviewCell> {
     let strip = timeline.lanes[lane].strip.iter().filter(|strip| strip.is_shown);
     strip.flat_map(|strip| strip.cells.iter())
 }
 
-fn stacked(mut rows: Vec<RowPlace>) -> Vec<RowPlace> {
+pub fn stacked(mut rows: Vec<RowPlace>) -> Vec<RowPlace> {
     let mut top = 0;
     for row in &mut rows {
         row.top = top;
         top += row.height;
     }
     rows
-}
-
-/// The rows of a phone: in each line the processes that work there, and the stores with a refusal or a breach. `resting` are the rows
-/// before a drag.
-pub fn in_lines(timeline: &Timeline, heights: Heights, plan: &Plan, resting: &[RowPlace]) -> Vec<RowPlace> {
-    let last = plan.slots.last().map_or(0, |slot| slot.own.line);
-    let line_of = |column: usize| plan.slots.get(column).map_or(last, |slot| slot.own.line);
-    let line_at = |position: HalfColumns| line_of(usize::try_from((position - 1) / 2).unwrap_or(0));
-    let has = |index: usize, line: usize| {
-        let lane: &Lane = &timeline.lanes[index];
-        let has_block = lane.blocks.iter().any(|block| {
-            let slot = plan.slots.get(block.column as usize).filter(|slot| !slot.is_folded);
-            let is_seen =
-                block.form != BlockForm::Absent && (block.form != BlockForm::Minor || block.class == BlockClass::Error);
-            slot.is_some_and(|slot| is_seen && slot.start.map_or(slot.own, |(_, start)| start).line == line)
-        });
-        let mut breaches = lane
-            .tracks
-            .iter()
-            .flat_map(|track| &track.bars)
-            .filter(|bar| bar.kind.is_breach());
-        has_block
-            || breaches.any(|bar| {
-                line == if bar.kind == BarKind::Missing || bar.event.is_none() {
-                    last
-                } else {
-                    line_at(bar.from)
-                }
-            })
-            || lane.notes.iter().any(|note| line_of(note.column as usize) == line)
-            || lane.kind != LaneKind::Instance && lane.spans.iter().any(|span| line_at(span.from) == line)
-    };
-    // The line of the last frozen column may get more rows; those before it stay as they are.
-    let open = plan.frozen.checked_sub(1).map_or(0, line_of);
-    let mut rows: Vec<RowPlace> = resting.iter().copied().filter(|row| row.line <= open).collect();
-    for line in open..=last {
-        if !rows.iter().any(|row| row.line == line) {
-            let first = plan.slots.iter().find(|slot| slot.own.line == line);
-            let has_words = first.is_some_and(|slot| slot.is_break || slot.is_folded);
-            rows.push(RowPlace {
-                line,
-                height: if line > 0 && has_words { DIVIDER } else { 8 },
-                ..RowPlace::default()
-            });
-        }
-        for lane in 0..timeline.lanes.len() {
-            let is_marked = timeline
-                .markers
-                .iter()
-                .any(|marker| marker.lane == lane && line_at(marker.position) == line);
-            let is_new = !rows.iter().any(|row| (row.line, row.lane) == (line, Some(lane)));
-            // A dot before the first step of a line can have the position of the line before.
-            let has_dots = cells(timeline, lane).any(|cell| [cell.place, cell.place + 1].map(line_at).contains(&line));
-            if is_new && (is_marked || has(lane, line)) {
-                rows.push(RowPlace {
-                    line,
-                    ..heights.row(timeline, lane, is_marked, has_dots)
-                });
-            }
-        }
-    }
-    stacked(rows)
 }
 
 fn gutter(is_narrow: bool) -> i32 {
@@ -311,9 +254,9 @@ fn strip_label(lane: &Lane, is_narrow: bool) -> Option<&'static str> {
 pub fn names_width(timeline: &Timeline, room: Room) -> i32 {
     let width = |lane: &Lane| match lane.kind {
         LaneKind::Instance => {
-            label::bold_width(&lane.name).max(strip_label(lane, room.is_narrow).map_or(0, label::width))
+            label::bold_width(&lane.label).max(strip_label(lane, room.is_narrow).map_or(0, label::width))
         }
-        _ => label::width(&lane.name) + ICON,
+        _ => label::width(&lane.label) + ICON,
     };
     // On a wide page the tools stand above the names.
     let least = if room.is_narrow { 60 } else { 112 };
@@ -324,10 +267,24 @@ pub fn names_width(timeline: &Timeline, room: Room) -> i32 {
 pub fn names(grid: &Grid, place: &RowPlace, lane: &Lane) -> Vec<Text> {
     let x = gutter(grid.is_narrow);
     let name = match place.tracks {
-        0 => Text::new("strong", x, place.content.0 + place.content.1 / 2, &lane.name),
-        _ => Text::new("quiet", x + ICON, grid.heights.track / 2, &lane.name),
+        0 => Text::new("strong", x, place.content.0 + place.content.1 / 2, &lane.label),
+        _ => Text::new("quiet", x + ICON, grid.heights.track / 2, &lane.label),
     };
     let strip = strip_label(lane, grid.is_narrow).filter(|_| place.strip >= USUAL.strip);
     let strip = strip.map(|label| Text::new("quiet", x, place.strip_middle(), label));
     std::iter::once(name).chain(strip).collect()
+}
+
+/// Number of the lanes that have something to show and no row. A phone never has a row for each.
+pub fn folded(timeline: &Timeline, grid: &Grid) -> usize {
+    let is_folded = |(index, lane): &(usize, &Lane)| {
+        grid.row(0, *index).is_none() && !(lane.blocks.is_empty() && lane.tracks.is_empty())
+    };
+    timeline
+        .lanes
+        .iter()
+        .enumerate()
+        .filter(|_| !grid.is_narrow)
+        .filter(is_folded)
+        .count()
 }

@@ -129,3 +129,14 @@ impl Text {
         label::bold_width(&self.name) + between + text
     }
 }
+
+/// The parts of a stretch that none of the shapes covers.
+pub fn gaps((left, right): (i32, i32), taken: &[&Shape]) -> impl Iterator<Item = (i32, i32)> {
+    let starts = std::iter::once(left).chain(taken.iter().map(|shape| shape.right()));
+    starts
+        .filter(move |start| (left..right).contains(start))
+        .map(move |start| {
+            let next = taken.iter().filter(|shape| shape.right() > start).map(|shape| shape.x);
+            (start, next.min().unwrap_or(right).min(right))
+        })
+}

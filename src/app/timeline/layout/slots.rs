@@ -90,6 +90,13 @@ impl Spacing {
         }
     }
 
+    /// Whether a slot has the width for the content of a column.
+    pub fn suits(self, cell: Cell<'_>, slot: &Slot) -> bool {
+        let own = slot.start.map_or(slot.own, |(_, start)| start);
+        let has_width = |(_, block)| self.width(block, cell.is_note) == own.right - own.left;
+        slot.is_folded || cell.block.is_none_or(has_width)
+    }
+
     fn width(self, block: &Block, is_note: bool) -> i32 {
         let (first, second) = self.lines(block);
         match block.form {
@@ -156,7 +163,7 @@ impl Placer {
             let own = match (fold, cell.block) {
                 (Some(fold), _) if fold.from == column => self.barrier(FOLD),
                 (None, _) if cell.is_break => self.barrier(BREAK),
-                (None, Some((lane, _))) if start.is_some() => self.effect(lane),
+                (None, Some((lane, _))) if start.is_some_and(|(_, start)| start.line == self.line) => self.effect(lane),
                 (None, Some((lane, block))) => self.block(lane, self.spacing.width(block, cell.is_note)),
                 _ => self.extent(self.edge, 0),
             };
@@ -250,12 +257,13 @@ impl Placer {
         start
     }
 
-    fn effect(&mut self, lane: usize) -> Extent {
+    /// The end of a long bar. In a later line it is a block of its own.
+    fn effect(&self, lane: usize) -> Extent {
         let left = self
             .floor
             .max(self.edge - EFFECT / 2)
             .max(self.lanes[lane] - EFFECT / 2);
-        self.wrapped(left, EFFECT)
+        self.extent(self.wrap.map_or(left, |wrap| left.min(wrap - EFFECT)), EFFECT)
     }
 
     /// Moves on behind a column.

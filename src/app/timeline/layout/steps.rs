@@ -2,7 +2,7 @@
 
 use super::grid::{Grid, Spot};
 use super::rows::RowPlace;
-use super::shape::{Shape, Text};
+use super::shape::{Shape, Text, gaps};
 use super::slots::{Slot, THIN};
 use super::{Figure, axis};
 use crate::app::run_view::blocks::BlockClass;
@@ -134,14 +134,8 @@ impl Painter<'_> {
             true => Shape::line(class, (left, right), (self.middle(), 0)),
             false => Shape::new(class, (left, right), self.place.content),
         };
-        let starts = std::iter::once(left)
-            .chain(taken.iter().map(Shape::right))
-            .filter(|x| (left..right).contains(x));
-        let gap = |start: i32| {
-            let next = taken.iter().filter(|shape| shape.right() > start).map(|shape| shape.x);
-            (start, next.min().unwrap_or(right).min(right))
-        };
-        let widest = starts.map(gap).max_by_key(|(left, right)| right - left);
+        let taken: Vec<&Shape> = taken.iter().collect();
+        let widest = gaps((left, right), &taken).max_by_key(|(left, right)| right - left);
         if let Some((left, right)) = widest.filter(|(left, right)| right - left >= label::width(&span.title) + 8) {
             shape
                 .texts
@@ -169,7 +163,7 @@ impl Painter<'_> {
         let (slot, own) = (self.grid.slot(block.column)?, 2 * block.column as i32);
         let is_bar = slot.start.is_some() && !self.is_interrupted(block);
         let from = if is_bar { own + 1 } else { block.from.min(own + 1) };
-        if block.class == BlockClass::Prevented || from >= own && block.to <= own + 2 {
+        if block.class == BlockClass::Prevented || slot.is_folded || from >= own && block.to <= own + 2 {
             return None;
         }
         let spot = |position| self.grid.spot_on(self.index(), position);
@@ -184,23 +178,20 @@ impl Painter<'_> {
             let is_seen = own.line == self.place.line && !slot.is_folded;
             return is_seen.then_some((own.left, own.right)).zip(self.tense(block.event));
         };
-        let last = if self.is_interrupted(block) { start } else { own };
-        let to = Spot {
-            line: last.line,
-            x: last.right,
+        if own.line == self.place.line && start.line < own.line {
+            return (!slot.is_folded)
+                .then_some((own.left, own.right))
+                .zip(self.tense(block.event));
+        }
+        let right = match self.is_interrupted(block) {
+            true => start.right,
+            false if own.line > start.line => self.grid.end().x,
+            false => own.right.max(start.right),
         };
         let has_begun = from <= self.timeline.head.position + 1 && block.class != BlockClass::Prevented;
         let tense = if has_begun { "" } else { self.tense(block.event)? };
-        Some((
-            self.seen(
-                Spot {
-                    line: start.line,
-                    x: start.left,
-                },
-                to,
-            )?,
-            tense,
-        ))
+        let spot = |x| Spot { line: start.line, x };
+        Some((self.seen(spot(start.left), spot(right))?, tense))
     }
 
     fn block(&self, block: &Block) -> Option<Shape> {
@@ -208,6 +199,10 @@ impl Painter<'_> {
             .grid
             .slot(block.column)
             .filter(|_| block.form != BlockForm::Absent)?;
+        let head = &self.timeline.head;
+        if head.playing && block.class == BlockClass::Prevented && head.position < block.to {
+            return None;
+        }
         let (span, tense) = self.extent(block, slot)?;
         let form = match block.form {
             BlockForm::Plain => " plain",
@@ -232,7 +227,7 @@ impl Painter<'_> {
             title: block.title.clone(),
             ..Shape::new(class, span, self.place.content)
         };
-        shape.texts = self.texts(block, &shape, slot.start.is_some());
+        shape.texts = self.texts(block, &shape, slot);
         if shape.texts.is_empty() && shape.width <= 2 * THIN {
             (shape.figure, shape.x, shape.width) = (Figure::Line, shape.x + shape.width / 2, 0);
         }
@@ -240,8 +235,12 @@ impl Painter<'_> {
     }
 
     /// The lines of a step that fit its box: a drag can bring longer ones than the column was made for.
-    fn texts(&self, block: &Block, shape: &Shape, is_long: bool) -> Vec<Text> {
-        let (first, second) = self.grid.plan.spacing.lines(block);
+    fn texts(&self, block: &Block, shape: &Shape, slot: &Slot) -> Vec<Text> {
+        let (first, mut second) = self.grid.plan.spacing.lines(block);
+        let is_long = slot.start.is_some_and(|(_, start)| start.line == self.place.line);
+        if slot.start.is_some() && !is_long && !block.has_outcome && block.class != BlockClass::Prevented {
+            second = texts::block_done(self.timeline.language);
+        }
         let (x, strong, quiet) = match (is_long, block.form) {
             (true, _) => (shape.x + self.grid.plan.spacing.padding, "strong", "quiet"),
             (false, BlockForm::Plain) => (shape.x + shape.width / 2, "middle", "middle quiet"),

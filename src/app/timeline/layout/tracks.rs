@@ -2,7 +2,7 @@
 
 use super::grid::{Grid, Spot};
 use super::rows::RowPlace;
-use super::shape::{Shape, Text, Wire};
+use super::shape::{Shape, Text, Wire, gaps};
 use super::steps::Painter;
 use crate::app::timeline::view::{Arrow, ArrowKind, Bar, BarKind, Block, BlockForm, Lane, Note, Timeline, Track};
 use crate::columns::{HalfColumns, label};
@@ -124,6 +124,20 @@ pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace, lane: &Lane, p
     shapes
 }
 
+/// The texts that a bar may have, the best first: with the name of its entry and its state, then with the one that says more.
+fn labels(track: &Track, bar: &Bar, middle: i32) -> [Text; 3] {
+    let text = |name: &str, state: &str| Text {
+        name: name.to_owned(),
+        ..Text::new(if bar.kind.is_breach() { "strong" } else { "" }, 0, middle, state)
+    };
+    let (name, state) = (track.name.as_str(), bar.state.as_str());
+    let is_first = track.bars.iter().find(|bar| bar.kind != BarKind::Uncommitted) == Some(bar);
+    match is_first && !bar.kind.is_breach() {
+        true => [text(name, state), text(name, ""), text("", state)],
+        false => [text(name, state), text("", state), text(name, "")],
+    }
+}
+
 impl Painter<'_> {
     /// The end of a bar at a position. It stops at an event of its own queue, and begins left of an arrow.
     fn bar_end(&self, position: HalfColumns, is_start: bool) -> Spot {
@@ -142,57 +156,54 @@ impl Painter<'_> {
         Spot { x, ..spot }
     }
 
-    fn bar(&self, track: &Track, bar: &Bar, down: (i32, i32), limit: i32, notes: &[Shape]) -> Option<Shape> {
+    /// Left and right edge of a bar. A breach, and the last state of a row, reach to the left until their words fit.
+    fn bar_extent(&self, bar: &Bar, choices: &[Text; 3], limit: i32) -> Option<(i32, i32)> {
         let is_breach = bar.kind.is_breach();
+        let to = bar.to.map_or(self.grid.end(), |to| self.bar_end(to, false));
+        let mut from = self.bar_end(bar.from, true);
+        if is_breach && from.line == to.line {
+            from.x = from.x.min(to.x - 1);
+        }
+        let (left, right) = self.seen(from, to)?;
+        let right = right.min(limit);
+        let is_last = bar.to.is_none() && !self.timeline.head.playing && !self.grid.is_narrow;
+        let needed = match (is_breach, is_last) {
+            (true, _)
+                if !self.grid.is_narrow && (bar.kind == BarKind::Missing || right - left < choices[1].width()) =>
+            {
+                &choices[0]
+            }
+            (true, _) | (false, true) => &choices[1],
+            (false, false) => return Some((left, right)),
+        };
+        Some((
+            left.min(right - needed.width() - 2 * PADDING).max(self.grid.names),
+            right,
+        ))
+    }
+
+    fn bar(&self, track: &Track, bar: &Bar, down: (i32, i32), limit: i32, notes: &[Shape]) -> Option<Shape> {
         let tense = match bar.event {
             Some(event) => self.tense(event)?,
             // The verdict comes at the end.
-            None if is_breach && self.timeline.head.playing => return None,
+            None if bar.kind.is_breach() && self.timeline.head.playing => return None,
             None => "",
         };
-        let to = bar.to.map_or(self.grid.end(), |to| self.bar_end(to, false));
-        let from = self.bar_end(bar.from, true);
-        let least = if is_breach && from.line == to.line {
-            to.x - 1
-        } else {
-            from.x
+        let choices = labels(track, bar, down.0 + down.1 / 2);
+        let (left, right) = self.bar_extent(bar, &choices, limit)?;
+        let taken: Vec<&Shape> = notes.iter().filter(|note| note.y == down.0).collect();
+        let placed = |(index, text): (usize, &Text)| {
+            let (start, _) = gaps((left, right), &taken)
+                .find(|(start, end)| (1..=end - start - PADDING - 2).contains(&text.width()))?;
+            Some((
+                index,
+                Text {
+                    x: start + PADDING,
+                    ..text.clone()
+                },
+            ))
         };
-        let (mut left, right) = self.seen(
-            Spot {
-                x: from.x.min(least),
-                ..from
-            },
-            to,
-        )?;
-        let right = right.min(limit);
-        let class = if is_breach { "strong" } else { "" };
-        let text = |name: &str, state: &str| Text {
-            name: name.to_owned(),
-            ..Text::new(class, 0, down.0 + down.1 / 2, state)
-        };
-        let (name, state) = (track.name.as_str(), bar.state.as_str());
-        let is_first = track.bars.iter().find(|bar| bar.kind != BarKind::Uncommitted) == Some(bar);
-        let choices = match bar.kind {
-            BarKind::Uncommitted => [text(name, state), text("", state), text(name, "")],
-            _ if is_first && !is_breach => [text(name, state), text(name, ""), text("", state)],
-            _ => [text(name, state), text("", state), text(name, "")],
-        };
-        // A breach always has its words, and the last state of a row its name.
-        let needed = match (is_breach, bar.to) {
-            (true, _) if self.grid.is_narrow || right - left >= choices[1].width() + 2 * PADDING => choices[1].width(),
-            (true, _) => choices[0].width(),
-            (false, None) if !self.timeline.head.playing && !self.grid.is_narrow => choices[1].width(),
-            (false, _) => 0,
-        };
-        if needed > 0 {
-            left = left.min(right - needed - 2 * PADDING).max(self.grid.names);
-        }
-        let covering = notes.iter().filter(|note| note.y == down.0 && note.right() > left);
-        let room = covering.map(|note| note.x).min().unwrap_or(right).min(right) - left - PADDING - 2;
-        let fitting = choices.into_iter().find(|text| (1..=room).contains(&text.width()));
-        let is_whole = fitting
-            .as_ref()
-            .is_some_and(|text| (text.name.as_str(), text.text.as_str()) == (name, state));
+        let fitting = choices.iter().enumerate().find_map(placed);
         let kind = match bar.kind {
             BarKind::Uncommitted => "bar-uncommitted",
             BarKind::Present => "bar-present",
@@ -201,20 +212,13 @@ impl Painter<'_> {
             BarKind::Missing => "bar-missing breach",
         };
         (right - left >= 3).then(|| Shape {
-            texts: fitting
-                .map(|text| Text {
-                    x: left + PADDING,
-                    ..text
-                })
-                .into_iter()
-                .collect(),
+            title: match fitting {
+                Some((0, _)) => String::new(),
+                _ => format!("{} {}", track.name, bar.state),
+            },
+            texts: fitting.map(|(_, text)| text).into_iter().collect(),
             event: bar.event,
             item: track.item.clone(),
-            title: if is_whole {
-                String::new()
-            } else {
-                format!("{name} {state}")
-            },
             ..Shape::new(format!("bar {kind}{tense}"), (left, right), down)
         })
     }

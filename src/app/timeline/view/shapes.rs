@@ -60,8 +60,19 @@ pub struct Column {
     pub time: String,
     /// An idle span, shrunk to one column: "10 s later". Empty if this run does not get there.
     pub idle: Option<String>,
-    /// It has the cause, the breach or a fault, so it is never folded.
-    pub is_decisive: bool,
+    /// The run without faults has it, too.
+    pub is_stable: bool,
+    pub weight: Weight,
+}
+
+/// Columns of less weight fold first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Weight {
+    Usual,
+    /// It has an event of the explanation.
+    Explaining,
+    /// It has the cause, the breach or a fault, and never folds.
+    Decisive,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -79,6 +90,8 @@ pub enum LaneKind {
 pub struct Lane {
     /// "Shop", "Relay#2", "events".
     pub name: String,
+    /// The name as it is shown: "shop.outbox" if two lanes have the same.
+    pub label: String,
     pub kind: LaneKind,
     /// "Shop, service", "events, queue of rabbit".
     pub title: String,

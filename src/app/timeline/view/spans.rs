@@ -50,7 +50,7 @@ fn before_start(context: &ViewContext<'_>, lane: LaneOwner) -> Vec<LaneSpan> {
         event: None,
         from: 0,
         to: start.map_or(context.run.columns.end() + 2, |start| context.run.columns.before(start)),
-        title: texts::starts_at(context.language, &instant(from, context.language)),
+        title: texts::starts_at(context.language, &duration(from, context.language)),
     };
     (from > 0).then_some(span).into_iter().collect()
 }
@@ -108,6 +108,11 @@ fn begins(context: &ViewContext<'_>, event: &Event) -> Option<(SpanKind, SpanEnd
             SpanEnd::Resume(event.instance?),
             texts::paused_for(language, &lasts(until)),
         ),
+        // Each process of a service has the span of its own crash.
+        EventKind::Down {
+            party: Party::Service(_),
+            ..
+        } => return None,
         EventKind::Down { party, until, .. } => (
             SpanKind::Down,
             SpanEnd::Up(*party),

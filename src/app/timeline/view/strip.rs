@@ -2,6 +2,7 @@
 
 use super::TimelineContext;
 use crate::app::core::session::MarkerId;
+use crate::app::timeline::preview_queue::is_usual;
 use crate::app::timeline::previews::{Preview, PreviewStrip};
 use crate::app::timeline::snap_points::SnapPoint;
 use crate::columns::{COLUMNS_MAX, HalfColumns};
@@ -271,7 +272,5 @@ fn condition(context: &TimelineContext<'_>) -> Option<String> {
     if !others.is_empty() {
         return Some(texts::points_together_with(language, &others.join("; ")));
     }
-    let own = moved.and_then(|marker| context.faults.get(marker))?;
-    let usual = context.state.fault_filter.fault_at(&own.location());
-    (usual.as_ref() != Some(own)).then(|| texts::points_as_long(language).to_owned())
+    (!is_usual(context.loaded, moved, &context.state.fault_filter)).then(|| texts::points_as_long(language).to_owned())
 }

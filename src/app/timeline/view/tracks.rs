@@ -101,7 +101,12 @@ fn ranked(
         // While playing, what only the end of the run shows has its room and is not drawn.
         if !is_marked && (!context.session.playing || breach.entry.is_none()) {
             let place = if index == 0 { 0 } else { tracks.len() };
-            tracks.insert(place, unplaced(context, breach, index == 0));
+            // Beside the entry's last state, so that it gets a row of its own.
+            let from = tracks
+                .iter()
+                .find(is_own)
+                .and_then(|track| Some(track.bars.last()?.from));
+            tracks.insert(place, unplaced(context, breach, from, index == 0));
         }
     }
     (tracks, more)
@@ -154,7 +159,7 @@ fn bars(context: &TimelineContext<'_>, mut states: Vec<State>, breaches: &[&Brea
 }
 
 /// A track for a breach that no drawn entry shows. A missing effect begins where the journey of its item ends.
-fn unplaced(context: &TimelineContext<'_>, breach: &Breach, is_decisive: bool) -> Track {
+fn unplaced(context: &TimelineContext<'_>, breach: &Breach, from: Option<HalfColumns>, is_decisive: bool) -> Track {
     let columns = &context.run.columns;
     let has_item = |event: &EventId| {
         context
@@ -174,7 +179,11 @@ fn unplaced(context: &TimelineContext<'_>, breach: &Breach, is_decisive: bool) -
             kind: if is_missing { BarKind::Missing } else { BarKind::Wrong },
             state: breach.words.clone(),
             event: breach.event,
-            from: if is_missing { columns.after(last) } else { columns.end() },
+            from: if is_missing {
+                columns.after(last)
+            } else {
+                from.unwrap_or(columns.end())
+            },
             to: None,
         }],
     }

@@ -1,0 +1,105 @@
+//! The rows of a phone: in each line the processes that work there, and the stores with a refusal or a breach.
+
+use super::fit::Plan;
+use super::rows::{Heights, RowPlace, cells, stacked};
+use crate::app::run_view::blocks::BlockClass;
+use crate::app::timeline::view::{Bar, BarKind, Block, BlockForm, LaneKind, Timeline, Weight};
+use crate::columns::HalfColumns;
+
+/// Space above a line, with words and without.
+const DIVIDER: i32 = 20;
+const SPACE: i32 = 8;
+
+struct Lines<'a> {
+    timeline: &'a Timeline,
+    plan: &'a Plan,
+    last: usize,
+}
+
+/// `resting` are the rows before a drag.
+pub fn rows(timeline: &Timeline, heights: Heights, plan: &Plan, resting: &[RowPlace]) -> Vec<RowPlace> {
+    let last = plan.slots.last().map_or(0, |slot| slot.own.line);
+    let lines = Lines { timeline, plan, last };
+    // The line of the last frozen column may get more rows; those before it stay as they are.
+    let open = plan.frozen.checked_sub(1).map_or(0, |column| lines.of(column));
+    let mut rows: Vec<RowPlace> = resting.iter().copied().filter(|row| row.line <= open).collect();
+    for line in open..=last {
+        if !rows.iter().any(|row| row.line == line) {
+            let first = plan.slots.iter().find(|slot| slot.own.line == line);
+            let has_words = line > 0 && first.is_some_and(|slot| slot.is_break || slot.is_folded);
+            let height = if has_words { DIVIDER } else { SPACE };
+            rows.push(RowPlace {
+                line,
+                height,
+                ..RowPlace::default()
+            });
+        }
+        for lane in 0..timeline.lanes.len() {
+            let is_marked = timeline
+                .markers
+                .iter()
+                .any(|marker| marker.lane == lane && lines.at(marker.position) == line);
+            let is_new = !rows.iter().any(|row| (row.line, row.lane) == (line, Some(lane)));
+            if is_new && (is_marked || lines.has_lane(line, lane)) {
+                let row = heights.row(timeline, lane, is_marked, lines.has_dots(line, lane));
+                rows.push(RowPlace { line, ..row });
+            }
+        }
+    }
+    stacked(rows)
+}
+
+impl Lines<'_> {
+    fn of(&self, column: usize) -> usize {
+        self.plan.slots.get(column).map_or(self.last, |slot| slot.own.line)
+    }
+
+    fn at(&self, position: HalfColumns) -> usize {
+        self.of(usize::try_from((position - 1) / 2).unwrap_or(0))
+    }
+
+    fn has_lane(&self, line: usize, index: usize) -> bool {
+        let lane = &self.timeline.lanes[index];
+        let has_block = |block: &Block| {
+            let slot = self
+                .plan
+                .slots
+                .get(block.column as usize)
+                .filter(|slot| !slot.is_folded);
+            let is_seen = match block.form {
+                BlockForm::Absent => false,
+                BlockForm::Minor => {
+                    block.class == BlockClass::Error
+                        || self.timeline.columns[block.column as usize].weight == Weight::Decisive
+                }
+                _ => true,
+            };
+            is_seen
+                && slot.is_some_and(|slot| {
+                    slot.own.line == line || slot.start.is_some_and(|(_, start)| start.line == line)
+                })
+        };
+        let has_breach = |bar: &Bar| match (bar.kind, bar.event, bar.to) {
+            (BarKind::Missing, ..) | (BarKind::Wrong, None, None) => line == self.last,
+            (kind, ..) => kind.is_breach() && line == self.at(bar.from),
+        };
+        let is_store = lane.kind != LaneKind::Instance;
+        lane.blocks.iter().any(has_block)
+            || lane.tracks.iter().flat_map(|track| &track.bars).any(has_breach)
+            || lane.notes.iter().any(|note| self.of(note.column as usize) == line)
+            || lane.spans.iter().any(|span| is_store && self.at(span.from) == line)
+    }
+
+    /// A dot beside a step can have a position in another line.
+    fn has_dots(&self, line: usize, lane: usize) -> bool {
+        let own = self.timeline.lanes[lane]
+            .blocks
+            .iter()
+            .filter(|block| self.of(block.column as usize) == line);
+        let is_beside = |place: HalfColumns| {
+            own.clone()
+                .any(|block| (block.from - 2..=block.to + 2).contains(&place))
+        };
+        cells(self.timeline, lane).any(|cell| self.at(cell.place) == line || is_beside(cell.place))
+    }
+}
