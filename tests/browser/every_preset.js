@@ -25,7 +25,7 @@
   for (const { name, labels, hasRows } of tables) {
     const hasItem = (element) => labels.some((label) => element.textContent.includes(label));
     if (!all(`[data-lane="${name}"]`).some(hasItem)) faults.push(`not drawn: the lane of ${name}`);
-    const rows = all(`.picture [data-relation="${name}"]${hasRows ? ' .row' : ''}`);
+    const rows = all(`.picture [data-relation="${name}"]${hasRows ? ' .picture-row' : ''}`);
     if (!rows.some((row) => !hasRows || hasItem(row))) faults.push(`not drawn: the table ${name}`);
   }
 
@@ -36,7 +36,7 @@
     if (isClipped && element.clientWidth > 1 && !element.closest('svg')) faults.push(`cut: ${element.textContent}`);
   }
   for (const text of all('.picture text, .timeline-sheet text')) {
-    const frame = text.parentElement.matches('.row, .block, .relation, .box') && text.parentElement.querySelector(':scope > rect');
+    const frame = text.parentElement.matches('.picture-row, .block, [data-relation], .picture-box') && text.parentElement.querySelector(':scope > rect');
     const sticksOut = frame && (box(text).left < box(frame).left - 1 || box(text).right > box(frame).right + 1);
     if (sticksOut || text.hasAttribute('textLength') || text.textContent.endsWith('…')) faults.push(`cut: ${text.textContent}`);
   }
@@ -45,11 +45,11 @@
     if (!all(`.timeline-sheet [data-event="${event}"]`).some(isInSight)) faults.push(`off the screen: event ${event}`);
   }
 
-  for (const selector of ['.picture .box > rect:first-child', '.picture .row > rect', '.timeline-sheet .block > rect:first-of-type']) {
+  for (const selector of ['.picture-box > rect:first-child', '.picture-row > rect', '.timeline-sheet .block > rect:first-of-type']) {
     const boxes = all(selector).map(box);
     const meet = (one, other) => Math.min(one.right, other.right) - Math.max(one.left, other.left) > 1
       && Math.min(one.bottom, other.bottom) - Math.max(one.top, other.top) > 1;
-    if (boxes.length === 0 && selector.includes('.box')) faults.push('not drawn: the picture');
+    if (boxes.length === 0 && selector.includes('-box')) faults.push('not drawn: the picture');
     if (boxes.some((one, index) => boxes.slice(0, index).some((other) => meet(one, other)))) faults.push(`overlap: ${selector}`);
   }
 

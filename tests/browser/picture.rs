@@ -5,7 +5,7 @@ use crate::page::with_page;
 use serde_json::json;
 
 const SPOKEN: &str = "document.querySelector('.picture-spoken').textContent";
-const BOXES: &str = "[...document.querySelectorAll('.picture .box > rect:first-child')].map((box) => JSON.stringify(box.getBBox(), ['x', 'y', 'width', 'height']))";
+const BOXES: &str = "[...document.querySelectorAll('.picture-box > rect:first-child')].map((box) => JSON.stringify(box.getBBox(), ['x', 'y', 'width', 'height']))";
 /// Left end of the way of the travelling thing, less than its right end if it moves to the right.
 const TRAVELS_RIGHT: &str = "((numbers) => numbers[0] < numbers.at(-2))(document.querySelector('.traveller').style.offsetPath.match(/[0-9]+/g).map(Number))";
 
@@ -39,7 +39,7 @@ fn pointing_at_an_item_lights_up_its_way_and_no_other() {
         .map((lit) => lit.dataset.item).filter((items) => !items.includes(' ')))])";
     with_page(async |page| {
         page.open("P8").await;
-        page.move_to(Pointer::Mouse, page.centre(".picture .row[data-item='1']").await)
+        page.move_to(Pointer::Mouse, page.centre(".picture-row[data-item='1']").await)
             .await;
         page.becomes(LIT, json!([["1"], ["1"]])).await;
         page.focus(".picture-keys [data-item='0']").await;

@@ -28,7 +28,7 @@ pub fn draw(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout
 }
 
 fn service_frame(pen: &mut Pen, frame: Frame, is_acting: bool) {
-    pen.open("box", &[], "");
+    pen.open("picture-box", &[], "");
     pen.rect(
         frame,
         8,
@@ -183,7 +183,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
         _ => (OUTSIDE, 1, "surface"),
     };
     let outage = scene.outages.get(&node.party);
-    pen.open("box", &[], "");
+    pen.open("picture-box", &[], "");
     pen.rect(frame, radius, fill, Some(("line-strong", 1.25, outage.is_some())));
     pen.stroke(&format!("M{} {}{icon}", frame.x + 9, frame.y + 7), "muted", 1.25, false);
     let name = frame.x + 28 + plain(node.kind) + 5;
@@ -215,7 +215,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
             _ => String::new(),
         };
         let mut notes = contents.notes.clone();
-        pen.open("relation", &[], &format!(" data-relation=\"{}\"", escaped(name)));
+        pen.open("", &[], &format!(" data-relation=\"{}\"", escaped(name)));
         if matches!(node.party, Party::Outside(_)) {
             // An outside party has no title line for its count.
             match (contents.count, lines.is_empty()) {
@@ -294,12 +294,12 @@ fn line(pen: &mut Pen, line: &Line, frame: Frame) {
     let held = item_token(&line.items, "-held");
     let active = line.is_active.then_some((item.as_str(), 1.5, false));
     let (class, fill, outline, tone) = match line.look {
-        Look::Stored => ("row", soft.as_str(), active, None),
-        Look::Held => ("row", held.as_str(), active, None),
-        Look::Pending | Look::Struck => ("row pending", "surface", Some((item.as_str(), 1.25, true)), None),
-        Look::Refused => ("row refused", "odd-soft", Some(("odd", 1.5, false)), Some("odd")),
-        Look::Missing => ("row breach", "surface", Some(("bad", 1.25, true)), Some("bad")),
-        Look::Wrong => ("row breach", "bad-soft", Some(("bad", 1.5, false)), Some("bad")),
+        Look::Stored => ("picture-row", soft.as_str(), active, None),
+        Look::Held => ("picture-row", held.as_str(), active, None),
+        Look::Pending | Look::Struck => ("picture-row", "surface", Some((item.as_str(), 1.25, true)), None),
+        Look::Refused => ("picture-row", "odd-soft", Some(("odd", 1.5, false)), Some("odd")),
+        Look::Missing => ("picture-row breach", "surface", Some(("bad", 1.25, true)), Some("bad")),
+        Look::Wrong => ("picture-row breach", "bad-soft", Some(("bad", 1.5, false)), Some("bad")),
     };
     pen.open(class, &line.items, "");
     pen.rect(frame, 4, fill, outline);
