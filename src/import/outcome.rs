@@ -3,9 +3,11 @@
 use crate::language::{self, FixAction};
 use crate::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use crate::search::CrashSweep;
+use crate::simulation::end_of;
 use crate::simulation::trace::Ended;
 use crate::sorting::Sorting;
 use crate::verdict::Verdict;
+use std::cmp::Reverse;
 use std::rc::Rc;
 
 /// Result of a crash at each crash point of a scenario.
@@ -25,12 +27,16 @@ pub struct ImportOutcome {
 pub(super) fn judged(text: String) -> (String, ImportOutcome) {
     let (text, scenario) = readable(text);
     let work = WORK_MAX / weight(&scenario) as u64;
-    let mut sweep = CrashSweep::new(&Rc::new(scenario), &[], EVENTS_MAX);
+    let scenario = Rc::new(scenario);
+    let mut sweep = CrashSweep::new(&scenario, &[], EVENTS_MAX);
     // A run without an end has thousands of crash points, and none of them has a result.
     if sweep.ended != Ended::Bound {
         sweep.advance(work);
     }
-    let outcome = ImportOutcome::of(&sweep);
+    let mut outcome = ImportOutcome::of(&sweep);
+    if outcome.verdict == Verdict::Healthy {
+        outcome.crash = most_telling(&scenario, &sweep).or(outcome.crash);
+    }
     let Some(point) = &outcome.crash else {
         return (text, outcome);
     };
@@ -39,6 +45,16 @@ pub(super) fn judged(text: String) -> (String, ImportOutcome) {
         text.replacen("\n\npromise", &format!("\n\n{fault}\n\npromise"), 1),
         outcome,
     )
+}
+
+/// Returns the crash after which a design has the most to make up for. At the first crash point nothing would happen at all.
+fn most_telling(scenario: &Scenario, sweep: &CrashSweep) -> Option<Point> {
+    let tried = sweep.points.iter().take(EVENTS_OF_ANSWERS_MAX / sweep.cost.max(1));
+    let events = |point: &&Point| {
+        let crash = Fault::Crash((*point).clone(), Some(RESTART_DEFAULT));
+        Reverse(end_of(&scenario.program, &[crash], EVENTS_MAX).0.event_count())
+    };
+    tried.map(|swept| &swept.point).min_by_key(events).cloned()
 }
 
 /// Makes a scenario readable. Returns its outcome, too, if trying all crashes takes no more than the events that are left.

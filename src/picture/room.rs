@@ -3,11 +3,12 @@
 use super::contents::OFFSETS_MAX;
 use super::layout::ROW;
 use super::measure::{bold, heading, plain};
+use super::scene::is_slow;
 use super::wiring::{Node, Target};
 use super::{PicturedRun, Wiring};
 use crate::fact::EventId;
 use crate::journey::{Entry, HopKind};
-use crate::program::{Party, PromiseScope, Relation, Request};
+use crate::program::{Party, PromiseScope, Relation, Request, Trigger, TriggerKind};
 use crate::story::BreachKind;
 use crate::texts::{self, rough_duration};
 use std::collections::{BTreeMap, BTreeSet};
@@ -28,8 +29,19 @@ const MEASURED_MAX: usize = 600;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Room {
     pub(super) relations: BTreeMap<Relation, RelationRoom>,
-    /// By service: the width of its texts, and whether it has a variable that outlives a pass.
-    pub(super) services: BTreeMap<u16, (i32, bool)>,
+    pub(super) services: BTreeMap<u16, ServiceRoom>,
+}
+
+/// Widths of the texts of a service.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) struct ServiceRoom {
+    /// Its name, its tags and its variable.
+    pub name: i32,
+    pub status: i32,
+    /// One item.
+    pub memory: i32,
+    /// It has a variable that outlives a pass.
+    pub has_variable: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -96,8 +108,8 @@ impl Room {
                 .instance
                 .and_then(|instance| run.trace.program.process(instance));
             if let (Some((service, ..)), Some(words)) = (process, run.own_refusal(event)) {
-                let (width, _) = room.services.entry(service).or_default();
-                *width = (*width).max(bold(&words));
+                let own = room.services.entry(service).or_default();
+                own.status = own.status.max(bold(&words));
             }
         }
         room
@@ -119,10 +131,9 @@ impl Room {
                 folded: own.folded.max(other.folded),
             };
         }
-        for (service, (width, _)) in &other.services {
-            self.services
-                .entry(*service)
-                .and_modify(|own| own.0 = own.0.max(*width));
+        for (service, other) in &other.services {
+            let own = self.services.entry(*service).or_insert(*other);
+            (own.status, own.memory) = (own.status.max(other.status), own.memory.max(other.memory));
         }
         self
     }
@@ -294,7 +305,7 @@ impl PicturedRun<'_> {
         room.rows_min = room.rows_min.max(usize::from(is_kept)).min(room.rows);
     }
 
-    fn service_room(&self, node: &Node, number: u16) -> (i32, bool) {
+    fn service_room(&self, node: &Node, number: u16) -> ServiceRoom {
         let (program, language) = (&self.trace.program, self.language);
         let service = &program.services[usize::from(number)];
         let keys = self
@@ -303,33 +314,33 @@ impl PicturedRun<'_> {
             .iter()
             .take(MEASURED_MAX)
             .map(|item| line_width(&item.key, 0));
-
-        let mut widths = vec![
-            heading(&program.instance_name(node.instances.end.saturating_sub(1))),
-            plain(texts::memory_wiped(language)),
-            bold(texts::tag_restarted(language)),
-            keys.max().unwrap_or_default(),
-        ];
-        widths.extend(
-            service
-                .memory
-                .first()
-                .map(|(name, _)| plain(&texts::list_length(language, &10usize, name))),
-        );
+        let name = heading(&program.instance_name(node.instances.end.saturating_sub(1)));
+        let variable = service
+            .memory
+            .first()
+            .map(|(name, _)| plain(&texts::list_length(language, &10usize, name)));
+        let mut status = plain(texts::memory_wiped(language));
         for (id, event) in (0..).zip(&self.trace.events).take(MEASURED_MAX) {
             let is_own = event
                 .instance
                 .is_some_and(|instance| node.instances.contains(&instance));
-            let slow: Option<&Request> = self
-                .trace
-                .request(id)
-                .filter(|_| is_own && event.at > event.sent_at + 100);
-            widths.extend(slow.map(|request| plain(&self.waiting(request))));
+            let slow = self.trace.request(id).filter(|_| is_own && is_slow(event));
+            status = status.max(slow.map_or(0, |request| plain(&self.waiting(request))));
         }
-        let leases = service.triggers.iter().any(|trigger| {
-            matches!(trigger.kind, crate::program::TriggerKind::Receive { queue, .. } if program.queues[usize::from(queue)].rules.lease.is_some())
-        });
-        widths.extend(leases.then(|| RING + bold(texts::own_lease_ended(language))));
-        (widths.into_iter().max().unwrap_or_default(), !service.memory.is_empty())
+        let is_leased = |trigger: &Trigger| match trigger.kind {
+            TriggerKind::Receive { queue, .. } => program.queues[usize::from(queue)].rules.lease.is_some(),
+            _ => false,
+        };
+        if service.triggers.iter().any(is_leased) {
+            status = status.max(RING + bold(texts::own_lease_ended(language)));
+        }
+        ServiceRoom {
+            name: name
+                .max(bold(texts::tag_restarted(language)))
+                .max(variable.unwrap_or(0)),
+            status,
+            memory: keys.fold(line_width(texts::memory_nothing(language), 0), i32::max),
+            has_variable: variable.is_some(),
+        }
     }
 }

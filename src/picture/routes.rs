@@ -21,7 +21,7 @@ pub(super) struct Route {
     pub instances: Range<InstanceId>,
     /// From the service to the target. Two points are joined by a curve, more by straight lines.
     pub points: Vec<Point>,
-    /// Drawn only while it is in use: an upright picture has no room for the wires of a second instance.
+    /// Drawn only while it is in use: an upright picture has no room for the wires of a second instance, or of a table beside another.
     pub is_spare: bool,
 }
 
@@ -88,10 +88,14 @@ pub(super) fn add(layout: &mut Layout, wiring: &Wiring) {
                 true => in_channel(layout, ends, y, wiring.wires[ends.wire].is_inward, &mut lanes),
                 false => across(layout, ends, y, floor, &mut lanes),
             };
+            let is_same = |route: &Route| {
+                let is_alike = wiring.wires[route.wire].is_inward == wiring.wires[ends.wire].is_inward;
+                route.wire == ends.wire || is_alike && route.instances == ends.instances && joins(route, ends, &points)
+            };
             let route = Route {
                 wire: ends.wire,
                 instances: ends.instances.clone(),
-                is_spare: layout.is_upright && layout.routes.iter().any(|route| route.wire == ends.wire),
+                is_spare: layout.is_upright && layout.routes.iter().any(is_same),
                 points,
             };
             layout.routes.push(route);
@@ -100,6 +104,12 @@ pub(super) fn add(layout: &mut Layout, wiring: &Wiring) {
     if !layout.is_upright && lanes > 0 {
         layout.height += lanes.min(LANES_MAX) * LANE + 2;
     }
+}
+
+/// True if a route ends at the same place of a store as these points do.
+fn joins(route: &Route, ends: &Ends, points: &[Point]) -> bool {
+    let both = route.points.last().zip(points.last());
+    both.is_some_and(|(one, other)| one.1 == other.1 && one.0.max(other.0) < ends.store.x + TITLE)
 }
 
 fn ends(layout: &Layout, wiring: &Wiring) -> Vec<Ends> {
@@ -189,7 +199,8 @@ fn across(layout: &Layout, ends: &Ends, y: i32, floor: i32, lanes: &mut i32) -> 
 /// A wire of an upright picture: from the store above to the top of the service, or through the channel between services and stores.
 fn in_channel(layout: &Layout, ends: &Ends, y: i32, is_inward: bool, lanes: &mut i32) -> Vec<Point> {
     let (service, store) = (ends.service, ends.store);
-    let between = store.bottom() + BAND_GAP / 2;
+    let beside = || layout.boxes().filter(|other| other.y == store.y && other.x > service.x);
+    let between = beside().map(Frame::bottom).max().unwrap_or(store.bottom()) + BAND_GAP / 2;
     let is_in_the_way = |other: Frame| {
         let is_own = other.y <= service.y && other.bottom() >= service.bottom() && other.x == service.x;
         let is_above = other.x == service.x && other.bottom() > between && other.y < service.y;
@@ -205,6 +216,13 @@ fn in_channel(layout: &Layout, ends: &Ends, y: i32, is_inward: bool, lanes: &mut
             (from, if is_lowest { ends.part.bottom() } else { store.bottom() }),
         ];
     }
+    let x = service.right() + 6 + *lanes % 3 * (CHANNEL - 13) / 3;
+    if beside().any(|other| other.x < store.x) {
+        // A store beside another one is reached from above.
+        let (above, to) = (store.y - 5, store.x + 16);
+        *lanes += 1;
+        return vec![(service.right(), y), (x, y), (x, above), (to, above), (to, store.y + 3)];
+    }
     if store.x > service.x && (service.y - 2 * ROW..service.bottom() + 2 * ROW).contains(&ends.y) {
         // A table beside another one is reached at the edge of its database.
         let to = if ends.part.x - store.x < TITLE {
@@ -214,7 +232,6 @@ fn in_channel(layout: &Layout, ends: &Ends, y: i32, is_inward: bool, lanes: &mut
         };
         return vec![(service.right(), y), (to, ends.y)];
     }
-    let x = service.right() + 6 + *lanes % 3 * (CHANNEL - 13) / 3;
     *lanes += 1;
     let to = if store.x > service.x { store.x } else { store.right() };
     vec![(service.right(), y), (x, y), (x, ends.y), (to, ends.y)]

@@ -113,6 +113,11 @@ pub(super) struct Now<'a> {
     pub is_over: bool,
 }
 
+/// True for a step that takes longer than the way to its party.
+pub(super) fn is_slow(event: &Event) -> bool {
+    event.at > event.sent_at + 100
+}
+
 impl Scene {
     pub fn of(run: &PicturedRun<'_>, wiring: &Wiring, moment: Moment) -> Scene {
         let now = Now::of(run, moment);
@@ -182,10 +187,7 @@ impl<'a> Now<'a> {
             Some((
                 id,
                 event,
-                self.run
-                    .trace
-                    .request(id)
-                    .filter(|_| is_sent && event.at > event.sent_at + 100)?,
+                self.run.trace.request(id).filter(|_| is_sent && is_slow(event))?,
             ))
         })
     }

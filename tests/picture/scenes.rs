@@ -30,6 +30,13 @@ fn layout(run: &Run, language: Language, width: i32) -> (Wiring, Layout) {
     (wiring, layout)
 }
 
+fn overlap(boxes: &[Frame]) -> bool {
+    let meet = |one: &Frame, other: &Frame| {
+        other.x < one.right() && one.x < other.right() && other.y < one.bottom() && one.y < other.bottom()
+    };
+    (0..boxes.len()).any(|index| boxes[..index].iter().any(|other| meet(&boxes[index], other)))
+}
+
 #[test]
 fn the_outbox_and_the_inbox_are_seen_at_work() {
     let run = Run::preset("O10");
@@ -142,11 +149,8 @@ fn every_preset_has_boxes_apart_whole_texts_and_its_breach_in_sight() {
                 |holds: bool, what: &str| faults.extend((!holds).then(|| format!("{id} {language:?} {width}: {what}")));
             let (wiring, layout) = layout(&run, language, width);
             let boxes: Vec<Frame> = layout.boxes().collect();
-            for (index, own) in boxes.iter().enumerate() {
-                let meets = |other: &Frame| {
-                    other.x < own.right() && own.x < other.right() && other.y < own.bottom() && own.y < other.bottom()
-                };
-                check(!boxes[..index].iter().any(meets), "boxes overlap");
+            check(!overlap(&boxes), "boxes overlap");
+            for own in &boxes {
                 check(
                     own.x >= 0 && own.right() <= layout.width && own.bottom() <= layout.height,
                     "a box is outside",
@@ -197,4 +201,37 @@ fn a_name_with_markup_stays_text() {
         svg.contains("&lt;script&gt;&quot;&amp;") && !svg.contains("<script"),
         "{svg}"
     );
+}
+
+#[test]
+fn beside_the_panel_an_outbox_and_an_inbox_take_less_than_half_of_the_window() {
+    let (_, layout) = layout(&Run::preset("O10"), Language::De, WIDTHS[2]);
+    assert!(layout.is_upright && layout.height <= 340, "{}", layout.height);
+}
+
+#[test]
+fn every_imported_diagram_gets_a_picture_and_one_that_holds_opens_with_its_work_done() {
+    let mut holding = 0;
+    for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/import/diagrams")).expect("the diagrams")
+    {
+        let path = file.expect("a file").path();
+        let text = std::fs::read_to_string(&path).expect("a text");
+        let Some(import) = crashpoint::import::import_text(&text, 0, &Default::default(), false) else {
+            continue;
+        };
+        let run = Run::of(&import.text);
+        for width in WIDTHS {
+            let boxes: Vec<Frame> = layout(&run, Language::De, width).1.boxes().collect();
+            assert!(!overlap(&boxes), "{path:?} {width}: {boxes:?}");
+        }
+        if import.outcome.verdict.is_healthy() {
+            assert!(
+                !run.journeys.hops().is_empty(),
+                "{path:?}: nothing happens under {:?}",
+                run.faults
+            );
+            holding += 1;
+        }
+    }
+    assert!(holding >= 5, "{holding}");
 }

@@ -20,9 +20,14 @@ pub fn draw(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout
     let instances = scene.instances.range(node.instances.clone());
     match node.party {
         Party::Service(_) if node.instances.len() > BOXES_MAX => workers(pen, node, placed, scene, language),
-        Party::Service(_) => instances
-            .zip(&placed.parts)
-            .for_each(|((_, state), frame)| instance(pen, state, *frame, language)),
+        Party::Service(service) => instances.zip(&placed.parts).for_each(|((_, state), frame)| {
+            instance(
+                pen,
+                state,
+                (*frame, layout.flat_services.get(&service).copied()),
+                language,
+            )
+        }),
         _ => store(pen, (node, placed), layout, scene, language),
     }
 }
@@ -41,7 +46,8 @@ fn service_frame(pen: &mut Pen, frame: Frame, is_acting: bool) {
     );
 }
 
-fn instance(pen: &mut Pen, state: &InstanceState, frame: Frame, language: Language) {
+/// `status` is the width of the state if the memory stands beside it.
+fn instance(pen: &mut Pen, state: &InstanceState, (frame, status): (Frame, Option<i32>), language: Language) {
     let (x, room) = (frame.x + SERVICE_PADDING, frame.width - 2 * SERVICE_PADDING);
     service_frame(pen, frame, state.is_acting);
     pen.text(
@@ -52,14 +58,21 @@ fn instance(pen: &mut Pen, state: &InstanceState, frame: Frame, language: Langua
         &state.name,
         room,
     );
-    remark(pen, &state.status, (x, frame.y + 39), room);
-    let more = memory(pen, &state.memory, Frame::new(x, frame.y + 46, room, ROW - 3), language);
+    let (line, chips) = match status {
+        Some(status) => (
+            43,
+            Frame::new(x + status + PADDING, frame.y + 28, room - status - PADDING, ROW - 3),
+        ),
+        None => (39, Frame::new(x, frame.y + 46, room, ROW - 3)),
+    };
+    remark(pen, &state.status, (x, frame.y + line), room);
+    let more = memory(pen, &state.memory, chips, language);
     // The count stands on the lower edge, where it takes no room from a name.
     if !more.is_empty() {
         edge_note(pen, &more, frame);
     }
     pen.text(
-        (x, frame.y + 84),
+        (x, chips.bottom() + 17),
         Anchor::Start,
         Type::Plain,
         "text",
