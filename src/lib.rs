@@ -13,6 +13,9 @@
 //! ui                   widgets and browser access (wasm32 only)
 //! pages                plain pages: one for each question and preset (native only)
 //! share                a run as a comment and as a picture
+//! picture              the system picture: boxes, wires and their contents at the play head, as SVG
+//! story                one sentence for each event; the decisive events and the breaches of a run
+//! journey              the rows, messages, variables and calls that carry each item
 //! columns              columns of a timeline, the same with and without a fault
 //! report               JSON of the command line
 //! repair               smallest known change of a program that holds at every crash point
@@ -26,12 +29,12 @@
 //! text_error           reads a text and reports all its errors, those of its initial rows included
 //! scenarios, challenges, conformance   presets, designs to repair, results of the conformance tests
 //! language             text → program; fault lines ⇄ values; error messages
-//! simulation           the kernel: time, processes, faults, trace, sweep
+//! simulation           the kernel: time, processes, faults, trace, sweep, lineage
 //! database             transactions, locks, isolation levels, as in PostgreSQL
 //! broker               queues, leases, partitions, dead letters
 //! program, sql         the compiled scenario
 //! texts                the texts of all languages (`locales/`)
-//! expression, fact, fingerprint, copy_on_write, sorting, value   shared by the modules above
+//! expression, fact, fingerprint, copy_on_write, sorting, value, xml   shared by the modules above
 //! ```
 //!
 //! Scenarios, challenges, broker products and texts are data files, collected by `build.rs`.
@@ -66,17 +69,19 @@
 //!    (`app/core/long_run.rs`).
 //! 5. [`verdict::judge`] compares the facts of all parties with the promises, and [`verdict::assess`] gives the verdict;
 //!    `verdict/why.rs` explains a finding by its events.
-//! 6. Each feature makes its view from the run, as plain data (`app/result/view.rs`, `app/timeline/view.rs`), and its
-//!    components draw it.
+//! 6. [`journey::Journeys`] replays the run on show and follows each item through it; [`story::Story`] tells each event with the
+//!    item's name, and [`story::Decisive`] says where the run opens.
+//! 7. Each feature makes its view from the run, as plain data (`app/result/view.rs`, `app/picture/view.rs`,
+//!    `app/timeline/view.rs`), and its components draw it.
 //!
 //! ## Tour: a drag
 //!
 //! 1. Before the drag, `app/timeline/previews.rs` computes the snap points of each marker (`app/timeline/snap_points.rs`) and
-//!    the result of a fault at each of them: the preview strip.
+//!    the result of a fault at each of them: the what-if dots.
 //! 2. `app/timeline/component/marker.rs` turns pointer events into messages; `app/timeline/update.rs` starts the drag.
 //! 3. For each pointer position `app/timeline/drag.rs` finds the nearest snap point. If it is a new one, the fault line moves
 //!    there, with the run of its preview or a new run.
-//! 4. The session shows this scenario. Verdict and timeline are redrawn with each step, the other panels when the marker rests.
+//! 4. The session shows this scenario. Verdict, picture and timeline are redrawn with each step, the panels when the marker rests.
 //! 5. At the end of the drag the session keeps the scenario shown, as one step to undo. Escape restores the one before.
 #![forbid(unsafe_code)]
 
