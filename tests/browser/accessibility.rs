@@ -216,9 +216,10 @@ fn touch_targets_are_large_enough() {
         page.touch_screen().await;
         page.open("").await;
         page.settle().await;
-        // At least 24 pixels: <https://www.w3.org/TR/WCAG22/#target-size-minimum>.
+        // At least 24 pixels: <https://www.w3.org/TR/WCAG22/#target-size-minimum>. The picture's keys appear only with the
+        // keyboard focus.
         let small = "[...document.querySelectorAll('button, .marker-target, input')]
-            .filter((target) => target.getClientRects().length > 0 && !target.closest('.gutter'))
+            .filter((target) => target.getClientRects().length > 0 && !target.closest('.gutter, .picture-keys'))
             .map((target) => [target.getAttribute('class'), target.getBoundingClientRect()])
             .filter(([, box]) => box.width < 24 || box.height < 24)
             .map(([name, box]) => `${name} ${box.width} x ${box.height}`)";
