@@ -6,6 +6,7 @@ use crate::broker::{InFlight, Message};
 use crate::fact::EventId;
 use crate::journey::{Entry, HopKind};
 use crate::program::{Relation, Request};
+use crate::simulation::Lineage;
 use crate::simulation::trace::EventKind;
 use crate::sorting::Sorting;
 use crate::story::BreachKind;
@@ -51,7 +52,10 @@ impl Now<'_> {
             Relation::Queue(queue) | Relation::Dead(queue) => (self.messages(queue), self.queue_notes(queue)),
             Relation::Outside(outside) => self.calls(outside),
         };
+        // Beyond the bound of the journeys an entry has no item, so only the latest can matter.
+        let can_matter = |index: &usize| *index < Lineage::EVENTS_MAX as usize || index + LINES_MAX >= found.len();
         let mut ranked: Vec<(u8, usize)> = (0..found.len())
+            .filter(can_matter)
             .map(|index| (self.rank(relation, &found[index]), index))
             .collect();
         // A queue shows its next messages, a table its latest rows.

@@ -9,7 +9,7 @@ use super::{PicturedRun, Wiring};
 use crate::fact::EventId;
 use crate::journey::{Entry, HopKind};
 use crate::program::{Party, PromiseScope, Relation, Request, Trigger, TriggerKind};
-use crate::story::BreachKind;
+use crate::story::{Breach, BreachKind};
 use crate::texts::{self, rough_duration};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -187,8 +187,10 @@ impl PicturedRun<'_> {
             .max(usize::from(is_wired))
             .min(ROWS_MAX);
         if !matches!(relation, Relation::Outside(_)) {
+            let is_missing = |breach: &&Breach| breach.relation == relation && breach.kind == BreachKind::Missing;
+            let missing = self.breaches.iter().filter(is_missing).count();
             let count = match entries.len() {
-                0 | 1 if room.rows > 0 => String::new(),
+                count if room.rows > 0 && count + missing <= 1 => String::new(),
                 0 => texts::picture_empty(language).to_owned(),
                 count => texts::picture_more(language, &count),
             };

@@ -78,7 +78,7 @@ struct Ends {
 pub(super) fn add(layout: &mut Layout, wiring: &Wiring) {
     let mut all = ends(layout, wiring);
     all.arrange_by_key(|ends| (ends.service.x, ends.service.y, ends.y));
-    let (mut lanes, floor) = (0, layout.height);
+    let mut lanes = 0;
     for own in all.chunk_by(|one, other| one.service == other.service) {
         for (index, ends) in own.iter().enumerate() {
             let is_left = |ends: &Ends| ends.store.x < ends.service.x;
@@ -86,7 +86,7 @@ pub(super) fn add(layout: &mut Layout, wiring: &Wiring) {
             let y = ends.service.y + ends.service.height * (side(&own[..index]) + 1) / (side(own) + 1);
             let points = match layout.is_upright {
                 true => in_channel(layout, ends, y, wiring.wires[ends.wire].is_inward, &mut lanes),
-                false => across(layout, ends, y, floor, &mut lanes),
+                false => across(layout, ends, y, &mut lanes),
             };
             let is_same = |route: &Route| {
                 let is_alike = wiring.wires[route.wire].is_inward == wiring.wires[ends.wire].is_inward;
@@ -101,9 +101,13 @@ pub(super) fn add(layout: &mut Layout, wiring: &Wiring) {
             layout.routes.push(route);
         }
     }
-    if !layout.is_upright && lanes > 0 {
-        layout.height += lanes.min(LANES_MAX) * LANE + 2;
-    }
+    let lowest = layout
+        .routes
+        .iter()
+        .flat_map(|route| &route.points)
+        .map(|(_, y)| y + 4)
+        .max();
+    layout.height = layout.height.max(lowest.unwrap_or(0));
 }
 
 /// True if a route ends at the same place of a store as these points do.
@@ -153,8 +157,8 @@ fn ends(layout: &Layout, wiring: &Wiring) -> Vec<Ends> {
     all
 }
 
-/// A wire between columns: direct if no box is in its way, else below all boxes.
-fn across(layout: &Layout, ends: &Ends, y: i32, floor: i32, lanes: &mut i32) -> Vec<Point> {
+/// A wire between columns: direct if no box is in its way, else below the boxes between its ends.
+fn across(layout: &Layout, ends: &Ends, y: i32, lanes: &mut i32) -> Vec<Point> {
     let (service, store) = (ends.service, ends.store);
     let (from, to, way) = match store.x.cmp(&service.x) {
         std::cmp::Ordering::Greater => (service.right(), ends.part.x, 1),
@@ -170,15 +174,16 @@ fn across(layout: &Layout, ends: &Ends, y: i32, floor: i32, lanes: &mut i32) -> 
         }
     };
     let edge = if way > 0 { store.x } else { store.right() };
-    let is_in_the_way = |other: Frame| {
-        other.x > from.min(edge)
-            && other.right() < from.max(edge)
-            && other.y - 4 < y.max(ends.y)
-            && other.bottom() + 4 > y.min(ends.y)
+    let between = || {
+        layout
+            .boxes()
+            .filter(|other| other.x > from.min(edge) && other.right() < from.max(edge))
     };
-    if !layout.boxes().any(is_in_the_way) {
+    let is_in_the_way = |other: Frame| other.y - 4 < y.max(ends.y) && other.bottom() + 4 > y.min(ends.y);
+    if !between().any(is_in_the_way) {
         return vec![(from, y), (to, ends.y)];
     }
+    let floor = between().map(Frame::bottom).max().unwrap_or(y) + 8;
     let lane = *lanes % LANES_MAX;
     *lanes += 1;
     let (out, back, below) = (
