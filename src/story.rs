@@ -143,7 +143,7 @@ impl<'a> Story<'a> {
         match relation.source() {
             Relation::Queue(_) => texts::story_queue(self.language, &name),
             Relation::Outside(_) => texts::story_outside(self.language, &name),
-            _ => texts::story_table(self.language, &name),
+            _ => texts::story_table(self.language, name),
         }
     }
 

@@ -97,18 +97,17 @@ impl<'a> VariableRecorder<'a> {
             return None;
         };
         let mut sources = self.visits.get(&(instance, step, visit))?.clone();
-        if let Some(detail) = self.trace.history().step(id) {
-            if let Some(Request::Sql {
+        if let Some(detail) = self.trace.history().step(id)
+            && let Some(Request::Sql {
                 database, statement, ..
             }) = self.trace.request(id)
-            {
-                sources.copied = self.rows.behind_inserts((*database, statement), detail, id);
-                self.rows.add(detail);
-                if let Some(rows) = reply(world, id) {
-                    let behind = self.rows.behind_result(rows, (*database, statement), detail, id);
-                    sources.returned = Some(behind.iter().flatten().map(|source| source.entry).collect());
-                    self.results.insert(id, Rc::new(behind));
-                }
+        {
+            sources.copied = self.rows.behind_inserts((*database, statement), detail, id);
+            self.rows.add(detail);
+            if let Some(rows) = reply(world, id) {
+                let behind = self.rows.behind_result(rows, (*database, statement), detail, id);
+                sources.returned = Some(behind.iter().flatten().map(|source| source.entry).collect());
+                self.results.insert(id, Rc::new(behind));
             }
         }
         Some(sources)
