@@ -63,6 +63,9 @@ fn preview_strips_have_a_text_summary_and_hover_texts() {
         let summary = "document.querySelector('.summaries').innerText";
         page.becomes(summary, "Shop: 4 of 5 crash points hold, 1 loses order 1001.")
             .await;
+        // The marker covers its own dot.
+        page.key_on_marker("ArrowLeft").await;
+        page.becomes(VERDICT, HEALTHY).await;
         let cell = page.cell("Shop", 3).await;
         page.move_to(Pointer::Mouse, cell).await;
         page.wait_for_text(".pointed", "Order 1001 is saved, but its event was never sent")
