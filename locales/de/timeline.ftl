@@ -74,6 +74,7 @@ block-waits = wartet { $time }
 message-held = bei { $who }
 message-held-again = Zustellung { $number }, bei { $who }
 row-uncommitted = noch kein Commit
+row-deleting = gelöscht, noch kein Commit
 row-rolled-back = zurückgerollt
 call-number = Aufruf { $number }
 add-fault = Störung hinzufügen

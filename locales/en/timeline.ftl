@@ -74,6 +74,7 @@ block-waits = waits { $time }
 message-held = held by { $who }
 message-held-again = delivery { $number }, held by { $who }
 row-uncommitted = not committed yet
+row-deleting = deleted, not committed yet
 row-rolled-back = rolled back
 call-number = call { $number }
 add-fault = Add a fault

@@ -165,3 +165,18 @@ fn a_service_that_is_down_has_one_span_that_ends_with_its_restart() {
         [own.blocks[0].from]
     );
 }
+
+#[test]
+fn an_outbox_row_that_comes_and_goes_within_a_fold_keeps_its_name() {
+    let model = preset("masstransit");
+    let (timeline, sheet) = (view(&model).timeline, sheet(&model, LAPTOP));
+    let is_outbox = |lane: usize| timeline.lanes[lane].name == "outbox_message";
+    let rows = sheet.rows.iter().filter(|row| row.place.lane.is_some_and(is_outbox));
+    let named = rows.filter(|row| {
+        row.shapes
+            .iter()
+            .flat_map(|shape| &shape.texts)
+            .any(|text| text.name.contains("1003"))
+    });
+    assert_eq!(named.count(), 2);
+}

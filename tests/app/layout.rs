@@ -152,14 +152,7 @@ fn no_drag_moves_a_lane_a_dot_or_an_earlier_step_of_any_preset() {
                         Sheet::of(&held, room, Some(resting)),
                         Sheet::of(&timeline, room, Some(resting)),
                     );
-                    let (dots_before, dots_now) = (dots(&before), dots(&now));
-                    // On a phone the lines after the fault belong to the run that is shown.
-                    let shared = if room.is_narrow {
-                        dots_now.len().min(dots_before.len())
-                    } else {
-                        dots_before.len()
-                    };
-                    assert_eq!(dots_now[..shared], dots_before[..shared], "{place}");
+                    assert_eq!(dots(&now), dots(&before), "{place}");
                     assert!(room.is_narrow || now.height == resting.height, "{place}");
                     assert_eq!(now.names, resting.names, "{place}");
                 }

@@ -94,13 +94,16 @@ impl Sheet {
             let shapes = match lane {
                 Some(lane) if place.tracks == 0 => steps::shapes(timeline, &grid, place, lane),
                 Some(lane) => tracks::shapes(timeline, &grid, place, lane, &packed),
+                // A dead-letter queue that only the run before the drag has used.
+                None if place.lane.is_some() => Vec::new(),
                 None => axis::shapes(timeline, &grid, place),
             };
+            let dots = dots::of(timeline, still, place).map(Rc::new);
             Rc::new(Row {
                 place: *place,
-                names: lane.map_or_else(Vec::new, |lane| rows::names(&grid, place, lane)),
+                names: lane.map_or_else(Vec::new, |lane| rows::names(&grid, place, lane, dots.is_some())),
                 shapes,
-                dots: dots::of(timeline, still, place).map(Rc::new),
+                dots,
             })
         };
         let rows: Vec<Rc<Row>> = grid.rows.iter().map(row).collect();

@@ -199,8 +199,10 @@ fn columns(context: &TimelineContext<'_>, markers: &[Marker]) -> Vec<Column> {
 
 fn lanes(context: &TimelineContext<'_>, arrows: &[Arrow], possible: &[&JudgedRun]) -> Vec<Lane> {
     let instances = lanes::instances(context.loaded);
-    let parts = blocks::blocks(context).into_iter().zip(spans::spans(context));
-    let lane = |(index, (of, (mut blocks, spans))): (usize, (&LaneOwner, (Vec<Block>, Vec<LaneSpan>)))| {
+    let (mut blocks, mut spans) = (blocks::blocks(context), spans::spans(context));
+    let lane = |(index, of): (usize, &LaneOwner)| {
+        // There is one list of each for each lane.
+        let (mut blocks, spans) = (std::mem::take(&mut blocks[index]), std::mem::take(&mut spans[index]));
         let name = lanes::name(context.program, *of);
         let (tracks, more) = match (of, of.relation()) {
             (LaneOwner::Instance(instance), _) => {
@@ -234,7 +236,7 @@ fn lanes(context: &TimelineContext<'_>, arrows: &[Arrow], possible: &[&JudgedRun
             name,
         }
     };
-    context.lanes.iter().zip(parts).enumerate().map(lane).collect()
+    context.lanes.iter().enumerate().map(lane).collect()
 }
 
 /// Cause and breach, if they belong to this lane and have neither a column nor a span.

@@ -41,7 +41,7 @@ pub struct Dot {
 }
 
 pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
-    let lane = place.lane.filter(|_| place.strip > 0)?;
+    let lane = place.lane.filter(|_| place.strip > 0 && grid.rows.contains(place))?;
     let strip = timeline
         .lanes
         .get(lane)?

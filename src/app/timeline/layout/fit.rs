@@ -242,6 +242,11 @@ impl Fitter<'_> {
                 _ => nearest,
             }
         };
-        self.cells.iter().enumerate().map(distance).collect()
+        let mut distances: Vec<usize> = self.cells.iter().enumerate().map(distance).collect();
+        // An idle span folds with its neighbours, and does not cut their fold in two.
+        for column in (1..distances.len().saturating_sub(1)).filter(|column| self.cells[*column].is_break) {
+            distances[column] = distances[column - 1].min(distances[column + 1]);
+        }
+        distances
     }
 }

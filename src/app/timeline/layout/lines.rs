@@ -3,7 +3,7 @@
 use super::fit::Plan;
 use super::rows::{Heights, RowPlace, cells, stacked};
 use crate::app::run_view::blocks::BlockClass;
-use crate::app::timeline::view::{Bar, BarKind, Block, BlockForm, LaneKind, Timeline, Weight};
+use crate::app::timeline::view::{Bar, BarKind, Block, BlockForm, Timeline, Weight};
 use crate::columns::HalfColumns;
 
 /// Space above a line, with words and without.
@@ -20,8 +20,12 @@ struct Lines<'a> {
 pub fn rows(timeline: &Timeline, heights: Heights, plan: &Plan, resting: &[RowPlace]) -> Vec<RowPlace> {
     let last = plan.slots.last().map_or(0, |slot| slot.own.line);
     let lines = Lines { timeline, plan, last };
-    // The line of the last frozen column may get more rows; those before it stay as they are.
-    let open = plan.frozen.checked_sub(1).map_or(0, |column| lines.of(column));
+    // The last line with a frozen column or with dots may get more rows; those before it stay as they are.
+    let dotted = resting.iter().filter(|row| row.strip > 0).map(|row| row.line);
+    let open = dotted
+        .chain(plan.frozen.checked_sub(1).map(|column| lines.of(column)))
+        .max()
+        .unwrap_or(0);
     let mut rows: Vec<RowPlace> = resting.iter().copied().filter(|row| row.line <= open).collect();
     for line in open..=last {
         if !rows.iter().any(|row| row.line == line) {
@@ -83,11 +87,14 @@ impl Lines<'_> {
             (BarKind::Missing, ..) | (BarKind::Wrong, None, None) => line == self.last,
             (kind, ..) => kind.is_breach() && line == self.at(bar.from),
         };
-        let is_store = lane.kind != LaneKind::Instance;
         lane.blocks.iter().any(has_block)
             || lane.tracks.iter().flat_map(|track| &track.bars).any(has_breach)
+            || lane.moments.iter().any(|moment| self.at(moment.position) == line)
             || lane.notes.iter().any(|note| self.of(note.column as usize) == line)
-            || lane.spans.iter().any(|span| is_store && self.at(span.from) == line)
+            || lane
+                .spans
+                .iter()
+                .any(|span| span.event.is_some() && self.at(span.from) == line)
     }
 
     /// A dot beside a step can have a position in another line.

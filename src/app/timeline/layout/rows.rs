@@ -264,13 +264,13 @@ pub fn names_width(timeline: &Timeline, room: Room) -> i32 {
 }
 
 /// The name of a lane, and that of its strip if there is room for it.
-pub fn names(grid: &Grid, place: &RowPlace, lane: &Lane) -> Vec<Text> {
+pub fn names(grid: &Grid, place: &RowPlace, lane: &Lane, has_dots: bool) -> Vec<Text> {
     let x = gutter(grid.is_narrow);
     let name = match place.tracks {
         0 => Text::new("strong", x, place.content.0 + place.content.1 / 2, &lane.label),
         _ => Text::new("quiet", x + ICON, grid.heights.track / 2, &lane.label),
     };
-    let strip = strip_label(lane, grid.is_narrow).filter(|_| place.strip >= USUAL.strip);
+    let strip = strip_label(lane, grid.is_narrow).filter(|_| has_dots && place.strip >= USUAL.strip);
     let strip = strip.map(|label| Text::new("quiet", x, place.strip_middle(), label));
     std::iter::once(name).chain(strip).collect()
 }

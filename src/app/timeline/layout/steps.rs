@@ -150,12 +150,15 @@ impl Painter<'_> {
 
     /// Whether another box of the lane lies between the request and the effect of a long step.
     fn is_interrupted(&self, block: &Block) -> bool {
-        let is_within = |other: &&Block| (block.from / 2..block.column as i32).contains(&(other.column as i32));
+        let within = block.from / 2..block.column as i32;
+        let is_within = |other: &Block| {
+            let begins_later = other.form == BlockForm::Long && (other.from, other.column) > (block.from, block.column);
+            within.contains(&(other.column as i32)) || begins_later && within.contains(&(other.from / 2))
+        };
         self.lane
             .blocks
             .iter()
-            .filter(is_within)
-            .any(|other| other.form != BlockForm::Absent)
+            .any(|other| other.form != BlockForm::Absent && is_within(other))
     }
 
     /// A low bar behind other steps, for the time in which a request or its reply is under way.

@@ -4,7 +4,9 @@ use super::grid::{Grid, Spot};
 use super::rows::RowPlace;
 use super::shape::{Shape, Text, Wire, gaps};
 use super::steps::Painter;
-use crate::app::timeline::view::{Arrow, ArrowKind, Bar, BarKind, Block, BlockForm, Lane, Note, Timeline, Track};
+use crate::app::timeline::view::{
+    Arrow, ArrowKind, Bar, BarKind, Block, BlockForm, Lane, LaneKind, Note, Timeline, Track,
+};
 use crate::columns::{HalfColumns, label};
 use crate::sorting::Sorting;
 
@@ -124,6 +126,11 @@ pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace, lane: &Lane, p
     shapes
 }
 
+/// True for the first committed state of a track.
+fn is_first(track: &Track, bar: &Bar) -> bool {
+    track.bars.iter().find(|bar| bar.kind != BarKind::Uncommitted) == Some(bar)
+}
+
 /// The texts that a bar may have, the best first: with the name of its entry and its state, then with the one that says more.
 fn labels(track: &Track, bar: &Bar, middle: i32) -> [Text; 3] {
     let text = |name: &str, state: &str| Text {
@@ -131,8 +138,7 @@ fn labels(track: &Track, bar: &Bar, middle: i32) -> [Text; 3] {
         ..Text::new(if bar.kind.is_breach() { "strong" } else { "" }, 0, middle, state)
     };
     let (name, state) = (track.name.as_str(), bar.state.as_str());
-    let is_first = track.bars.iter().find(|bar| bar.kind != BarKind::Uncommitted) == Some(bar);
-    match is_first && !bar.kind.is_breach() {
+    match is_first(track, bar) && !bar.kind.is_breach() {
         true => [text(name, state), text(name, ""), text("", state)],
         false => [text(name, state), text("", state), text(name, "")],
     }
@@ -156,18 +162,27 @@ impl Painter<'_> {
         Spot { x, ..spot }
     }
 
+    /// Whether a decisive row comes and goes within less room than its name needs, as it does in a fold.
+    fn is_squeezed(&self, track: &Track) -> bool {
+        let (from, to) = stretch(track);
+        let is_short = || self.grid.spot(to).x - self.grid.spot(from).x < label::bold_width(&track.name) + 2 * PADDING;
+        let is_whole_run = !self.timeline.head.playing && !self.grid.is_narrow;
+        is_whole_run && track.is_decisive && self.lane.kind == LaneKind::Table && to < HalfColumns::MAX && is_short()
+    }
+
     /// Left and right edge of a bar. A breach, and the last state of a row, reach to the left until their words fit.
-    fn bar_extent(&self, bar: &Bar, choices: &[Text; 3], limit: i32) -> Option<(i32, i32)> {
+    fn bar_extent(&self, track: &Track, bar: &Bar, choices: &[Text; 3], limit: i32) -> Option<(i32, i32)> {
         let is_breach = bar.kind.is_breach();
         let to = bar.to.map_or(self.grid.end(), |to| self.bar_end(to, false));
         let mut from = self.bar_end(bar.from, true);
-        if is_breach && from.line == to.line {
+        let is_squeezed = self.is_squeezed(track) && is_first(track, bar);
+        if (is_breach || is_squeezed) && from.line == to.line {
             from.x = from.x.min(to.x - 1);
         }
         let (left, right) = self.seen(from, to)?;
         let right = right.min(limit);
         let is_last = bar.to.is_none() && !self.timeline.head.playing && !self.grid.is_narrow;
-        let needed = match (is_breach, is_last) {
+        let needed = match (is_breach, is_last || is_squeezed) {
             (true, _)
                 if !self.grid.is_narrow && (bar.kind == BarKind::Missing || right - left < choices[1].width()) =>
             {
@@ -190,7 +205,7 @@ impl Painter<'_> {
             None => "",
         };
         let choices = labels(track, bar, down.0 + down.1 / 2);
-        let (left, right) = self.bar_extent(bar, &choices, limit)?;
+        let (left, right) = self.bar_extent(track, bar, &choices, limit)?;
         let taken: Vec<&Shape> = notes.iter().filter(|note| note.y == down.0).collect();
         let placed = |(index, text): (usize, &Text)| {
             let (start, _) = gaps((left, right), &taken)

@@ -69,6 +69,9 @@ impl<'a> Histories<'a> {
                 let undone = end.filter(|_| !is_committed);
                 let words = match undone.is_some_and(|end| !context.head.is_before(end)) {
                     true => texts::row_rolled_back(context.language),
+                    false if context.journeys.change(entry, write) == Change::Delete => {
+                        texts::row_deleting(context.language)
+                    }
                     false => texts::row_uncommitted(context.language),
                 };
                 states.push(state(
