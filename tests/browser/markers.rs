@@ -14,6 +14,7 @@ fn a_click_in_the_gutter_adds_a_crash_and_the_next_moves_it_one_occurrence_later
     with_page(async |page| {
         page.open(&preset("C15")).await;
         page.wait_until(&format!("{MARKERS}.length === 1")).await;
+        page.open_panel("program").await;
         let line = page
             .line("      publish events (id = row.id, key = row.order_id, body = row.event)")
             .await;
@@ -34,6 +35,7 @@ fn a_click_in_the_gutter_after_the_last_occurrence_removes_the_crash() {
     with_page(async |page| {
         page.open(&preset("O3")).await;
         page.becomes(MARKERS, json!([])).await;
+        page.open_panel("program").await;
         let line = page
             .line("    insert into orders (id, total) values (:id, :total)")
             .await;

@@ -14,6 +14,7 @@ fn the_play_head_steps_through_the_changes_of_each_event() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
+        page.open_panel("state").await;
         page.press("To the start").await;
         page.becomes(STATE, AT_START).await;
         page.becomes(&rows("orders"), json!([])).await;
@@ -48,6 +49,7 @@ fn the_play_head_steps_back() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
+        page.open_panel("state").await;
         let end = page.value(STATE).await;
         page.press("Previous step").await;
         page.wait_until(&format!("{STATE} !== {end}")).await;
@@ -62,6 +64,7 @@ fn play_moves_the_play_head_to_the_end() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
+        page.open_panel("state").await;
         let end = page.value(STATE).await;
         for _ in 0..2 {
             page.press("Previous step").await;
@@ -81,6 +84,7 @@ fn play_at_the_end_restarts_and_can_be_paused() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
+        page.open_panel("state").await;
         page.press("Replay").await;
         page.wait_until(&format!(
             "{STATE} !== {} && {STATE}.startsWith('at 0.')",
@@ -98,6 +102,7 @@ fn the_play_head_is_scrubbed_with_slider_and_time_axis() {
     with_page(async |page| {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
+        page.open_panel("state").await;
         let end = page.value(STATE).await;
         page.focus(".controls-range").await;
         page.keys(&["Home"]).await;
