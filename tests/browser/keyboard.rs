@@ -231,7 +231,7 @@ fn the_whole_task_takes_at_most_25_keys() {
         // Open by search.
         press(&["Control+k"]).await;
         page.becomes("document.activeElement.className", "picker-search").await;
-        press(&["r", "e", "l", "a", "y", "Enter"]).await;
+        press(&["o", "3", "Enter"]).await;
         page.becomes(SCENARIO, "O3").await;
         page.wait_until("document.querySelector('[data-lane=Relay] .cell') && !document.querySelector('.marker')")
             .await;
@@ -243,16 +243,16 @@ fn the_whole_task_takes_at_most_25_keys() {
         press(&["ArrowRight"]).await;
         page.wait_until(&format!("{VERDICT}.startsWith('Duplicate')")).await;
         // Read why, then take the change that holds.
-        press(&["Shift+F6", "Enter"]).await;
+        press(&["F6", "Tab", "Enter"]).await;
         page.wait_until("document.querySelector('.why-conclusion')").await;
         page.wait_until("document.querySelector('.verdict-action .offer')")
             .await;
-        press(&["Tab", "Enter"]).await;
+        press(&["Shift+F6", "Shift+F6", "Enter"]).await;
         page.wait_until(&format!("{VERDICT}.startsWith('Healthy')")).await;
         // The button is gone, the focus is not.
         page.becomes("document.activeElement.matches('.verdict *')", true).await;
         // Share.
-        press(&["Shift+F6", "Tab", "Tab", "Tab", "Enter"]).await;
+        press(&["Shift+S"]).await;
         page.becomes("document.activeElement.matches('.sharing-choice')", true)
             .await;
         press(&["Enter"]).await;
@@ -264,6 +264,7 @@ fn the_whole_task_takes_at_most_25_keys() {
 fn the_focus_stays_near_a_button_that_disappears() {
     with_page(async |page| {
         page.open("").await;
+        page.open_panel("why").await;
         page.wait_until("document.querySelector('[data-variant=O3]')").await;
         page.focus("[data-variant=O3]").await;
         page.keys(&["Enter"]).await;
