@@ -95,6 +95,9 @@ fn the_plain_pages_of_released_links_are_still_written() {
     for path in paths {
         assert!(out.join(path).join("index.html").is_file(), "{path}");
     }
+    // This page has moved with its title. Only the script takes a link's fragment along.
+    let moved = std::fs::read_to_string(out.join("de/visibility-timeout-kuerzer-als-die-zahlung/index.html"));
+    assert!(moved.is_ok_and(|page| page.contains("<script src=\"../../q/open.js\">")));
     std::fs::remove_dir_all(&out).expect("the temporary folder can be removed");
 }
 
