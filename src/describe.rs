@@ -37,10 +37,11 @@ pub fn note(note: &Note, language: Language) -> String {
 /// "after publish-events", "nach dem Senden an events".
 pub fn place(point: &Point, language: Language) -> String {
     let (name, visit) = (&point.step.step, point.step.visit);
-    let noun = StepWords::of(name).noun(language);
-    let named = beside(point.side, &step(name, visit, language), language);
-    let worded = beside_noun(point.side, &step(&noun, visit, language), language);
-    texts::fault_place(language, &named, &worded)
+    if texts::fault_step_style(language) == "words" {
+        let noun = StepWords::of(name).noun(language);
+        return beside_noun(point.side, &step(&noun, visit, language), language);
+    }
+    beside(point.side, &step(name, visit, language), language)
 }
 
 pub fn beside(side: Side, step: &str, language: Language) -> String {

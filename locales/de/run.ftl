@@ -96,9 +96,7 @@ after-noun = nach dem { $noun }
 
 ## Stellen einer Störung
 
-fault-place = { $named ->
-   *[any] { $worded }
-}
+fault-step-style = words
 place-before = vor { $step }
 place-during = während { $step }
 place-after = nach { $step }

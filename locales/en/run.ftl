@@ -82,10 +82,8 @@ after-noun = after { $noun }
 
 ## Places of a fault
 
-# Each language takes one of the two: the step as its fault line names it, or in words.
-fault-place = { $worded ->
-   *[any] { $named }
-}
+# `name`: a fault has its step as its line names it. `words`: it has the step in words.
+fault-step-style = name
 place-before = before { $step }
 place-during = during { $step }
 place-after = after { $step }
