@@ -115,6 +115,11 @@ impl<'a> Story<'a> {
                     &item.unwrap_or(breach.label.clone()),
                 )
             }
+            Some((breach, BreachKind::Left)) if breach.finding == FindingKind::Lost => texts::story_end_unchanged(
+                language,
+                &self.place(breach.relation),
+                &marked(&breach.label, &breach.items),
+            ),
             Some((breach, BreachKind::Left)) => texts::story_end_left(
                 language,
                 &self.place(breach.relation),

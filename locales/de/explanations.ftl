@@ -58,7 +58,7 @@ why-checked-too-early = { $who } prüfte { $place }, bevor der erste Versuch dor
 why-race = { $who } und { $other } sahen beide in { $place } nach, bevor einer dort geschrieben hatte.
 why-record-missing = { $who } hatte noch nicht in { $place } geschrieben, deshalb fand der zweite Versuch dort nichts.
 why-effect-not-rolled-back = Die Zeile in { $place } wurde zurückgerollt, die Wirkung von { $who } außerhalb der Datenbank nicht.
-why-no-record = { $who } speichert nichts, woran es ein Duplikat erkennen könnte.
+why-no-record = { $who } erkannte das Duplikat nicht, bevor es wirkte.
 why-memory-lost = Nur im Arbeitsspeicher von { $who } stand der erste Versuch, und den löscht ein Neustart.
 why-memory-too-late = { $who } begann den zweiten Versuch, bevor es sich den ersten im Arbeitsspeicher gemerkt hatte.
 # Etwas wurde nie getan.

@@ -9,6 +9,7 @@ story-queue = Queue { $name }
 story-topic = Queues des Topics { $name }
 story-outside = Gegenstelle { $name }
 story-for = für { $items }
+chain-carried-out = { $count } ausgeführt
 story-more = { $count } weitere
 
 ## Zustand einer Zeile
@@ -30,7 +31,8 @@ row-number = Nr. { $number }
 story-start = Noch ist nichts geschehen.
 story-end = Der Lauf ist zu Ende: Kein Service hat noch Arbeit.
 story-stopped = Der Lauf wird nach { $time } angehalten.
-story-end-missing = Der Lauf ist zu Ende, und die { $place } hat für { $what } nichts erhalten.
+story-end-missing = Der Lauf ist zu Ende, und was für { $what } versprochen war, hat die { $place } nie erreicht.
+story-end-unchanged = Der Lauf ist zu Ende, und bei { $what } in der { $place } fehlt die versprochene Änderung.
 story-end-left = Der Lauf ist zu Ende, und { $what } liegt noch in der { $place }.
 story-crash-forgets = { $crash } Im Speicher war { $what }.
 
@@ -106,6 +108,7 @@ refusal-exhausted = aufgegeben
 refusal-expired = abgelaufen
 refusal-dropped = verworfen
 breach-missing = kam nie an
+breach-change-missing = Änderung fehlt
 breach-second = zum zweiten Mal
 breach-again = noch einmal
 breach-early = vor der Ursache

@@ -58,7 +58,7 @@ why-checked-too-early = { $who } checked { $place } before the first attempt had
 why-race = { $who } and { $other } both looked in { $place } before either had written to it.
 why-record-missing = { $who } had not yet written to { $place }, so the second attempt found nothing there.
 why-effect-not-rolled-back = The row in { $place } was rolled back, but the effect of { $who } outside the database was not.
-why-no-record = { $who } keeps no record by which it could recognise a duplicate.
+why-no-record = { $who } did not recognise the duplicate before it took effect.
 why-memory-lost = Only the memory of { $who } knew of the first attempt, and a restart clears the memory.
 why-memory-too-late = { $who } began the second attempt before it had noted the first one in its memory.
 # Something was never done.

@@ -3,12 +3,13 @@
 story-table = { $name ->
     [inbox] inbox
     [outbox] outbox
-   *[other] table { $name }
+   *[other] table “{ $name }”
 }
-story-queue = queue { $name }
-story-topic = topic { $name }
+story-queue = queue “{ $name }”
+story-topic = topic “{ $name }”
 story-outside = outside party { $name }
 story-for = for { $items }
+chain-carried-out = { $count } carried out
 story-more = { $count } more
 
 ## State of a row
@@ -24,7 +25,8 @@ row-number = no. { $number }
 story-start = Nothing has happened yet.
 story-end = The run has ended: no service has work left.
 story-stopped = The run is stopped after { $time }.
-story-end-missing = The run has ended, and the { $place } got nothing for { $what }.
+story-end-missing = The run has ended, and what was promised for { $what } never reached the { $place }.
+story-end-unchanged = The run has ended, and { $what } in the { $place } lacks the promised change.
 story-end-left = The run has ended, and { $what } is still in the { $place }.
 story-crash-forgets = { $crash } It had { $what } in memory.
 
@@ -100,6 +102,7 @@ refusal-exhausted = given up
 refusal-expired = expired
 refusal-dropped = dropped
 breach-missing = never came
+breach-change-missing = change missing
 breach-second = a second time
 breach-again = once more
 breach-early = before its cause

@@ -1,9 +1,9 @@
 //! The chain of a run: "1 order → 2 events → 1 parcel".
 
-use super::Journeys;
+use super::{Hop, HopKind, Journeys};
 use crate::program::{FindingKind, Relation};
 use crate::simulation::Trace;
-use crate::texts::Language;
+use crate::texts::{self, Language};
 use crate::verdict::{self, Assessment, PromiseCount};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -56,6 +56,20 @@ impl Journeys {
             effects,
             worst.is_some_and(|finding| finding.kind != FindingKind::Phantom),
         ));
+        let is_repeat = |hop: &&Hop| hop.kind == HopKind::Refused && hop.entry.relation == effect;
+        let repeats = self.hops.iter().filter(is_repeat).count();
+        if let (Relation::Outside(_), 1.., Some(last)) = (effect, repeats, chain.last_mut()) {
+            // A call that an idempotency key has stopped was made all the same.
+            let (count, party) = (effects + repeats, self.program.short_relation_name(effect));
+            let calls = ChainLink {
+                count,
+                text: texts::count_calls(language, &count, &party),
+                is_wrong: false,
+                relation: effect,
+            };
+            last.text = texts::chain_carried_out(language, &effects);
+            chain.insert(chain.len() - 1, calls);
+        }
         if causes + effects == 0 {
             chain.clear();
         }

@@ -10,8 +10,8 @@ use super::Palette;
 use super::layout::{Frame, Layout};
 use super::measure::{bold, plain};
 use super::routes::Route;
-use super::scene::{Look, Motion, Scene};
-use super::wiring::{Target, Wiring};
+use super::scene::{Motion, Scene};
+use super::wiring::Wiring;
 use crate::texts::Language;
 use pen::{Anchor, Pen, Type, item_token};
 
@@ -51,12 +51,7 @@ pub fn svg(
         .filter(|route| !route.is_spare && active.is_none_or(|(own, _)| own != *route))
     {
         let wire = &wiring.wires[route.wire];
-        let contents = match wire.target {
-            Target::Relation(relation) => scene.stores.get(&relation),
-            Target::Service(_) => None,
-        };
-        let is_missed =
-            wire.is_outward && contents.is_some_and(|own| own.lines.iter().any(|line| line.look == Look::Missing));
+        let is_missed = scene.missed.contains(&route.wire);
         let colour = if is_missed { "bad" } else { "line-strong" };
         pen.stroke(&route.path(false), colour, 1.25, is_missed);
         for (is_shown, is_inward) in [(wire.is_inward, true), (wire.is_outward, false)] {

@@ -230,7 +230,7 @@ fn in_channel(layout: &Layout, ends: &Ends, y: i32, is_inward: bool, lanes: &mut
     }
     if store.x > service.x && (service.y - 2 * ROW..service.bottom() + 2 * ROW).contains(&ends.y) {
         // A table beside another one is reached at the edge of its database.
-        let to = if ends.part.x - store.x < TITLE {
+        let to = if store.width - ends.part.width < TITLE {
             ends.part.x
         } else {
             store.x

@@ -7,8 +7,9 @@ use crate::journey::{HopKind, ItemId};
 use crate::program::{InstanceId, Party, Relation, Request};
 use crate::simulation::World;
 use crate::simulation::trace::{Event, EventKind};
+use crate::story::BreachKind;
 use crate::texts;
-use std::collections::BTreeMap;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// Events after the play head that are searched for requests under way.
 const LOOK_AHEAD: usize = 400;
@@ -22,6 +23,8 @@ pub struct Scene {
     /// "down", for a party that does not answer.
     pub(super) outages: BTreeMap<Party, &'static str>,
     pub motion: Option<Motion>,
+    /// The wires that a missing effect would have come by, as indices.
+    pub(super) missed: BTreeSet<usize>,
 }
 
 /// The rows of a table, the messages of a queue, or the calls to an outside party.
@@ -133,7 +136,39 @@ impl Scene {
             instances: instances.map(|instance| (instance, now.instance(instance))).collect(),
             outages: down.map(|party| (party, texts::picture_down(run.language))).collect(),
             motion: now.event.and_then(|event| now.motion(event)),
+            missed: if now.is_over {
+                run.missed_wires(wiring)
+            } else {
+                BTreeSet::new()
+            },
         }
+    }
+}
+
+impl PicturedRun<'_> {
+    /// Walks from each missing effect back along the wires, up to a place that its item has reached.
+    fn missed_wires(&self, wiring: &Wiring) -> BTreeSet<usize> {
+        let mut missed = BTreeSet::new();
+        for breach in self.breaches.iter().filter(|breach| breach.kind == BreachKind::Missing) {
+            let has_reached = |target: Target| {
+                self.journeys.hops().iter().any(|hop| {
+                    Target::Relation(hop.entry.relation) == target && self.journeys.of_entry(hop.entry) == breach.items
+                })
+            };
+            let mut open = vec![Target::Relation(breach.relation)];
+            while let Some(target) = open.pop() {
+                for (index, wire) in wiring.wires.iter().enumerate() {
+                    if wire.target == target && wire.is_outward && wire.label != "select" && missed.insert(index) {
+                        let sources = wiring
+                            .wires
+                            .iter()
+                            .filter(|own| own.service == wire.service && own.is_inward);
+                        open.extend(sources.map(|own| own.target).filter(|source| !has_reached(*source)));
+                    }
+                }
+            }
+        }
+        missed
     }
 }
 

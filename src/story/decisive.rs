@@ -80,7 +80,7 @@ pub enum BreachKind {
     Missing,
     /// An effect too many, too early or too late.
     Wrong,
-    /// A row or message that is still there at the end.
+    /// A row or message that is still there at the end, or a row that lacks a promised change.
     Left,
     /// The value or size of a whole relation at the end.
     Total,
@@ -132,17 +132,49 @@ pub fn breaches(
             ),
             (FindingDetails::Pairing { held, .. }, PromiseScope::Pairs { effect, .. }) => {
                 all.extend(held.iter().map(|held| at(BreachKind::Left, &held.subject)));
-                all.push(Breach {
-                    relation: effect.relation.source(),
-                    entry: None,
-                    ..at(BreachKind::Missing, &finding.subject)
-                });
+                all.push(missing(
+                    at(BreachKind::Missing, &finding.subject),
+                    effect.relation,
+                    trace,
+                    journeys,
+                    language,
+                ));
             }
             (FindingDetails::Left(left), _) => all.push(at(BreachKind::Left, &left.subject)),
             _ => all.push(at(BreachKind::Total, &finding.subject)),
         }
     }
     all
+}
+
+/// Moves the breach of a cause to the place of its effect. If the item has a row there, only a change of that row is missing.
+fn missing(of_cause: Breach, effect: Relation, trace: &Trace, journeys: &Journeys, language: Language) -> Breach {
+    let relation = effect.source();
+    let own = match relation {
+        Relation::Table { database, table } if !of_cause.items.is_empty() => {
+            let rows = trace.last.database(database).rows(table);
+            rows.map(|(identity, _)| Entry { relation, identity })
+                .find(|row| journeys.of_entry(*row) == of_cause.items)
+        }
+        _ => None,
+    };
+    let is_change = own.is_some() || matches!(effect, Relation::Changes { .. });
+    Breach {
+        kind: if own.is_some() {
+            BreachKind::Left
+        } else {
+            BreachKind::Missing
+        },
+        relation,
+        entry: own,
+        label: own.map_or(of_cause.label, |row| journeys.label(row).to_owned()),
+        words: if is_change {
+            texts::breach_change_missing(language).to_owned()
+        } else {
+            of_cause.words
+        },
+        ..of_cause
+    }
 }
 
 /// Returns the entry that is left at the end: of equal messages the one that the finding names, in the queue that has it now.

@@ -235,3 +235,42 @@ fn every_imported_diagram_gets_a_picture_and_one_that_holds_opens_with_its_work_
     }
     assert!(holding >= 5, "{holding}");
 }
+
+#[test]
+fn a_row_that_lacks_a_change_is_not_called_missing_and_only_unused_wires_are_red() {
+    let run = Run::of(
+        "\
+scenario refund
+database db
+  table refunds (id int primary key, status text default 'pending')
+broker mq
+  queue requested
+outside stripe (id int)
+service Api on db
+  at 0s
+    insert into refunds (id) values (7)
+    publish requested (id = 7)
+service Worker on db
+  receive requested as m
+    call stripe (id = m.id)
+    update refunds set status = 'done' where id = :m.id
+    ack m
+crash after Api.insert-refunds.1 restart 5s
+promise one stripe for each db.refunds matching effect.id = cause.id
+promise one db.refunds.changes where change = 'update' for each db.refunds matching effect.id = cause.id
+",
+    );
+    assert_says(
+        &run,
+        Moment::End,
+        &[
+            "database db, refunds: 7 (change missing)",
+            "outside stripe: 7 (never came)",
+        ],
+    );
+    let (wiring, layout) = layout(&run, Language::En, WIDTHS[0]);
+    let scene = Scene::of(&run.pictured(Language::En), &wiring, Moment::End);
+    let svg = picture::svg((&wiring, &layout, &scene), None, Palette::Page, Language::En);
+    let red = svg.matches("stroke-linejoin=\"round\" stroke=\"var(--bad)\"").count();
+    assert_eq!(red, 2, "the publish and the call, not the insert");
+}

@@ -26,11 +26,11 @@ fn a_run_opens_at_the_step_that_saves_it_or_at_its_breach() {
     );
     assert_eq!(
         opening("O5", Language::En),
-        "Relay publishes evt-1003 to the queue events again."
+        "Relay publishes evt-1003 to the queue “events” again."
     );
     assert_eq!(
         opening("O1", Language::En),
-        "The run has ended, and the queue events got nothing for order 1001."
+        "The run has ended, and what was promised for order 1001 never reached the queue “events”."
     );
 }
 

@@ -18,6 +18,11 @@ const OUTSIDE: &str = "m1 7a6 6 0 1 0 12 0a6 6 0 1 0-12 0h12m-6-6c-4 3-4 9 0 12c
 
 pub fn draw(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, scene: &Scene, language: Language) {
     let instances = scene.instances.range(node.instances.clone());
+    if layout.is_upright && node.instances.len() == BOXES_MAX {
+        // The two share their wires.
+        let Frame { x, y, width, height } = placed.frame;
+        pen.rect(Frame::new(x - 2, y - 4, width + 4, height + 8), 10, "line", None);
+    }
     match node.party {
         Party::Service(_) if node.instances.len() > BOXES_MAX => workers(pen, node, placed, scene, language),
         Party::Service(service) => instances.zip(&placed.parts).for_each(|((_, state), frame)| {
@@ -310,7 +315,7 @@ fn line(pen: &mut Pen, line: &Line, frame: Frame) {
         Look::Stored => ("picture-row", soft.as_str(), active, None),
         Look::Held => ("picture-row", held.as_str(), active, None),
         Look::Pending | Look::Struck => ("picture-row", "surface", Some((item.as_str(), 1.25, true)), None),
-        Look::Refused => ("picture-row", "odd-soft", Some(("odd", 1.5, false)), Some("odd")),
+        Look::Refused => ("picture-row", "odd-soft", Some(("odd", 1.5, true)), Some("odd")),
         Look::Missing => ("picture-row breach", "surface", Some(("bad", 1.25, true)), Some("bad")),
         Look::Wrong => ("picture-row breach", "bad-soft", Some(("bad", 1.5, false)), Some("bad")),
     };
