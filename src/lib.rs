@@ -37,6 +37,9 @@
 //! expression, fact, fingerprint, copy_on_write, sorting, value, xml   shared by the modules above
 //! ```
 //!
+//! The page's view types (`app`, `ui`, `columns`) and the generated functions of `texts` are public only for the tests, and change
+//! with the page. All other public items of a release stay.
+//!
 //! Scenarios, challenges, broker products and texts are data files, collected by `build.rs`.
 //!
 //! A release splits the Wasm module by the functions that a first visit calls (`tools/split.mjs`), so that the page starts with half
