@@ -6,7 +6,7 @@
 //! moves without a pressed button. *Sum* is task + script + layout + style and counts the last three twice, as
 //! strictest reading.
 //!
-//! Then drags a marker through each preset that has one, fewer steps each, and prints how the sums are distributed.
+//! Then drags a marker through each preset that has one, fewer steps each, and prints how its task time is distributed.
 //!
 //! Then measures frame times and long tasks (more than 50 ms) while a worker searches all pairs of a large scenario,
 //! and without a search.
@@ -71,11 +71,11 @@ fn main() {
             print(&format!("drag in {id}"), drag, click);
         });
     }
-    all_presets();
+    all_presets(click);
     with_page(smoothness);
 }
 
-/// Prints the distribution of a step's cost over all presets with a marker that can be dragged.
+/// Returns the task time of a step in each preset with a marker that can be dragged.
 async fn step_costs(page: &Page, presets: &[scenarios::Preset]) -> Vec<(f64, &'static str)> {
     let mut costs = Vec::new();
     for preset in presets {
@@ -105,17 +105,19 @@ async fn step_costs(page: &Page, presets: &[scenarios::Preset]) -> Vec<(f64, &'s
         let cost = measured(page, (1, STEPS_EACH), async |step| {
             mouse(page, "mouseMoved", stop(step), 1).await;
         });
-        costs.push((cost.await.sum() / FRAME, preset.id));
+        costs.push((cost.await.task, preset.id));
         mouse(page, "mouseReleased", stop(0), 0).await;
     }
     costs
 }
 
-fn all_presets() {
+/// Prints the distribution of a step's task time, in clicks of the minimal page.
+fn all_presets(click: Cost) {
     // A browser session has a time limit.
     let sessions = scenarios::all().chunks(20);
     let mut costs: Vec<_> = sessions
         .flat_map(|presets| with_page(async |page| step_costs(page, presets).await))
+        .map(|(task, id)| (task / click.task, id))
         .collect();
     costs.sort_by(|one, other| one.0.total_cmp(&other.0));
     let at = |share: usize| {
@@ -123,10 +125,10 @@ fn all_presets() {
             .get((costs.len() * share / 100).min(costs.len() - 1))
             .map_or(0.0, |cost| cost.0)
     };
-    let over = |frames: f64| costs.iter().filter(|cost| cost.0 > frames).count();
-    println!("\nsum of a step in {} presets, in frames at 60 Hz", costs.len());
+    let over = |clicks: f64| costs.iter().filter(|cost| cost.0 > clicks).count();
+    println!("\ntask time of a step in {} presets, in clicks", costs.len());
     println!("median {:.2}, 95 % {:.2}, largest {:.2}", at(50), at(95), at(100));
-    println!("over half a frame: {}, over one frame: {}", over(0.5), over(1.0));
+    println!("over 3 clicks: {}, over 5 clicks: {}", over(3.0), over(5.0));
     for (cost, id) in costs.iter().rev().take(10) {
         println!("{id:<22} {cost:>7.2}");
     }
