@@ -17,9 +17,16 @@ fn by_path(files: Vec<SiteFile>) -> BTreeMap<String, String> {
     files
 }
 
-/// The HTML pages with their paths.
+/// True for the page at a released address that only leads to the new one.
+fn is_moved(html: &str) -> bool {
+    html.contains("http-equiv=\"refresh\"")
+}
+
+/// The HTML pages with their paths, without the moved ones.
 fn html() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let pages = FILES.iter().filter(|(path, _)| path.ends_with(".html"));
+    let pages = FILES
+        .iter()
+        .filter(|(path, html)| path.ends_with(".html") && !is_moved(html));
     pages.map(|(path, html)| (&**path, &**html))
 }
 
@@ -190,8 +197,10 @@ fn with_a_public_address_pages_have_complete_addresses_and_a_sitemap() {
         assert!(page.contains(&tag), "{tag}");
     }
     let sitemap = &files["sitemap.xml"];
-    let pages = files.keys().filter(|path| path.ends_with(".html"));
-    for path in pages {
+    let pages = files
+        .iter()
+        .filter(|(path, html)| path.ends_with(".html") && !is_moved(html));
+    for (path, _) in pages {
         let address = path.trim_end_matches("index.html");
         assert!(
             sitemap.contains(&format!("<loc>https://example.org/play/{address}</loc>")),
@@ -204,6 +213,20 @@ fn with_a_public_address_pages_have_complete_addresses_and_a_sitemap() {
         FILES["q/save-then-publish/picture.svg"]
     );
     assert!(!FILES.contains_key("sitemap.xml"));
+}
+
+#[test]
+fn a_moved_page_leads_to_a_page_that_has_not_moved() {
+    let moved: Vec<_> = FILES
+        .iter()
+        .filter(|(path, html)| path.ends_with(".html") && is_moved(html))
+        .collect();
+    assert!(!moved.is_empty(), "some German titles differ from the released ones");
+    for (path, page) in moved {
+        assert_eq!(error(page), None, "{path}");
+        let new = target(path, between(page, "url=", "\"").expect("the new address"));
+        assert!(html().any(|(path, _)| path == new), "{path} leads to {new}");
+    }
 }
 
 #[test]

@@ -251,5 +251,8 @@ fn the_journey_of_a_long_run_says_that_it_is_cut() {
 
 #[test]
 fn a_call_that_an_idempotency_key_stops_is_counted_as_a_call() {
-    assert_eq!(chain(&Run::preset("P3")), "1 payment → 2 calls to bank → 1 carried out");
+    assert_eq!(
+        chain(&Run::preset("P4-key")),
+        "1 payment → 2 calls to bank → 1 carried out"
+    );
 }

@@ -67,7 +67,7 @@ pub enum CardAction {
 
 pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
     let (session, language) = (context.session, context.language);
-    if session.playing {
+    if session.playing && !session.is_outdated() {
         return undisclosed(language);
     }
     let verdict = view::shown_verdict(context);
