@@ -89,6 +89,7 @@ fn the_chosen_language_is_kept_after_a_reload() {
         page.becomes(LANG, "de").await;
         assert_eq!(page.fragment().await, address, "a link has no language");
         page.client.refresh().await.expect("a reload");
+        page.wait_until("'started' in document.documentElement.dataset").await;
         page.becomes(VERDICT, VERLOREN).await;
         page.becomes(LANG, "de").await;
         page.click(".tool-language").await;
@@ -122,6 +123,7 @@ fn the_chosen_theme_is_kept_after_a_reload() {
             page.becomes(&format!("{BRIGHTNESS} < 80"), dark).await;
         }
         page.client.refresh().await.expect("a reload");
+        page.wait_until("'started' in document.documentElement.dataset").await;
         page.becomes(VERDICT, LOST).await;
         page.becomes(&format!("{BRIGHTNESS} < 80"), true).await;
         page.click(".tool-theme").await;

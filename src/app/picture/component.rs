@@ -88,7 +88,7 @@ impl Component for SystemPicture {
         let (width, height) = (self.layout.width, self.layout.height);
         // One string instead of some hundred nodes to compare; `picture` escapes every text in it.
         let svg = format!(
-            "<svg width=\"{width}\" height=\"{height}\" overflow=\"visible\" aria-hidden=\"true\">{elements}</svg>"
+            "<svg width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" overflow=\"visible\" aria-hidden=\"true\">{elements}</svg>"
         );
         let onclick = show_rows.clone().map(|show| {
             Callback::from(move |event: MouseEvent| {
