@@ -419,7 +419,7 @@ fn challenges_are_translated_to_german() {
             (challenge.title.text("de"), challenge.task.text("de"))
         );
         assert!(
-            seen.status.starts_with("Bricht") || seen.status.starts_with("Übersteht"),
+            seen.status.starts_with("Scheitert") || seen.status.starts_with("Übersteht"),
             "{}",
             seen.status
         );

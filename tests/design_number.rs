@@ -6,7 +6,7 @@ mod support;
 use crashpoint::app;
 use crashpoint::app::comparison::crash_sweep::DesignSweep;
 use crashpoint::app::core::command::{Command, Opening};
-use crashpoint::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
+use crashpoint::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crashpoint::app::core::session::{StartOptions, Theme};
 use crashpoint::scenarios;
 use crashpoint::texts::Language;
@@ -54,7 +54,11 @@ fn sweep_matrix_and_timeline_agree_for_every_preset() {
             compared += 1;
         }
         let summary = summary_of_timeline(preset.id);
-        if let Some(summary) = summary.filter(|_| !verdicts.is_empty()) {
+        if summary.as_deref() == Some("This run breaks without any fault.") {
+            // Such a run shows its cause instead of a count.
+            let without = JudgedRun::of(&loaded.scenario, &[], EVENTS_AT_ONCE, &loaded.undisturbed);
+            assert!(!without.findings().is_empty(), "{}", preset.id);
+        } else if let Some(summary) = summary.filter(|_| !verdicts.is_empty()) {
             let holding = verdicts.iter().filter(|(_, verdict)| verdict == "healthy").count();
             assert_eq!(numbers(&summary), [holding, verdicts.len()], "{}: {summary}", preset.id);
             counted += 1;

@@ -18,6 +18,7 @@ fn the_released_storage_keys_are_read() {
         ))
         .await;
         page.client.refresh().await.expect("the page to load again");
+        page.wait_until("'started' in document.documentElement.dataset").await;
         page.becomes(
             "[document.documentElement.lang, document.documentElement.dataset.theme]",
             json!(["de", "dark"]),
