@@ -9,6 +9,7 @@ use crashpoint::app::core::command::{Command, Opening};
 use crashpoint::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crashpoint::app::core::session::{StartOptions, Theme};
 use crashpoint::scenarios;
+use crashpoint::simulation::FaultFilter;
 use crashpoint::texts::Language;
 use std::collections::BTreeMap;
 use std::process;
@@ -80,6 +81,8 @@ fn summary_of_timeline(id: &str) -> Option<String> {
     };
     let (mut model, _) = app::open(&start);
     app::update(&mut model, Command::Open(Opening::Preset(id.into())));
+    // The dots open with the kind of the preset's own fault.
+    app::update(&mut model, app::timeline::Message::AddFault(FaultFilter::CRASH));
     let timeline = app::view(&model).timeline.clone();
     let summary = timeline.fault_filter.count.clone();
     let is_other = ["Together with", "lasts as long", "computed"];
