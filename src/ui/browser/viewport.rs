@@ -5,9 +5,9 @@
 //!
 //! On a large window the timeline is drawn enlarged. All lengths here are those of the drawing, before that.
 
-use super::{OVERLAY, PLAYER, SCROLLER, page_attribute};
+use super::{OVERLAY, PLAYER, SCROLLER, page_attribute, set_page_attribute};
 use gloo::events::EventListener;
-use gloo::utils::{document, window};
+use gloo::utils::{document, document_element, window};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use wasm_bindgen::JsCast;
@@ -125,9 +125,13 @@ struct MeasuredViewport {
     _scrolls: EventListener,
 }
 
+/// Attribute that keeps the scroll bar of the window as it is: if it came or went, everything would move under the pointer.
+const SCROLL_BAR: &str = "data-scroll-bar";
+
 impl Drop for MeasuredViewport {
     fn drop(&mut self) {
         self.viewport.set_height(|_| String::new());
+        set_page_attribute(SCROLL_BAR, None);
     }
 }
 
@@ -138,6 +142,9 @@ impl Viewports {
         self.release();
         *self.0.borrow_mut() = Viewport::measured().map(|viewport| {
             viewport.set_height(|now| format!("{now}px"));
+            let root = document_element();
+            let scrolls = root.scroll_height() > root.client_height();
+            set_page_attribute(SCROLL_BAR, Some(if scrolls { "shown" } else { "hidden" }));
             let (scroller, scrolled) = (viewport.scroller.clone(), viewport.scrolled.clone());
             let follow = move |_: &_| scrolled.set(scroller.scroll_left());
             MeasuredViewport {
