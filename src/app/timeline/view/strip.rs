@@ -7,6 +7,7 @@ use crate::app::timeline::previews::{Preview, PreviewStrip};
 use crate::app::timeline::snap_points::SnapPoint;
 use crate::columns::{COLUMNS_MAX, HalfColumns};
 use crate::program::{Fault, FaultKind, FaultLocation, Side};
+use crate::simulation::InjectionSite;
 use crate::simulation::trace::{Event, EventKind, InstanceId};
 use crate::texts;
 use crate::verdict::{self, Finding, Verdict};
@@ -214,7 +215,17 @@ fn there(context: &TimelineContext<'_>, fault: Option<&Fault>, place: &FaultLoca
 /// "Shop: 4 of 5 crash points hold, 1 loses order 1001." Empty if there is nothing to count.
 pub(super) fn count(context: &TimelineContext<'_>, strips: &[&PreviewStrip], who: Option<&str>) -> String {
     let language = context.language;
-    let all = || strips.iter().flat_map(|strip| &strip.previews);
+    // A marker that stands during a step has a dot there, but that is no crash point of the design.
+    let is_counted = |point: &SnapPoint| {
+        let is_during = matches!(&point.location, FaultLocation::Point(point) if point.side == Side::During);
+        !is_during || context.state.fault_filter.site == InjectionSite::InFlight
+    };
+    let both = || strips.iter().flat_map(|strip| strip.points.iter().zip(&strip.previews));
+    let all = || {
+        both()
+            .filter(|(point, _)| is_counted(point))
+            .map(|(_, preview)| preview)
+    };
     let open = all().filter(|preview| preview.is_none()).count();
     let (preview, unreached): (Vec<&Preview>, Vec<&Preview>) =
         all().flatten().partition(|preview| preview.verdict.is_some());
