@@ -56,6 +56,7 @@ pub(crate) use assessment::conclude;
 pub use assessment::{Assessment, Note, assess};
 pub use broken_points::broken_points;
 pub use counts::PromiseCount;
+pub(crate) use evidence::PromiseRows;
 pub use evidence::{Evidence, QueuedMessage};
 pub use label::{entry_name, number_of, number_of_effects, subject_label, subject_name};
 pub use notes::{nearest_site, unmet_expectation};

@@ -2,10 +2,11 @@
 
 use super::writes::Write;
 use super::{Item, ItemId, Journeys, naming};
-use crate::expression::{Expr, Scope, Slot, is_true};
+use crate::expression::{Expr, Slot, is_true};
 use crate::program::{CAUSE, EFFECT, OWN, PromiseKind, Relation, Scenario};
 use crate::simulation::Trace;
 use crate::value::{Name, Row, Value};
+use crate::verdict::PromiseRows;
 use std::collections::BTreeMap;
 
 /// Writes that become items, unless they are on a journey already.
@@ -187,14 +188,8 @@ fn with_change(write: &Write, relation: Relation) -> Row {
 }
 
 fn holds(condition: &Expr, rows: &[(Slot, &Row)]) -> bool {
-    is_true(condition, &RowsOfPromise(rows)).unwrap_or(false)
-}
-
-struct RowsOfPromise<'a>(&'a [(Slot, &'a Row)]);
-
-impl Scope for RowsOfPromise<'_> {
-    fn local(&self, slot: Slot) -> Value {
-        let found = self.0.iter().find(|(own, _)| *own == slot);
-        found.map_or(Value::Null, |(_, row)| Value::Row((*row).clone()))
-    }
+    let scope = rows
+        .iter()
+        .fold(PromiseRows::at(0), |scope, (slot, row)| scope.with(*slot, row));
+    is_true(condition, &scope).unwrap_or(false)
 }

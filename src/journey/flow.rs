@@ -4,7 +4,7 @@ use super::{Entry, HopKind, ItemId, Journeys, naming};
 use crate::fact::{Change, EventId};
 use crate::program::{InstanceId, Request, Scenario, TransactionAction};
 use crate::simulation::trace::EventKind;
-use crate::simulation::{Pass, PassOutcome, Source, Trace};
+use crate::simulation::{Pass, Source, Trace};
 use crate::sorting::Sorting;
 use crate::sql::Statement;
 
@@ -249,12 +249,11 @@ impl Journeys {
         let mut items = self.of_sources(self.lineage.held(instance, event));
         let is_own = |pass: &&Pass| pass.instance == instance && pass.began_at() <= event + 1;
         for pass in trace.history().passes.iter().rev().filter(is_own).take(NEIGHBOURS_MAX) {
-            let end = match pass.end {
-                PassOutcome::Done => pass.steps.last().copied().unwrap_or_default(),
-                PassOutcome::Failed(end) | PassOutcome::ProcessEnded(end) => end,
-                PassOutcome::Running(_) => EventId::MAX,
-            };
-            let step = pass.steps.iter().rfind(|step| **step <= event).filter(|_| event < end);
+            let step = pass
+                .steps
+                .iter()
+                .rfind(|step| **step <= event)
+                .filter(|_| pass.outlasts(event));
             items.extend(step.and_then(|step| events.get(*step as usize)).into_iter().flatten());
         }
         union(items.iter())

@@ -2,7 +2,7 @@
 
 use super::ItemId;
 use crate::fact::{Change, EventId, INITIAL};
-use crate::program::{Destination, Relation, Request};
+use crate::program::{Relation, Request};
 use crate::simulation::trace::EventKind;
 use crate::simulation::{Entry, Lineage, Source, Trace};
 use crate::sorting::Sorting;
@@ -139,7 +139,7 @@ impl Writes {
         if let Some(row) = step.sent.as_ref().filter(|_| is_step && !is_stored) {
             for relation in trace
                 .request(event)
-                .map(|request| targets(trace, request))
+                .map(|request| trace.program.written_by(request))
                 .unwrap_or_default()
             {
                 self.push(Write::new(Some(event), relation, None, row));
@@ -180,18 +180,4 @@ fn stored(trace: &Trace, lineage: &Lineage) -> Vec<Write> {
         }
     }
     writes
-}
-
-fn targets(trace: &Trace, request: &Request) -> Vec<Relation> {
-    match request {
-        Request::Publish { destination, .. } => match *destination {
-            Destination::Queue(queue) => vec![Relation::Queue(queue)],
-            Destination::Topic(topic) => {
-                let queues = &trace.program.topics[usize::from(topic)].queues;
-                queues.iter().copied().map(Relation::Queue).collect()
-            }
-        },
-        Request::CallOutside { outside, .. } => vec![Relation::Outside(*outside)],
-        _ => Vec::new(),
-    }
 }

@@ -6,8 +6,8 @@ use super::wiring::Node;
 use crate::fact::EventId;
 use crate::journey::ItemId;
 use crate::program::{InstanceId, Request};
+use crate::simulation::Pass;
 use crate::simulation::trace::{Event, EventKind};
-use crate::simulation::{Pass, PassOutcome};
 use crate::sorting::Sorting;
 use crate::texts::{self, Language};
 use crate::value::Value;
@@ -133,12 +133,7 @@ impl<'a> Now<'a> {
     fn has_lost_its_lease(&self, id: InstanceId) -> bool {
         let Some(last) = self.last else { return false };
         let is_at_work = |pass: &&Pass| {
-            let end = match pass.end {
-                PassOutcome::Done => pass.steps.last().copied().unwrap_or_default(),
-                PassOutcome::Failed(end) | PassOutcome::ProcessEnded(end) => end,
-                PassOutcome::Running(_) => EventId::MAX,
-            };
-            pass.instance == id && pass.message.is_some() && pass.began_by <= Some(last) && last < end
+            pass.instance == id && pass.message.is_some() && pass.began_by <= Some(last) && pass.outlasts(last)
         };
         let passes = self.run.trace.history().passes.iter();
         passes.filter(is_at_work).take(INSTANCES_MAX).any(|pass| {

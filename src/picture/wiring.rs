@@ -1,6 +1,6 @@
 //! Boxes, wires and columns of a program.
 
-use crate::program::{Destination, InstanceId, Instruction, Party, Program, Relation, Request, Service, TriggerKind};
+use crate::program::{InstanceId, Instruction, Party, Program, Relation, Request, Service, TriggerKind};
 use crate::sql::Statement;
 use crate::texts::{self, Language};
 use std::collections::BTreeMap;
@@ -180,26 +180,25 @@ fn polled(code: &[Instruction]) -> Option<Relation> {
 
 /// Returns the relations or the service that a request goes to, written tables first.
 pub(super) fn targets(program: &Program, request: &Request) -> Vec<Target> {
-    let queue = |queue: &u16| Target::Relation(Relation::Queue(*queue));
-    match request {
+    let mut relations = program.written_by(request);
+    match *request {
         Request::Sql {
-            database, statement, ..
+            database,
+            ref statement,
+            ..
         } => {
-            let database = *database;
-            let tables = statement.tables_written().into_iter().chain(statement.tables_read());
-            tables
-                .map(|table| Target::Relation(Relation::Table { database, table }))
-                .collect()
+            relations.extend(
+                statement
+                    .tables_read()
+                    .into_iter()
+                    .map(|table| Relation::Table { database, table }),
+            );
         }
-        Request::Publish { destination, .. } => match destination {
-            Destination::Queue(own) => vec![queue(own)],
-            Destination::Topic(topic) => program.topics[usize::from(*topic)].queues.iter().map(queue).collect(),
-        },
-        Request::Redrive { to, .. } => vec![queue(to)],
-        Request::CallOutside { outside, .. } => vec![Target::Relation(Relation::Outside(*outside))],
-        Request::CallService { service, .. } => vec![Target::Service(*service)],
-        _ => Vec::new(),
+        Request::Redrive { to, .. } => relations.push(Relation::Queue(to)),
+        Request::CallService { service, .. } => return vec![Target::Service(service)],
+        _ => {}
     }
+    relations.into_iter().map(Target::Relation).collect()
 }
 
 /// Returns each party with its longest way from a start, in the order of a walk along the wires. A wire that closes a circle is left out.

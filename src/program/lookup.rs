@@ -167,6 +167,37 @@ impl Program {
         tables.chain(queues).chain(outsides)
     }
 
+    /// The tables that a request changes, the queues that it publishes to, or the outside party that it calls.
+    pub(crate) fn written_by(&self, request: &Request) -> Vec<Relation> {
+        match *request {
+            Request::Sql {
+                database,
+                ref statement,
+                ..
+            } => {
+                let tables = statement.tables_written().into_iter();
+                tables.map(|table| Relation::Table { database, table }).collect()
+            }
+            Request::Publish {
+                destination: Destination::Queue(queue),
+                ..
+            } => vec![Relation::Queue(queue)],
+            Request::Publish {
+                destination: Destination::Topic(topic),
+                ..
+            } => {
+                let queues = self
+                    .topics
+                    .get(usize::from(topic))
+                    .into_iter()
+                    .flat_map(|topic| &topic.queues);
+                queues.copied().map(Relation::Queue).collect()
+            }
+            Request::CallOutside { outside, .. } => vec![Relation::Outside(outside)],
+            _ => Vec::new(),
+        }
+    }
+
     /// The queues whose exhausted messages move to this one.
     pub fn sources_of_dead_letters(&self, queue: u16) -> impl Iterator<Item = u16> + '_ {
         let queues = (0..).zip(&self.queues);

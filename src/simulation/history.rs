@@ -51,6 +51,15 @@ impl Pass {
     pub fn began_at(&self) -> EventId {
         self.steps.first().copied().or(self.began_by).unwrap_or_default()
     }
+
+    /// True if it goes on after an event.
+    pub(crate) fn outlasts(&self, event: EventId) -> bool {
+        match self.end {
+            PassOutcome::Done => self.steps.last().is_some_and(|last| event < *last),
+            PassOutcome::Failed(end) | PassOutcome::ProcessEnded(end) => event < end,
+            PassOutcome::Running(_) => true,
+        }
+    }
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

@@ -44,7 +44,7 @@ pub struct QueuedMessage {
 
 /// The rows that a promise's expression refers to; missing ones are null.
 #[derive(Clone, Copy, Default)]
-pub(super) struct PromiseRows<'a> {
+pub(crate) struct PromiseRows<'a> {
     pub effect: Option<&'a Row>,
     pub cause: Option<&'a Row>,
     pub own: Option<&'a Row>,

@@ -15,7 +15,7 @@ const FAULTS_OF_THE_PAGE: &str = include_str!("every_preset.js");
 /// Presets that one browser opens: a page has a time limit.
 const PRESETS_PER_PAGE: usize = 35;
 
-/// What the page must show of a preset, computed without the page.
+/// Returns the tables, events and marks that the page must show of a preset, computed without the page.
 fn expected(preset: &Preset) -> Value {
     let scenario = crashpoint::language::parse(preset.text).expect("a preset");
     let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();

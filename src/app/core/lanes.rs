@@ -4,10 +4,9 @@
 //! go down.
 
 use crate::app::core::scenario::LoadedScenario;
-use crate::program::{Destination, Instruction, Program, PromiseKind, Relation, Request, Service};
+use crate::program::{Program, PromiseKind, Relation, Service};
 use crate::simulation::trace::{InstanceId, Party};
 use crate::sorting::Inserting;
-use crate::sql::Statement;
 use std::collections::BTreeSet;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -121,47 +120,8 @@ pub fn of(loaded: &LoadedScenario) -> Vec<LaneOwner> {
 
 /// Queues a service publishes to, outside parties it calls and tables it changes, in text sequence.
 fn written(program: &Program, service: &Service) -> Vec<LaneOwner> {
-    let mut found = Vec::new();
-    for instruction in &service.code {
-        let Instruction::Step { request, .. } = instruction else {
-            continue;
-        };
-        match request {
-            Request::Publish {
-                destination: Destination::Queue(queue),
-                ..
-            } => found.push(LaneOwner::Queue(*queue)),
-            Request::Publish {
-                destination: Destination::Topic(topic),
-                ..
-            } => {
-                let queues = program
-                    .topics
-                    .get(usize::from(*topic))
-                    .map(|topic| topic.queues.as_slice());
-                found.extend(queues.unwrap_or_default().iter().copied().map(LaneOwner::Queue));
-            }
-            Request::CallOutside { outside, .. } => found.push(LaneOwner::Outside(*outside)),
-            Request::Sql {
-                database, statement, ..
-            } => changed_tables(*database, statement, &mut found),
-            _ => {}
-        }
-    }
-    found
-}
-
-fn changed_tables(database: u16, statement: &Statement, found: &mut Vec<LaneOwner>) {
-    let table = match statement {
-        Statement::Insert(insert) => insert.table,
-        Statement::Update(update) => update.table,
-        Statement::Delete(delete) => delete.table,
-        Statement::With(with) => {
-            return with.steps.iter().for_each(|step| changed_tables(database, step, found));
-        }
-        _ => return,
-    };
-    found.push(LaneOwner::Table { database, table });
+    let relations = service.requests().flat_map(|(.., request)| program.written_by(request));
+    relations.map(LaneOwner::of).collect()
 }
 
 /// Databases that a fault takes down or cuts off. Others need no lane.
