@@ -7,6 +7,8 @@ URL ?=
 WITH := tools/with
 # Tests that also run in Wasm. The other files under tests/ are native.
 WASM_TESTS := --test determinism
+# The features that tests need. All native commands name all of them: each other set would compile the library again.
+FEATURES := --features browser,conformance,mermaid,oracle
 # Tests that `cargo test` runs only by name.
 NAMED_TESTS := --test browser --test mermaid --test conformance
 # LLVM inlines a function into its only caller. With these costs it does so only for small ones: the module gets smaller, and
@@ -39,13 +41,12 @@ test: check native wasm browser diagrams parts loading conformance
 
 check: tools-rust
 	cargo fmt --check
-	$(WITH) cargo clippy -q --locked --all-targets $(NAMED_TESTS) --all-features -- -D warnings
+	$(WITH) cargo clippy -q --locked --all-targets $(NAMED_TESTS) $(FEATURES) -- -D warnings
 	$(WITH) cargo clippy -q --locked --target wasm32-unknown-unknown --lib --bins $(WASM_TESTS) --bench wasm --example minimal -- -D warnings
 	RUSTDOCFLAGS="-D warnings" $(WITH) cargo doc -q --locked --no-deps --document-private-items
 
-# `--all-features` here and below: each other set of features would compile the library again.
 native: tools-rust
-	$(WITH) cargo test -q --locked --all-features
+	$(WITH) cargo test -q --locked $(FEATURES)
 
 wasm: tools-browser
 	WASM_BINDGEN_TEST_TIMEOUT=120 $(WITH) cargo test --locked --target wasm32-unknown-unknown $(WASM_TESTS)
@@ -54,11 +55,11 @@ page: tools-page
 	$(WITH) trunk --offline=true build
 
 browser: tools-browser page
-	$(WITH) cargo test -q --locked --all-features --test browser
+	$(WITH) cargo test -q --locked $(FEATURES) --test browser
 
 # Mermaid's own parser reads the diagrams that the program writes.
 diagrams: tools-diagrams
-	$(WITH) cargo test -q --locked --all-features --test mermaid
+	$(WITH) cargo test -q --locked $(FEATURES) --test mermaid
 
 # The tool that splits the Wasm module of a release.
 parts: tools-binaryen
@@ -70,7 +71,7 @@ loading: tools-release page
 
 # Starts its own servers on loopback with temporary data folders. Without a server, its tests are skipped with a message.
 conformance: tools-conformance
-	$(WITH) cargo test -q --locked --all-features --test conformance -- $(CONFORMANCE)
+	$(WITH) cargo test -q --locked $(FEATURES) --test conformance -- $(CONFORMANCE)
 
 # Former name of `make conformance`.
 reality: conformance
@@ -96,7 +97,7 @@ BENCH := target/bench
 bench: tools-browser tools-release
 	$(WITH) cargo bench -q --locked --bench engine
 	$(WITH) cargo bench -q --locked --features oracle --bench search
-	WASM_BINDGEN_TEST_TIMEOUT=1200 $(WITH) cargo test --locked --release --target wasm32-unknown-unknown --bench wasm -- --nocapture
+	WASM_BINDGEN_TEST_TIMEOUT=1200 $(WITH) cargo test --locked --profile wasm-release --target wasm32-unknown-unknown --bench wasm -- --nocapture
 	$(TRUNK_RELEASE) --dist $(BENCH)
 	$(TRUNK_RELEASE) --dist $(BENCH)/minimal --example minimal benches/minimal/index.html
 	$(WITH) node tools/weigh.mjs $(BENCH) $(BENCH)/minimal
@@ -105,7 +106,7 @@ bench: tools-browser tools-release
 	$(WITH) cargo run -q --locked -- pages $(BENCH)
 	$(WITH) node benches/loading.mjs $(BENCH)
 	$(WITH) node benches/typing.mjs $(BENCH)
-	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked --all-features --bench drag
+	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked $(FEATURES) --bench drag
 
 tools-rust:
 	@tools/setup rust
