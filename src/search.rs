@@ -6,8 +6,10 @@
 use crate::program::{Fault, FaultLocation, FindingKind, Promise, PromiseScope, Relation, Scenario};
 use crate::simulation::trace::Ended;
 use crate::simulation::{ExplorationControl, ExplorationPlan, ExploredSet, Explorer, World};
+use crate::value::Millis;
 use crate::verdict::{Finding, OtherRuns, Verdict, conclude};
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::rc::Rc;
 
 mod crash_sweep;
@@ -179,6 +181,12 @@ impl Search {
             worst: Verdict::Healthy,
             strikes: OtherRuns::default(),
         }
+    }
+
+    /// Returns the part of this search whose first fault is chosen within these times, so that threads can share the work.
+    pub fn first_fault_within(mut self, times: Range<Millis>) -> Search {
+        self.explorer.limit_first_fault(times);
+        self
     }
 
     pub fn progress(&self) -> SearchProgress {

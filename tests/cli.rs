@@ -184,7 +184,7 @@ fn errors_name_the_problem_and_its_position() {
         "{message}"
     );
     assert!(!message.contains("O10"), "{message}");
-    assert!(error(&["run"]).contains("usage:"));
+    assert!(error(&["run"]).contains("Usage: crashpoint run"));
     assert!(error(&["run", "#9/x"]).contains("newer"));
     let mistyped = File::new(
         "mistyped.crash",
@@ -192,7 +192,7 @@ fn errors_name_the_problem_and_its_position() {
     );
     let message = error(&["run", mistyped.path()]);
     assert!(
-        message.contains("line 4, column 5") && message.contains("line 5, column 1"),
+        message.contains("mistyped.crash:4:5") && message.contains("mistyped.crash:5:1"),
         "{message}"
     );
     assert!(error(&["sweep", File::new("bytes.crash", &[0xff, 0xfe, 0x00]).path()]).contains("UTF-8"));
@@ -226,7 +226,7 @@ fn initial_rows_with_the_same_key_are_an_error() {
     let text = b"scenario s\ndatabase d\n  table t (id int primary key)\n  insert into t (id) values (1), (1)\n";
     let message = error(&["run", File::new("rows.crash", text).path()]);
     assert!(
-        message.contains("line 2, column 1: The database d refuses its initial rows"),
+        message.contains("The database d refuses its initial rows") && message.contains("rows.crash:2:1"),
         "{message}"
     );
 }

@@ -1,303 +1,125 @@
-//! Parses the command line.
+//! The commands and the options that several of them have. The comments of clap's types are the help.
+
+mod leniency;
 
 use super::CliError;
-use super::check::CheckOptions;
+use super::address::LinkCommand;
+use super::catalog::TextCommand;
+use super::check::CheckCommand;
 use super::importing::ImportCommand;
-use super::publishing::PagesOptions;
-use super::sharing::ShareOptions;
-use crate::search::{FAULTS_MAX, FaultFilter};
-use crate::simulation::EVENTS_MAX;
+use super::publishing::PagesCommand;
+use super::running::{RunCommand, TraceCommand};
+use super::sharing::ShareCommand;
+use super::sweeping::SweepCommand;
 use crate::texts::Language;
-use std::fmt;
+use clap::builder::{PossibleValue, RangedI64ValueParser, TypedValueParser};
+use clap::{Arg, Args, CommandFactory, FromArgMatches, Parser, Subcommand};
+use std::ffi::{OsStr, OsString};
+use std::io::Write;
 
-pub(super) fn usage() -> String {
-    let languages = Language::ALL.map(Language::code).join("|");
-    let kinds: Vec<String> = FaultFilter::all().iter().map(FaultFilter::name).collect();
-    USAGE
-        .replace("{languages}", &languages)
-        .replace("{kinds}", &kinds.join(", "))
+const PROGRAM: &str = "crashpoint";
+
+const OVERVIEW: &str = "\
+Examples:
+  crashpoint run O1                  A preset: an order is saved, and its event is lost
+  crashpoint text O1 > my.crash      Begin your own scenario with it
+  crashpoint sweep my.crash          Try a crash at each crash point
+  crashpoint help sweep              Options and examples of a command
+
+Exit status:
+  0  Healthy, or nothing new
+  1  Broken, something new, or another result than `expect` says
+  2  Invalid input
+  3  Not hit, nothing promised or unknown";
+
+/// Simulates crashes between a database, a message broker and services, and checks what they deliver
+#[derive(Debug, Parser)]
+#[command(name = PROGRAM, bin_name = PROGRAM, version, after_help = OVERVIEW, args_override_self = true, max_term_width = 110)]
+struct CommandLine {
+    #[command(subcommand)]
+    command: Command,
 }
 
-const USAGE: &str = "\
-usage: crashpoint COMMAND
-
-  list                          list the presets: id, title
-  run   FILE|ID|LINK [--json]   run a scenario and check its promises
-  sweep FILE|ID|LINK [--json]   run it once for each crash point, with a crash there
-  trace FILE|ID|LINK            print every event of the run
-  link  FILE|ID|LINK            print a link to the scenario (the URL fragment)
-  text  FILE|ID|LINK            print the scenario text
-  check PATH... [--format text|markdown|json|junit|sarif] [--baseline FILE]
-                                run every crash point of the scenarios in files and folders, and print what is new
-  share FILE|ID|LINK [OTHER]... --as markdown|svg|mermaid|json [--run] [--language {languages}] [--theme light|dark] [--url ADDRESS]
-                                print the result as a comment, a picture, a sequence diagram (of the design, or with
-                                --run of the run) or JSON; OTHER: further designs to recommend
-  import FILE [--diagram N] [--answer QUESTION=ANSWER]... [--keep-values]
-                                print the scenario of a sequence diagram (Mermaid, PlantUML, or a document with some),
-                                of a PostgreSQL log, or of a `create table` script
-  pages FOLDER [--url ADDRESS]  write a plain page for every question and preset into the folder of the built page
-
-  --json                        print the report as JSON
-  --kinds KIND,KIND...          kinds of faults in a sweep (default crash), or all (without crash-never):
-                                {kinds}
-  --faults N                    search for the smallest combination of up to N faults (1 to 3) that breaks a promise
-  --orders                      also search every order of simultaneous events
-  --events N                    stop a run at this limit of events (default 1000000)
-
-FILE is a scenario text, ID a preset (O1), LINK an address or its part from '#'.
-Exit status: 0 healthy or nothing new, 1 broken, something new or another result than `expect` says, 2 unreadable input, 3 not hit, nothing promised or unknown.";
-
-/// Scenario to read.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum ScenarioSource {
-    /// Path of a file or id of a preset; a file takes precedence.
-    Named(String),
-    Link(String),
-}
-
-impl fmt::Display for ScenarioSource {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            ScenarioSource::Named(name) => f.write_str(name),
-            ScenarioSource::Link(_) => f.write_str("the link"),
-        }
-    }
-}
-
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Debug, Subcommand)]
 pub(super) enum Command {
-    Help,
+    /// List the presets with id and title
+    #[command(after_help = "Examples:\n  crashpoint list\n  crashpoint list | grep -i outbox")]
     List,
-    Run {
-        source: ScenarioSource,
-        json: bool,
-        events_max: u32,
-    },
-    Sweep {
-        source: ScenarioSource,
-        json: bool,
-        events_max: u32,
-        faults: SweepFaults,
-    },
-    Trace {
-        source: ScenarioSource,
-        events_max: u32,
-    },
-    Link {
-        source: ScenarioSource,
-    },
-    Text {
-        source: ScenarioSource,
-    },
-    Check(CheckOptions),
-    Share(ShareOptions),
+    Run(RunCommand),
+    Sweep(SweepCommand),
+    Check(CheckCommand),
+    Trace(TraceCommand),
+    Text(TextCommand),
+    Link(LinkCommand),
+    Share(ShareCommand),
     Import(ImportCommand),
-    Pages(PagesOptions),
+    Pages(PagesCommand),
+    Completions(CompletionsCommand),
 }
 
-/// Faults of a sweep.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct SweepFaults {
-    /// `None`: crashes.
-    pub kinds: Option<Vec<FaultFilter>>,
-    /// Limit of the search for the smallest combination; `None`: lists each single fault.
-    pub faults_max: Option<usize>,
-    pub orders: bool,
+/// Parses a command line without the program's name, and warns about arguments that have no effect.
+///
+/// # Errors
+/// A message to print in place of a command: a usage error, the help or the version.
+pub(super) fn parse(arguments: impl Iterator<Item = OsString>) -> Result<Command, clap::Error> {
+    let matches = leniency::matches(CommandLine::command(), arguments.collect())?;
+    Ok(CommandLine::from_arg_matches(&matches)?.command)
 }
 
-pub(super) fn parse(arguments: impl Iterator<Item = String>) -> Result<Command, CliError> {
-    let mut arguments = arguments.peekable();
-    let Some(command) = arguments.next() else {
-        return Err(CliError::Usage("a command is expected".into()));
-    };
-    if command == "check" {
-        return CheckOptions::parse(arguments).map(|check| check.map_or(Command::Help, Command::Check));
-    }
-    if command == "share" {
-        return ShareOptions::parse(arguments).map(|share| share.map_or(Command::Help, Command::Share));
-    }
-    if command == "import" {
-        return ImportCommand::parse(arguments).map(|import| import.map_or(Command::Help, Command::Import));
-    }
-    if command == "pages" {
-        return PagesOptions::parse(arguments).map(Command::Pages);
-    }
-    let (mut source, mut json, mut events_max) = (None, false, EVENTS_MAX);
-    let mut faults = SweepFaults::default();
-    while let Some(argument) = arguments.next() {
-        match &*argument {
-            "--json" => json = true,
-            "--events" => events_max = events_limit(arguments.next())?,
-            "--kinds" => faults.kinds = Some(fault_kinds(arguments.next())?),
-            "--faults" => faults.faults_max = Some(faults_max(arguments.next())?),
-            "--orders" => faults.orders = true,
-            "--help" | "-h" => return Ok(Command::Help),
-            option if option.starts_with("--") => {
-                return Err(CliError::Usage(format!(
-                    "unknown option {option}; expected --json, --events N, --kinds KINDS, --faults N or --orders"
-                )));
-            }
-            _ if source.is_some() => {
-                return Err(CliError::Usage(format!(
-                    "unexpected argument {argument}: expected one scenario"
-                )));
-            }
-            _ => source = Some(source_of(argument)),
-        }
-    }
-    let required = |source: Option<ScenarioSource>| {
-        source.ok_or_else(|| CliError::Usage(format!("{command} needs a file, a preset's id or a link")))
-    };
-    if faults != SweepFaults::default() && command != "sweep" {
-        return Err(CliError::Usage(format!(
-            "--kinds, --faults and --orders are options of sweep, not of {command}"
-        )));
-    }
-    match &*command {
-        "help" | "--help" | "-h" => Ok(Command::Help),
-        "list" => Ok(Command::List),
-        "run" => Ok(Command::Run {
-            source: required(source)?,
-            json,
-            events_max,
-        }),
-        "sweep" => Ok(Command::Sweep {
-            source: required(source)?,
-            json,
-            events_max,
-            faults,
-        }),
-        "trace" => Ok(Command::Trace {
-            source: required(source)?,
-            events_max,
-        }),
-        "link" => Ok(Command::Link {
-            source: required(source)?,
-        }),
-        "text" => Ok(Command::Text {
-            source: required(source)?,
-        }),
-        _ => Err(CliError::Usage(format!("unknown command {command}"))),
+#[derive(Clone, Copy, Debug, Args)]
+pub(super) struct EventLimit {
+    /// Stop a run after N events [default: 1000000]
+    #[arg(long, value_name = "N", value_parser = events_parser())]
+    pub events: Option<u32>,
+}
+
+impl EventLimit {
+    pub fn or_default(self) -> u32 {
+        self.events.unwrap_or(crate::simulation::EVENTS_MAX)
     }
 }
 
-pub(super) fn events_limit(argument: Option<String>) -> Result<u32, CliError> {
-    let invalid = || CliError::Usage("--events expects a number from 1 to 4000000000".into());
-    argument
-        .and_then(|text| text.parse().ok())
-        .filter(|n| (1..=4_000_000_000).contains(n))
-        .ok_or_else(invalid)
+pub(super) fn events_parser() -> RangedI64ValueParser<u32> {
+    clap::value_parser!(u32).range(1..=4_000_000_000)
 }
 
-fn faults_max(argument: Option<String>) -> Result<usize, CliError> {
-    let invalid = || CliError::Usage(format!("--faults expects a number from 1 to {FAULTS_MAX}"));
-    argument
-        .and_then(|text| text.parse().ok())
-        .filter(|n| (1..=FAULTS_MAX).contains(n))
-        .ok_or_else(invalid)
-}
+/// Accepts a language code, also with a region (`de-CH`). Help and completions list the codes.
+#[derive(Clone, Copy)]
+pub(super) struct LanguageParser;
 
-fn fault_kinds(argument: Option<String>) -> Result<Vec<FaultFilter>, CliError> {
-    let names = FaultFilter::all()
-        .iter()
-        .map(FaultFilter::name)
-        .collect::<Vec<_>>()
-        .join(", ");
-    let argument = argument.ok_or_else(|| CliError::Usage(format!("--kinds expects some of {names}, or all")))?;
-    if argument == "all" {
-        // Almost no design survives without its only process: that is a question of its own.
-        let all = FaultFilter::all().into_iter();
-        return Ok(all.filter(|filter| !filter.for_good).collect());
+impl TypedValueParser for LanguageParser {
+    type Value = Language;
+
+    fn parse_ref(&self, command: &clap::Command, option: Option<&Arg>, code: &OsStr) -> Result<Language, clap::Error> {
+        let codes = Language::ALL.map(Language::code).join(" or ");
+        let parse = move |code: &str| Language::from_code(code).ok_or(format!("expected {codes}"));
+        parse.parse_ref(command, option, code)
     }
-    let kind = |name: &str| {
-        let unknown = || {
-            CliError::Usage(format!(
-                "unknown kind of fault {name}; expected some of {names}, or all"
-            ))
-        };
-        FaultFilter::named(name).ok_or_else(unknown)
-    };
-    let mut kinds: Vec<FaultFilter> = argument.split(',').map(kind).collect::<Result<_, _>>()?;
-    kinds.sort_unstable();
-    kinds.dedup();
-    Ok(kinds)
-}
 
-pub(super) fn source_of(argument: String) -> ScenarioSource {
-    let is_link = argument.contains('#') || argument.contains("://");
-    if is_link {
-        ScenarioSource::Link(argument)
-    } else {
-        ScenarioSource::Named(argument)
+    fn possible_values(&self) -> Option<Box<dyn Iterator<Item = PossibleValue> + '_>> {
+        let codes = Language::ALL.map(Language::code);
+        Some(Box::new(codes.into_iter().map(PossibleValue::new)))
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::program::FaultKind;
+/// Print a script that completes commands and options in a shell
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  source <(crashpoint completions bash)        In ~/.bashrc
+  source <(crashpoint completions zsh)         In ~/.zshrc
+  crashpoint completions fish > ~/.config/fish/completions/crashpoint.fish")]
+pub(super) struct CompletionsCommand {
+    /// The shell that will read the script
+    shell: clap_complete::Shell,
+}
 
-    fn parsed(line: &str) -> Result<Command, String> {
-        parse(line.split_whitespace().map(str::to_owned)).map_err(|error| format!("{error:?}"))
-    }
-
-    #[test]
-    fn options_are_accepted_before_and_after_the_scenario() {
-        let source = ScenarioSource::Named("O1".into());
-        let expected = Command::Run {
-            source,
-            json: true,
-            events_max: 50,
-        };
-        assert_eq!(parsed("run --json O1 --events 50"), Ok(expected.clone()));
-        assert_eq!(parsed("run O1 --events 50 --json"), Ok(expected));
-    }
-
-    #[test]
-    fn kinds_of_faults_are_sorted_and_deduplicated() {
-        let Ok(Command::Sweep { faults, .. }) = parsed("sweep O1 --kinds lose-reply,crash,crash --faults 2 --orders")
-        else {
-            panic!("expected a sweep");
-        };
-        let expected = SweepFaults {
-            kinds: Some(vec![FaultFilter::CRASH, FaultFilter::of_kind(FaultKind::LoseReply)]),
-            faults_max: Some(2),
-            orders: true,
-        };
-        assert_eq!(faults, expected);
-    }
-
-    #[test]
-    fn addresses_and_fragments_are_links() {
-        for link in ["#1/O1.k3f9", "http://localhost:8080/#1/O1.k3f9"] {
-            assert_eq!(
-                parsed(&format!("text {link}")),
-                Ok(Command::Text {
-                    source: ScenarioSource::Link(link.into())
-                })
-            );
-        }
-    }
-
-    #[test]
-    fn usage_errors_name_the_argument() {
-        for (line, message) in [
-            ("", "a command is expected"),
-            ("run", "run needs a file"),
-            ("run a b", "unexpected argument b"),
-            ("fly O1", "unknown command fly"),
-            ("run O1 --fast", "unknown option --fast"),
-            ("run O1 --events many", "--events expects a number"),
-            ("run O1 --faults 2", "options of sweep, not of run"),
-            ("sweep O1 --faults 4", "--faults expects a number from 1 to 3"),
-            ("sweep O1 --kinds", "--kinds expects some of crash, crash-during"),
-            (
-                "sweep O1 --kinds crash,fire",
-                "unknown kind of fault fire; expected some of crash",
-            ),
-        ] {
-            let error = parsed(line).expect_err(line);
-            assert!(error.contains(message), "{line}: {error}");
-        }
+impl CompletionsCommand {
+    pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
+        // The generator panics if it cannot write.
+        let mut script = Vec::new();
+        clap_complete::generate(self.shell, &mut CommandLine::command(), PROGRAM, &mut script);
+        out.write_all(&script)?;
+        Ok(0)
     }
 }

@@ -1,5 +1,7 @@
 //! Prints the results of the commands.
 
+use super::terminal::{painted, style_of};
+use crate::describe;
 use crate::fact::EventId;
 use crate::program::{Fault, Scenario};
 use crate::repair::Repair;
@@ -8,27 +10,9 @@ use crate::search::KEPT_MAX;
 use crate::simulation::Trace;
 use crate::simulation::trace::Ended;
 use crate::texts::{self, Language, instant};
-use crate::verdict::{self, Assessment};
-use crate::{describe, language, scenarios};
+use crate::verdict::{self, Assessment, Verdict};
 use serde::Serialize;
 use std::io::{self, Write};
-
-/// Prints one line for each preset: id, title.
-pub(super) fn list(out: &mut impl Write) -> io::Result<()> {
-    for preset in scenarios::all() {
-        let title = language::parse(preset.text)
-            .ok()
-            .and_then(|scenario| title(&scenario))
-            .unwrap_or_default();
-        writeln!(out, "{:<10} {title}", preset.id)?;
-    }
-    Ok(())
-}
-
-fn title(scenario: &Scenario) -> Option<String> {
-    let english = scenario.title.iter().find(|(code, _)| &**code == "en");
-    english.or(scenario.title.first()).map(|(_, title)| title.to_string())
-}
 
 pub(super) fn json(out: &mut impl Write, report: &impl Serialize) -> io::Result<()> {
     serde_json::to_writer(&mut *out, report)?;
@@ -47,7 +31,12 @@ pub(super) fn run(
     let language = Language::En;
     let faults = super::faults(scenario);
     let headline = assessment.headline(scenario, &faults, language);
-    writeln!(out, "{}: {headline}", scenario.id)?;
+    writeln!(
+        out,
+        "{}: {}",
+        scenario.id,
+        painted(style_of(assessment.verdict), headline)
+    )?;
     if let Some(unmet) = verdict::unmet_expectation(scenario, assessment, language) {
         writeln!(out, "  {unmet}")?;
     }
@@ -55,7 +44,7 @@ pub(super) fn run(
         writeln!(
             out,
             "  {}: {}",
-            finding.kind.name(),
+            painted(style_of(Verdict::Broken(finding.kind)), finding.kind.name()),
             verdict::sentence(finding, scenario, language)
         )?;
         let why = verdict::why(finding, scenario, trace);

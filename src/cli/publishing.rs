@@ -1,62 +1,40 @@
 //! The `pages` command: writes the plain pages beside the front page.
 
-use super::CliError;
+use super::address::default_address;
+use super::terminal::print_note;
+use super::{CliError, progress};
 use crate::pages;
+use clap::Args;
+use clap::builder::{OsStringValueParser, TypedValueParser};
 use std::fs;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-/// Arguments of the command.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct PagesOptions {
-    /// Folder of the front page.
+/// Write a plain page for every question and preset into the folder of the built page
+#[derive(Debug, Args)]
+#[command(after_help = "Examples:\n  crashpoint pages dist --url https://example.org/crashpoint/")]
+pub(super) struct PagesCommand {
+    /// Folder of the front page
+    // Unlike clap's parser for paths, this one accepts the empty name for the current folder.
+    #[arg(value_hint = clap::ValueHint::DirPath, value_parser = OsStringValueParser::new().map(PathBuf::from))]
     folder: PathBuf,
-    /// Public address of the front page.
+    /// Public address of the front page [default: the environment variable CRASHPOINT_URL]
+    #[arg(long, value_name = "ADDRESS", value_hint = clap::ValueHint::Url, value_parser = plain_address)]
     url: Option<String>,
 }
 
-impl PagesOptions {
-    /// Parses the arguments after the name of the command.
-    pub fn parse(mut arguments: impl Iterator<Item = String>) -> Result<PagesOptions, CliError> {
-        let usage = |message: String| CliError::Usage(message);
-        let built_in = option_env!("CRASHPOINT_URL").filter(|address| !address.is_empty());
-        let (mut folder, mut url) = (None, built_in.map(str::to_owned));
-        while let Some(argument) = arguments.next() {
-            match &*argument {
-                "--url" => {
-                    let address = arguments.next().filter(|address| is_address(address));
-                    let expected = || {
-                        usage(
-                            "--url expects the address of the front page, as in https://example.org/crashpoint/".into(),
-                        )
-                    };
-                    url = Some(address.ok_or_else(expected)?);
-                }
-                option if option.starts_with("--") => {
-                    return Err(usage(format!("unknown option {option} of pages; expected --url")));
-                }
-                _ if folder.is_some() => {
-                    return Err(usage(format!("unexpected argument {argument}: expected one folder")));
-                }
-                _ => folder = Some(PathBuf::from(argument)),
-            }
-        }
-        Ok(PagesOptions {
-            folder: folder.ok_or_else(|| usage("pages needs a folder".into()))?,
-            url,
-        })
-    }
-
+impl PagesCommand {
     pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
-        let files = pages::files(self.url.as_deref());
+        let url = self.url.clone().or_else(|| default_address(plain_address));
+        let files = progress::during("Writing pages", |_| pages::files(url.as_deref()));
         for file in &files {
             let path = self.folder.join(&file.path);
             write(&path, &file.content).map_err(|error| CliError::Input(format!("{}: {error}", path.display())))?;
         }
         let number = files.iter().filter(|file| file.path.ends_with(".html")).count();
         writeln!(out, "{}: {number} pages, from q/index.html on", self.folder.display())?;
-        if self.url.is_none() {
-            super::print_note(
+        if url.is_none() {
+            print_note(
                 "The site has no public address: --url ADDRESS adds sitemap.xml and complete addresses for chat programs.",
             );
         }
@@ -64,11 +42,13 @@ impl PagesOptions {
     }
 }
 
-/// An address that can stand in HTML and XML as it is.
-fn is_address(text: &str) -> bool {
+/// Accepts an address that can stand in HTML and XML as it is.
+fn plain_address(text: &str) -> Result<String, &'static str> {
     let host = text.strip_prefix("https://").or_else(|| text.strip_prefix("http://"));
     let is_allowed = |letter: char| letter.is_ascii_graphic() && !"\"'<>&?#".contains(letter);
-    host.is_some_and(|host| !host.is_empty() && host.chars().all(is_allowed))
+    let is_plain = host.is_some_and(|host| !host.is_empty() && host.chars().all(is_allowed));
+    let expected = "expected the address of the front page, as in https://example.org/crashpoint/";
+    is_plain.then(|| text.to_owned()).ok_or(expected)
 }
 
 fn write(path: &Path, content: &str) -> std::io::Result<()> {

@@ -1,21 +1,24 @@
 //! The `share` command: the answer as a comment, a picture or JSON.
 
-use super::arguments::{ScenarioSource, source_of};
-use super::{CliError, output, parse, read};
-use crate::link::{self, SharedScenario, SharedView};
+use super::address::{PageAddress, fragment, note_missing_address};
+use super::arguments::{EventLimit, LanguageParser};
+use super::source::{ScenarioArgument, ScenarioSource};
+use super::terminal::warn_no_effect;
+use super::{CliError, output, progress};
 use crate::mermaid::{self, RunDiagram};
 use crate::program::Scenario;
 use crate::report::{RunReport, SweepReport};
 use crate::scenarios;
 use crate::share::{Answer, Comment, CommentLink, HoldingDesign, Theme, picture};
-use crate::simulation::EVENTS_MAX;
 use crate::texts::Language;
 use crate::verdict::Verdict;
+use clap::builder::{PossibleValuesParser, TypedValueParser};
+use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::io::Write;
 use std::rc::Rc;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, ValueEnum)]
 enum ShareFormat {
     Markdown,
     Svg,
@@ -23,20 +26,40 @@ enum ShareFormat {
     Json,
 }
 
-/// Arguments of the command.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) struct ShareOptions {
-    source: ScenarioSource,
-    /// Other designs of the same problem, in addition to the text's `variants`.
+/// Print the result as a comment, a picture, a sequence diagram or JSON
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  crashpoint share my.crash --as markdown --url https://example.org/crashpoint/
+  crashpoint share my.crash other.crash --as markdown      Recommends the other design if it holds
+  crashpoint share O5 --as svg --theme dark > slide.svg
+  crashpoint share O5 --as mermaid --run")]
+pub(super) struct ShareCommand {
+    #[command(flatten)]
+    scenario: ScenarioArgument,
+    /// Further designs of the same problem; the first one that holds is recommended
+    #[arg(value_name = "OTHER", value_hint = clap::ValueHint::FilePath, value_parser = ScenarioSource::parser())]
     others: Vec<ScenarioSource>,
+    /// A comment for GitHub or GitLab, a picture for slides, a sequence diagram, or a report
+    #[arg(long = "as", value_name = "FORMAT")]
     format: ShareFormat,
-    language: Language,
-    theme: Theme,
-    /// As a sequence diagram: the run with its faults, not the design.
+    /// With --as mermaid: draw the run with its faults instead of the design
+    #[arg(long)]
     run: bool,
-    /// Public address of the page.
-    url: Option<String>,
-    events_max: u32,
+    /// Language of the sentences [default: en]
+    #[arg(long, value_parser = LanguageParser)]
+    language: Option<Language>,
+    /// With --as svg: the colours of the picture [default: light]
+    #[arg(long, value_parser = PossibleValuesParser::new(["light", "dark"]).map(theme_named))]
+    theme: Option<Theme>,
+    #[command(flatten)]
+    address: PageAddress,
+    #[command(flatten)]
+    limit: EventLimit,
+}
+
+fn theme_named(name: String) -> Theme {
+    if name == "dark" { Theme::Dark } else { Theme::Light }
 }
 
 #[derive(Serialize)]
@@ -50,121 +73,103 @@ struct ShareReport {
     holds: Option<String>,
     /// Part of the address from `#` on.
     link: String,
+    /// The complete link; null if the address of the page is not known.
+    url: Option<String>,
 }
 
-impl ShareOptions {
-    /// Parses the arguments after the name of the command; `None` asks for the usage.
-    pub fn parse(mut arguments: impl Iterator<Item = String>) -> Result<Option<ShareOptions>, CliError> {
-        let (mut sources, mut format, mut run) = (Vec::new(), None, false);
-        let (mut language, mut theme, mut events_max) = (Language::En, Theme::Light, EVENTS_MAX);
-        // `make dist URL=…` sets it; empty without an address.
-        let built_in = option_env!("CRASHPOINT_URL").filter(|url| !url.is_empty());
-        let mut url = built_in.map(|url| format!("{}/", url.trim_end_matches('/')));
-        while let Some(argument) = arguments.next() {
-            match &*argument {
-                "--as" => format = Some(ShareOptions::format(arguments.next())?),
-                "--language" => {
-                    let chosen = arguments.next().and_then(|code| Language::from_code(&code));
-                    let codes = Language::ALL.map(Language::code).join(" or ");
-                    language = chosen.ok_or_else(|| CliError::Usage(format!("--language expects {codes}")))?;
-                }
-                "--theme" => {
-                    theme = match arguments.next().as_deref() {
-                        Some("light") => Theme::Light,
-                        Some("dark") => Theme::Dark,
-                        _ => return Err(CliError::Usage("--theme expects light or dark".into())),
-                    }
-                }
-                "--url" => {
-                    let address = arguments.next().filter(|address| address.contains("://"));
-                    let expected = || CliError::Usage("--url expects the address of the page".into());
-                    url = Some(address.ok_or_else(expected)?);
-                }
-                "--events" => events_max = super::arguments::events_limit(arguments.next())?,
-                "--run" => run = true,
-                "--help" | "-h" => return Ok(None),
-                option if option.starts_with("--") => {
-                    return Err(CliError::Usage(format!(
-                        "unknown option {option}; expected --as, --run, --language, --theme, --url or --events"
-                    )));
-                }
-                _ => sources.push(source_of(argument)),
+impl ShareCommand {
+    pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
+        self.warn_of_unused_options();
+        let (text, scenario) = self.scenario.source.load()?;
+        let language = self.language();
+        match self.format {
+            ShareFormat::Mermaid if self.run => {
+                let diagram = progress::during("Running", |_| mermaid::run(&scenario, language));
+                write!(out, "{diagram}")?;
             }
+            ShareFormat::Mermaid => write!(out, "{}", mermaid::design(&text, &scenario))?,
+            ShareFormat::Svg => {
+                let theme = self.theme.unwrap_or(Theme::Light);
+                let drawn = progress::during("Drawing", |_| picture(&self.answer(&text, scenario), theme, language));
+                write!(out, "{drawn}")?;
+            }
+            ShareFormat::Markdown => write!(out, "{}", self.comment(&text, scenario)?)?,
+            ShareFormat::Json => output::json(out, &self.report(&text, scenario)?)?,
         }
-        let mut sources = sources.into_iter();
-        let missing = || CliError::Usage("share needs a file, a preset's id or a link".into());
-        Ok(Some(ShareOptions {
-            source: sources.next().ok_or_else(missing)?,
-            others: sources.collect(),
-            format: format.map_or_else(|| ShareOptions::format(None), Ok)?,
-            language,
-            theme,
-            run,
-            url,
-            events_max,
+        Ok(0)
+    }
+
+    fn warn_of_unused_options(&self) {
+        let (is_picture, is_diagram) = (self.format == ShareFormat::Svg, self.format == ShareFormat::Mermaid);
+        let is_drawing = is_picture || is_diagram;
+        let unused = [
+            (self.run && !is_diagram, "--run", "it is for --as mermaid"),
+            (self.theme.is_some() && !is_picture, "--theme", "it is for --as svg"),
+            (
+                self.address.url.is_some() && is_drawing,
+                "--url",
+                "this format has no link",
+            ),
+            (
+                !self.others.is_empty() && is_drawing,
+                "a further design",
+                "this format shows only the first",
+            ),
+            (
+                self.limit.events.is_some() && is_diagram,
+                "--events",
+                "a sequence diagram has its own limit",
+            ),
+            (
+                self.language.is_some() && is_diagram && !self.run,
+                "--language",
+                "a diagram of the design has no sentences",
+            ),
+        ];
+        for (_, argument, reason) in unused.into_iter().filter(|(applies, ..)| *applies) {
+            warn_no_effect(argument, reason);
+        }
+    }
+
+    fn language(&self) -> Language {
+        self.language.unwrap_or(Language::En)
+    }
+
+    fn answer(&self, text: &str, scenario: Scenario) -> Answer {
+        Answer::of(text, scenario, self.limit.or_default())
+    }
+
+    fn comment(&self, text: &str, scenario: Scenario) -> Result<String, CliError> {
+        let (events_max, language) = (self.limit.or_default(), self.language());
+        let answer = progress::during("Checking", |_| {
+            self.answer(text, scenario).with_breaking_crash(events_max)
+        });
+        let holding = self.holding_design(&answer)?;
+        let link = self.comment_link(&fragment(&answer.text)?);
+        Ok(progress::during("Writing the comment", |_| {
+            let diagram = RunDiagram::of(&answer.scenario, events_max, language);
+            let needs_repair = holding.is_none() && answer.can_break();
+            let repair = needs_repair
+                .then(|| super::repair(&answer.text, &answer.scenario))
+                .flatten();
+            Comment::new(&answer, holding.as_ref(), repair.as_ref(), diagram, link, language).markdown(language)
         }))
     }
 
-    fn format(name: Option<String>) -> Result<ShareFormat, CliError> {
-        match name.as_deref() {
-            Some("markdown") => Ok(ShareFormat::Markdown),
-            Some("svg") => Ok(ShareFormat::Svg),
-            Some("mermaid") => Ok(ShareFormat::Mermaid),
-            Some("json") => Ok(ShareFormat::Json),
-            _ => Err(CliError::Usage(
-                "share expects --as markdown, svg, mermaid or json".into(),
-            )),
+    fn comment_link(&self, fragment: &str) -> CommentLink {
+        match self.address.link(fragment) {
+            Some(link) => CommentLink::Address(link),
+            None => {
+                note_missing_address("the comment has a command in place of a link");
+                CommentLink::Command(format!("crashpoint run '#{fragment}'"))
+            }
         }
     }
 
-    pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
-        let text = read(&self.source)?;
-        let scenario = parse(&text, &self.source)?;
-        if self.format == ShareFormat::Mermaid {
-            let diagram = match self.run {
-                true => mermaid::run(&scenario, self.language),
-                false => mermaid::design(&text, &scenario),
-            };
-            write!(out, "{diagram}")?;
-            return Ok(0);
-        }
-        let mut answer = Answer::of(&text, scenario, self.events_max);
-        if self.format == ShareFormat::Svg {
-            write!(out, "{}", picture(&answer, self.theme, self.language))?;
-            return Ok(0);
-        }
-        if self.format == ShareFormat::Markdown {
-            answer = answer.with_breaking_crash(self.events_max);
-        }
-        let holding = HoldingDesign::first(&self.designs(&answer)?, self.events_max, self.language);
-        let shared = SharedScenario {
-            text: answer.text.clone(),
-            view: SharedView::default(),
-        };
-        let fragment = link::encode(&shared).map_err(|error| CliError::Input(error.to_string()))?;
-        match self.format {
-            ShareFormat::Json => output::json(out, &self.report(&answer, holding, fragment))?,
-            ShareFormat::Markdown | ShareFormat::Mermaid | ShareFormat::Svg => {
-                let link = match &self.url {
-                    Some(url) => CommentLink::Address(format!("{}#{fragment}", url.trim_end_matches('#'))),
-                    None => {
-                        super::print_note(&format!(
-                            "This program was built without the public address of a page, so the comment has a command in place of a \
-                             link. `--url ADDRESS` adds the link. It ends with #{fragment}"
-                        ));
-                        CommentLink::Command(format!("crashpoint run '#{fragment}'"))
-                    }
-                };
-                let diagram = RunDiagram::of(&answer.scenario, self.events_max, self.language);
-                let needs_repair = holding.is_none() && answer.can_break();
-                let repair = needs_repair
-                    .then(|| super::repair(&answer.text, &answer.scenario))
-                    .flatten();
-                let comment = Comment::new(&answer, holding.as_ref(), repair.as_ref(), diagram, link, self.language);
-                write!(out, "{}", comment.markdown(self.language))?;
-            }
-        }
-        Ok(0)
+    fn holding_design(&self, answer: &Answer) -> Result<Option<HoldingDesign>, CliError> {
+        let designs = self.designs(answer)?;
+        let first = |_: &_| HoldingDesign::first(&designs, self.limit.or_default(), self.language());
+        Ok(progress::during("Checking other designs", first))
     }
 
     /// The other designs, if this one does not hold itself.
@@ -177,14 +182,14 @@ impl ShareOptions {
         let variants = variants
             .filter_map(|preset| crate::language::parse(preset.text).ok())
             .map(Rc::new);
-        let others = self
-            .others
-            .iter()
-            .map(|source| Ok(Rc::new(parse(&read(source)?, source)?)));
+        let others = self.others.iter().map(|source| Ok(Rc::new(source.load()?.1)));
         variants.map(Ok).chain(others).collect()
     }
 
-    fn report(&self, answer: &Answer, holding: Option<HoldingDesign>, fragment: String) -> ShareReport {
+    fn report(&self, text: &str, scenario: Scenario) -> Result<ShareReport, CliError> {
+        let answer = progress::during("Checking", |_| self.answer(text, scenario));
+        let holding = self.holding_design(&answer)?;
+        let fragment = fragment(&answer.text)?;
         let sweep = answer.sweep.as_ref().map(|sweep| {
             let mut report = SweepReport::new(&answer.scenario);
             for swept in &sweep.points {
@@ -192,12 +197,13 @@ impl ShareOptions {
             }
             report
         });
-        ShareReport {
-            run: RunReport::new(&answer.scenario, &answer.trace, &answer.assessment, self.language),
+        Ok(ShareReport {
+            run: RunReport::new(&answer.scenario, &answer.trace, &answer.assessment, self.language()),
             sweep,
-            crash_points: answer.crash_points(self.language),
+            crash_points: answer.crash_points(self.language()),
             holds: holding.map(|design| design.title),
             link: format!("#{fragment}"),
-        }
+            url: self.address.link(&fragment),
+        })
     }
 }

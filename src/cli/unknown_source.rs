@@ -7,6 +7,9 @@ use std::path::Path;
 /// Returns the message for a name that is neither a file nor a preset, with the nearest file of the same folder and the nearest preset.
 pub(super) fn unknown_source(name: &str) -> String {
     let path = Path::new(name);
+    if path.is_dir() {
+        return format!("{name}: a folder. Name one of its files, or use `crashpoint check` for all of them.");
+    }
     let file = path.file_name().and_then(|file| file.to_str()).unwrap_or(name);
     let folder = path.parent().filter(|folder| !folder.as_os_str().is_empty());
     let entries = std::fs::read_dir(folder.unwrap_or(Path::new(".")))

@@ -7,7 +7,9 @@ use super::{Search, SearchQuery, TriedSet, events_with_fault};
 use crate::program::{Fault, Point, Scenario};
 use crate::simulation::trace::Ended;
 use crate::simulation::{FaultFilter, run};
+use crate::value::Millis;
 use crate::verdict::{Finding, OtherRuns, Verdict, conclude};
+use std::ops::Range;
 use std::rc::Rc;
 
 /// Returns the faults that a sweep keeps: all but crashes and pauses.
@@ -89,6 +91,12 @@ impl CrashSweep {
         let mut sweep = CrashSweep::new(scenario, faults, events_max);
         while !sweep.advance(u64::MAX) {}
         sweep
+    }
+
+    /// Returns the part of this sweep that tries the crash points within these times. The others end as unknown.
+    pub fn within(self, times: Range<Millis>) -> CrashSweep {
+        let search = self.search.first_fault_within(times);
+        CrashSweep { search, ..self }
     }
 
     /// Tries all crashes if their runs together have at most about this number of events. Returns false if they would have more.

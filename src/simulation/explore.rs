@@ -26,6 +26,7 @@ use crate::program::{Fault, FaultLocation, Program, Relation};
 use crate::value::Millis;
 use partial_order::PartialOrder;
 use std::collections::BTreeSet;
+use std::ops::Range;
 use std::rc::Rc;
 use visited::{CacheMiss, StateQuery, VisitedStates};
 
@@ -109,6 +110,8 @@ pub struct Explorer<V> {
     comparison: ComparisonBudget,
     /// Some fault kinds can also strike between crash points.
     outside_crash_points: bool,
+    /// Times at which the first fault of a set may be chosen.
+    first_fault: Range<Millis>,
     stack: Vec<BranchFrame<V>>,
     visited: VisitedStates<V>,
     counts: ExplorationCounts,
@@ -159,6 +162,7 @@ impl<V: Clone> Explorer<V> {
             initial_facts: Rc::new(FactsFingerprint::new(program, &compared)),
             comparison: ComparisonBudget::default(),
             outside_crash_points: plan.filters.iter().any(|filter| !filter.is_of_crash_points()),
+            first_fault: Millis::MIN..Millis::MAX,
             plan,
             budget,
             stack: Vec::new(),
@@ -167,6 +171,11 @@ impl<V: Clone> Explorer<V> {
         };
         explorer.begin_anew(faults);
         explorer
+    }
+
+    /// Tries only the sets whose first fault is chosen within these times. Explorers for adjoining times together try each set once.
+    pub fn limit_first_fault(&mut self, times: Range<Millis>) {
+        self.first_fault = times;
     }
 
     pub fn counts(&self) -> ExplorationCounts {
@@ -265,8 +274,10 @@ impl<V: Clone> Explorer<V> {
             }
             frame.postpone_comparison();
         }
-        let branches =
-            frame.faults_left > 0 && (self.outside_crash_points || frame.world.agenda.next_may_reach_crash_point());
+        let is_in_time = |at: Millis| self.first_fault.contains(&at);
+        let branches = frame.faults_left > 0
+            && (!frame.faults.is_empty() || frame.world.agenda.next_at().is_some_and(is_in_time))
+            && (self.outside_crash_points || frame.world.agenda.next_may_reach_crash_point());
         let tied = self.orders.is_some() && frame.world.agenda.is_tied();
         let before = (branches || tied).then(|| frame.world.clone());
         let done = frame.world.work_done();

@@ -4,8 +4,10 @@
 
 use super::examine::{CheckProblem, ExaminedScenario};
 use crate::cli::CliError;
+use crate::cli::source::{name_of, read_bytes};
 use serde_json::Value;
 use std::collections::BTreeSet;
+use std::path::Path;
 
 #[derive(Debug, Default)]
 pub struct Baseline(BTreeSet<[String; 5]>);
@@ -13,8 +15,9 @@ pub struct Baseline(BTreeSet<[String; 5]>);
 impl Baseline {
     /// # Errors
     /// The file cannot be read, or is no report.
-    pub fn read(path: &str) -> Result<Baseline, CliError> {
-        let content = std::fs::read(path).map_err(|error| CliError::Input(format!("{path}: {error}")))?;
+    pub fn read(path: &Path) -> Result<Baseline, CliError> {
+        let content = read_bytes(path, "a baseline", usize::MAX)?;
+        let path = name_of(path);
         Baseline::parse(&content).ok_or_else(|| {
             CliError::Input(format!(
                 "{path}: expected the report of `crashpoint check --format json`"

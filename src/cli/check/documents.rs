@@ -2,6 +2,8 @@
 
 use super::diagrams::{self, DiagramOrigin};
 use crate::cli::CliError;
+use crate::cli::source::{STANDARD_INPUT, name_of, read_bytes};
+use crate::{import, language};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -54,10 +56,14 @@ impl FileKind {
 ///
 /// # Errors
 /// A path that cannot be read, a file of another kind, or a folder without any scenario: a check of nothing must not pass.
-pub fn read(paths: &[String]) -> Result<Vec<Document>, CliError> {
+pub fn read(paths: &[PathBuf]) -> Result<Vec<Document>, CliError> {
     let mut documents = Vec::new();
-    for name in paths {
-        let path = Path::new(name);
+    for path in paths {
+        if path.as_os_str() == STANDARD_INPUT {
+            documents.extend(read_standard_input(path)?);
+            continue;
+        }
+        let name = path.display();
         let metadata = fs::metadata(path).map_err(|error| failed(path, &error))?;
         if metadata.is_dir() {
             let before = documents.len();
@@ -109,19 +115,33 @@ fn read_file(path: &Path, kind: FileKind, documents: &mut Vec<Document>) -> Resu
     let content = fs::read(path).map_err(|error| failed(path, &error))?;
     // A byte that is no UTF-8 gives an error at its line, if it is in a scenario.
     let text = String::from_utf8_lossy(&content);
-    let file = file_name(path);
+    documents.extend(of_text(&file_name(path), &text, kind));
+    Ok(())
+}
+
+/// Standard input has no file name to tell its kind. A text without any block or diagram is checked as a scenario.
+fn read_standard_input(path: &Path) -> Result<Vec<Document>, CliError> {
+    let content = read_bytes(path, "a document", import::TEXT_MAX)?;
+    let (file, text) = (name_of(path), String::from_utf8_lossy(&content));
+    let embedded = of_text(&file, &text, FileKind::Markdown);
+    Ok(match embedded.is_empty() || language::parse(&text).is_ok() {
+        true => of_text(&file, &text, FileKind::Scenario),
+        false => embedded,
+    })
+}
+
+fn of_text(file: &str, text: &str, kind: FileKind) -> Vec<Document> {
     match kind {
-        FileKind::Scenario => documents.push(Document {
-            file,
+        FileKind::Scenario => vec![Document {
+            file: file.to_owned(),
             lines_before: 0,
             indentation: 0,
-            text: text.into_owned(),
+            text: text.to_owned(),
             origin: None,
-        }),
-        FileKind::Markdown => documents.extend([blocks(&file, &text), diagrams::documents(&file, &text)].concat()),
-        FileKind::Diagram => documents.extend(diagrams::documents(&file, &text)),
+        }],
+        FileKind::Markdown => [blocks(file, text), diagrams::documents(file, text)].concat(),
+        FileKind::Diagram => diagrams::documents(file, text),
     }
-    Ok(())
 }
 
 /// The same name however the path was written, so that a baseline finds it again.

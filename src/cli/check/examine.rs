@@ -3,12 +3,14 @@
 //! A broken promise is reported once for each step after which a crash breaks it, at the line of this step.
 
 use super::documents::Document;
+use crate::cli::snippet;
+use crate::cli::terminal::output_has_colours;
 use crate::describe;
 use crate::program::{Fault, FindingKind, Point, RESTART_DEFAULT, Scenario, Side};
 use crate::search::{CrashSweep, events_with_fault, kept_in_sweeps};
 use crate::simulation::trace::Ended;
 use crate::simulation::{Trace, run};
-use crate::text_error;
+use crate::text_error::{self, TextError};
 use crate::texts::Language;
 use crate::value::Name;
 use crate::verdict::{self, Assessment, Finding, Note, Verdict};
@@ -39,6 +41,8 @@ pub struct CheckProblem {
     pub why: String,
     /// The promise that is broken, as the text has it, and its line in the file.
     pub promise: Option<(u32, String)>,
+    /// For an error of the text: its line with a caret, ready for standard output.
+    pub excerpt: Option<String>,
 }
 
 impl CheckProblem {
@@ -74,11 +78,7 @@ pub fn examine(document: &Document, events_max: u32) -> ExaminedScenario {
         }
         Err(errors) => {
             for error in errors {
-                let message = error.text(LANGUAGE);
-                examination.add(
-                    error.line(),
-                    CheckProblem::new("invalid", message).at_column(error.column()),
-                );
+                examination.add(error.line(), CheckProblem::invalid(document, &error));
             }
         }
     }
@@ -104,11 +104,20 @@ impl CheckProblem {
             message,
             why: String::new(),
             promise: None,
+            excerpt: None,
         }
     }
 
-    fn at_column(self, column: u32) -> CheckProblem {
-        CheckProblem { column, ..self }
+    fn invalid(document: &Document, error: &TextError) -> CheckProblem {
+        let (number, _) = document.place(error.line(), 1);
+        // The file of a diagram does not have the lines of its scenario.
+        let excerpt = (document.origin.is_none())
+            .then(|| snippet::line_with_caret(&document.text, error, number, output_has_colours()));
+        CheckProblem {
+            column: error.column(),
+            excerpt,
+            ..CheckProblem::new("invalid", error.text(LANGUAGE))
+        }
     }
 }
 

@@ -1,6 +1,7 @@
 //! The result of a check as text, Markdown and JSON.
 
 use super::examine::{CheckProblem, ExaminedScenario};
+use crate::cli::terminal::{ERROR, STRONG, WARNING, painted};
 use crate::share::markdown;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -18,7 +19,12 @@ pub fn text(out: &mut impl Write, examined: &[ExaminedScenario]) -> io::Result<(
     for (scenario, problem) in problems(examined) {
         let CheckProblem { line, column, .. } = problem;
         let file = &scenario.file;
-        writeln!(out, "{file}:{line}:{column}: {}: {}", level(problem), problem.message)?;
+        let place = painted(STRONG, format!("{file}:{line}:{column}:"));
+        let level = painted(if problem.is_warning() { WARNING } else { ERROR }, level(problem));
+        writeln!(out, "{place} {level}: {}", problem.message)?;
+        if let Some(excerpt) = &problem.excerpt {
+            writeln!(out, "{excerpt}")?;
+        }
         if !problem.why.is_empty() {
             writeln!(out, "{file}:{line}:{column}: note: {}", problem.why)?;
         }

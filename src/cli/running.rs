@@ -1,0 +1,111 @@
+//! The `run` and `trace` commands: one run of a scenario, with its own faults.
+
+use super::arguments::EventLimit;
+use super::source::ScenarioArgument;
+use super::{CliError, faults, output, progress, repair, status};
+use crate::program::Scenario;
+use crate::report::RunReport;
+use crate::simulation::run;
+use crate::texts::Language;
+use crate::verdict::{self, Assessment, Suggestion, Verdict};
+use clap::Args;
+use std::io::{self, Write};
+
+/// Run a scenario with its own faults and check its promises
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  crashpoint run O1                   A preset
+  crashpoint run my.crash --json      A file, with the report for a script
+  crashpoint import flow.mmd | crashpoint run -")]
+pub(super) struct RunCommand {
+    #[command(flatten)]
+    scenario: ScenarioArgument,
+    /// Print the report as JSON
+    #[arg(long)]
+    json: bool,
+    #[command(flatten)]
+    limit: EventLimit,
+}
+
+impl RunCommand {
+    pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
+        let (text, scenario) = self.scenario.source.load()?;
+        // The explanations take time, too.
+        let mut printed = Vec::new();
+        let status = progress::during("Running", |_| self.report(&text, &scenario, &mut printed))?;
+        out.write_all(&printed)?;
+        Ok(status)
+    }
+
+    /// Returns the exit status.
+    fn report(&self, text: &str, scenario: &Scenario, out: &mut impl Write) -> io::Result<u8> {
+        let faults = faults(scenario);
+        let trace = run(&scenario.program, &faults, self.limit.or_default());
+        let assessment = verdict::assess(scenario, &faults, &trace.last, trace.ended);
+        let mut report = RunReport::new(scenario, &trace, &assessment, Language::En);
+        let broken = verdict::broken_without_fault(text);
+        report.suggestions = suggestions(scenario, &assessment, &broken);
+        if self.json {
+            output::json(out, &report)?;
+        } else {
+            let repair = match assessment.verdict {
+                Verdict::Broken(_) => repair(text, scenario),
+                _ => None,
+            };
+            let suggestions = &report.suggestions;
+            output::run(
+                out,
+                scenario,
+                &trace,
+                &assessment,
+                &broken,
+                suggestions,
+                repair.as_ref(),
+            )?;
+        }
+        // Without an answer the expectation is neither met nor unmet.
+        Ok(match (status(assessment.verdict), report.expectation) {
+            (0, Some(_)) => 1,
+            (status, _) => status,
+        })
+    }
+}
+
+/// Returns promises to add or to correct, as text.
+fn suggestions(scenario: &Scenario, assessment: &Assessment, broken: &[verdict::BrokenPromise]) -> Vec<String> {
+    let is_unmentioned = |found: &Suggestion| match scenario.promises.is_empty() {
+        true => true,
+        false => assessment.notes.iter().any(|note| note.leaves_open(found.about)),
+    };
+    let missing = verdict::suggestions(scenario, &assessment.notes)
+        .into_iter()
+        .filter(is_unmentioned)
+        .map(|found| found.text);
+    missing
+        .chain(broken.iter().filter_map(|broken| broken.correction.clone()))
+        .collect()
+}
+
+/// Print every event of the run
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  crashpoint trace O10
+  crashpoint trace my.crash --events 50      The first 50 events")]
+pub(super) struct TraceCommand {
+    #[command(flatten)]
+    scenario: ScenarioArgument,
+    #[command(flatten)]
+    limit: EventLimit,
+}
+
+impl TraceCommand {
+    pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
+        let (_, scenario) = self.scenario.source.load()?;
+        let events_max = self.limit.or_default();
+        let trace = progress::during("Running", |_| run(&scenario.program, &faults(&scenario), events_max));
+        output::trace(out, &scenario, &trace)?;
+        Ok(0)
+    }
+}
