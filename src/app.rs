@@ -3,7 +3,7 @@
 //! ```text
 //! page, app     the root: puts the features together
 //! features      picture · timeline · playback · result · program · state · comparison · fault_search · challenge · library · own · sharing
-//!               import
+//!               import · following
 //! run_view      the picture and the words of a run
 //! core          the session, commands, effects
 //! ```
@@ -16,6 +16,7 @@ pub mod challenge;
 pub mod comparison;
 pub mod core;
 pub mod fault_search;
+pub mod following;
 pub mod import;
 pub mod library;
 pub mod own;
@@ -60,6 +61,7 @@ pub struct Model {
     pub own: own::State,
     pub import: import::State,
     pub sharing: sharing::State,
+    pub following: following::State,
     /// Text of the editor that has not been run yet ([`Command::Type`]).
     typed: Option<Rc<str>>,
     /// Slices so far.
@@ -97,6 +99,7 @@ messages! {
     Own(own::Message),
     Import(import::Message),
     Sharing(sharing::Message),
+    Following(following::Message),
 }
 
 /// The page as it opens: the link in its address, or the first preset.
@@ -117,6 +120,7 @@ pub fn open(start: &StartOptions) -> (Model, Vec<Effect>) {
         own: own::State::new(start.invalid_edit.clone()),
         import: import::State::default(),
         sharing: sharing::State::default(),
+        following: following::State::default(),
         typed: None,
         slices: 0,
     };
@@ -269,7 +273,7 @@ fn ends_drag(message: &Message, dragged: MarkerId) -> bool {
         ),
         Message::FaultSearch(message) => !message.is_local(),
         Message::Own(message) => !matches!(message, own::Message::Answer(_)),
-        Message::Sharing(_) => false,
+        Message::Sharing(_) | Message::Following(_) => false,
         Message::Command(Command::Select(selected)) => *selected != Some(dragged),
         Message::Command(command) => !matches!(
             command,
@@ -298,6 +302,7 @@ fn send(model: &mut Model, message: Message, effects: &mut Vec<Effect>) {
         Message::Own(message) => own::update(&mut model.own, message, session),
         Message::Import(message) => import::update(&mut model.import, message, session),
         Message::Sharing(message) => sharing::update(&mut model.sharing, message, session),
+        Message::Following(message) => model.following.receive(message),
         Message::NextSlice => advance(model),
         Message::Pause => Vec::new(),
     };
@@ -325,6 +330,7 @@ fn advance(model: &mut Model) -> Vec<Command> {
 
 /// Every feature follows the session, then the address does.
 fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects: &mut Vec<Effect>) {
+    follow_file(model, effects);
     model.result.sync(&model.session);
     if std::mem::take(&mut model.session.unannounced) {
         let verdict = result::view::announcement(&model.result, &ViewContext::of(&model.session));
@@ -359,6 +365,22 @@ fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects: &mut Vec<E
     let commands = model.fault_search.sync(&model.session);
     execute_all(model, commands, effects);
     model.challenge.sync(&model.session);
+}
+
+fn follow_file(model: &mut Model, effects: &mut Vec<Effect>) {
+    let was_shown = model.following.has_shown_file();
+    loop {
+        // The last round finds the document that the commands have opened.
+        let commands = model.following.sync(&model.session);
+        if commands.is_empty() {
+            break;
+        }
+        execute_all(model, commands, effects);
+    }
+    if model.following.has_shown_file() && !was_shown {
+        // The page begins with the file: there is nothing to undo.
+        model.session.history = History::default();
+    }
 }
 
 /// The height at which an embedded page shows all lanes in a column of text, on either side of the width of a phone's layout.
@@ -414,6 +436,11 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
             execute_all(model, opening.into_iter().collect(), effects);
         }
         Command::Import(text) => send(model, import::Message::Receive(text).into(), effects),
+        Command::ImportAgain(text) => send(model, import::Message::Reread(text).into(), effects),
+        Command::Reload(reload) => {
+            model.own.restart(session.document);
+            session.reload(reload);
+        }
         Command::Edit(text) => session.edit(text),
         Command::Type(text) | Command::EditText(text) => session.edit_typed(text),
         Command::EditDone => session.history.end_typing(),

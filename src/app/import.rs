@@ -5,6 +5,7 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+mod rereading;
 mod source;
 mod state;
 mod update;

@@ -16,7 +16,7 @@ use crate::app::picture::component::SystemPicture;
 use crate::app::result::component::Verdict;
 use crate::app::sharing;
 use crate::app::timeline::component::Timeline;
-use crate::app::{self, Message, Model, Redraw, View, actions, own, playback, timeline};
+use crate::app::{self, Message, Model, Redraw, View, actions, following, own, playback, timeline};
 use crate::texts;
 use crate::ui::browser;
 use features::Senders;
@@ -299,6 +299,7 @@ fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
     let actions = actions::all::<Message>(&model.session).into_iter();
     let keys: Vec<_> = actions.map(|action| (action.keys, action.button.id)).collect();
     let ask_for = ask.clone();
+    let root = send.root.clone();
     let [dragged, dropped] = browser::on_dropped_files(send.own.reform(own::Message::OpenFiles));
     let [reloaded, hidden] = browser::on_leave(&ask.reform(|()| Command::EditDone));
     vec![
@@ -308,6 +309,11 @@ fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
         hidden,
         browser::on_pasted_text(send.own.reform(|text| own::Message::OpenFiles(vec![text]))),
         browser::on_new_version(ask.reform(|()| Command::Notify(NoticeKind::NewVersion))),
+        browser::on_followed_file(move |texts| {
+            if let Some(message) = following::Message::of(texts) {
+                root.emit(message.into());
+            }
+        }),
         browser::on_fragment(ask.reform(|fragment: String| Command::OpenLink(fragment.into()))),
         browser::on_shortcut(move |pressed| {
             let action = keys.iter().find(|(keys, _)| keys.contains(&pressed));

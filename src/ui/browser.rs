@@ -15,6 +15,7 @@ use yew::prelude::*;
 mod field;
 mod files;
 mod focus;
+mod followed_file;
 mod frame;
 mod picture;
 mod pointer;
@@ -31,6 +32,7 @@ pub use focus::{
     FocusPath, cycle_focus, find_lost_focus, focus_first, focus_in_table, focus_main, focus_menu, focus_next_part,
     focus_on, focus_sibling, focused, move_in_grid, return_focus, select_field,
 };
+pub use followed_file::on_followed_file;
 pub use frame::{PanelSize, announce_resize, follow_stuck_height, hold_height, scroll_to_top};
 pub use picture::{asks_for_rows, light_pointed_items, likely_picture_width, picture_width};
 pub use pointer::{capture, carry, closest_attribute, closest_number, hit_itself, track_pointer, within};

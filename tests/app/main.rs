@@ -19,6 +19,7 @@ mod comparison;
 mod drag;
 mod editor;
 mod fault_search;
+mod following;
 mod frame;
 mod import;
 mod lanes;

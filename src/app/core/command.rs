@@ -5,6 +5,7 @@ use crate::app::core::lockstep::Lockstep;
 use crate::app::core::play_head::{PlayHead, Speed};
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::search_protocol::WorkerCommand;
+use crate::app::core::session::Reload;
 use crate::app::core::values::{MarkerId, NoticeId, NoticeKind, Overlay, Tab, Theme};
 use crate::program::Fault;
 use crate::texts::Language;
@@ -20,6 +21,10 @@ pub enum Command {
     OpenLink(Rc<str>),
     /// Imports a text that is no scenario: what was pasted on the page, or a file.
     Import(Rc<str>),
+    /// Imports the followed file, with the answers that its last version had.
+    ImportAgain(Rc<str>),
+    /// Shows a newer version of the followed file.
+    Reload(Reload),
     /// Changes the text. One undo entry.
     Edit(Rc<str>),
     /// The whole text after a keystroke. Only the program is redrawn. The text is run at the next pause, or before any other message.

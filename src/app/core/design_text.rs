@@ -1,5 +1,6 @@
 //! A design as a text: its id, and the same design with other fault lines.
 
+use crate::language::edit;
 use crate::link::fault_lines;
 use crate::program::{Fault, Point, RESTART_DEFAULT};
 use crate::scenarios;
@@ -41,6 +42,11 @@ pub fn as_written(text: &Rc<str>) -> Rc<str> {
         Some(preset) if same_design(preset.text, text) => preset.text.into(),
         _ => text.clone(),
     }
+}
+
+/// The valid faults of a text, which may have errors elsewhere.
+pub fn faults_of(text: &str) -> Vec<Fault> {
+    edit::fault_lines(text).into_iter().map(|line| line.fault).collect()
 }
 
 /// Returns a design with the reader's fault lines in place of its own.

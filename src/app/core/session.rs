@@ -13,9 +13,11 @@ use crate::texts::Language;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-pub use crate::app::core::values::{Greeting, MarkerId, Notice, NoticeId, NoticeKind, Overlay, Tab, Theme};
+pub use crate::app::core::values::{FileNotice, Greeting, MarkerId, Notice, NoticeId, NoticeKind, Overlay, Tab, Theme};
+pub use reloading::Reload;
 
 mod editing;
+mod reloading;
 
 /// Cloning it is cheap: what is large is shared.
 #[derive(Clone, Debug)]
@@ -41,6 +43,7 @@ pub struct Session {
     pub selected: Option<MarkerId>,
     /// Scenario and play head before the drag.
     before_drag: Option<(Rc<LoadedScenario>, PlayHead, bool)>,
+    moved_faults: reloading::MovedFaults,
     pub history: History,
     /// Typed edits that were neither kept by the browser, nor shared, nor discarded.
     pub unsaved: bool,
@@ -88,6 +91,7 @@ impl Session {
             lockstep: None,
             selected: None,
             before_drag: None,
+            moved_faults: reloading::MovedFaults::default(),
             history: History::default(),
             unsaved: false,
             notices: Vec::new(),

@@ -44,6 +44,17 @@ pub enum NoticeKind {
     CopyFailed,
     /// The browser has stored a newer version of the page.
     NewVersion,
+    /// About the followed file of this name.
+    File(Rc<str>, FileNotice),
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum FileNotice {
+    Followed,
+    Missing,
+    Unreadable,
+    /// `crashpoint open` has ended.
+    Stopped,
 }
 
 /// Number of a fault line among the text's fault lines, from 0: a marker is its line.

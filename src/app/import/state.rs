@@ -25,6 +25,8 @@ pub struct State {
     pub choices: Rc<[DiagramChoice]>,
     /// A log keeps its values.
     pub keeps_values: bool,
+    /// The last version of the followed file that was imported.
+    pub(super) followed: Option<Rc<str>>,
     imports: Vec<ImportedText>,
     /// Index of the import that the open text is from.
     open: Option<usize>,

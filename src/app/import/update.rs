@@ -19,6 +19,8 @@ pub enum Message {
     },
     /// A text that was pasted on the page or dropped as a file.
     Receive(Rc<str>),
+    /// A version of the followed file.
+    Reread(Rc<str>),
     /// Imports one of the diagrams in the field, by its index.
     Import(usize),
     ImportExample,
@@ -45,6 +47,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             }
         }
         Message::Receive(text) => receive(state, text, session),
+        Message::Reread(text) => super::rereading::reread(state, text, session),
         Message::Import(diagram) => import(state, diagram),
         Message::ImportExample => {
             state.set_draft(EXAMPLE.into());
@@ -79,7 +82,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
     }
 }
 
-fn receive(state: &mut State, text: Rc<str>, session: &Session) -> Vec<Command> {
+pub(super) fn receive(state: &mut State, text: Rc<str>, session: &Session) -> Vec<Command> {
     let before = std::mem::take(&mut state.draft);
     state.set_draft(text);
     match state.choices.len() {

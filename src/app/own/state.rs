@@ -82,6 +82,11 @@ impl State {
         effects.map(Command::Do).collect()
     }
 
+    /// The next text of this document comes from a file, and counts as opened. What was kept of it stays as it is.
+    pub fn restart(&mut self, document: DocumentId) {
+        self.documents.remove(&document);
+    }
+
     fn sync_invalid_edit(&mut self, session: &Session) -> Option<Effect> {
         let document = self.documents.get(&session.document)?;
         document.kept.as_ref()?;

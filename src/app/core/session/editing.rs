@@ -132,6 +132,7 @@ impl Session {
             | NoticeKind::KeptAsCopy
             | NoticeKind::NoScenarioInFile
             | NoticeKind::CopyFailed
+            | NoticeKind::File(..)
             | NoticeKind::NewVersion => None,
         }
     }

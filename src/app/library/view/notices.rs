@@ -2,7 +2,7 @@
 
 use crate::app::core::command::{Command, Effect, Opening};
 use crate::app::core::presets::{self, in_language};
-use crate::app::core::session::{Notice, NoticeId, NoticeKind, Session};
+use crate::app::core::session::{FileNotice, Notice, NoticeId, NoticeKind, Session};
 use crate::challenges;
 use crate::link;
 use crate::texts;
@@ -57,6 +57,12 @@ fn notice_view(session: &Session, notice: &Notice) -> NoticeView {
         NoticeKind::KeptAsCopy => (NoticeSeverity::Information, texts::kept_as_copy(language).to_owned()),
         NoticeKind::NoScenarioInFile => (NoticeSeverity::Error, texts::no_scenario_in_file(language).to_owned()),
         NoticeKind::NewVersion => (NoticeSeverity::Information, texts::new_version(language).to_owned()),
+        NoticeKind::File(name, notice) => match notice {
+            FileNotice::Followed => (NoticeSeverity::Information, texts::file_followed(language, name)),
+            FileNotice::Missing => (NoticeSeverity::Error, texts::file_missing(language, name)),
+            FileNotice::Unreadable => (NoticeSeverity::Error, texts::file_unreadable(language, name)),
+            FileNotice::Stopped => (NoticeSeverity::Error, texts::file_stopped(language, name)),
+        },
         NoticeKind::CopyFailed => (NoticeSeverity::Information, texts::copy_failed(language).to_owned()),
     };
     NoticeView {

@@ -1,0 +1,141 @@
+//! The followed file, and the commands that show its latest save.
+
+use crate::app::core::command::{Command, Opening};
+use crate::app::core::design_text::{faults_of, same_design};
+use crate::app::core::kept::DocumentId;
+use crate::app::core::session::{FileNotice, Greeting, NoticeKind, Reload, Session};
+use crate::link::fault_lines::is_fault_line;
+use crate::link::{SharedScenario, SharedView};
+use crate::text_error;
+use std::rc::Rc;
+
+/// The file as it is now.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Message {
+    pub name: Rc<str>,
+    pub content: FileContent,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum FileContent {
+    /// With or without errors.
+    Scenario(Rc<str>),
+    /// A diagram, a log or a script to import.
+    Import(Rc<str>),
+    Missing,
+    Unreadable,
+    /// The server does not answer, or serves another file.
+    Stopped,
+}
+
+impl Message {
+    /// Reads the texts that `page/open.js` sends: kind of content, name of the file, text.
+    pub fn of(texts: &[String]) -> Option<Message> {
+        let [kind, name, text] = texts else { return None };
+        let content = match kind.as_str() {
+            "scenario" => FileContent::Scenario(text.as_str().into()),
+            "import" => FileContent::Import(text.as_str().into()),
+            "missing" => FileContent::Missing,
+            "stopped" => FileContent::Stopped,
+            _ => FileContent::Unreadable,
+        };
+        let name = name.as_str().into();
+        Some(Message { name, content })
+    }
+}
+
+#[derive(Clone, Debug, Default)]
+pub struct State {
+    /// Waits for the end of a drag.
+    pending: Option<Message>,
+    /// The latest text of the file.
+    saved: Option<Rc<str>>,
+    /// The document that shows the file.
+    document: Option<DocumentId>,
+    /// The last save that had faults and no errors. A half-written file often lacks its faults.
+    with_faults: Rc<str>,
+}
+
+impl State {
+    pub fn receive(&mut self, message: Message) -> Vec<Command> {
+        self.pending = Some(message);
+        Vec::new()
+    }
+
+    pub fn has_shown_file(&self) -> bool {
+        self.saved.is_some()
+    }
+
+    /// Returns the commands that show what has happened to the file.
+    pub fn sync(&mut self, session: &Session) -> Vec<Command> {
+        if self.document.is_none() && self.saved.as_ref() == Some(&session.text) {
+            self.document = Some(session.document);
+        }
+        let Some(Message { name, content }) = self.pending.take_if(|_| !session.is_dragging()) else {
+            return Vec::new();
+        };
+        let notify = |notice| Command::Notify(NoticeKind::File(name.clone(), notice));
+        let past = session.notices.iter().filter(|notice| is_about_last_save(&notice.kind));
+        let mut commands: Vec<Command> = past.map(|notice| Command::DismissNotice(notice.id)).collect();
+        let was_shown = self.has_shown_file();
+        commands.extend(match content {
+            FileContent::Missing => Some(notify(FileNotice::Missing)),
+            FileContent::Unreadable => Some(notify(FileNotice::Unreadable)),
+            FileContent::Stopped => Some(notify(FileNotice::Stopped)),
+            // It was away for a while, and has not changed.
+            FileContent::Scenario(text) | FileContent::Import(text) if self.saved.as_ref() == Some(&text) => None,
+            FileContent::Scenario(text) => self.show(text, session),
+            FileContent::Import(text) => {
+                self.saved = Some(text.clone());
+                Some(Command::ImportAgain(text))
+            }
+        });
+        commands.extend((self.has_shown_file() && !was_shown).then(|| notify(FileNotice::Followed)));
+        commands
+    }
+
+    fn show(&mut self, text: Rc<str>, session: &Session) -> Option<Command> {
+        let has_new_faults = self.note_faults(&text);
+        match self.saved.replace(text.clone()) {
+            Some(before) if self.document == Some(session.document) => Some(Command::Reload(Reload {
+                before,
+                after: text,
+                has_new_faults,
+            })),
+            // The page was reloaded, and its address has the file with the reader's faults and play head.
+            None if session.greeting == Greeting::None && same_design(&text, &session.text) => {
+                self.document = Some(session.document);
+                None
+            }
+            _ => {
+                self.document = None;
+                Some(Command::Open(Opening::Link(SharedScenario {
+                    text: text.to_string(),
+                    view: SharedView::default(),
+                })))
+            }
+        }
+    }
+
+    /// Returns true if the file has other faults than before.
+    fn note_faults(&mut self, text: &Rc<str>) -> bool {
+        let faults = faults_of(text);
+        // The beginning of a fault line can be a valid one.
+        let unfinished = text.rsplit('\n').next().filter(|line| is_fault_line(line));
+        let is_cut = unfinished.is_some_and(|start| {
+            let mut lines = self.with_faults.lines();
+            lines.any(|line| line != start && line.starts_with(start))
+        });
+        if faults.is_empty() || is_cut || text_error::read(text).is_err() {
+            return false;
+        }
+        faults != faults_of(&std::mem::replace(&mut self.with_faults, text.clone()))
+    }
+}
+
+fn is_about_last_save(notice: &NoticeKind) -> bool {
+    match notice {
+        NoticeKind::File(_, notice) => *notice != FileNotice::Followed,
+        other => *other == NoticeKind::NoScenarioInFile,
+    }
+}
