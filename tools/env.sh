@@ -1,7 +1,7 @@
 # Versions and folders of the build tools. The other scripts in this folder source it from the project's root.
 #
 # The wasm-bindgen version is set in Cargo.toml (command and library must match exactly), those of Trunk and wasm-opt in
-# Trunk.toml. Built tools are stored outside the project, one folder per version, and shared by all clones.
+# Trunk.toml. Tools are stored outside the project, one folder per version, and shared by all clones.
 # CRASHPOINT_TOOLS sets another folder.
 
 first_match() { sed -n "s/$1/\\1/p" "$2" | head -n 1; }
@@ -14,6 +14,7 @@ if [ -z "$TRUNK_VERSION" ] || [ -z "$BINARYEN_VERSION" ] || [ -z "$BINDGEN_VERSI
 fi
 
 TOOLS=${CRASHPOINT_TOOLS:-${XDG_CACHE_HOME:-$HOME/.cache}/crashpoint}
+case $TOOLS in /* | ?:*) ;; *) TOOLS=$PWD/$TOOLS ;; esac
 TRUNK_ROOT=$TOOLS/trunk-$TRUNK_VERSION
 BINDGEN_ROOT=$TOOLS/wasm-bindgen-$BINDGEN_VERSION
 export CRASHPOINT_BINARYEN=$TOOLS/binaryen-$BINARYEN_VERSION
@@ -21,7 +22,9 @@ AXE_VERSION=4.14.1
 export CRASHPOINT_AXE=$TOOLS/axe-core-$AXE_VERSION
 MERMAID_VERSION=11.17.2
 export CRASHPOINT_MERMAID=$TOOLS/mermaid-$MERMAID_VERSION
-PATH=$TRUNK_ROOT/bin:$BINDGEN_ROOT/bin:$CRASHPOINT_BINARYEN/node_modules/.bin:$PATH
+SHELLCHECK_VERSION=0.11.0
+SHELLCHECK_ROOT=$TOOLS/shellcheck-$SHELLCHECK_VERSION
+PATH=$TRUNK_ROOT/bin:$BINDGEN_ROOT/bin:$CRASHPOINT_BINARYEN/node_modules/.bin:$SHELLCHECK_ROOT/bin:$TOOLS/nodejs/bin:$TOOLS/firefox/bin:$PATH
 export PATH
 
 # Trunk 0.21 reads NO_COLOR as the value of a yes/no option and stops at `NO_COLOR=1`.

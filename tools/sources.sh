@@ -1,0 +1,141 @@
+# shellcheck shell=bash
+# Sources of a tool at its pinned version, for tools/setup. Each `from_` function installs into the tool's own folder, or fails.
+#
+# They read these variables:
+#   name, version  as conda-forge and messages have them
+#   crate          its package on crates.io
+#   commands       the programs that it must bring, separated by spaces
+#   root           its folder; `$root/bin` is on the PATH
+#   archive        address of the makers' archive for this machine, or nothing
+#   checksum       suffix of the file with the archive's SHA-256
+#   duration       time of a build on two cores
+# shellcheck disable=SC2154
+
+# A mirror has the paths of GitHub: OWNER/REPOSITORY/releases/download/….
+RELEASES=${CRASHPOINT_RELEASES:-https://github.com}
+CONDA_FORGE=${CONDA_CHANNEL_ALIAS:-https://conda.anaconda.org}/conda-forge
+# A host that is silent for this long counts as unreachable.
+SILENCE_SECONDS=4
+
+# download URL FILE
+download() {
+    if have curl; then
+        curl -fsSL --connect-timeout "$SILENCE_SECONDS" --speed-time "$SILENCE_SECONDS" --speed-limit 1 -o "$2" "$1"
+    else
+        wget -nv --timeout="$SILENCE_SECONDS" --tries=1 -O "$2" "$1"
+    fi
+}
+
+# from_host URL COMMAND...: runs a package manager. These retry for minutes, so it gets little time if its usual host does not answer:
+# enough for a cache or a mirror.
+from_host() {
+    local limit=180
+    if have curl && ! curl -sI --max-time "$SILENCE_SECONDS" -o /dev/null "$1"; then limit=8; fi
+    shift
+    "$@" </dev/null &
+    local job=$! end=$((SECONDS + limit))
+    while kill -0 "$job" 2>/dev/null; do
+        if [ "$SECONDS" -ge "$end" ]; then
+            kill -KILL "$job"
+            wait "$job" 2>/dev/null
+            echo "no result after $limit s"
+            return 1
+        fi
+        sleep 0.2
+    done
+    wait "$job"
+}
+
+from_binstall() {
+    from_host "$RELEASES" cargo binstall --no-confirm --strategies crate-meta-data --root "$root" "$crate@$version"
+}
+
+sha256() {
+    if have sha256sum; then sha256sum <"$1"; else shasum -a 256 <"$1"; fi | cut -c 1-64
+}
+
+from_release() {
+    local file=$root/archive.tar.gz command
+    download "$archive$checksum" "$file.sha256" && download "$archive" "$file" || return
+    if [ "$(sha256 "$file")" != "$(head -c 64 "$file.sha256")" ]; then
+        echo "$archive does not have its published checksum"
+        return 1
+    fi
+    mkdir -p "$root/bin" "$root/unpacked" && tar -xzf "$file" -C "$root/unpacked" || return
+    for command in $commands; do
+        find "$root/unpacked" -type f -name "$command" -exec mv {} "$root/bin" \;
+    done
+    rm -r "$root/unpacked" "$file" "$file.sha256"
+}
+
+conda_program() {
+    local program
+    for program in micromamba pixi conda; do
+        have "$program" && echo "$program" && return
+    done
+    return 1
+}
+
+# Only the tool's own programs get on the PATH, not those of its dependencies.
+from_conda() {
+    local program command folder=$root/conda package=$name${version:+=$version}
+    program=$(conda_program)
+    if [ "$program" = pixi ]; then
+        from_host "$CONDA_FORGE" env PIXI_HOME="$folder" pixi global install --quiet --channel conda-forge "$package" || return
+    else
+        from_host "$CONDA_FORGE" "$program" create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge "$package" || return
+    fi
+    mkdir -p "$root/bin"
+    for command in $commands; do ln -s "$folder/bin/$command" "$root/bin/$command"; done
+}
+
+# Writes to the terminal, which is descriptor 3. Builds without optimisation, except for the crates that read and write the page's module.
+# The default features only add TLS and a check for updates.
+from_source() {
+    local option options=()
+    say "building $name $version from source: about $duration on two cores, once" 2>&3
+    for option in $commands; do options+=(--bin "$option"); done
+    for option in walrus wasmparser wasm-encoder wasm-bindgen-cli-support; do
+        options+=(--config "profile.release.package.$option.opt-level=1")
+    done
+    env -u CARGO_TARGET_DIR -u CARGO_BUILD_TARGET -u RUSTFLAGS \
+        CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_OPT_LEVEL=0 CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 \
+        cargo install -q "$crate" --version "$version" --locked --no-default-features --root "$root" "${options[@]}" 2>&3 ||
+        { echo 'the build failed; its messages are above' && return 1; }
+}
+
+# is_installed: true if all commands run, and have the version if one is pinned.
+is_installed() {
+    local command found
+    hash -r
+    for command in $commands; do
+        found=$("$command" --version 2>/dev/null) || return
+        found=$(sed -n 's/^[^0-9]*\([0-9][0-9.]*\).*/\1/p' <<<"$found" | head -n 1)
+        [ -z "$version" ] || [ "$found" = "$version" ] || return
+    done
+}
+
+# try LABEL FUNCTION: installs the tool from one source, and reports the result and its time. A failure leaves nothing behind.
+try() {
+    local start=$SECONDS
+    rm -rf "$root"
+    mkdir -p "$root" || fail "cannot create $root; set CRASHPOINT_TOOLS to a folder that you can write to."
+    if "$2" 3>&2 >"$root/install.log" 2>&1; then
+        is_installed && say "$name${version:+ $version}: installed from $1 in $((SECONDS - start)) s" && return
+        echo "it does not run here, or has another version" >"$root/install.log"
+    fi
+    say "$name${version:+ $version}: not from $1 ($((SECONDS - start)) s): $(grep '[[:alnum:]]' "$root/install.log" | tail -n 1)"
+    rm -rf "$root"
+    return 1
+}
+
+try_conda() { conda_program >/dev/null && try conda-forge from_conda; }
+
+# Installs a tool that is written in Rust, from the first source that has it.
+install_crate() {
+    is_installed && return
+    have cargo-binstall && try 'cargo binstall' from_binstall && return
+    [ -n "$archive" ] && { have curl || have wget; } && try "the makers' release" from_release && return
+    try_conda && return
+    try source from_source || fail "could not install $name $version. Please put this version on the PATH."
+}
