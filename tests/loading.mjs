@@ -1,4 +1,4 @@
-// The page on a bad network, in Chromium: `make loading`. The debug build is split here, so no release build is needed.
+// The page on a bad network, in Chromium: `make loading`. The page is split here, by visits that these tests know.
 import { build } from './loading/site.mjs';
 
 await build();

@@ -17,7 +17,7 @@ const PROFILER = `
  * Replaces the module by two parts and their loader. The same source can be split differently, so the names get a new hash: a
  * cached part must never meet a part of another split.
  * @param {string} folder
- * @param {(whole: Uint8Array) => [Uint8Array, Uint8Array]} divide
+ * @param {(whole: Uint8Array) => Uint8Array[]} divide
  * @param {string} [appendix] Script that follows the loader.
  */
 function rewrite(folder, divide, appendix = '') {
@@ -51,7 +51,7 @@ export async function calledFunctions(folder, visit) {
   const called = new Set();
   const collecting = (tab) => {
     const collect = async () => {
-      const numbers = await tab.run(() => [...(window.called?.keys() ?? [])].filter((number) => window.called[number]));
+      const numbers = await tab.run(() => [...(globalThis.called?.keys() ?? [])].filter((number) => globalThis.called[number]));
       numbers.forEach((number) => called.add(number));
     };
     return { ...tab, load: (path) => collect().then(() => tab.load(path)), close: () => collect().then(tab.close) };

@@ -2,6 +2,8 @@
 //
 // Effects outside of both (storage, clipboard, history entries) stay, and happen again when the turn is repeated.
 
+/** @typedef {{ memory: WebAssembly.Memory, __wbindgen_externrefs: WebAssembly.Table }} StateExports */
+
 const WASM_PAGE_BYTES = 65_536;
 /** Used again for each turn: a drag has many. */
 let savedMemory = new Uint8Array();
@@ -9,8 +11,8 @@ let savedMemory = new Uint8Array();
 /**
  * Saves memory and JavaScript references between two calls, when the only mutable global, the stack pointer, has its initial value.
  * Returns a function that writes them into a new instance: memory and tables of the old one cannot shrink.
- * @param {WebAssembly.Exports} exports
- * @returns {(fresh: WebAssembly.Exports) => WebAssembly.Exports}
+ * @param {StateExports} exports
+ * @returns {(fresh: StateExports) => StateExports}
  */
 function saveInstance({ memory, __wbindgen_externrefs: table }) {
   if (savedMemory.length !== memory.buffer.byteLength) savedMemory = new Uint8Array(memory.buffer.byteLength);
@@ -25,7 +27,7 @@ function saveInstance({ memory, __wbindgen_externrefs: table }) {
   };
 }
 
-/** @param {MutationRecord} change */
+/** @param {Omit<MutationRecord, 'target' | 'addedNodes'> & { target: any, addedNodes: any }} change Its type decides the class of the nodes. */
 function undoChange({ type, target, addedNodes, removedNodes, nextSibling, attributeName, attributeNamespace, oldValue }) {
   if (type === 'characterData') {
     target.data = oldValue;
@@ -47,7 +49,8 @@ function undoChange({ type, target, addedNodes, removedNodes, nextSibling, attri
  * @returns {{ restore: () => void, stop: () => void }}
  */
 function watchPage() {
-  const [focused, address, observer] = [document.activeElement, location.href, new MutationObserver(() => {})];
+  const focused = /** @type {HTMLElement | null} */ (document.activeElement);
+  const [address, observer] = [location.href, new MutationObserver(() => {})];
   observer.observe(document, { subtree: true, childList: true, attributeOldValue: true, characterDataOldValue: true });
   return {
     restore() {

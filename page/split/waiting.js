@@ -38,7 +38,7 @@ function copyOfTransfer(data) {
  * @param {unknown} event
  * @param {boolean} [defaultPrevented] The value before the first attempt.
  */
-function later(call, event, defaultPrevented = event?.defaultPrevented) {
+function later(call, event, defaultPrevented = event instanceof Event && event.defaultPrevented) {
   if (!(event instanceof Event)) return call;
   const path = event.composedPath();
   const kept = { composedPath: () => path, currentTarget: event.currentTarget, defaultPrevented };
@@ -46,7 +46,7 @@ function later(call, event, defaultPrevented = event?.defaultPrevented) {
   return () => {
     for (const [name, value] of Object.entries(kept)) Object.defineProperty(event, name, { value, configurable: true });
     // The app reads the address, which a drag may have changed since.
-    if (event.type === 'hashchange') history.replaceState(null, '', event.newURL);
+    if (event instanceof HashChangeEvent) history.replaceState(null, '', event.newURL);
     call();
   };
 }
@@ -79,8 +79,8 @@ function runOrWait(attempt, call, entry, argument) {
   if (!isText) waiting = waiting.filter((other) => !isSame(other));
   if (waiting.some(isSame) || !attempt(call)) {
     // The browser would replace the page by the file.
-    if (event?.dataTransfer?.types.includes('Files')) event.preventDefault();
-    if (event?.type === 'pointerdown') recordRelease(event);
+    if (event instanceof DragEvent && event.dataTransfer?.types.includes('Files')) event.preventDefault();
+    if (event instanceof PointerEvent && event.type === 'pointerdown') recordRelease(event);
     if (!isPointing(event)) waiting.push({ call: later(call, event, wasPrevented), entry, event });
   }
   if (!waiting.length !== !wasWaiting) showProgress();

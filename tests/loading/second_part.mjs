@@ -33,7 +33,10 @@ async function dropFile(tab, text) {
   }
 }
 
-/** Each way into the module, and what shows that it has had its effect. */
+/**
+ * Each way into the module, and what shows that it has had its effect.
+ * @type {Record<string, [(tab: object) => Promise<void>, string]>}
+ */
 const ACTIONS = {
   click: [(tab) => click(tab, '.tab-search'), '.search-all'],
   key: [(tab) => press(tab, '?'), 'dialog[open]'],
@@ -72,11 +75,11 @@ for (const network of ['offline', 'answering 503', 'answering with a login page'
 }
 
 test('text that is pasted and typed into the program stays there while it waits', () => withSite(async (tab, server) => {
-  const text = () => tab.run(() => document.querySelector('.program-field').value);
+  const text = () => tab.run(() => /** @type {HTMLTextAreaElement} */ (document.querySelector('.program-field')).value);
   await open(tab, '');
   await click(tab, '.tab-program');
   await click(tab, '.program-field');
-  await tab.run(() => document.querySelector('.program-field').select());
+  await tab.run(() => /** @type {HTMLTextAreaElement} */ (document.querySelector('.program-field')).select());
   await paste(tab, OWN_TEXT);
   await tab.send('Input.insertText', { text: '-- typed' });
   await waits(tab);
@@ -103,7 +106,7 @@ test('a link that needs the second part keeps the placeholder, and starts after 
   await waits(tab, 'failed');
   await shows(tab, '#app > .boot-skeleton');
   server.deliver();
-  await tab.run(() => document.querySelector('.boot-waiting button')?.click());
+  await tab.run(() => /** @type {HTMLElement} */ (document.querySelector('.boot-waiting button'))?.click());
   await tab.started();
   await showsScenario(tab, 'P5');
 }));
@@ -115,9 +118,9 @@ test('the worker of a search tries again, too', () => withSite(async (tab, serve
   await tab.send('Network.setBypassServiceWorker', { bypass: true });
   await click(tab, '.tab-search');
   await shows(tab, '.search-begin');
-  server.second = (response) => {
+  server.second = (response, sendFile) => {
     server.deliver();
-    NETWORKS['answering 503'](response);
+    NETWORKS['answering 503'](response, sendFile);
   };
   await click(tab, '.search-begin');
   await shows(tab, '.search-show:not([hidden])');
@@ -137,7 +140,7 @@ test('a turn that ends anywhere in its drawing leaves no trace', () => withSite(
     history.replaceState(null, '', '#O5');
     Object.assign(window, { calls: 0, failAt: number });
     dispatchEvent(new HashChangeEvent('hashchange', { newURL: location.href }));
-    return window.calls;
+    return globalThis.calls;
   }, failAt);
   await open(tab, '');
   const calls = await openO5(-1);

@@ -37,7 +37,7 @@ const FIRST_STEPS = [
   },
 ];
 
-/** Publishes and splits a copy of the page that `make page` has built. */
+/** Publishes and splits a copy of the page that Trunk has built. */
 export async function build() {
   cpSync(process.env.CRASHPOINT_DIST ?? 'dist', folder, { recursive: true });
   execFileSync(process.execPath, ['tools/publish.mjs', folder]);
@@ -62,7 +62,8 @@ export function withSite(work) {
   const held = [];
   const server = {
     network: NETWORKS.working,
-    second: (_, sendFile) => held.push(sendFile),
+    /** @type {Network} */
+    second: (_, sendFile) => { held.push(sendFile); },
     /** Appended to the script that loads the module. */
     script: '',
     deliver() {
