@@ -10,7 +10,8 @@
 //! | `scenarios` | scenarios with real processes and fault injection, with PostgreSQL and RabbitMQ, NATS JetStream or Core NATS | `--only O1,I*`, `--file PATH`, `--system rabbitmq`, `--kinds pause,down`, `--all`, `--report`, `--trace` |
 //!
 //! Tests ask servers for their state instead of sleeping for a fixed time. Without a server, its tests are skipped with
-//! a message. The exit status is 1 if a comparison disagrees.
+//! a message. The exit status is 1 if a comparison disagrees, and with `CI=true` also if a server is missing or nothing was compared
+//! with it.
 #![forbid(unsafe_code)]
 // The harness waits for real servers; the rule against clocks and threads is for the engine.
 #![allow(clippy::disallowed_types, clippy::disallowed_methods)]
@@ -56,8 +57,26 @@ fn main() -> ExitCode {
     }
     println!();
     summaries.iter().for_each(|summary| print!("{summary}"));
-    match summaries.iter().all(Summary::agrees) {
+    let has_gaps = is_ci() && report_gaps(&summaries);
+    match summaries.iter().all(Summary::agrees) && !has_gaps {
         true => ExitCode::SUCCESS,
         false => ExitCode::FAILURE,
     }
+}
+
+fn is_ci() -> bool {
+    std::env::var("CI").is_ok_and(|value| !matches!(value.as_str(), "" | "0" | "false"))
+}
+
+/// Names each system that nothing was compared with. Returns true if there is one, or no system at all.
+fn report_gaps(summaries: &[Summary]) -> bool {
+    let unchecked = summaries.iter().filter(|summary| summary.checked() == 0);
+    let mut systems: Vec<&str> = unchecked.map(|summary| summary.system.as_str()).collect();
+    if summaries.is_empty() {
+        systems.push("any server");
+    }
+    for system in &systems {
+        eprintln!("conformance: nothing was compared with {system}. With CI=true this is a failure.");
+    }
+    !systems.is_empty()
 }

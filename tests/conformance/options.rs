@@ -94,7 +94,11 @@ impl Options {
 
     /// True if the part is named on the command line, or if no part is named.
     pub fn wants(&self, part: &str) -> bool {
-        self.parts.is_empty() || self.parts.iter().any(|wanted| wanted == part)
+        self.parts.is_empty() || self.names(part)
+    }
+
+    pub fn names(&self, part: &str) -> bool {
+        self.parts.iter().any(|wanted| wanted == part)
     }
 
     pub fn filters(&self) -> Vec<FaultFilter> {

@@ -28,7 +28,11 @@ struct PlayableSpec {
 pub fn run(options: &Options) -> Vec<Summary> {
     let skipped = |reason: &str| vec![Summary::skipped("PostgreSQL", "isolation tests", reason.to_string())];
     let Some(folder) = &options.specs else {
-        return skipped("no folder with specs; name it with --specs");
+        // The specs are PostgreSQL's files, so a default run has none.
+        return match options.names("specs") {
+            true => skipped("no folder with specs; name it with --specs"),
+            false => Vec::new(),
+        };
     };
     let specs = match read(Path::new(folder), options.only.as_deref()) {
         Ok(specs) => specs,
