@@ -1,22 +1,31 @@
 //! A headless Chromium and its driver, on free ports and with a fresh profile.
 
 use std::io::{BufRead, BufReader};
-use std::path::{Path, PathBuf};
+use std::os::unix::process::CommandExt;
+use std::path::PathBuf;
 use std::process::{Child, ChildStdout, Command, Stdio};
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::time::{Duration, Instant};
 
 use serde_json::{Map, Value, json};
 
-/// Longest time until an ended browser releases its profile.
-const RELEASE_TIME_MAX: Duration = Duration::from_secs(5);
+/// Runs the driver `$1` until standard input is closed, then ends its own process group, with the browser, and removes the profile
+/// `$2`. So nothing is left however the tests end.
+const SUPERVISOR: &str = r#"
+mkdir -p "$2"
+"$1" --port=0 &
+exec >/dev/null
+read -r _
+trap '' TERM
+kill 0
+for attempt in 1 2 3 4 5; do sleep 1; rm -rf "$2" && break; done
+"#;
 
 /// Attempts to start the driver on a free port.
 const STARTS_MAX: u32 = 5;
 
-/// A running driver and the profile of its browser. Dropping it ends both, also during a panic.
+/// A running driver and the profile of its browser. Both end when it is dropped, or with this process.
 pub struct Chromium {
-    driver: Child,
+    supervisor: Child,
     /// Kept open: the driver ends if it cannot write.
     _output: BufReader<ChildStdout>,
     port: u16,
@@ -27,37 +36,40 @@ impl Chromium {
     /// Starts the driver on a free port. The browser starts with the first session.
     pub fn start() -> Self {
         static COUNT: AtomicU32 = AtomicU32::new(0);
-        let number = COUNT.fetch_add(1, Ordering::Relaxed);
-        let profile = std::env::temp_dir().join(format!("crashpoint-browser-{}-{number}", std::process::id()));
-        std::fs::create_dir_all(&profile).expect("a folder for the browser's profile");
         let command = std::env::var("CHROMEDRIVER").unwrap_or_else(|_| "chromedriver".into());
         // The driver chooses a port that is free for IPv6 and ends if it is in use for IPv4; then it is started again.
         let mut message = String::new();
         for _ in 0..STARTS_MAX {
-            let mut driver = Command::new(&command)
-                .arg("--port=0")
-                .stdin(Stdio::null())
+            let number = COUNT.fetch_add(1, Ordering::Relaxed);
+            let profile = std::env::temp_dir().join(format!("crashpoint-browser-{}-{number}", std::process::id()));
+            let mut supervisor = Command::new("sh")
+                .args(["-c", SUPERVISOR, "sh", &command])
+                .arg(&profile)
+                .process_group(0)
+                .stdin(Stdio::piped())
                 .stdout(Stdio::piped())
                 .stderr(Stdio::null())
                 .spawn()
-                .unwrap_or_else(|error| panic!("cannot start {command}: {error}; `make test` installs it"));
-            let mut output = BufReader::new(driver.stdout.take().expect("standard output is piped"));
+                .expect("a shell");
+            let mut output = BufReader::new(supervisor.stdout.take().expect("standard output is piped"));
             match read_port(&mut output) {
                 Ok(port) => {
                     return Self {
-                        driver,
+                        supervisor,
                         _output: output,
                         port,
                         profile,
                     };
                 }
                 Err(output_text) => {
-                    let _ = driver.wait();
+                    let _ = supervisor.wait();
                     message = output_text;
                 }
             }
         }
-        panic!("chromedriver reported no port after {STARTS_MAX} starts; its last message: {message}");
+        panic!(
+            "{command} reported no port after {STARTS_MAX} starts (`make browser` installs it); its last message: {message}"
+        );
     }
 
     pub fn address(&self) -> String {
@@ -70,6 +82,8 @@ impl Chromium {
             "--headless", "--no-sandbox", "--disable-gpu", "--disable-quic", "--disable-dev-shm-usage",
             "--no-first-run", "--disable-background-networking", "--disable-component-update", "--disable-sync",
             "--force-device-scale-factor=1", "--font-render-hinting=none",
+            // Each of these starts processes that no test uses.
+            "--disable-features=SpareRendererForSitePerProcess,WebUIOmniboxPopup,WebUIOmniboxAimPopup",
             "--lang=en-US", "--accept-lang=en-US",
             format!("--user-data-dir={}", self.profile.display()),
         ]});
@@ -82,31 +96,12 @@ impl Chromium {
             ("goog:loggingPrefs".into(), json!({ "browser": "ALL" })),
         ])
     }
-
-    /// Process id of the browser: the profile's lock is a link to `host-pid`.
-    fn browser(&self) -> Option<u32> {
-        let lock = std::fs::read_link(self.profile.join("SingletonLock")).ok()?;
-        let pid = lock.to_str()?.rsplit('-').next()?.parse().ok()?;
-        Path::new(&format!("/proc/{pid}")).exists().then_some(pid)
-    }
 }
 
 impl Drop for Chromium {
     fn drop(&mut self) {
-        // Without a closed session, after a panic or a timeout, the browser still runs.
-        if let Some(pid) = self.browser() {
-            let _ = Command::new("kill")
-                .args(["-KILL", &pid.to_string()])
-                .stderr(Stdio::null())
-                .status();
-        }
-        let _ = self.driver.kill();
-        let _ = self.driver.wait();
-        // Helper processes of the browser may still write to the profile.
-        let deadline = Instant::now() + RELEASE_TIME_MAX;
-        while std::fs::remove_dir_all(&self.profile).is_err() && self.profile.exists() && Instant::now() < deadline {
-            std::thread::sleep(Duration::from_millis(10));
-        }
+        // Waiting closes its standard input.
+        let _ = self.supervisor.wait();
     }
 }
 

@@ -99,3 +99,24 @@ fn devices_and_settings_are_emulated() {
         );
     });
 }
+
+#[test]
+fn a_test_finds_nothing_of_the_one_before() {
+    let state = "[localStorage.left ?? null, sessionStorage.left ?? null, navigator.language, innerWidth,
+        matchMedia('(pointer: coarse)').matches, matchMedia('(prefers-color-scheme: dark)').matches]";
+    // The browser that was used last is taken first.
+    for _ in 0..2 {
+        with_page(async |page| {
+            page.open("").await;
+            assert_eq!(
+                page.value(state).await,
+                json!([null, null, "en-US", 1280, false, false])
+            );
+            page.run("localStorage.left = sessionStorage.left = 'behind'").await;
+            page.language("de-DE").await;
+            page.resize(390, 844).await;
+            page.touch_screen().await;
+            page.media(&[("prefers-color-scheme", "dark")]).await;
+        });
+    }
+}

@@ -18,8 +18,8 @@
 //! | links; share menu, embed, offline; language, theme | `links`; `sharing`; `preferences` |
 //! | layout, screenshots; start, panic, endless runs | `layout`, `screenshots`; `start`, `endless_runs` |
 //!
-//! Each test has its own Chromium with a fresh profile, so tests run in parallel. A test is an async closure over a
-//! [`page::Page`]:
+//! Each running test has a Chromium to itself, and hands it to the next one with a new tab and empty storage. A test is an async
+//! closure over a [`page::Page`]:
 //!
 //! ```ignore
 //! #[test]

@@ -2,12 +2,14 @@
 
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
 use std::path::PathBuf;
+use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
 use fantoccini::wd::WebDriverCompatibleCommand;
 use fantoccini::{Client, ClientBuilder};
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::{Value, json};
+use tokio::runtime::Runtime;
 use tokio::time::{sleep, timeout};
 
 use crate::chromium::Chromium;
@@ -20,12 +22,15 @@ const TEST_LIMIT: Duration = Duration::from_secs(120);
 /// Interval between two checks of a condition.
 const POLL: Duration = Duration::from_millis(15);
 
-/// A page in its own browser. Its functions panic on errors.
+/// Browsers that no test uses at the moment. To start one takes longer than most tests.
+static IDLE: Mutex<Vec<Browser>> = Mutex::new(Vec::new());
+
+/// A page in a tab of its own. Its functions panic on errors.
 pub struct Page {
     pub(crate) client: Client,
 }
 
-/// Runs a test with its own page and browser. A warning or error in the console fails the test. A failed test prints
+/// Runs a test in a new tab, with empty storage. A warning or error in the console fails the test. A failed test prints
 /// the console and saves a screenshot to `CRASHPOINT_SHOTS`.
 pub fn with_page<T>(test: impl AsyncFnOnce(&Page) -> T) -> T {
     with_broken_page(async |page| {
@@ -37,27 +42,46 @@ pub fn with_page<T>(test: impl AsyncFnOnce(&Page) -> T) -> T {
 
 /// Like [`with_page`], but allows console errors, for tests of a broken page.
 pub fn with_broken_page<T>(test: impl AsyncFnOnce(&Page) -> T) -> T {
-    let runtime = tokio::runtime::Builder::new_current_thread()
-        .enable_all()
-        .build()
-        .expect("a runtime");
-    let chromium = Chromium::start();
-    let page = runtime.block_on(Page::connect(&chromium));
+    let idle = IDLE.lock().expect("no test panics with this lock").pop();
+    let browser = idle.unwrap_or_else(Browser::start);
+    let Browser { runtime, page, .. } = &browser;
     let outcome = catch_unwind(AssertUnwindSafe(|| {
         runtime.block_on(async {
-            timeout(TEST_LIMIT, test(&page))
+            timeout(TEST_LIMIT, test(page))
                 .await
                 .expect("the test to end within its time limit")
         })
     }));
-    runtime.block_on(async {
-        if outcome.is_err() {
-            let _ = timeout(WAIT_MAX, page.report()).await;
-        }
-        let _ = timeout(WAIT_MAX, page.client.close()).await;
+    // The browser of a failed test may hang, so it is not used again.
+    let result = outcome.unwrap_or_else(|panic| {
+        let _ = runtime.block_on(async { timeout(WAIT_MAX, page.report()).await });
+        resume_unwind(panic)
     });
-    drop(chromium);
-    outcome.unwrap_or_else(|panic| resume_unwind(panic))
+    runtime.block_on(page.reset());
+    IDLE.lock().expect("no test panics with this lock").push(browser);
+    result
+}
+
+/// A browser with its session, which lives in this runtime.
+struct Browser {
+    page: Page,
+    runtime: Runtime,
+    _chromium: Chromium,
+}
+
+impl Browser {
+    fn start() -> Self {
+        let runtime = tokio::runtime::Builder::new_current_thread()
+            .enable_all()
+            .build()
+            .expect("a runtime");
+        let chromium = Chromium::start();
+        Self {
+            page: runtime.block_on(Page::connect(&chromium)),
+            runtime,
+            _chromium: chromium,
+        }
+    }
 }
 
 /// Command of the DevTools protocol, <https://chromedevtools.github.io/devtools-protocol/>, or of the driver.
@@ -85,8 +109,26 @@ impl Page {
             .await
             .unwrap_or_else(|error| panic!("no browser session: {error}"));
         let page = Self { client };
-        page.resize(1280, 900).await;
+        page.reset().await;
         page
+    }
+
+    /// Removes what a test leaves behind. Emulation, history and session storage end with their tab.
+    async fn reset(&self) {
+        let client = &self.client;
+        client.release_actions().await.expect("no key or button held");
+        let used = client.windows().await.expect("the open tabs");
+        let fresh = client.new_window(true).await.expect("a new tab").handle;
+        for tab in used {
+            client.switch_to_window(tab).await.expect("a used tab");
+            client.close_window().await.expect("a used tab to close");
+        }
+        client.switch_to_window(fresh).await.expect("the new tab");
+        let stored = json!({ "origin": server::origin(), "storageTypes": "all" });
+        self.devtools("Storage.clearDataForOrigin", stored).await;
+        self.devtools("Browser.resetPermissions", json!({})).await;
+        self.console().await;
+        self.resize(1280, 900).await;
     }
 
     /// Loads the page with this fragment (with or without `#`) and waits until the app has started. Local storage is
