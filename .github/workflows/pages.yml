@@ -1,4 +1,5 @@
-# Publishes the page on GitHub Pages. Choose "GitHub Actions" as the source in the repository's settings, under "Pages".
+# Publishes the page on GitHub Pages if the tests pass.
+# Choose "GitHub Actions" as the source in the repository's settings, under "Pages".
 name: Pages
 on:
   push:
@@ -9,6 +10,10 @@ concurrency:
   group: pages
   cancel-in-progress: false
 jobs:
+  test:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/test.yml
   build:
     runs-on: ubuntu-latest
     permissions:
@@ -25,7 +30,7 @@ jobs:
         with:
           path: dist
   deploy:
-    needs: build
+    needs: [test, build]
     runs-on: ubuntu-latest
     permissions:
       pages: write
