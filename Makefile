@@ -4,6 +4,8 @@
 PORT ?= 8080
 # Public address of the page: `make dist URL=https://example.org/crashpoint/`.
 URL ?=
+# Folder that `make dist` writes.
+DIST ?= dist
 WITH := tools/with
 # Tests that also run in Wasm. The other files under tests/ are native.
 WASM_TESTS := --test determinism
@@ -14,17 +16,37 @@ NAMED_TESTS := --test browser --test mermaid --test conformance
 # LLVM inlines a function into its only caller. With these costs it does so only for small ones: the module gets smaller, and
 # tools/split.mjs can leave more functions out of the first part. The paths of the builder's home folder are removed, too.
 RELEASE_FLAGS := -C llvm-args=-inline-instr-cost=400 -C llvm-args=-inline-call-penalty=2000 --remap-path-prefix=$(HOME)=~
-TRUNK_RELEASE := CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS="$(RELEASE_FLAGS)" $(WITH) trunk --offline=true build --release
+WITH_RELEASE := CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS="$(RELEASE_FLAGS)" $(WITH)
+TRUNK_RELEASE := $(WITH_RELEASE) trunk --offline=true build --release
 # Arguments of the conformance tests. REALITY is the former name.
 CONFORMANCE ?= $(REALITY)
 
-.PHONY: help serve test check native wasm page browser diagrams parts loading conformance reality dist screenshot bench
-.PHONY: tools-rust tools-page tools-browser tools-diagrams tools-conformance tools-release tools-binaryen
+# The release page as Trunk writes it, and as `make dist` finishes it.
+PLAIN := target/site/plain
+SHIPPED := target/site/shipped
+# Tests use the debug build of the page, which is rebuilt fast. With RELEASE=1 they use the release build.
+ifdef RELEASE
+PAGE := $(PLAIN)
+BUILD_PAGE := release-page
+WASM_CARGO = $(WITH_RELEASE) cargo $(1) --locked --target wasm32-unknown-unknown --profile wasm-release
+else
+PAGE := dist
+BUILD_PAGE := page
+WASM_CARGO = $(WITH) cargo $(1) --locked --target wasm32-unknown-unknown
+endif
+# Trunk optimises the module again on each call, so a page that is newer than its sources is kept.
+PAGE_SOURCES := Cargo.toml Cargo.lock Makefile Trunk.toml build.rs index.html $(shell find locales page src styles tools)
+
+.PHONY: help serve test quick check check-native check-wasm lint programs native wasm page release-page browser diagrams parts loading
+.PHONY: site shipped set-up conformance reality dist screenshot bench
+.PHONY: tools tools-rust tools-page tools-browser tools-diagrams tools-conformance tools-release tools-binaryen tools-lint tools-shipped
 
 help:
 	@echo "make serve        build the page and serve it on 127.0.0.1:$(PORT) (PORT=... for another port)"
-	@echo "make test         run all tests: checks, native, Wasm, browser, diagrams, module parts, loading, conformance"
-	@echo "make check        run the formatter, lints and the documentation build"
+	@echo "make quick        run the formatter, clippy and the native tests; needs only Rust"
+	@echo "make test         run all checks and tests, and print the time of each stage"
+	@echo "make check        run the formatter, clippy and the documentation build"
+	@echo "make lint         check scripts with ShellCheck, ESLint and TypeScript"
 	@echo "make conformance  compare the engine with real PostgreSQL, RabbitMQ and NATS servers;"
 	@echo "                  CONFORMANCE='database --seed 7' runs a part of it"
 	@echo "make dist         build the optimised release in dist/ and print its sizes;"
@@ -36,26 +58,48 @@ serve: tools-page
 	@echo "Building Crashpoint. Open http://127.0.0.1:$(PORT)/ when Trunk prints 'success'. Stop with Ctrl-C."
 	@$(WITH) trunk --offline=true serve --port $(PORT)
 
-# Fast tests first. Tools for the later ones are installed only after the earlier ones passed.
-test: check native wasm browser diagrams parts loading conformance
+# The first lane has the stages that wait for browsers and servers or use one core; the second fills the idle time.
+test:
+	@RELEASE=1 tools/stages tools \
+		'release-page wasm loading site shipped browser conformance | lint check-native programs native diagrams check-wasm parts set-up'
 
-check: tools-rust
+quick:
+	@tools/stages 'check-native native'
+
+check: check-native check-wasm
+
+check-native: tools-rust
 	cargo fmt --check
 	$(WITH) cargo clippy -q --locked --all-targets $(NAMED_TESTS) $(FEATURES) -- -D warnings
-	$(WITH) cargo clippy -q --locked --target wasm32-unknown-unknown --lib --bins $(WASM_TESTS) --bench wasm --example minimal -- -D warnings
-	RUSTDOCFLAGS="-D warnings" $(WITH) cargo doc -q --locked --no-deps --document-private-items
+	RUSTDOCFLAGS="-D warnings" $(WITH) cargo doc -q --locked $(FEATURES) --no-deps --document-private-items
+
+check-wasm: tools-rust
+	$(call WASM_CARGO,clippy) -q --lib --bins $(WASM_TESTS) --bench wasm --example minimal -- -D warnings
+
+lint: tools-lint
+	$(WITH) tools/lint
+
+# Builds all native test programs.
+programs: tools-rust
+	$(WITH) cargo test -q --locked $(FEATURES) --no-run --tests $(NAMED_TESTS)
 
 native: tools-rust
 	$(WITH) cargo test -q --locked $(FEATURES)
 
 wasm: tools-browser
-	WASM_BINDGEN_TEST_TIMEOUT=120 $(WITH) cargo test --locked --target wasm32-unknown-unknown $(WASM_TESTS)
+	WASM_BINDGEN_TEST_TIMEOUT=120 $(call WASM_CARGO,test) $(WASM_TESTS)
 
 page: tools-page
 	$(WITH) trunk --offline=true build
 
-browser: tools-browser page
-	$(WITH) cargo test -q --locked $(FEATURES) --test browser
+release-page: $(PLAIN)/index.html
+
+$(PLAIN)/index.html: $(PAGE_SOURCES) | tools-release
+	mkdir -p $(PLAIN)
+	$(TRUNK_RELEASE) --dist $(PLAIN)
+
+browser: tools-browser $(BUILD_PAGE)
+	CRASHPOINT_DIST=$(PAGE) $(WITH) cargo test -q --locked $(FEATURES) --test browser
 
 # Mermaid's own parser reads the diagrams that the program writes.
 diagrams: tools-diagrams
@@ -65,28 +109,51 @@ diagrams: tools-diagrams
 parts: tools-binaryen
 	$(WITH) node --test tests/wasm_parts.mjs
 
-# The page in two parts on a slow or broken network, and its service worker.
-loading: tools-release page
-	$(WITH) node --test tests/loading.mjs
+# tools/setup and tools/stages, with a mock of each source.
+set-up: tools-lint
+	$(WITH) node --test tests/tools/setup.mjs tests/tools/stages.mjs
 
-# Starts its own servers on loopback with temporary data folders. Without a server, its tests are skipped with a message.
+# The page in two parts on a slow or broken network, and its service worker.
+loading: tools-release $(BUILD_PAGE)
+	CRASHPOINT_DIST=$(PAGE) $(WITH) node --test tests/loading.mjs
+
+site: $(SHIPPED)/index.html
+
+$(SHIPPED)/index.html: $(PLAIN)/index.html
+	rm -rf $(SHIPPED) $(SHIPPED).new
+	cp -R $(PLAIN) $(SHIPPED).new
+	$(call finish,$(SHIPPED).new,$(FEATURES))
+	mv $(SHIPPED).new $(SHIPPED)
+
+# The page as `make dist` ships it, in Chromium and Firefox.
+shipped: tools-shipped site
+	CRASHPOINT_SHIPPED=$(SHIPPED) $(WITH) node --test tests/shipped.mjs
+
+# Starts its own servers on loopback with temporary data folders. Without a server, its tests are skipped with a message, or fail
+# if CI=true.
 conformance: tools-conformance
 	$(WITH) cargo test -q --locked $(FEATURES) --test conformance -- $(CONFORMANCE)
 
 # Former name of `make conformance`.
 reality: conformance
 
+# $(call finish,FOLDER,CARGO OPTIONS) turns Trunk's output into the page that is shipped.
+define finish
+$(WITH) node tools/publish.mjs $(1) $(URL)
+$(WITH) node tools/split.mjs $(1)
+$(WITH) node tools/screenshot.mjs $(1) $(1)/screenshot.png
+$(WITH) node tools/first-content.mjs $(1)
+$(WITH) node tools/finish.mjs $(1)
+$(WITH) cargo run -q --locked $(2) -- pages $(1) $(if $(URL),--url $(URL))
+$(WITH) node tools/previews.mjs $(1)
+endef
+
 # `crashpoint share` reads the address when it is compiled.
 dist: export CRASHPOINT_URL := $(URL)
 dist: tools-release
-	$(TRUNK_RELEASE)
-	$(WITH) node tools/publish.mjs dist $(URL)
-	$(WITH) node tools/split.mjs dist
-	$(WITH) node tools/screenshot.mjs dist dist/screenshot.png
-	$(WITH) node tools/first-content.mjs dist
-	$(WITH) node tools/finish.mjs dist
-	$(WITH) cargo run -q --locked -- pages dist $(if $(URL),--url $(URL))
-	$(WITH) node tools/previews.mjs dist
+	mkdir -p $(DIST)
+	$(TRUNK_RELEASE) --dist $(DIST)
+	$(call finish,$(DIST))
 
 # The README's picture. `make dist` draws the published copy in the same way.
 screenshot: tools-release page
@@ -108,6 +175,11 @@ bench: tools-browser tools-release
 	$(WITH) node benches/typing.mjs $(BENCH)
 	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked $(FEATURES) --bench drag
 
+# All tools of `make test`, before its lanes start: two installations at once would collide.
+tools:
+	@tools/setup browser release shipped diagrams lint
+	-@tools/setup conformance
+
 tools-rust:
 	@tools/setup rust
 
@@ -120,7 +192,7 @@ tools-browser:
 tools-diagrams:
 	@tools/setup diagrams
 
-# A failed installation is ignored: tests without their server are skipped.
+# A failed installation is ignored here: the tests report a missing server.
 tools-conformance: tools-rust
 	-@tools/setup conformance
 
@@ -129,3 +201,9 @@ tools-binaryen:
 
 tools-release:
 	@tools/setup release
+
+tools-lint:
+	@tools/setup lint
+
+tools-shipped:
+	@tools/setup shipped

@@ -24,7 +24,7 @@ const COMPRESSORS = { br: brotliCompressSync, gzip: gzipSync };
  * @param {string} folder
  * @param {ServerOptions} options
  */
-async function serve(folder, { encoding, answer = (_request, _response, sendFile) => sendFile() }) {
+export async function serve(folder, { encoding, answer = (_request, _response, sendFile) => sendFile() }) {
   const packed = new Map();
   const server = createServer((request, response) => answer(request, response, () => {
     const file = join(folder, new URL(request.url, 'http://localhost').pathname.replace(/\/$/, '/index.html'));
