@@ -95,7 +95,7 @@ mistake-field = Ein Feld lässt sich nicht ändern. Gib dem Wert eine eigene Var
 mistake-single-quotes = Ein Text steht hier in einfachen Anführungszeichen: { $wanted }.
 mistake-double-quotes = Dieser Text braucht doppelte Anführungszeichen: { $wanted }.
 mistake-quoted-name = Ein Name steht nicht in Anführungszeichen: `{ $name }`.
-mistake-unit = Eine Zeit braucht eine Einheit, zum Beispiel `{ $wanted }`.
+mistake-unit = Eine Zeit braucht eine Einheit, zum Beispiel `{ $wanted }`. Es gibt `ms`, `s`, `min`, `h` und `d`.
 mistake-whole-number = Hier gehen nur ganze Zahlen. Rechne zum Beispiel in Cent statt in Euro.
 mistake-division = `{ $operator }` gibt es außerhalb von SQL nicht.
 mistake-comment = Ein Kommentar beginnt mit `--`.
@@ -116,6 +116,13 @@ mistake-needs-step = Ein Absturz geschieht an einem Schritt, etwa `{ $step }`. Z
 mistake-no-sql-for = Das SQL von Crashpoint hat kein `{ $construct }`. Schreibe `{ $wanted }`.
 mistake-no-sql-clause = Das SQL von Crashpoint hat kein `{ $construct }`. Lass es weg.
 mistake-no-json = Das SQL von Crashpoint hat kein `{ $construct }`: JSON wird als Text gespeichert. Gib dem Feld eine eigene Spalte.
+mistake-not-postgres = `{ $found }` ist kein PostgreSQL. Schreibe `{ $wanted }`.
+mistake-not-simulated = `{ $found }` wird nicht simuliert.
+mistake-nearest = `{ $found }` wird hier nicht simuliert. Am nächsten kommt `{ $wanted }`.
+mistake-other-database = `{ $found }` wird nicht simuliert: Jede `database` verhält sich wie PostgreSQL.
+mistake-other-broker = `{ $found }` wird nicht simuliert. Lass es weg und schreibe die Regeln selbst, zum Beispiel `{ $wanted }`.
+mistake-ignored-error = `{ $found }` gibt es nicht. Nach einem `on`-Block geht es ohnehin weiter: `ignored = true` ignoriert den Fehler. Was übersprungen werden soll, gehört mit in ein `try`.
+mistake-retry = `{ $found }` gibt es nicht. Schreibe `repeat 3 times` und darin ein `try`, das mit `break` endet.
 mistake-form = Diese Zeile schreibt man so: `{ $form }`.
 mistake-other-notation = Das ist ein Diagramm in einer anderen Schreibweise. Ein Programm beginnt mit `scenario` und einer Id.
 

@@ -95,7 +95,7 @@ mistake-field = A field cannot be changed. Give the value a variable of its own.
 mistake-single-quotes = A text has single quotes here: { $wanted }.
 mistake-double-quotes = This text needs double quotes: { $wanted }.
 mistake-quoted-name = A name has no quotes: `{ $name }`.
-mistake-unit = A time needs a unit, such as `{ $wanted }`.
+mistake-unit = A time needs a unit, such as `{ $wanted }`. The units are `ms`, `s`, `min`, `h` and `d`.
 mistake-whole-number = Only whole numbers are possible here. Count cents instead of euros, for example.
 mistake-division = There is no `{ $operator }` outside SQL.
 mistake-comment = A comment begins with `--`.
@@ -116,6 +116,13 @@ mistake-needs-step = A crash happens at a step, as in `{ $step }`. At a time, wr
 mistake-no-sql-for = Crashpoint's SQL has no `{ $construct }`. Write `{ $wanted }`.
 mistake-no-sql-clause = Crashpoint's SQL has no `{ $construct }`. Leave it out.
 mistake-no-json = Crashpoint's SQL has no `{ $construct }`: JSON is stored as a text. Give the field a column of its own.
+mistake-not-postgres = `{ $found }` is not PostgreSQL. Write `{ $wanted }`.
+mistake-not-simulated = `{ $found }` is not simulated.
+mistake-nearest = `{ $found }` is not simulated here. The nearest is `{ $wanted }`.
+mistake-other-database = `{ $found }` is not simulated: every `database` behaves as PostgreSQL.
+mistake-other-broker = `{ $found }` is not simulated. Leave it out and write the rules yourself, as in `{ $wanted }`.
+mistake-ignored-error = There is no `{ $found }`. After an `on` block the next statement runs: to ignore the error, write `ignored = true`. To skip statements, put them into one `try`.
+mistake-retry = There is no `{ $found }`. Write `repeat 3 times`, and in it a `try` that ends with `break`.
 mistake-form = This line is written as `{ $form }`.
 mistake-other-notation = This is a diagram in another notation. A program begins with `scenario` and an id.
 

@@ -2,6 +2,9 @@
 //!
 //! A rule looks at one error and advises edits. Each edit is tried: if the mistake is known, the parser must accept the edited words and
 //! the next one; after a guess, the whole statement must be free of errors.
+//!
+//! An edit keeps what was meant. A rule that would have to invent or drop a value, or put one setting for another, gives its message
+//! without an edit; `tests/advice` checks this on respellings of the presets.
 
 mod clauses;
 mod columns;
@@ -23,6 +26,7 @@ mod signs;
 mod sql;
 mod trial;
 mod types;
+mod unsupported;
 mod words;
 
 use super::CheckedText;
@@ -85,11 +89,13 @@ impl Correction {
 type Rule = fn(&ErrorContext<'_, '_>) -> Vec<Correction>;
 
 /// Rules for errors of the lexer and the parser, in the order in which they are asked.
-const SYNTAX_RULES: [Rule; 17] = [
+const SYNTAX_RULES: [Rule; 19] = [
     headers::rule,
+    unsupported::rule,
     sql::syntax_rule,
     words::first_word,
     search::misspelled,
+    literals::spaced_time,
     faults::rule,
     places::rule,
     indentation::rule,
@@ -106,7 +112,8 @@ const SYNTAX_RULES: [Rule; 17] = [
 ];
 
 /// Rules for errors of the compiler.
-const NAME_RULES: [Rule; 6] = [
+const NAME_RULES: [Rule; 7] = [
+    unsupported::rule,
     sql::rule,
     names::rule,
     indentation::rule,

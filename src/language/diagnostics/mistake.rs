@@ -78,6 +78,26 @@ pub enum Mistake {
     /// A whole line in another form.
     Form(String),
     OtherNotation,
+    /// SQL of another database, and PostgreSQL's form.
+    NotPostgres {
+        found: String,
+        wanted: String,
+    },
+    NotSimulated(String),
+    /// Something that is not simulated, and the nearest thing that is.
+    Nearest {
+        found: String,
+        wanted: String,
+    },
+    OtherDatabase(String),
+    /// A broker without a product file, and a rule that resembles it.
+    OtherBroker {
+        found: String,
+        wanted: String,
+    },
+    /// An `on` block that is meant to do nothing.
+    IgnoredError(String),
+    Retry(String),
 }
 
 impl Mistake {
@@ -122,6 +142,13 @@ impl Mistake {
             NoJson(construct) => texts::mistake_no_json(language, construct),
             Form(form) => texts::mistake_form(language, form),
             OtherNotation => texts::mistake_other_notation(language).into(),
+            NotPostgres { found, wanted } => texts::mistake_not_postgres(language, found, wanted),
+            NotSimulated(found) => texts::mistake_not_simulated(language, found),
+            Nearest { found, wanted } => texts::mistake_nearest(language, found, wanted),
+            OtherDatabase(found) => texts::mistake_other_database(language, found),
+            OtherBroker { found, wanted } => texts::mistake_other_broker(language, found, wanted),
+            IgnoredError(found) => texts::mistake_ignored_error(language, found),
+            Retry(found) => texts::mistake_retry(language, found),
         }
     }
 }

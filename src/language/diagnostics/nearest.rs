@@ -1,6 +1,6 @@
 //! The name that was probably meant by a misspelled one.
 
-/// The candidate that differs least from `word`, if it differs little enough to be a typing error.
+/// The candidate that differs least from `word`, if it differs little enough to be a typing error. `None` if two are equally near.
 pub fn nearest<'c>(word: &str, candidates: impl IntoIterator<Item = &'c str>) -> Option<&'c str> {
     let length = word.chars().count();
     let difference = |candidate: &str| match candidate != word && plain(candidate) == plain(word) {
@@ -11,14 +11,23 @@ pub fn nearest<'c>(word: &str, candidates: impl IntoIterator<Item = &'c str>) ->
             // Most words of two letters are near each other: only swapped letters count.
             let is_swapped = || word.chars().rev().eq(candidate.chars());
             let is_near = (1..=allowed).contains(&distance) && distance < length && (length > 2 || is_swapped());
-            is_near.then_some(distance)
+            (is_near && !are_opposites(word, candidate)).then_some(distance)
         }
     };
-    let near = candidates
+    let near: Vec<(usize, &str)> = candidates
         .into_iter()
-        .filter_map(|candidate| Some((difference(candidate)?, candidate)));
-    near.min_by_key(|(difference, _)| *difference)
-        .map(|(_, candidate)| candidate)
+        .filter_map(|candidate| Some((difference(candidate)?, candidate)))
+        .collect();
+    let (least, best) = *near.iter().min_by_key(|(difference, _)| *difference)?;
+    let is_rival = |(difference, other): &(usize, &str)| *difference == least && *other != best;
+    (!near.iter().any(is_rival)).then_some(best)
+}
+
+/// `sent` and `unsent`, `active` and `inactive`.
+fn are_opposites(one: &str, other: &str) -> bool {
+    let (one, other) = (plain(one), plain(other));
+    let prefix = one.strip_suffix(&other).or_else(|| other.strip_suffix(&one));
+    prefix.is_some_and(|prefix| ["un", "in", "no", "non", "not", "dis"].contains(&prefix))
 }
 
 /// A name without its style: `orderId` and `order_id` are the same name to most people.
@@ -76,6 +85,13 @@ mod tests {
         assert_eq!(nearest("x", ["orders", "y"]), None);
         assert_eq!(nearest("if", ["in", "is"]), None);
         assert_eq!(nearest("sa", ["as", "at"]), Some("as"));
+    }
+
+    #[test]
+    fn an_opposite_or_one_of_two_equally_near_names_is_not_suggested() {
+        assert_eq!(nearest("unsent", ["sent"]), None);
+        assert_eq!(nearest("active", ["inactive"]), None);
+        assert_eq!(nearest("queue3", ["queue1", "queue2"]), None);
     }
 
     #[test]

@@ -139,7 +139,7 @@ pub fn missing(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         Some(found) if found.is_word("auto_increment") || found.is_word("autoincrement") => {
             Some(context.guess_instead(context.range_to(previous, found), "serial"))
         }
-        Some(found) if context.expects_word("timestamptz") => {
+        Some(found) if context.expects_word("timestamptz") && !TYPES.contains(&previous.text) => {
             let ends_column = super::among(found.text, ", ) primary not unique default");
             let kind = type_of(previous.text);
             let mistake = Mistake::MissingBefore {

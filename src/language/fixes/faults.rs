@@ -1,4 +1,6 @@
 //! Fault lines in a wrong form: finds the parts that they have, and writes them in the right order.
+//!
+//! The form is an edit only if it has all parts of the line and no others.
 
 use super::context::parties;
 use super::{Correction, ErrorContext, among, words, write};
@@ -8,7 +10,10 @@ use crate::language::lexer::{Token, TokenKind};
 use crate::program::{Program, Service};
 use crate::value::{Duration, Millis};
 
-/// Duration of a fault whose line has none.
+/// Words of a fault line that the form does not need.
+const FILLERS: &str = "a after and at between broker by database during for from in of on restart restarts service the till to until when with";
+
+/// Duration in the example for a fault whose line has none; also the time until a crashed process restarts.
 const TIME_DEFAULT: Millis = 5_000;
 
 pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
@@ -27,7 +32,13 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     let parts = FaultParts::read(&line.tokens, program);
     let range = line.start..line.code_end();
     if let Some(form) = parts.form(fault) {
-        return vec![Correction::guess(Mistake::Form(form.clone()), [write(range, form)])];
+        let fix = parts.is_exact(fault).then(|| write(range, form.clone()));
+        return match fix {
+            Some(fix) => vec![Correction::guess(Mistake::Form(form), [fix])],
+            // Other rules, or the parser, say more about the word that was not read.
+            None if parts.has_unread => Vec::new(),
+            None => vec![Correction::known(Mistake::Form(form), [])],
+        };
     }
     // Without a step or a time, the place of the fault would be a guess.
     match (
@@ -40,7 +51,8 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
                 step,
                 time: time.clone(),
             };
-            vec![Correction::known(mistake, [write(range, time)])]
+            let is_exact = !parts.has_unread && !parts.never;
+            vec![Correction::known(mistake, is_exact.then(|| write(range, time)))]
         }
         (Some(step), ..) => vec![Correction::known(Mistake::Form(step), [])],
         _ => Vec::new(),
@@ -61,6 +73,8 @@ struct FaultParts {
     /// `request` or `reply`.
     lost: Option<&'static str>,
     all_later: bool,
+    /// The line has a word or a number that is none of the parts.
+    has_unread: bool,
 }
 
 impl FaultParts {
@@ -75,10 +89,10 @@ impl FaultParts {
             rest = after;
             match &token.kind {
                 TokenKind::Time(time) => parts.times.push((before.to_owned(), *time)),
-                TokenKind::Int(count) => parts.times.push((before.to_owned(), count.saturating_mul(1_000))),
                 TokenKind::Symbol("+") => parts.all_later = true,
                 TokenKind::Word => rest = parts.word(token, after, program),
-                _ => {}
+                TokenKind::Symbol(_) | TokenKind::Comment => {}
+                _ => parts.has_unread = true,
             }
             before = token.text;
         }
@@ -111,7 +125,8 @@ impl FaultParts {
             "never" => self.never = true,
             "request" | "message" => self.lost = Some("request"),
             "reply" | "response" | "answer" => self.lost = Some("reply"),
-            _ if is_time => {}
+            filler if among(filler, FILLERS) => {}
+            _ if is_time => self.has_unread = true,
             _ => {
                 let (step, after) = joined(word, rest);
                 let known = || program.services.iter().flat_map(|service| &service.steps);
@@ -122,6 +137,7 @@ impl FaultParts {
                 if nearest(word.text, parties(program)).is_some() {
                     return self.party(word.text, rest, program);
                 }
+                self.has_unread = true;
             }
         }
         rest
@@ -213,6 +229,24 @@ impl FaultParts {
             // The parser's own message stands.
             _ => return None,
         })
+    }
+
+    /// True if the form neither drops a part of the line nor invents a side or a duration.
+    fn is_exact(&self, fault: &str) -> bool {
+        let has_side = self.side.is_some() || self.step.is_none() || among(fault, "lose refuse delay");
+        let starts = usize::from(self.step.is_none());
+        let has_times = match fault {
+            "crash" => self.times.len() == usize::from(self.lasting().is_some() && !self.never),
+            "stop" | "lose" | "refuse" => self.times.len() == starts && !self.never,
+            _ => self.times.len() == starts + 1 && self.lasting().is_some(),
+        };
+        let parties_max = usize::from(self.step.is_some())
+            + match fault {
+                "cut" => 2,
+                "down" => 1,
+                _ => starts,
+            };
+        !self.has_unread && has_side && has_times && self.parties.len() <= parties_max
     }
 
     /// True for a word in front of the time at which the fault begins.

@@ -43,9 +43,10 @@ pub fn loop_header(context: &ErrorContext<'_, '_>) -> Option<Correction> {
             _ => None,
         })
         .collect();
+    let includes_last = words.iter().any(|word| word.is_word("to") || word.is_symbol("<="));
     let count = match numbers.as_slice() {
-        [count] | [0, count] => Some(count),
-        [1, last] if words.iter().any(|word| word.is_word("to")) => Some(last),
+        [count] => Some(*count),
+        [first, last] if first < last => Some((last - first).saturating_add(i64::from(includes_last))),
         _ => None,
     };
     let range = context.to_end(first);

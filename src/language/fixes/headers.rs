@@ -1,6 +1,6 @@
 //! The first line, and texts about the scenario.
 
-use super::{Correction, ErrorContext, LinedText, insert, is_one_of};
+use super::{Correction, ErrorContext, LinedText, insert, is_one_of, literals};
 use crate::language::diagnostics::{Diagnostic, Expected, FixAction, Mistake, Problem, Span};
 use crate::language::lexer::TokenKind;
 
@@ -77,7 +77,7 @@ fn quoted_text(context: &ErrorContext<'_, '_>) -> Option<Correction> {
         _ if has_language => ("en ".to_owned(), rest),
         _ => (String::new(), rest),
     };
-    let text = text.trim_matches(['"', '\'', ' ']).replace('"', "'");
+    let text = literals::unquoted(text.trim()).trim_matches('"').replace('"', "'");
     let wanted = format!("{} {language}\"{text}\"", keyword.text);
     let advice = context.guess_instead(
         line.start + keyword.start..line.start + line.text.trim_end().len(),

@@ -21,6 +21,31 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     advice.into_iter().collect()
 }
 
+/// A text without the quotes of any notation around it.
+pub fn unquoted(text: &str) -> &str {
+    let mut quotes = QUOTES
+        .into_iter()
+        .chain([('"', '"'), ('\'', '\''), ('”', '”'), ('»', '«')]);
+    let inner = quotes.find_map(|(opening, closing)| text.strip_prefix(opening)?.strip_suffix(closing));
+    inner.unwrap_or(text)
+}
+
+/// `500 ms` and `2 minutes`, wherever the parser noticed them.
+pub fn spaced_time(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
+    let near = [context.previous(), context.found()].into_iter().flatten();
+    let mut numbers = near.filter(|token| matches!(token.kind, TokenKind::Int(_)));
+    let advice = numbers.find_map(|number| {
+        let start = context.range(number).start;
+        let before = context.source.slice(0..start);
+        let written = WrittenNumber::read(context.source.slice(context.to_end(number)))?;
+        let wanted = written.time(written.unit?).filter(|_| !before.ends_with('.'))?;
+        let advice = context.instead(start..start + written.length, &wanted);
+        let is_time = |fix| context.trial.is_accepted(context.source, context.line, fix);
+        advice.fixes.iter().all(is_time).then_some(advice)
+    });
+    advice.into_iter().collect()
+}
+
 /// A quote is missing at the end, or one within the text is not doubled.
 fn open_text(context: &ErrorContext<'_, '_>, quote: char) -> Option<Correction> {
     let (line, found) = (context.text_line()?, context.found()?);
@@ -72,13 +97,7 @@ fn number(context: &ErrorContext<'_, '_>) -> Option<Correction> {
     let is_time = context.expects(TokenClass::Time) || tokens.get(first.checked_sub(1)?)?.is_word("sleep");
     match written.unit {
         Some(unit) => Some(context.guess_instead(range, &written.time(unit)?)),
-        None if is_time && !written.digits.contains('_') => {
-            let wanted = written.time(unit_of(written.digits))?;
-            Some(Correction::known(
-                Mistake::NoUnit(wanted.clone()),
-                [write(range, wanted)],
-            ))
-        }
+        None if is_time && !written.digits.contains('_') => Some(without_unit(written.time(unit_of(written.digits))?)),
         None if written.digits.contains('_') => Some(context.guess_instead(range, &written.digits.replace('_', ""))),
         None if written.decimals.is_empty() => None,
         None => {
@@ -89,9 +108,14 @@ fn number(context: &ErrorContext<'_, '_>) -> Option<Correction> {
     }
 }
 
-/// The probable unit of a time without one.
+/// A time without a unit. It gets no edit: `500` can be seconds or milliseconds.
+pub fn without_unit(example: String) -> Correction {
+    Correction::known(Mistake::NoUnit(example), [])
+}
+
+/// The unit for the example of a time without one.
 pub fn unit_of(digits: &str) -> &'static str {
-    if digits.ends_with("000") { "ms" } else { "s" }
+    if digits.ends_with("00") { "ms" } else { "s" }
 }
 
 /// A number with its decimals and its unit, as people write them.

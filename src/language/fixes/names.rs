@@ -15,7 +15,14 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         Problem::Colon(_) => Some(write(place, text.trim_start_matches(':'))),
         Problem::NoColon(_) => Some(write(place, format!(":{}", text.trim_start_matches('@')))),
         Problem::NoRow(name) => {
-            let rows = ["effect", "cause"].map(|row| write(place.clone(), format!("{row}.{name}")));
+            let writes = |row: &str| write(place.clone(), format!("{row}.{name}"));
+            let mut rows: Vec<&str> = vec!["effect", "cause"];
+            rows.retain(|row| context.is_clean(&writes(row)));
+            // If both rows have the column, it is the row that the line does not name yet.
+            if rows.len() > 1 {
+                rows.retain(|row| !context.tokens().iter().any(|token| token.is_word(row)));
+            }
+            let rows = rows.first().filter(|_| rows.len() == 1).map(|row| writes(row));
             return vec![Correction {
                 is_guess: true,
                 ..Correction::edit(rows)
@@ -101,6 +108,9 @@ fn unknown(context: &ErrorContext<'_, '_>, thing: NameKind, text: &str) -> Optio
         let range = place.start..context.range(value).start;
         let fix = replace(range, "", FixAction::Remove(removed.clone()));
         return Some(Correction::known(Mistake::LeaveOut(removed), [fix]));
+    }
+    if let Some(constant) = nearest(text, ["true", "false", "null"]).filter(|_| is_name(found)) {
+        return Some(context.guess_instead(place, constant));
     }
     // A text without quotes, or in double ones.
     let is_text = matches!(found.kind, TokenKind::Quoted(_)) || (is_compared && !super::among(next, ". ("));

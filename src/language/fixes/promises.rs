@@ -2,6 +2,7 @@
 
 use super::{Correction, ErrorContext, is_name, is_one_of, write};
 use crate::language::diagnostics::{Mistake, Problem};
+use crate::language::lexer::Token;
 use crate::program::Program;
 
 /// A table, a queue or the requests to an outside party.
@@ -20,6 +21,14 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     };
     if !matches!(context.diagnostic.problem, Problem::Expected { .. }) {
         return Vec::new();
+    }
+    // `at most 1` begins another kind of promise.
+    if let Some(one) = line
+        .tokens
+        .get(3)
+        .filter(|one| one.text == "1" && line.code().contains(" for each "))
+    {
+        return vec![context.guess_instead(line.range(one), "one")];
     }
     let all = sets(program);
     let mut named: Vec<&NamedSet<'_>> = Vec::new();
@@ -58,6 +67,11 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         }
         _ => return Vec::new(),
     };
+    // The form has no place for a condition or a number, so it must not replace a line with one.
+    let has_more = |token: &Token<'_>| !is_name(token) && !super::among(token.text, ". 1");
+    if says("where matching unless of value changes dead") || line.tokens.iter().any(has_more) {
+        return Vec::new();
+    }
     // Keys of different types are compared as texts.
     let forms = [form.clone(), format!("{form}::text")];
     let advice = |form: String| {

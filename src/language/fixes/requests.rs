@@ -1,6 +1,6 @@
 //! Requests in other notations: `publish events {"id": 1}`, `publish 'hello' to events`, `call bank(5)`, `events.publish(id = 1)`.
 
-use super::{Correction, ErrorContext, is_name, is_one_of, literals, write};
+use super::{Correction, ErrorContext, is_name, is_one_of, write};
 use crate::language::diagnostics::{Mistake, Problem};
 use crate::language::lexer::{Token, TokenKind};
 
@@ -213,13 +213,17 @@ fn method_call(context: &ErrorContext<'_, '_>) -> Option<Correction> {
     let fields = fields(context, object, arguments.get(..closing)?).0.join(", ");
     let forms = match (method.text.to_ascii_lowercase().as_str(), &first.kind) {
         ("ack" | "acknowledge" | "confirm" | "complete", _) => vec![format!("ack {object}")],
-        ("nack" | "reject" | "abandon" | "requeue", _) => vec![format!("nack {object}")],
+        ("nack" | "reject" | "abandon" | "requeue", _) if inner.is_empty() => vec![format!("nack {object}")],
         ("append" | "push" | "add", _) => vec![format!("append {inner} to {object}")],
         ("publish" | "send" | "emit" | "produce" | "enqueue", _) => vec![format!("publish {object} ({fields})")],
         ("commit" | "rollback" | "begin", _) => vec![method.text.to_owned(), format!("{} on {object}", method.text)],
         // The SQL statement needs no quotes here.
         ("query" | "execute" | "exec" | "run", TokenKind::Text(sql) | TokenKind::Quoted(sql)) => vec![sql.to_string()],
-        ("sleep", TokenKind::Int(_)) => vec![format!("sleep {}{}", first.text, literals::unit_of(first.text))],
+        ("sleep", TokenKind::Int(_)) => {
+            // Python counts seconds, Java and C# milliseconds.
+            let unit = if object == "time" { "s" } else { "ms" };
+            vec![format!("sleep {inner}{unit}")]
+        }
         _ => vec![
             format!("call {object} ({fields})"),
             format!("call {object}.{}({inner})", method.text),

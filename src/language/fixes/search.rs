@@ -1,8 +1,10 @@
 //! Repairs a statement with one token: inserts, replaces or removes it, and keeps what leaves no error.
 //!
+//! Only words that join the parts of a statement are tried: a setting such as `prefetch` would parse, too, and mean something else.
+//!
 //! Burke and Fisher, "A Practical Method for LR and LL Syntactic Error Diagnosis and Recovery" (1987).
 
-use super::{Correction, ErrorContext, FixAction, insert, is_adjacent, is_name, is_one_of, replace, write};
+use super::{Correction, ErrorContext, FixAction, insert, is_adjacent, is_name, is_one_of, replace, words, write};
 use crate::language::diagnostics::{Expected, Fix, Mistake, Problem, TokenClass};
 use crate::language::keywords::is_keyword;
 use crate::language::lexer::Token;
@@ -13,14 +15,22 @@ const FILLERS: &str = "the a an to do exactly then with transaction work tran ke
 
 const SIGNS: &str = ", : ; . = - *";
 
+/// Words that add no meaning of their own to the words around them, so that they can be inserted.
+const JOINING: &str = "as by each en every for from in into key locked matching memory of on queue queued set table takes times to values \
+                       where x";
+
 /// The probable one of several words that would be accepted.
 const PREFERRED: &str = "where as queue memory";
 
 /// The similar word that the parser knows.
 pub fn misspelled(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     match &context.diagnostic.problem {
-        // A service with a similar name is no misspelled word.
-        Problem::Expected { near: Some(near), .. } if !context.is_party() => {
+        // A service with a similar name is no misspelled word, nor is a statement of another language.
+        Problem::Expected {
+            near: Some(near),
+            found: Some(found),
+            ..
+        } if !context.is_party() && words::instead("statement", found).is_none() => {
             vec![Correction::edit([write(context.place(), &**near)])]
         }
         _ => Vec::new(),
@@ -92,6 +102,8 @@ fn inserted(context: &ErrorContext<'_, '_>, wanted: &[&'static str]) -> Option<C
             (*missing, fix)
         };
         let (missing, fix) = only(context, wanted.iter().map(edit).collect())?;
+        let is_joining = |word: &str| !word.starts_with(char::is_alphabetic) || super::among(word, JOINING);
+        missing.split(' ').next_back().filter(|word| is_joining(word))?;
         Some(Correction::known(missing_word(missing, next), [fix]))
     })
 }
@@ -120,8 +132,8 @@ fn replaced(context: &ErrorContext<'_, '_>, wanted: &[&'static str]) -> Option<C
             };
             (*wanted, fix)
         };
-        // A word stands for a word, a sign for a sign.
-        let is_similar = |wanted: &&&str| **wanted == "," || is_name(found) == wanted.starts_with(char::is_alphabetic);
+        let is_similar =
+            |wanted: &&&str| words::stands_for("joining", found.text, wanted) || lacks_a_letter(found.text, wanted);
         let (wanted, fix) = only(context, wanted.iter().filter(is_similar).map(edit).collect())?;
         let mistake = Mistake::Instead {
             found: found.text.to_owned(),
@@ -129,6 +141,12 @@ fn replaced(context: &ErrorContext<'_, '_>, wanted: &[&'static str]) -> Option<C
         };
         Some(Correction::known(mistake, [fix]))
     })
+}
+
+/// `st` for `set`: too short for the parser to call it similar.
+fn lacks_a_letter(found: &str, wanted: &str) -> bool {
+    let without = |(at, letter): (usize, char)| [&wanted[..at], &wanted[at + letter.len_utf8()..]].concat();
+    found.len() > 1 && wanted.char_indices().map(without).any(|shorter| shorter == found)
 }
 
 /// `outside bank amount int` instead of `outside bank (amount int)`.

@@ -60,6 +60,15 @@ fn compound_assignment(context: &ErrorContext<'_, '_>) -> Option<Correction> {
         Some(value) => (value, value.text),
         None => (second, "1"),
     };
+    // `x -= a + b` is not `x = x - a + b`.
+    let (last, value) = match tokens
+        .last()
+        .filter(|_| "-*".contains(sign.text) && tokens.len() > at + 4)
+    {
+        Some(end) if context.at <= 2 => (end, format!("({})", context.source.slice(context.range_to(last, end)))),
+        Some(_) if tokens.get(at + 4).is_some_and(|next| "+-".contains(next.text)) => return None,
+        _ => (last, value.to_owned()),
+    };
     let wanted = match sign.text {
         ":" => format!("{} = {value}", name.text),
         sign => format!("{0} = {0} {sign} {value}", name.text),
@@ -201,11 +210,12 @@ fn bracket(context: &ErrorContext<'_, '_>) -> Option<Correction> {
         _ => list.text.to_owned(),
     };
     let advice = context.instead(context.range_to(list, closing), &wanted);
-    let mistake = match index.kind {
-        TokenKind::Int(_) => Some(Mistake::Index(list.text.to_owned())),
-        _ => advice.mistake,
-    };
-    closing.is_symbol("]").then_some(Correction { mistake, ..advice })
+    let no_index = Mistake::Index(list.text.to_owned());
+    closing.is_symbol("]").then_some(match index.kind {
+        TokenKind::Text(_) | TokenKind::Quoted(_) => advice,
+        TokenKind::Int(0) => Correction::known(no_index, advice.fixes),
+        _ => Correction::known(no_index, []),
+    })
 }
 
 /// `x = a ? b : c` and `x = b if a else c`.

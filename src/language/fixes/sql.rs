@@ -1,6 +1,6 @@
 //! SQL that the engine lacks: what to write instead, or the clause to leave out. Habits of MySQL.
 
-use super::{Correction, ErrorContext, FixAction, among, insert, replace, words};
+use super::{Correction, ErrorContext, FixAction, among, insert, is_one_of, replace, words};
 use crate::language::diagnostics::{Fix, Mistake, Problem};
 use std::ops::Range;
 
@@ -42,6 +42,14 @@ fn unsupported(context: &ErrorContext<'_, '_>, construct: &str) -> Option<Correc
     };
     if among(&key, CLAUSES) || among(&key, ENTRIES) {
         return left_out(clause(context, among(&key, ENTRIES))?);
+    }
+    // Leaving this statement out would lose the change.
+    if key == "alter" && context.tokens().iter().any(|token| is_one_of(token, "column rename")) {
+        let (construct, wanted) = (
+            "alter table … column".to_owned(),
+            "table NAME (…, COLUMN TYPE)".to_owned(),
+        );
+        return Some(Correction::known(Mistake::NoSqlFor { construct, wanted }, []));
     }
     let is_statement = among(&key, "alter comment drop grant revoke set truncate vacuum analyze");
     if is_statement || key.starts_with("create_") {

@@ -14,11 +14,7 @@ pub fn mismatch(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         Problem::WrongType {
             wanted: "interval",
             found: "int",
-        } if is_number => {
-            let wanted = format!("{digits}{}", literals::unit_of(digits));
-            let fix = write(place, text.replace(digits, &wanted));
-            Some(Correction::known(Mistake::NoUnit(wanted), [fix]))
-        }
+        } if is_number => Some(literals::without_unit(format!("{digits}{}", literals::unit_of(digits)))),
         Problem::WrongType {
             wanted: "boolean",
             found: "int",

@@ -3,13 +3,12 @@
 use super::places::LinePlace;
 use super::{Correction, ErrorContext, FixAction, is_name, replace};
 use crate::language::diagnostics::{Fix, Mistake};
-use crate::language::lexer::Token;
+use crate::language::lexer::{Token, TokenKind};
 
 const WORDS: &str = include_str!("words.txt");
 
 /// Sections of the file for words within a line, each with a word that the parser expects only there.
-const SECTIONS: [(&str, &str); 6] = [
-    ("unique index", "created"),
+const SECTIONS: [(&str, &str); 5] = [
     ("lease", "rule"),
     ("deadlock", "error"),
     ("phantom", "finding"),
@@ -19,12 +18,20 @@ const SECTIONS: [(&str, &str); 6] = [
 
 /// Replacement for a word, as the file has it. `found` can be two words joined with `_`.
 pub fn instead(section: &str, found: &str) -> Option<&'static str> {
+    replacements(section, found).next()
+}
+
+/// True if the section has `wanted` as one of the replacements of a word.
+pub fn stands_for(section: &str, found: &str, wanted: &str) -> bool {
+    replacements(section, found).any(|known| known == wanted)
+}
+
+fn replacements(section: &str, found: &str) -> impl Iterator<Item = &'static str> {
     let found = found.to_ascii_lowercase();
-    let sections = WORDS.split("\n[").filter_map(|part| part.split_once("]\n"));
-    let (_, entries) = sections.into_iter().find(|(name, _)| *name == section)?;
-    let mut entries = entries.lines().filter_map(|line| line.split_once(": "));
-    let found = entries.find(|(_, words)| words.split(' ').any(|word| word == found));
-    found.map(|(wanted, _)| wanted)
+    let mut sections = WORDS.split("\n[").filter_map(|part| part.split_once("]\n"));
+    let (_, entries) = sections.find(|(name, _)| *name == section).unwrap_or_default();
+    let entries = entries.lines().filter_map(|line| line.split_once(": "));
+    entries.filter_map(move |(wanted, words)| super::among(&found, words).then_some(wanted))
 }
 
 /// A line that begins with a word of another language, wherever the parser noticed it: `catch (e)` looks like the call of a handler.
@@ -74,6 +81,9 @@ pub fn advice(context: &ErrorContext<'_, '_>, section: &str) -> Option<Correctio
     if let Some(wanted) = wanted.strip_suffix(" …") {
         return Some(context.instead(context.to_end(found), wanted));
     }
+    if wanted.contains("{}") || wanted.contains("{+1}") {
+        return with_next_word(context, found, last, wanted);
+    }
     let closing = context
         .tokens()
         .iter()
@@ -86,8 +96,24 @@ pub fn advice(context: &ErrorContext<'_, '_>, section: &str) -> Option<Correctio
     Some(context.instead(range, wanted))
 }
 
+/// A replacement that takes in the word after `last`.
+fn with_next_word(
+    context: &ErrorContext<'_, '_>,
+    first: &Token<'_>,
+    last: &Token<'_>,
+    wanted: &str,
+) -> Option<Correction> {
+    let mut after = context.tokens().iter().filter(|token| token.start >= last.end());
+    let next = after.find(|token| !super::among(token.text, ": ="))?;
+    let wanted = match next.kind {
+        TokenKind::Int(count) => wanted.replace("{+1}", &count.saturating_add(1).to_string()),
+        _ => wanted.replace("{}", next.text),
+    };
+    (!wanted.contains('{')).then(|| context.instead(context.range_to(first, next), &wanted))
+}
+
 /// Removes words with the space after them; the whole line if it has no others.
-fn left_out(context: &ErrorContext<'_, '_>, first: &Token<'_>, last: &Token<'_>) -> Correction {
+pub fn left_out(context: &ErrorContext<'_, '_>, first: &Token<'_>, last: &Token<'_>) -> Correction {
     let words = context.range_to(first, last);
     let next = context.tokens().iter().find(|token| token.start >= last.end());
     let line = context.text_line().filter(|_| context.at == 0 && next.is_none());
@@ -104,6 +130,7 @@ fn left_out(context: &ErrorContext<'_, '_>, first: &Token<'_>, last: &Token<'_>)
 
 fn without_equivalent(context: &ErrorContext<'_, '_>, found: &Token<'_>, mistake: &str) -> Correction {
     let mistake = match mistake {
+        "catch" => return catch(context, found),
         "continue" => Mistake::Continue,
         "while" => return Correction::known(Mistake::While, while_loop(context, found)),
         "print" => Mistake::Print,
@@ -112,6 +139,26 @@ fn without_equivalent(context: &ErrorContext<'_, '_>, found: &Token<'_>, mistake
         _ => Mistake::Switch(found.text.to_owned()),
     };
     Correction::known(mistake, [])
+}
+
+/// `catch (e)` and `except timeout`. A class of errors that the language lacks gets no edit: `on error` would catch more.
+fn catch(context: &ErrorContext<'_, '_>, found: &Token<'_>) -> Correction {
+    let after = context.tokens().iter().skip(context.at + 1);
+    let is_class = |word: &&Token<'_>| is_name(word) && instead("caught", word.text).is_none();
+    let classes: Vec<&str> = after.filter(is_class).map(|word| word.text).collect();
+    let class = match classes.as_slice() {
+        [] => "error",
+        [class] => instead("error", class).unwrap_or(class),
+        _ => "",
+    };
+    let advice = context.instead(context.to_end(found), &format!("on {class}"));
+    match super::among(
+        class,
+        "error duplicate serialization deadlock aborted refused unreachable timeout",
+    ) {
+        true => advice,
+        false => Correction::known(Mistake::Form("on CLASS".to_owned()), []),
+    }
 }
 
 /// `while x < 3` as a loop that ends when the condition is no longer true.

@@ -33,7 +33,7 @@ refused! {
     extra_text_after_an_optional_clause: "publish events (id = 1) twice" => "1:25 Expected `after`, `async`, `within` or the end of the line, found `twice`.";
     a_timeout_of_a_sleep: "sleep 5s within 3s" => "1:10 This step waits for no answer. For an `async` publish, write `within` behind `confirm`.";
     a_timeout_of_an_asynchronous_publish: "sent = publish events (id = 1) async within 5s" => "1:38 This step waits for no answer. For an `async` publish, write `within` behind `confirm`.";
-    a_timeout_without_a_time: "commit within reason" => "1:15 Write `forever` instead of `reason`.";
+    a_timeout_without_a_time: "commit within reason" => "1:15 Expected `forever` or a time such as `30s`, found `reason`.";
     assigning_a_synchronous_publish: "x = publish events (id = 1)" => "1:5 This request returns no value.";
     confirming_a_number: "confirm count" => "1:9 Expected a value of type publish handle, found int.";
     confirming_a_list_of_handles: "sent = publish events (id = 1) async\nappend sent to batch\nconfirm batch" => "3:9 Expected a value of type publish handle, found list.";
@@ -77,7 +77,7 @@ refused! {
     a_text_as_filter: "select id from orders where note" => "1:29 Expected a value of type boolean, found text.";
     a_field_of_a_number: "x = count.id" => "1:5 `count` is of type int and has no fields.";
     a_loop_over_a_number: "for x in count done" => "1:10 Expected a value of type list, found int.";
-    sleeping_a_number: "sleep 5" => "1:7 A time needs a unit, such as `5s`.";
+    sleeping_a_number: "sleep 5" => "1:7 A time needs a unit, such as `5s`. The units are `ms`, `s`, `min`, `h` and `d`.";
     acking_a_list: "ack batch" => "1:5 Expected a value of type message, found list.";
     appending_to_a_number: "append 1 to count" => "1:13 Expected a value of type list, found int.";
     on_conflict_without_a_unique_constraint: "insert into orders (id, total) values (1, 2) on conflict (total) do nothing" => "1:46 The table has no unique constraint on exactly these columns.";
@@ -282,8 +282,8 @@ fn invalid_declarations() {
             "line 3, column 20: Expected a number from 1 to 1000000.",
         ),
         (
-            "scenario s\nbroker b\n  queue q priority 5",
-            "line 3, column 11: Expected a rule such as `lease 30s` or `attempts 5` or the end of the line, found `priority`.",
+            "scenario s\nbroker b\n  queue q colour 5",
+            "line 3, column 11: Expected a rule such as `lease 30s` or `attempts 5` or the end of the line, found `colour`.",
         ),
         (
             "scenario s\nbroker b\n  queue q dedupe while",

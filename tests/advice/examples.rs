@@ -1,0 +1,147 @@
+//! Single lines with their cure or their message.
+
+use super::cured;
+use crashpoint::language::parse;
+use crashpoint::texts::Language;
+
+const WORLD: &str = "\
+scenario test
+  until 1min
+database shop
+  table orders (id int primary key, total int, sent boolean, at timestamptz)
+broker rabbit
+  queue jobs
+  queue log partitions 3
+service Shop on shop
+  start
+    n = 1
+    publish jobs (id = 1)
+";
+
+#[test]
+fn a_cure_keeps_the_value() {
+    let cases = [
+        (
+            "crash after Shop.publish-jobs restart 500 ms",
+            "crash after Shop.publish-jobs restart 500ms",
+        ),
+        ("down rabbit at 2 minutes for 1.5 s", "down rabbit at 2min for 1500ms"),
+        ("stop Shop at 5 s grace 100 ms", "stop Shop at 5s grace 100ms"),
+        ("broker b\n  queue q retries 5", "broker b\n  queue q attempts 6"),
+        ("kafka events", "broker events like kafka"),
+        ("database d like postgres", "database d"),
+        ("    n -= n + 1", "    n = n - (n + 1)"),
+        ("    catch timeout\n      done", "    on timeout\n      done"),
+        ("    publish jobs (id = 2) sync", "    publish jobs (id = 2)"),
+        (
+            "    for (i = 0; i <= 3; i++)\n      done",
+            "    repeat 4 times\n      done",
+        ),
+    ];
+    for (written, meant) in cases {
+        let cure = cured(&format!("{WORLD}{written}"));
+        assert_eq!(cure.as_deref().and_then(|cure| cure.strip_prefix(WORLD)), Some(meant));
+    }
+}
+
+#[test]
+fn quotes_of_a_word_processor_are_cured_without_touching_the_title() {
+    let cure = cured("scenario one\n  title en “One row”\n");
+    assert_eq!(cure.as_deref(), Some("scenario one\n  title en \"One row\"\n"));
+}
+
+#[test]
+fn no_edit_is_offered_where_it_would_be_a_guess() {
+    let lines = [
+        "    sleep 500",
+        "crash after Shop.publish-jobs restart 500",
+        "crash Shop.publish-jobs",
+        "down rabbit at 5s",
+        "    x = select id from orders where unsent",
+        "    rows = select id from orders\n    x = rows[1].id",
+        "    catch (DuplicateKeyException e)\n      done",
+        "promise one rabbit.jobs to each shop.orders where total > 5",
+    ];
+    for line in lines {
+        assert_eq!(cured(&format!("{WORLD}{line}")), None, "{line}");
+    }
+}
+
+#[test]
+fn what_is_not_simulated_is_called_so_and_gets_no_edit() {
+    let cases = [
+        (
+            "database d like mysql",
+            "`like mysql` is not simulated: every `database` behaves as PostgreSQL.",
+        ),
+        ("mongodb d", "`mongodb` is not simulated: every"),
+        (
+            "broker b like redis",
+            "`like redis` is not simulated. Leave it out and write the rules",
+        ),
+        ("broker b like pubsub", "`like pubsub` is not simulated."),
+        ("broker b like sns", "`like sns` is not simulated."),
+        (
+            "broker b\n  queue q ack timeout 15min",
+            "The nearest is `lease 15min stale closes`.",
+        ),
+        ("broker b\n  queue q maxPriority 5", "`maxPriority` is not simulated."),
+        (
+            "  receive jobs concurrency 2 as m\n    ack m",
+            "`concurrency` is not simulated here. The nearest is `service NAME x2`.",
+        ),
+        (
+            "  receive log from latest as m\n    ack m",
+            "`from latest` is not simulated.",
+        ),
+        (
+            "    insert ignore into orders (id) values (1)",
+            "`insert ignore` is not PostgreSQL. Write `insert into … on conflict do nothing`.",
+        ),
+        (
+            "    update orders set sent = true\n      order by id limit 1",
+            "`update … order by` is not PostgreSQL. Write `… where id in (select",
+        ),
+        ("    delete from orders limit 1", "`delete … limit` is not PostgreSQL."),
+        (
+            "    x = select GET_LOCK('a', 10)",
+            "`GET_LOCK` is not PostgreSQL. Write `select pg_advisory_lock(",
+        ),
+        (
+            "    select id from orders with (updlock, readpast)",
+            "Write `for update skip locked`.",
+        ),
+        ("    select top 1 id from orders", "Write `select … limit 1`."),
+        (
+            "    on refused continue",
+            "There is no `continue`. After an `on` block the next statement runs",
+        ),
+        ("    on refused retry", "There is no `retry`."),
+    ];
+    for (line, message) in cases {
+        let errors = parse(&format!("{WORLD}{line}")).expect_err(line);
+        let said = errors[0].text(Language::En);
+        assert!(said.contains(message), "{line}: {said}");
+        assert_eq!(errors[0].fix, None, "{line}");
+    }
+}
+
+#[test]
+fn own_names_and_misplaced_clauses_are_not_taken_for_things_that_are_not_simulated() {
+    let lines = [
+        "    publish jobs (id = priority)",
+        "    publish jobs (id = 1 priority = 2)",
+        "    select id from orders for update order by id",
+        "broker b\n  queue delay leese 5s",
+        "    retry = retry +",
+    ];
+    for line in lines {
+        let said = parse(&format!("{WORLD}{line}")).expect_err(line)[0].text(Language::En);
+        assert!(
+            !["simulated", "PostgreSQL", "no `retry`"]
+                .iter()
+                .any(|words| said.contains(words)),
+            "{line}: {said}"
+        );
+    }
+}
