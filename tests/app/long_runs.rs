@@ -141,3 +141,11 @@ promise one mail for each bank matching effect.id = cause.id
     finish(&mut model);
     assert_eq!(verdict(&model), Verdict::Broken(FindingKind::Duplicate));
 }
+
+#[test]
+fn a_previewed_run_may_be_longer_than_the_run_without_its_fault() {
+    use crashpoint::app::core::scenario::events_max;
+    for events in [100, 4_999, 5_000, 90_000] {
+        assert!(events_max(events) as usize >= 2 * events, "{events}");
+    }
+}

@@ -14,8 +14,7 @@ use crate::verdict::{self, Assessment, Finding, Verdict};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
-/// Events of a run that is made at once, while the page waits. A longer one is made in slices ([`super::long_run`]); previews
-/// have this bound.
+/// Events of a run that is made at once, while the page waits. A longer one is made in slices ([`super::long_run`]).
 pub const EVENTS_AT_ONCE: u32 = 5_000;
 
 /// A text that was read, run and judged. Clones are equal until one gets another run.
@@ -169,14 +168,11 @@ impl LoadedScenario {
     }
 }
 
-/// Events of a run with one more fault. It may become longer, but not many times as long: that is not waited for.
+/// Bound on the events of a previewed run. One more fault may double a run; a run that grows further is not waited for.
 pub fn events_max(without_fault: usize) -> u32 {
-    let longer = (4 * without_fault + 5_000).min(PREVIEW_MAX.max(without_fault));
-    u32::try_from(longer).unwrap_or(u32::MAX)
+    let without_fault = u32::try_from(without_fault).unwrap_or(u32::MAX);
+    without_fault.saturating_mul(2).saturating_add(EVENTS_AT_ONCE)
 }
-
-/// Events of a previewed run, unless the run without the fault has more.
-const PREVIEW_MAX: usize = 5_000;
 
 pub fn bare(faults: &[FaultLine]) -> Vec<Fault> {
     faults.iter().map(|line| line.fault.clone()).collect()
