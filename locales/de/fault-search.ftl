@@ -58,6 +58,7 @@ search-none-interleavings = { $count ->
     [one] 1 Lauf
    *[other] { $runs } Läufe
 }).
+search-untried = Nicht geprüft: { $kinds }.
 search-tried = Alle Kombinationen von bis zu 2 Störungen wurden geprüft: { $broken } von { $combinations } brechen ein Versprechen.
 search-out-of-work = Die Suche dauerte zu lange und wurde angehalten. { $combinations } Kombinationen wurden geprüft, { $broken } davon brechen ein Versprechen. Das Ergebnis der übrigen ist unbekannt.
 search-out-of-memory = Die Suche erreichte ihr Speicherlimit ({ $limit } Zustände und Kombinationen) und wurde angehalten. { $combinations } Kombinationen wurden geprüft, { $broken } davon brechen ein Versprechen. Das Ergebnis der übrigen ist unbekannt.

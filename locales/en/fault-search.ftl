@@ -58,6 +58,7 @@ search-none-interleavings = { $count ->
     [one] 1 run
    *[other] { $runs } runs
 }).
+search-untried = Not tried: { $kinds }.
 search-tried = All combinations of up to 2 faults were tried: { $broken } of { $combinations } break a promise.
 search-out-of-work = The search took too long and was stopped. { $combinations } combinations were tried, { $broken } of them break a promise. The result of the others is unknown.
 search-out-of-memory = The search reached its memory limit ({ $limit } states and combinations) and was stopped. { $combinations } combinations were tried, { $broken } of them break a promise. The result of the others is unknown.

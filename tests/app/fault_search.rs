@@ -373,3 +373,19 @@ fn an_endless_run_is_stopped_at_its_budget() {
     assert!(said.starts_with("The search took too long"), "{said}");
     assert!(said.contains("unknown: "), "{said}");
 }
+
+#[test]
+fn pauses_and_lost_replies_are_tried_by_default_and_the_other_kinds_are_named() {
+    let mut model = preset("O10");
+    update(&mut model, Command::SelectTab(TAB));
+    let chosen = shown(&model).kinds.into_iter().filter(|kind| kind.chosen);
+    let chosen: Vec<String> = chosen.map(|kind| kind.kind.name()).collect();
+    assert_eq!(chosen, ["crash", "pause", "lose-reply"]);
+    find(&mut model, SearchMessage::UpTo(1));
+    run_to_the_end(&mut model, SearchMessage::Begin);
+    let view = shown(&model);
+    let (_, untried) = view.answer.split_once("Not tried: ").expect(&view.answer);
+    let named: Vec<&str> = untried.trim_end_matches('.').split(", ").collect();
+    let others = view.kinds.iter().filter(|kind| !kind.chosen);
+    assert_eq!(named, others.map(|kind| &*kind.label).collect::<Vec<_>>());
+}

@@ -53,7 +53,9 @@ pub struct StartedSearch {
 impl Default for State {
     fn default() -> State {
         State {
-            kinds: vec![FaultFilter::CRASH, FaultFilter::of_kind(FaultKind::LoseReply)],
+            kinds: [FaultKind::Crash, FaultKind::Pause, FaultKind::LoseReply]
+                .map(FaultFilter::of_kind)
+                .into(),
             faults_max: 2,
             orders: false,
             last: None,

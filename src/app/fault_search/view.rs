@@ -159,10 +159,18 @@ fn answer(context: &ViewContext<'_>, search: &StartedSearch) -> Option<String> {
         SearchResult::OutOfWork => texts::search_out_of_work(language, broken, sets),
         SearchResult::OutOfMemory => texts::search_out_of_memory(language, broken, sets, &number(KEPT_MAX as u64)),
     };
-    Some(match progress.cut {
-        0 => said,
-        cut => format!("{said} {}", texts::search_unknown(language, &number(cut))),
-    })
+    let unknown = (progress.cut > 0).then(|| texts::search_unknown(language, &number(progress.cut)));
+    let is_found = matches!(search.answer, Some(SearchResult::Broken(_)));
+    let untried = untried(&search.request.kinds, language).filter(|_| !is_found);
+    let sentences: Vec<String> = [Some(said), unknown, untried].into_iter().flatten().collect();
+    Some(sentences.join(" "))
+}
+
+/// Names the kinds of faults that an answer says nothing about.
+fn untried(tried: &[FaultFilter], language: Language) -> Option<String> {
+    let others = FaultFilter::all().into_iter().filter(|kind| !tried.contains(kind));
+    let names: Vec<String> = others.map(|kind| describe::fault_filter(&kind, language)).collect();
+    (!names.is_empty()).then(|| texts::search_untried(language, &names.join(", ")))
 }
 
 fn stage(stage: &SearchStage, language: Language) -> String {
