@@ -1,7 +1,7 @@
 //! The ready messages of a queue in order of delivery, with message groups.
 //!
 //! Only the oldest message of a group can be delivered, and none while the group is locked: by a message in flight or
-//! one that waits for its redelivery delay. Order is by number; queues with `redelivered_first` deliver returned
+//! one that waits for its redelivery delay. A batch takes further messages of a group, and each of them locks it. Order is by number; queues with `redelivered_first` deliver returned
 //! messages first.
 
 use super::Message;
@@ -18,8 +18,8 @@ pub(super) struct ReadyMessages {
     blocked_by_group: RedBlackTreeMap<(Value, u32), ()>,
     /// The available message of each group, by number.
     heads: RedBlackTreeMap<Value, u32>,
-    /// The message that locks a group, by number. It is not ready itself.
-    locked_groups: RedBlackTreeMap<Value, u32>,
+    /// The messages that lock a group, by number. They are not ready themselves.
+    locked_groups: RedBlackTreeMap<Value, Vec<u32>>,
     /// Numbers of available messages to redeliver first, in the order of their return.
     returned: Vector<u32>,
 }
@@ -107,8 +107,15 @@ impl ReadyMessages {
         let message = self.take_available(number)?;
         if let Some(group) = &message.group {
             self.heads.remove_mut(group);
-            self.locked_groups.insert_mut(group.clone(), number);
+            self.locked_groups.insert_mut(group.clone(), vec![number]);
         }
+        Some(message)
+    }
+
+    /// Takes the oldest message of a locked group for the batch that has locked it.
+    pub fn take_behind(&mut self, group: &Value) -> Option<Message> {
+        let message = self.remove(self.oldest_blocked(group)?)?;
+        self.locked_groups.get_mut(group)?.push(message.number);
         Some(message)
     }
 
@@ -149,20 +156,26 @@ impl ReadyMessages {
         all
     }
 
-    /// Unlocks the message's group if this message holds the lock.
+    /// Unlocks the message's group if this message is the last one that holds the lock.
     pub fn release_group(&mut self, message: &Message) {
         let Some(group) = &message.group else { return };
-        if self.locked_groups.get(group) == Some(&message.number) {
+        let Some(holders) = self.locked_groups.get_mut(group) else {
+            return;
+        };
+        holders.retain(|holder| *holder != message.number);
+        if holders.is_empty() {
             self.locked_groups.remove_mut(group);
             self.unblock_next(group);
         }
     }
 
+    fn oldest_blocked(&self, group: &Value) -> Option<u32> {
+        let ((of, number), ()) = self.blocked_by_group.range((group.clone(), 0)..).next()?;
+        (of == group).then_some(*number)
+    }
+
     fn unblock_next(&mut self, group: &Value) {
-        let first = self.blocked_by_group.range((group.clone(), 0)..).next();
-        let next = first
-            .filter(|((of, _), ())| of == group)
-            .map(|((_, number), ())| *number);
+        let next = self.oldest_blocked(group);
         let Some(message) = next.and_then(|number| self.blocked.get(&number)).cloned() else {
             return;
         };

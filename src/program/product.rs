@@ -7,6 +7,7 @@
 //! product RabbitMQ                      title
 //! heartbeat 60s                         a field of `Product`
 //! queue stale closes                    a field of its `QueueRules`
+//! client batch 10                       a field of its `ClientRules`
 //!
 //! rule https://…                        documentation of a rule, and the rule in a sentence
 //!   en …
@@ -64,11 +65,21 @@ pub struct UnsupportedClauses {
     pub reason: DocumentedRule,
 }
 
+/// Rules for the requests of a product's clients.
+#[derive(Clone, Copy, Debug, Default, PartialEq)]
+#[non_exhaustive]
+pub struct ClientRules {
+    /// One receive returns up to this number of messages of a group. None: one.
+    pub batch: Option<u32>,
+}
+
+#[allow(clippy::needless_update, reason = "a product may set every rule")]
+static ALL: LazyLock<(Vec<Product>, Vec<ClientRules>)> =
+    LazyLock::new(|| include!(concat!(env!("OUT_DIR"), "/products.rs")).into_iter().unzip());
+
 /// All products, in the sequence in which the page offers them.
 pub fn all() -> &'static [Product] {
-    #[allow(clippy::needless_update, reason = "a product may set every rule")]
-    static ALL: LazyLock<Vec<Product>> = LazyLock::new(|| include!(concat!(env!("OUT_DIR"), "/products.rs")));
-    &ALL
+    &ALL.0
 }
 
 pub fn find(name: &str) -> Option<&'static Product> {
@@ -76,6 +87,15 @@ pub fn find(name: &str) -> Option<&'static Product> {
 }
 
 impl Product {
+    /// The rules for its clients.
+    pub fn client(&self) -> ClientRules {
+        let mut known = ALL.0.iter().zip(&ALL.1);
+        known
+            .find(|(product, _)| product.name == self.name)
+            .map(|(_, rules)| *rules)
+            .unwrap_or_default()
+    }
+
     /// The reason why a clause has no effect. None: it is supported.
     pub fn unsupported(&self, clause: Clause) -> Option<&'static DocumentedRule> {
         let entry = self.unsupported.iter().find(|entry| entry.clauses.contains(&clause));

@@ -144,6 +144,8 @@ pub(super) struct HandedDelivery {
     pub ready_by: EventId,
     /// The receiver's connection; the delivery is void if that has ended.
     pub connection: u32,
+    /// It came in one batch with an earlier message of its group.
+    pub is_behind: bool,
 }
 
 /// Decides whether an entry keeps a run from being quiescent.

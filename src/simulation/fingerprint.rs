@@ -353,6 +353,7 @@ fn hash_delivery_into(print: &mut Fingerprint, message: &HandedDelivery) {
     print.number(message.number);
     print.number(message.deliveries);
     print.values(&message.row);
+    print.flag(message.is_behind);
 }
 
 fn hash_session_into(print: &mut Fingerprint, tag: u8, task: TaskId) {

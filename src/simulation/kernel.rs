@@ -270,7 +270,7 @@ impl Kernel<'_> {
             AgendaEntry::Deadlock { task, wait } => self.deadlock(task, wait),
             AgendaEntry::Continue { task } => self.advance_task(task),
             AgendaEntry::Ask { task } => self.ask(task),
-            AgendaEntry::Deliver { task, message } => self.deliver(task, message),
+            AgendaEntry::Deliver { task, message } => self.deliver_batch(task, message),
             AgendaEntry::Offer { queue, task } => self.accept_offer(queue, task),
             AgendaEntry::LeaseEnds { queue, delivery } => self.lease_ends(queue, delivery),
             AgendaEntry::DelayOver { queue, message } => self.message_due(queue, message),

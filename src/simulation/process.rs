@@ -2,6 +2,7 @@
 
 use crate::expression::Failure;
 
+mod batch;
 mod begin;
 mod end;
 mod instructions;

@@ -9,8 +9,9 @@ use clause::{CLAUSES, Clause};
 /// Converts the value of a setting to Rust source.
 type Convert = fn(&str) -> Option<String>;
 
-/// Settings of a product file: fields of `Product`, and behind `queue` fields of `QueueRules`.
-const SETTINGS: [(&str, Convert); 19] = [
+/// Settings of a product file: fields of `Product`, behind `queue` fields of `QueueRules`, and behind `client` of `ClientRules`.
+const SETTINGS: [(&str, Convert); 20] = [
+    ("client batch", count),
     ("dedupe instead", dedupe),
     ("drops exhausted", flag),
     ("heartbeat", time),
@@ -53,7 +54,7 @@ struct Entry<'f> {
     sentences: Vec<(&'f str, &'f str)>,
 }
 
-/// The source of a `Vec<Product>`, given names and texts of the files. Errors name file and line.
+/// The source of an array of `(Product, ClientRules)`, given names and texts of the files. Errors name file and line.
 pub fn table<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Result<String, Vec<String>> {
     let (mut products, mut problems) = (Vec::new(), Vec::new());
     for (name, text) in files {
@@ -65,7 +66,7 @@ pub fn table<'f>(files: impl Iterator<Item = (&'f str, &'f str)>) -> Result<Stri
     products.sort();
     let sources: String = products.into_iter().map(|(_, _, source)| source).collect();
     match problems.is_empty() {
-        true => Ok(format!("vec![\n{sources}]\n")),
+        true => Ok(format!("[\n{sources}]\n")),
         false => Err(problems),
     }
 }
@@ -204,10 +205,13 @@ fn millis(text: &str) -> Option<i64> {
 fn source(name: &str, file: &ProductFile<'_>) -> String {
     let (mut fields, mut queue, mut rules, mut unsupported) =
         (String::new(), String::new(), String::new(), String::new());
+    let mut client = String::new();
     for (name, value) in &file.settings {
-        let (fields, name) = name
-            .strip_prefix("queue ")
-            .map_or((&mut fields, *name), |name| (&mut queue, name));
+        let (fields, name) = match name.split_once(' ') {
+            Some(("queue", name)) => (&mut queue, name),
+            Some(("client", name)) => (&mut client, name),
+            _ => (&mut fields, *name),
+        };
         *fields += &format!("{}: {value}, ", name.replace(' ', "_"));
     }
     for Entry {
@@ -230,8 +234,9 @@ fn source(name: &str, file: &ProductFile<'_>) -> String {
         }
     }
     format!(
-        "Product {{ name: {name:?}, title: {:?}, {fields}queue: QueueRules {{ {queue}..QueueRules::default() }}, \
-         rules: &[{rules}], unsupported: &[{unsupported}], ..Product::default() }},\n",
+        "(Product {{ name: {name:?}, title: {:?}, {fields}queue: QueueRules {{ {queue}..QueueRules::default() }}, \
+         rules: &[{rules}], unsupported: &[{unsupported}], ..Product::default() }}, \
+         ClientRules {{ {client}..ClientRules::default() }}),\n",
         file.title
     )
 }

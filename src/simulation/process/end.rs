@@ -50,6 +50,7 @@ impl Kernel<'_> {
             let returns = !is_leased && !self.listens(queue);
             if let Some(task) = self.world.tasks.get_mut(&id) {
                 task.gave_back |= returns;
+                task.abandon_batch();
             }
         }
         if let (false, Some((queue, delivery))) = (failed, delivery) {

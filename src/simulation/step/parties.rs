@@ -21,7 +21,10 @@ impl Kernel<'_> {
                     delivery,
                     lease_ends,
                 } => {
-                    self.schedule_delivery(queue, receiver, delivery, lease_ends);
+                    self.schedule_delivery(queue, receiver, delivery, lease_ends, false);
+                    for behind in self.fill_batch(queue, receiver, delivery) {
+                        self.schedule_delivery(queue, receiver, behind, lease_ends, true);
+                    }
                 }
                 BrokerEvent::Returned { queue, message } => {
                     self.record(None, cause, EventKind::Returned { queue, message });
@@ -108,6 +111,7 @@ impl Kernel<'_> {
         receiver: TaskId,
         delivery: u32,
         lease_ends: Option<Millis>,
+        is_behind: bool,
     ) {
         let Some(held) = self.world.broker.queue(queue).held(delivery) else {
             return;
@@ -120,6 +124,7 @@ impl Kernel<'_> {
             row: held.message.row.clone(),
             ready_by: held.message.ready_by,
             connection: self.world.tasks.get(&receiver).map_or(0, |task| task.connection),
+            is_behind,
         };
         let arrives = self.arrival_of_delivery(receiver, queue);
         let task = receiver;
