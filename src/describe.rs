@@ -52,7 +52,7 @@ pub fn beside(side: Side, step: &str, language: Language) -> String {
     }
 }
 
-/// `commit`, from its second execution on `commit (2nd try)`.
+/// `commit`, from its second execution on `commit (2nd time)`. That need not be a retry: it can be for another item.
 pub fn step(name: &str, visit: u32, language: Language) -> String {
     match visit {
         1 => name.to_owned(),

@@ -60,14 +60,14 @@ mod tests {
         assert_eq!(
             tries,
             [
-                "ack (2nd try)",
-                "ack (3rd try)",
-                "ack (11th try)",
-                "ack (21st try)",
-                "ack (112th try)"
+                "ack (2nd time)",
+                "ack (3rd time)",
+                "ack (11th time)",
+                "ack (21st time)",
+                "ack (112th time)"
             ]
         );
-        assert_eq!(step_again(Language::De, &2u32, &"ack"), "ack (2. Versuch)");
+        assert_eq!(step_again(Language::De, &2u32, &"ack"), "ack (2. Mal)");
     }
 
     fn read_sources(folder: &Path, ending: &str, sources: &mut String) {

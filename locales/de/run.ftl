@@ -7,7 +7,8 @@ language-name = Deutsch
 decimal-sign = ,
 thousands-separator = .
 unit-day = T
-step-again = { $step } ({ $n }. Versuch)
+step-again = { $step } ({ $n }. Mal)
+event-for-message = { $step }, Nachricht { $message }
 
 ## Namen
 

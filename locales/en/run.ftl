@@ -8,13 +8,14 @@ language-name = English
 decimal-sign = .
 thousands-separator = ,
 unit-day = d
-# A step that is executed again: "commit (2nd try)".
+# A step that is executed again: "commit (2nd time)".
 step-again = { $step } ({ NUMBER($n, type: "ordinal") ->
     [one] { $n }st
     [two] { $n }nd
     [few] { $n }rd
    *[other] { $n }th
-} try)
+} time)
+event-for-message = { $step }, message { $message }
 
 ## Names
 

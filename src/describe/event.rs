@@ -77,10 +77,18 @@ fn sentence(
             step,
             visit,
             outcome,
+            message,
             orphan,
             ..
         } => {
-            let text = with_outcome(step_of(*step, *visit), outcome, language);
+            // The message tells a repetition from the next item.
+            let step = match message.filter(|_| *visit > 1) {
+                Some((queue, number)) => {
+                    texts::event_for_message(language, &named(&queue, &number), &step_of(*step, *visit))
+                }
+                None => step_of(*step, *visit),
+            };
+            let text = with_outcome(step, outcome, language);
             match orphan {
                 true => texts::event_orphan(language, &text),
                 false => text,
@@ -334,11 +342,11 @@ mod tests {
         let crash = |fault, restart_at| EventKind::Crash { fault, restart_at };
         assert_eq!(
             text(2, crash(Some(0), Some(15_000)), Language::En),
-            "Relay#2 crashes after second (3rd try), restarts 5 s later"
+            "Relay#2 crashes after second (3rd time), restarts 5 s later"
         );
         assert_eq!(
             text(2, crash(Some(0), None), Language::De),
-            "Relay#2 stürzt nach dem Schritt „second“ (3. Versuch) ab und startet nicht wieder"
+            "Relay#2 stürzt nach dem Schritt „second“ (3. Mal) ab und startet nicht wieder"
         );
         // `down Shop` names no point.
         assert_eq!(
@@ -361,7 +369,7 @@ mod tests {
             text(1, kind, Language::En)
         };
         assert_eq!(step(1, StepOutcome::Ok), "Relay#1: second");
-        assert_eq!(step(2, StepOutcome::Rows(2)), "Relay#1: second (2nd try), 2 rows");
+        assert_eq!(step(2, StepOutcome::Rows(2)), "Relay#1: second (2nd time), 2 rows");
         assert_eq!(
             step(1, StepOutcome::ReplyLost { fault: 0 }),
             "Relay#1: second: done, but the reply is lost"

@@ -158,7 +158,7 @@ mod tests {
         );
         assert_eq!(
             described("crash before Relay.mark.3 restart 5s", Language::De),
-            "Relay#1 stürzt vor dem Markieren (3. Versuch) ab"
+            "Relay#1 stürzt vor dem Markieren (3. Mal) ab"
         );
     }
 

@@ -106,7 +106,7 @@ fn a_column_names_the_fault_that_its_design_does_not_reach() {
     );
     update(&mut model, Command::EditText(text.as_str().into()));
     let notes = column(&model, "O6").notes;
-    assert_eq!(notes, ["Did not happen: Relay crashes after mark (2nd try)"]);
+    assert_eq!(notes, ["Did not happen: Relay crashes after mark (2nd time)"]);
     let text = model
         .session
         .text

@@ -24,7 +24,7 @@ fn a_click_in_the_gutter_adds_a_crash_and_the_next_moves_it_one_occurrence_later
         page.becomes(&last, json!(["Relay#2 crashes after publish-events"]))
             .await;
         page.click(&gutter(line)).await;
-        page.becomes(&last, json!(["Relay#2 crashes after publish-events (2nd try)"]))
+        page.becomes(&last, json!(["Relay#2 crashes after publish-events (2nd time)"]))
             .await;
         page.becomes(&format!("{MARKERS}.length"), 2).await;
     });
@@ -80,7 +80,7 @@ fn a_marker_that_is_not_reached_is_shown_and_kept() {
         page.type_text("\ncrash after Shop.commit.2 restart 5s").await;
         page.becomes(
             NOT_REACHED,
-            json!(["Did not happen: Shop crashes after commit (2nd try)"]),
+            json!(["Did not happen: Shop crashes after commit (2nd time)"]),
         )
         .await;
         page.becomes(MARKERS, json!(["Shop crashes after commit"])).await;
@@ -94,7 +94,7 @@ fn a_marker_that_is_not_reached_is_shown_and_kept() {
         assert_eq!(page.value(&kept).await, true);
         assert_eq!(
             page.value(NOT_REACHED).await,
-            json!(["Did not happen: Shop crashes after commit (2nd try)"])
+            json!(["Did not happen: Shop crashes after commit (2nd time)"])
         );
     });
 }
