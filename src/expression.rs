@@ -11,7 +11,7 @@ mod evaluate;
 mod visit;
 
 pub use evaluate::{aggregate, evaluate, is_true};
-pub(crate) use evaluate::{cast, parse_interval, type_name};
+pub(crate) use evaluate::{cast, parse_interval, several_rows, type_name};
 
 /// Position of a variable of a task or of an instance, or of a parameter of a statement.
 pub type Slot = u16;
@@ -66,6 +66,21 @@ pub enum Expr {
     Record(Rc<[Name]>, Vec<Expr>),
     /// `default` among the values of an insert.
     Default,
+    /// A select in a promise: the list of its rows.
+    Query(Rc<Query>),
+    /// `(select …)` outside SQL: the first field of the single row of a list; null without a row.
+    Only(Box<Expr>),
+}
+
+/// A select in a promise. It reads the committed rows at the end of the run.
+#[derive(Clone, Debug, PartialEq, Hash)]
+pub struct Query {
+    pub database: u16,
+    pub select: Select,
+    /// Columns of the promise's rows that the select reads.
+    pub parameters: Vec<Expr>,
+    /// It stands for one value: several rows are an error.
+    pub is_scalar: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -312,6 +327,10 @@ pub trait Scope {
     /// The rows of a sub-select whose outer row is the row of this scope.
     fn select(&self, _select: &Select) -> Result<Vec<Row>, Failure> {
         Ok(Vec::new())
+    }
+    /// The rows of a promise's select.
+    fn query(&self, _query: &Rc<Query>, _parameters: Vec<Value>) -> Result<Rc<Vec<Value>>, Failure> {
+        Ok(Rc::default())
     }
     /// True if a sub-select has a row.
     fn exists(&self, select: &Select) -> Result<bool, Failure> {

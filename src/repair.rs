@@ -299,7 +299,7 @@ fn is_kept(verdict: Verdict) -> bool {
 
 fn causes(count: &PromiseCount) -> usize {
     match count {
-        PromiseCount::Each { causes, .. } => *causes,
+        PromiseCount::Each { causes, .. } | PromiseCount::Ends { causes, .. } => *causes,
         PromiseCount::InOrder { items, .. } => *items,
         PromiseCount::Left { .. } | PromiseCount::Value => 0,
     }

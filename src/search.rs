@@ -334,7 +334,7 @@ pub fn compared(scenario: &Scenario) -> Vec<Vec<Relation>> {
         PromiseScope::Pairs { effect, cause, .. } => vec![effect.relation, cause.relation],
         PromiseScope::History(set) => vec![set.relation],
         // These depend on the state at the end, not on the order of facts.
-        PromiseScope::End(_) | PromiseScope::Query { .. } => Vec::new(),
+        PromiseScope::End(_) | PromiseScope::Query { .. } | PromiseScope::Ends { .. } => Vec::new(),
     };
     scenario.promises.iter().map(relations).collect()
 }

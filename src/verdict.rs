@@ -10,7 +10,7 @@
 //!   message may precede it;
 //! - *lost*: a cause without effect at the end that is in no `waiting in` set and in no dead-letter queue;
 //! - *duplicate*: two or more effects of one cause; equal causes count as one;
-//! - *wrong value*: a `value` promise is false at the end;
+//! - *wrong value*: a `value` promise is false at the end, or two sets do not agree then;
 //! - *out of order*: for one key, the first effect of a later item precedes the first effect of an earlier item;
 //! - *stuck*: a row or message of a `waiting in` or `no` set is left, and no service tries to process it any more;
 //! - *blocked*: a row or message of such a set is left although a service still tries to process it, because something is in the way:
@@ -20,13 +20,14 @@
 //! - *growth*: an `at most` limit is exceeded at the end.
 
 use crate::fact::EventId;
-use crate::program::{FindingKind, PromiseKind, Relation, Scenario};
+use crate::program::{FindingKind, Promise, PromiseKind, Relation, Scenario};
 use crate::simulation::Attempts;
 use crate::sorting::Sorting;
 use crate::value::{Millis, Name, Row, Value};
 use excuses::Excuses;
 use std::cell::OnceCell;
 
+mod agreement;
 mod assessment;
 mod broken_points;
 mod counts;
@@ -35,6 +36,7 @@ mod each;
 mod end;
 mod evidence;
 mod excuses;
+mod expectation;
 mod items;
 mod join;
 mod label;
@@ -43,13 +45,16 @@ mod notes;
 mod nouns;
 mod order;
 mod outcome;
+mod outdated;
 mod past_holders;
+mod queries;
 mod sentence;
 mod signature;
 mod strikes;
 mod subject;
 mod suggest;
 mod why;
+mod work_lists;
 mod world;
 
 pub(crate) use assessment::conclude;
@@ -58,9 +63,11 @@ pub use broken_points::broken_points;
 pub use counts::PromiseCount;
 pub(crate) use evidence::PromiseRows;
 pub use evidence::{Evidence, QueuedMessage};
+pub use expectation::{unmet_expectation, unmet_expectation_in_sweep};
 pub use label::{entry_name, number_of, number_of_effects, subject_label, subject_name};
-pub use notes::{nearest_site, unmet_expectation};
+pub use notes::nearest_site;
 pub use outcome::Verdict;
+pub use outdated::OutdatedRow;
 pub use sentence::{headline, healthy, sentence};
 pub use signature::signature;
 pub(crate) use strikes::OtherRuns;
@@ -141,6 +148,13 @@ pub enum FindingDetails {
     Values { found: Value, promised: Value },
     /// `at most`: the number of rows at the end and the promised limit.
     Size { found: usize, allowed: i64 },
+    /// `agrees with`: a row and its copy at the end. One of them is missing, or they differ.
+    Disagreement {
+        cause: Option<Subject>,
+        effect: Option<Subject>,
+        /// The compared columns of the copy and of the row, as far as their conditions are false; empty if one is missing.
+        compared: [Vec<Name>; 2],
+    },
 }
 
 /// A row or message that exists at the end.
@@ -185,32 +199,14 @@ pub fn answers(scenario: &Scenario, evidence: &dyn Evidence) -> Vec<FirstEffect>
     answers
 }
 
-/// Returns all findings, the worst first, then in the order of the promises. Without findings the run is healthy.
+/// Returns all findings, the worst first, then in the order of the promises. A run without findings need not be healthy: see [`assess`].
 ///
 /// The time is linear in the number of facts if the conditions of the promises have equalities between cause and effect.
 pub fn judge(scenario: &Scenario, evidence: &dyn Evidence) -> Vec<Finding> {
     let context = CheckContext::new(scenario, evidence);
     let mut findings = Vec::new();
     for (index, promise) in scenario.promises.iter().enumerate() {
-        let excuses = Excuses::new(&context, &promise.unless);
-        let violations = match &promise.kind {
-            PromiseKind::Each {
-                count,
-                effect,
-                cause,
-                matching,
-                waiting,
-            } => each::judge(&context, *count, effect, cause, matching, waiting, &excuses),
-            PromiseKind::InOrder { set, of, per } => order::judge(&context, set, of, per.as_ref(), &excuses),
-            PromiseKind::No(set) => leftovers::left_over(&context, set, &excuses),
-            PromiseKind::AtMost(allowed, set) => end::at_most(&context, *allowed, set, &excuses),
-            PromiseKind::Value {
-                database,
-                select,
-                equals,
-            } => end::value(&context, *database, select, equals),
-        };
-        let violations = violations.into_iter();
+        let violations = context.violations(promise).into_iter();
         findings.extend(violations.map(|violation| violation.finding(index, promise.line)));
     }
     findings.arrange_by_key(|finding| finding.kind);
@@ -224,6 +220,7 @@ struct CheckContext<'a> {
     // Each of these is computed from all tasks or all facts, and a promise may have very many findings.
     distinguishing: subject::DistinguishingColumns,
     attempts: OnceCell<Attempts>,
+    results: queries::QueryResults,
 }
 
 impl<'a> CheckContext<'a> {
@@ -233,6 +230,42 @@ impl<'a> CheckContext<'a> {
             evidence,
             distinguishing: subject::DistinguishingColumns::default(),
             attempts: OnceCell::new(),
+            results: queries::QueryResults::default(),
+        }
+    }
+
+    fn violations(&self, promise: &Promise) -> Vec<Violation> {
+        let excuses = Excuses::new(self, &promise.unless);
+        match &promise.kind {
+            PromiseKind::Each {
+                count,
+                effect,
+                cause,
+                matching,
+                waiting,
+            } => each::judge(self, *count, effect, cause, matching, waiting, &excuses),
+            PromiseKind::InOrder { set, of, per } => order::judge(self, set, of, per.as_ref(), &excuses),
+            PromiseKind::No(set) => leftovers::left_over(self, set, &excuses),
+            PromiseKind::AtMost(allowed, set) => end::at_most(self, *allowed, set, &excuses),
+            PromiseKind::Value {
+                database,
+                select,
+                equals,
+            } => end::value(self, *database, select, equals),
+            PromiseKind::Agree {
+                effect,
+                cause,
+                matching,
+                comparing,
+            } => agreement::judge(self, effect, cause, matching, comparing.as_ref(), &excuses),
+        }
+    }
+
+    /// Returns the scope of the promises' expressions, without rows.
+    fn scope(&self) -> PromiseRows<'_> {
+        PromiseRows {
+            results: Some(&self.results),
+            ..PromiseRows::of(self.evidence)
         }
     }
 

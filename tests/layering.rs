@@ -66,6 +66,7 @@ const LAYERS: &[(&str, &[&str])] = &[
             "broker",
             "simulation",
             "language",
+            "scenarios",
             "expression",
             "fact",
             "program",

@@ -49,6 +49,10 @@ const DIFFERENT: &[(&str, &str)] = &[
         "without a fault the effect does not happen, so the run does not show it",
     ),
     ("I8-keep O9-keep", "the size of a table is promised"),
+    (
+        "C03 C11",
+        "the run breaks the promise as it would break a wrong guess, so none is suggested",
+    ),
     ("I4", "the value of a counter is promised"),
     ("C02 C61", "an update is the cause or the effect"),
     ("C55-ok", "the subscription is taken for the cause of its web hooks"),

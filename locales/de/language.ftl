@@ -57,8 +57,9 @@ problem-no-returning = Zeilen, die von Anfang an da sind, geben nichts zurück. 
 problem-fresh-in-sql = `fresh` gibt es nicht in SQL. Setze zuerst eine Variable, etwa `new_id = fresh('pay')`, dann schreibe `:new_id`.
 problem-placeholder = `{ $text }` hat hier keinen Wert. Schreibe eine Variable mit Doppelpunkt, zum Beispiel `:id`.
 problem-not-in-sql = Das SQL von Crashpoint kennt `{ $text }` nicht.
-problem-select-in-program = Ein `select` braucht eine eigene Anweisung. Schreibe zuerst `rows = select …`, dann nimm `rows`.
-problem-select-here = Ein `select` ist hier nicht möglich.
+problem-select-in-program = Dieser Wert wird berechnet, bevor der Service eine Anfrage senden kann. Setze eine Variable von `memory` in einem `start`-Block; schreibe hinter `after` die ganze Position als ein `(select …)`.
+problem-select-here = Wie in PostgreSQL kann in `default` und `check` kein `select` stehen. Schreibe es in die Anweisung, die die Zeile speichert.
+problem-select-in-sentence = Ein Satz kann nur die Zeilen seines Befunds nennen, etwa `cause.id`. Schreibe das `select` in eine Bedingung des Versprechens.
 problem-colon = Außerhalb von SQL hat eine Variable keinen Doppelpunkt. Schreibe `{ $name }`.
 problem-no-colon = In SQL hat eine Variable einen Doppelpunkt. Schreibe `:{ $name }`.
 problem-no-variable-here = Hier gibt es keine Variablen, `{ $name }` hat also keinen Wert.

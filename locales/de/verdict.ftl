@@ -25,6 +25,10 @@ duplicate-changes = { $about } hat { $count } Änderungen in { $place } statt ei
 duplicate-calls = { $about } hat { $count } Wirkungen bei { $place } statt einer.
 out-of-order = { $about } kam nach einem späteren in { $place } an. Die Reihenfolge dort ist { $sequence }.
 wrong-value = Am Ende hat { $place } { $found } statt { $promised }.
+disagree-values = Am Ende steht in { $copy } { $found }, in { $source } aber { $original }.
+breach-differs = weicht ab
+disagree-row = { $key } mit { $columns }
+disagree-missing = Am Ende steht { $key } in { $place }, aber in { $other } fehlt der Eintrag dazu.
 growth = Am Ende hat { $place } { $found } Einträge; versprochen waren höchstens { $allowed }.
 
 ## Zahlen hinter einem Urteil: "1 order → 1 event"
@@ -52,6 +56,15 @@ count-dead-letters = { $count ->
 }
 count-in-order = { $items } in der richtigen Reihenfolge
 count-not-in-order = { $items } in falscher Reihenfolge
+count-findings = { $count } { $kind ->
+    [phantom] ohne vorherige Ursache
+    [lost] verloren
+    [duplicate] doppelt
+    [stuck] liegen geblieben
+    [blocked] blockiert
+    [dead-lettered] aufgegeben
+   *[wrong-value] falsch
+}
 count-left = { $count } übrig in { $place }
 
 ## Hinweise zu einem Lauf
@@ -70,6 +83,10 @@ note-repeated = `{ $party }` wurde { $calls }-mal aufgerufen, ohne die Störunge
 }. Kein Versprechen begrenzt das.
 note-nothing-to-check = Das Versprechen über `{ $place }` prüft nichts: Es findet dort keinen Eintrag, auch nicht ohne Störungen.
 note-ambiguous-matching = Das `matching` in Zeile { $line } unterscheidet die Zeilen von `{ $place }` nicht, deshalb zählt eine Wirkung für mehrere. Vergleiche einen eindeutigen Schlüssel; dürfen sie eine Wirkung teilen, versprich `at least one`.
+note-outdated-changed = Das Versprechen in Zeile { $line } gilt nur für einen früheren Stand des Eintrags { $key } in `{ $place }`: `{ $columns }` wurde später geändert.
+note-outdated-deleted = Das Versprechen in Zeile { $line } gilt nur wegen des Eintrags { $key } in `{ $place }`, der später gelöscht wurde.
+note-outdated-cure = Kommt es auf das Ende an, ergänze ein Versprechen mit `agrees with`. Genügt ein früherer Stand, versprich ihn für `{ $place }.changes`.
+note-failed-select = Das Versprechen in Zeile { $line } lässt sich nicht prüfen, weil sein `select` fehlschlägt: { $error }.
 missing-service = Es gibt keinen Service `{ $name }`.
 missing-service-near = Es gibt keinen Service `{ $name }`, ist `{ $near }` gemeint?
 missing-process = Es gibt kein `{ $name }`: `{ $service }` läuft { $count ->

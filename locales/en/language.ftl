@@ -57,8 +57,9 @@ problem-no-returning = The rows that exist from the start cannot return values. 
 problem-fresh-in-sql = `fresh` does not exist in SQL. Set a variable first, as in `new_id = fresh('pay')`, then write `:new_id`.
 problem-placeholder = `{ $text }` has no value here. Write a variable with a colon, such as `:id`.
 problem-not-in-sql = Crashpoint's SQL has no `{ $text }`.
-problem-select-in-program = A select needs a statement of its own. Write `rows = select …` first, then use `rows`.
-problem-select-here = A select is not possible here.
+problem-select-in-program = This value is computed before the service can send a request. Set a variable of `memory` in a `start` block; behind `after`, write the whole position as one `(select …)`.
+problem-select-here = As in PostgreSQL, a `default` or `check` cannot have a select. Write it in the statement that stores the row.
+problem-select-in-sentence = A sentence can name only the rows of its finding, such as `cause.id`. Write the select in a condition of the promise.
 problem-colon = Outside SQL a variable has no colon. Write `{ $name }`.
 problem-no-colon = In SQL a variable has a colon. Write `:{ $name }`.
 problem-no-variable-here = There are no variables here, so `{ $name }` has no value.

@@ -26,6 +26,10 @@ duplicate-changes = { $about } has { $count } changes in { $place } instead of 1
 duplicate-calls = { $about } has { $count } effects at { $place } instead of 1.
 out-of-order = { $about } arrived in { $place } after a later one. The sequence there is { $sequence }.
 wrong-value = At the end, { $place } has { $found } instead of { $promised }.
+disagree-values = At the end, { $copy } has { $found }, but { $source } has { $original }.
+breach-differs = differs
+disagree-row = { $key } with { $columns }
+disagree-missing = At the end, { $place } has { $key }, but { $other } has nothing for it.
 growth = At the end, { $place } has { $found } entries; at most { $allowed } were promised.
 
 ## Numbers behind a verdict: "1 order → 1 event"
@@ -53,6 +57,15 @@ count-dead-letters = { $count ->
 }
 count-in-order = { $items } in order
 count-not-in-order = { $items }, not in order
+count-findings = { $count } { $kind ->
+    [phantom] without an earlier cause
+    [lost] lost
+    [duplicate] duplicated
+    [stuck] stuck
+    [blocked] blocked
+    [dead-lettered] dead-lettered
+   *[wrong-value] wrong
+}
 count-left = { $count } left in { $place }
 
 ## Notes on a run
@@ -71,6 +84,10 @@ note-repeated = `{ $party }` was called { $calls } times, without the faults { $
 }. No promise limits that.
 note-nothing-to-check = The promise about `{ $place }` checks nothing: it finds no entry there, not even without faults.
 note-ambiguous-matching = The `matching` in line { $line } cannot tell the rows of `{ $place }` apart, so one effect counts for several of them. Match by a unique key; if they may share an effect, promise `at least one`.
+note-outdated-changed = The promise in line { $line } holds only through an earlier version of row { $key } in `{ $place }`: `{ $columns }` was changed later.
+note-outdated-deleted = The promise in line { $line } holds only through row { $key } of `{ $place }`, which was deleted later.
+note-outdated-cure = If the end matters, add a promise with `agrees with`. If an earlier state is enough, promise it of `{ $place }.changes`.
+note-failed-select = The promise in line { $line } cannot be checked, because its select fails: { $error }.
 missing-service = There is no service `{ $name }`.
 missing-service-near = There is no service `{ $name }`, did you mean `{ $near }`?
 missing-process = There is no `{ $name }`: `{ $service }` runs { $count ->

@@ -48,7 +48,7 @@ pub fn evaluate(expr: &Expr, scope: &dyn Scope) -> Result<Value, Failure> {
         Expr::Scalar(select) => match scope.select(select)?.as_slice() {
             [] => Value::Null,
             [row] => first_field(row),
-            _ => return Err(error("more than one row returned by a subquery used as an expression")),
+            _ => return Err(several_rows()),
         },
         Expr::Cast(of, kind) => cast(&evaluate(of, scope)?, *kind)?,
         Expr::Call(function, arguments) => function::call(*function, arguments, scope)?,
@@ -80,7 +80,29 @@ pub fn evaluate(expr: &Expr, scope: &dyn Scope) -> Result<Value, Failure> {
         }
         // `insert` replaces it by the column's default.
         Expr::Default => Value::Null,
+        Expr::Query(query) => {
+            let parameters = query.parameters.iter().map(|parameter| evaluate(parameter, scope));
+            Value::List(scope.query(query, parameters.collect::<Result<_, _>>()?)?)
+        }
+        Expr::Only(rows) => only(&evaluate(rows, scope)?)?,
     })
+}
+
+/// The first field of the single row of a list.
+fn only(rows: &Value) -> Result<Value, Failure> {
+    match rows {
+        Value::List(rows) => match rows.as_slice() {
+            [Value::Row(row)] => Ok(first_field(row)),
+            [_, _, ..] => Err(several_rows()),
+            _ => Ok(Value::Null),
+        },
+        _ => Ok(Value::Null),
+    }
+}
+
+/// The error of a select that stands for one value.
+pub(crate) fn several_rows() -> Failure {
+    error("more than one row returned by a subquery used as an expression")
 }
 
 /// Evaluates a condition: false if the value is false or null. Fails if it is not a boolean.

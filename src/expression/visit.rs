@@ -1,7 +1,8 @@
 //! Traversal of expressions.
 
-use super::{Expr, Function};
+use super::{Expr, Function, Slot};
 use crate::sql::Select;
+use crate::value::Name;
 use std::rc::Rc;
 
 impl Expr {
@@ -14,6 +15,7 @@ impl Expr {
             | Expr::Negate(of)
             | Expr::IsNull(of)
             | Expr::Cast(of, _)
+            | Expr::Only(of)
             | Expr::EnumPosition(of, _) => of.visit(each),
             Expr::Aggregate(_, of) => {
                 if let Some(of) = of {
@@ -29,6 +31,7 @@ impl Expr {
                 items.iter().for_each(|item| item.visit(each));
             }
             Expr::InSelect(needle, _) => needle.visit(each),
+            Expr::Query(query) => query.parameters.iter().for_each(|parameter| parameter.visit(each)),
             Expr::Call(_, arguments) | Expr::Tuple(arguments) | Expr::Record(_, arguments) => {
                 arguments.iter().for_each(|argument| argument.visit(each));
             }
@@ -59,6 +62,16 @@ impl Expr {
         let mut found = false;
         self.visit(&mut |part| found |= matches!(part, Expr::Call(function, _) if wanted(*function)));
         found
+    }
+
+    /// Returns the names of the fields that it reads of a local row.
+    pub(crate) fn fields_of(&self, slot: Slot) -> Vec<&Name> {
+        let mut names = Vec::new();
+        self.visit(&mut |part| match part {
+            Expr::Field(of, name) if **of == Expr::Local(slot) && !names.contains(&name) => names.push(name),
+            _ => {}
+        });
+        names
     }
 
     /// The sub-select directly in this expression, not in its operands.

@@ -145,7 +145,9 @@ fn cause_sets<'a>(scenario: &'a Scenario, writes: &[Write]) -> Vec<CauseSet<'a>>
                     ..whole(cause.relation, false, false)
                 }));
             }
-            PromiseKind::InOrder { set, .. } => ordered.push(whole(set.relation, false, false)),
+            PromiseKind::InOrder { set, .. } | PromiseKind::Agree { cause: set, .. } => {
+                ordered.push(whole(set.relation, false, false))
+            }
             PromiseKind::No(_) | PromiseKind::AtMost(..) | PromiseKind::Value { .. } => {}
         }
     }

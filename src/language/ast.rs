@@ -517,6 +517,12 @@ pub enum PromiseKindSyntax {
     No(RowSetSyntax),
     AtMost(i64, RowSetSyntax),
     Value(SelectSyntax, Expression),
+    Agree {
+        effect: RowSetSyntax,
+        cause: RowSetSyntax,
+        matching: Expression,
+        comparing: Option<Expression>,
+    },
 }
 
 /// `shop.outbox`, `rabbit.events.dead` or `bank`, optionally with `where`.

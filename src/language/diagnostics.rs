@@ -302,6 +302,7 @@ pub enum Problem {
     // The program.
     SelectInProgram,
     SelectHere,
+    SelectInSentence,
     /// `:x` outside SQL.
     Colon(Name),
     /// A variable without its colon in SQL.

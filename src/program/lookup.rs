@@ -156,6 +156,11 @@ impl Program {
 
     // --- Relations
 
+    /// Every trigger with the code of its block, service by service.
+    pub(crate) fn blocks(&self) -> impl Iterator<Item = (&TriggerKind, &[Instruction])> {
+        self.services.iter().flat_map(Service::blocks)
+    }
+
     /// Every table, queue and outside party.
     pub fn relations(&self) -> impl Iterator<Item = Relation> {
         let databases = (0..).zip(&self.databases);
@@ -244,6 +249,16 @@ impl Program {
 }
 
 impl Service {
+    /// Every trigger with the code of its block.
+    pub(crate) fn blocks(&self) -> impl Iterator<Item = (&TriggerKind, &[Instruction])> {
+        self.triggers.iter().map(|trigger| {
+            let entries = self.triggers.iter().map(|other| other.entry as usize);
+            let end = entries.filter(|entry| *entry > trigger.entry as usize).min();
+            let code = self.code.get(trigger.entry as usize..end.unwrap_or(self.code.len()));
+            (&trigger.kind, code.unwrap_or_default())
+        })
+    }
+
     /// Every step of the code: its name's index, its line, its request.
     pub fn requests(&self) -> impl Iterator<Item = (u16, u32, &Request)> {
         self.code.iter().filter_map(|instruction| match instruction {

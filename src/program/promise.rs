@@ -1,7 +1,7 @@
 //! Promises: their kinds, and the rows that each is about.
 
 use super::FindingKind;
-use crate::expression::{Expr, Slot};
+use crate::expression::{Expr, Query, Slot};
 use crate::sql::Select;
 use crate::value::Name;
 use std::rc::Rc;
@@ -63,6 +63,13 @@ pub enum PromiseKind {
         select: Rc<Select>,
         equals: Expr,
     },
+    /// `copy agrees with source matching … comparing …`, at the end. In the conditions the copy is the effect.
+    Agree {
+        effect: RowSet,
+        cause: RowSet,
+        matching: Expr,
+        comparing: Option<Expr>,
+    },
 }
 
 /// The rows that a promise is about. Lanes, pictures, counts and the search use this and need not know the kinds.
@@ -80,6 +87,8 @@ pub enum PromiseScope<'p> {
     End(&'p RowSet),
     /// The tables of a query at the end of the run.
     Query { database: u16, select: &'p Select },
+    /// Pairs of a row and its copy at the end of the run.
+    Ends { cause: &'p RowSet, effect: &'p RowSet },
 }
 
 impl Promise {
@@ -94,13 +103,49 @@ impl Promise {
                 database: *database,
                 select,
             },
+            PromiseKind::Agree { cause, effect, .. } => PromiseScope::Ends { cause, effect },
         }
+    }
+
+    /// Returns the selects in its conditions.
+    pub(crate) fn queries(&self) -> Vec<&Query> {
+        let (mut sets, mut exprs): (Vec<&RowSet>, Vec<&Expr>) = match &self.kind {
+            PromiseKind::Each {
+                effect,
+                cause,
+                matching,
+                waiting,
+                ..
+            } => ([effect, cause].into_iter().chain(waiting).collect(), vec![matching]),
+            PromiseKind::InOrder { set, of, per } => (vec![set], [of].into_iter().chain(per).collect()),
+            PromiseKind::No(set) | PromiseKind::AtMost(_, set) => (vec![set], Vec::new()),
+            PromiseKind::Value { equals, .. } => (Vec::new(), vec![equals]),
+            PromiseKind::Agree {
+                effect,
+                cause,
+                matching,
+                comparing,
+            } => (vec![effect, cause], [matching].into_iter().chain(comparing).collect()),
+        };
+        sets.extend(&self.unless);
+        exprs.extend(sets.into_iter().flat_map(|set| &set.filter));
+        let mut queries = Vec::new();
+        for expr in exprs {
+            expr.visit(&mut |part| {
+                if let Expr::Query(query) = part {
+                    queries.push(&**query);
+                }
+            });
+        }
+        queries
     }
 
     /// Returns the relations of its sets, the cause before the effect.
     pub fn relations(&self) -> Vec<Relation> {
         match self.scope() {
-            PromiseScope::Pairs { cause, effect, .. } => vec![cause.relation, effect.relation],
+            PromiseScope::Pairs { cause, effect, .. } | PromiseScope::Ends { cause, effect } => {
+                vec![cause.relation, effect.relation]
+            }
             PromiseScope::History(set) | PromiseScope::End(set) => vec![set.relation],
             PromiseScope::Query { .. } => Vec::new(),
         }

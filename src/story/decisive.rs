@@ -140,6 +140,11 @@ pub fn breaches(
                     language,
                 ));
             }
+            (FindingDetails::Disagreement { effect: None, .. }, PromiseScope::Ends { effect, .. }) => {
+                let of_cause = at(BreachKind::Missing, &finding.subject);
+                all.push(missing(of_cause, effect.relation, trace, journeys, language));
+            }
+            (FindingDetails::Disagreement { .. }, _) => all.push(at(BreachKind::Left, &finding.subject)),
             (FindingDetails::Left(left), _) => all.push(at(BreachKind::Left, &left.subject)),
             _ => all.push(at(BreachKind::Total, &finding.subject)),
         }
@@ -205,6 +210,8 @@ fn words(finding: &Finding, kind: BreachKind, language: Language) -> String {
     let words = match (&finding.details, finding.kind) {
         _ if kind == BreachKind::Missing => texts::breach_missing(language),
         (FindingDetails::Values { found, promised }, _) => return texts::breach_value(language, found, promised),
+        (FindingDetails::Disagreement { cause: None, .. }, _) => texts::breach_phantom(language),
+        (FindingDetails::Disagreement { .. }, _) => texts::breach_differs(language),
         (FindingDetails::Size { found, allowed }, _) => return texts::breach_size(language, allowed, found),
         (FindingDetails::Pairing { effects, .. }, FindingKind::Duplicate) if effects.len() > 2 => {
             texts::breach_again(language)

@@ -8,13 +8,16 @@
 //!    appears then was in progress, too.
 //! 4. A fault that never struck makes it *not hit*, unless another fault struck first and left it nothing to hit (see `strikes`).
 //! 5. It is *nothing promised* if the promises leave open what a fault can break: an outside party without a promise that gets a call,
-//!    here or without faults; one that is only a cause and gets more calls than without faults; promises that check nothing; or a
-//!    `matching` that lets one effect count for two rows.
+//!    here or without faults; one that is only a cause and gets more calls than without faults; promises that check nothing; a
+//!    `matching` that lets one effect count for two rows; a promise that holds only through an earlier version of a row (see `outdated`);
+//!    or one whose select fails. The findings of that one do not count.
 
 use super::counts::{PromiseCount, counts};
-use super::coverage::gaps;
+use super::coverage::{gaps, outdated};
+use super::queries::failed_selects;
 use super::strikes::OtherRuns;
-use super::{Finding, Verdict, judge};
+use super::{Finding, OutdatedRow, Verdict, judge};
+use crate::expression::Failure;
 use crate::program::{Fault, FindingKind, MissingSite, Relation, Scenario};
 use crate::simulation::trace::Ended;
 use crate::simulation::{World, beyond_until};
@@ -55,6 +58,10 @@ pub enum Note {
     NothingToCheck(Relation),
     /// One effect matches several rows of the causes, even without faults: the promise in this line cannot see a missing one.
     AmbiguousMatching { line: u32, table: Relation },
+    /// A promise holds only through a version of a row that was later changed or deleted.
+    Outdated(Box<OutdatedRow>),
+    /// A select in the promise in this line fails, so the promise cannot be checked.
+    FailedSelect { line: u32, failure: Failure },
 }
 
 /// Assesses a run under `faults`: `world` is its last state.
@@ -84,6 +91,10 @@ pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended
                     .map_or(MissingSite::NotReached, |fault| scenario.program.missing_site(fault)),
             },
         });
+    }
+    notes.extend(failed_selects(scenario, world));
+    if conclusion.findings.is_empty() {
+        notes.extend(outdated(scenario, world, &runs));
     }
     notes.extend(gaps(scenario, world, &runs));
     // Two causes with one effect each look like duplicates if the promise cannot tell them apart.
@@ -116,7 +127,13 @@ pub(crate) fn conclude(
     ended: Ended,
     runs: &OtherRuns,
 ) -> Conclusion {
-    let findings = judge(scenario, world);
+    let (mut findings, failed) = (judge(scenario, world), failed_selects(scenario, world));
+    let has_failed = |promise: u32| {
+        failed
+            .iter()
+            .any(|note| matches!(note, Note::FailedSelect { line, .. } if *line == promise))
+    };
+    findings.retain(|finding| !has_failed(finding.line));
     let (findings, open): (Vec<Finding>, Vec<Finding>) = match ended {
         Ended::Rest => (findings, Vec::new()),
         Ended::Bound => findings.into_iter().partition(is_final),
@@ -130,9 +147,11 @@ pub(crate) fn conclude(
         Verdict::Unknown
     } else if runs.is_missed(scenario, faults, world) {
         Verdict::NotHit
-    } else if gaps(scenario, world, runs)
-        .iter()
-        .any(|note| note.decides(Verdict::NothingPromised))
+    } else if !failed.is_empty()
+        || gaps(scenario, world, runs)
+            .iter()
+            .any(|note| note.decides(Verdict::NothingPromised))
+        || !outdated(scenario, world, runs).is_empty()
     {
         Verdict::NothingPromised
     } else {

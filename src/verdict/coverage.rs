@@ -1,14 +1,14 @@
 //! Finds the effects that no promise of a scenario covers.
 
 use super::counts::{PromiseCount, counts};
+use super::outdated::{OutdatedRow, outdated_rows};
 use super::strikes::OtherRuns;
 use super::{CheckContext, Note, each};
-use crate::expression::Expr;
 use crate::fact::INITIAL;
 use crate::program::{Exhausted, PromiseScope, Relation, Scenario};
 use crate::simulation::{World, end_of};
 use crate::sorting::Inserting;
-use crate::sql::Select;
+use crate::sql::{self, Select};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Limit of events in the run without faults.
@@ -23,6 +23,7 @@ pub(crate) struct Undisturbed {
     unchecked: Vec<Relation>,
     /// Notes on promises whose `matching` cannot tell two causes apart. Only faults may create a second row for one request.
     pub ambiguous: Vec<Note>,
+    outdated: Vec<OutdatedRow>,
 }
 
 impl Undisturbed {
@@ -33,6 +34,7 @@ impl Undisturbed {
             changes: relations.map(|one| (one, changes(&world, one))).collect(),
             unchecked: unchecked(scenario, &world),
             ambiguous: ambiguous(scenario, &world),
+            outdated: outdated_rows(&CheckContext::new(scenario, &world)),
         }
     }
 }
@@ -96,7 +98,24 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
     notes
 }
 
-fn ambiguous(scenario: &Scenario, world: &World) -> Vec<Note> {
+/// Returns a note for each promise that holds only through an earlier version of a row.
+pub(super) fn outdated(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<Note> {
+    let is_disturbed = world.strikes().any(|struck| struck);
+    let is_usual = |row: &OutdatedRow| {
+        !is_disturbed
+            || runs
+                .undisturbed(scenario)
+                .outdated
+                .iter()
+                .any(|usual| usual.is_like(row))
+    };
+    let mut rows = outdated_rows(&CheckContext::new(scenario, world));
+    rows.retain(|row| !(row.may_be_meant && is_usual(row)));
+    rows.dedup_by_key(|row| row.promise);
+    rows.into_iter().map(|row| Note::Outdated(Box::new(row))).collect()
+}
+
+pub(super) fn ambiguous(scenario: &Scenario, world: &World) -> Vec<Note> {
     let context = CheckContext::new(scenario, world);
     let notes = scenario.promises.iter().filter_map(|promise| {
         let table = each::ambiguous_causes(&context, &promise.kind)?;
@@ -110,14 +129,20 @@ fn ambiguous(scenario: &Scenario, world: &World) -> Vec<Note> {
 
 /// Returns the relations of all promises if none of them finds anything to check.
 fn unchecked(scenario: &Scenario, world: &World) -> Vec<Relation> {
-    let idle = counts(scenario, world).map(|count| match count {
+    let counted = counts(scenario, world).zip(&scenario.promises);
+    let idle = counted.map(|(count, promise)| match count {
         PromiseCount::Each {
             causes: 0,
             cause,
             effects: 0,
             ..
         } => Some(cause),
-        PromiseCount::InOrder { items: 0, relation } => Some(relation),
+        PromiseCount::InOrder { items: 0, relation } if promise.unless.is_empty() => Some(relation),
+        // Sets that were emptied agree, too.
+        PromiseCount::Ends { cause, effect, .. } => [cause, effect]
+            .iter()
+            .all(|side| world.facts(side.source()).is_empty())
+            .then_some(cause),
         _ => None,
     });
     let idle = idle.collect::<Option<Vec<Relation>>>().unwrap_or_default();
@@ -135,8 +160,15 @@ fn limited(scenario: &Scenario) -> BTreeSet<Relation> {
             PromiseScope::History(set) | PromiseScope::End(set) => {
                 found.insert(set.relation);
             }
-            PromiseScope::Query { database, select } => add_tables(database, select, &mut found),
+            PromiseScope::Query { database, select } => found.extend(tables_of(database, select)),
+            PromiseScope::Ends { cause, effect } => found.extend([cause.relation, effect.relation]),
         }
+        found.extend(
+            promise
+                .queries()
+                .into_iter()
+                .flat_map(|query| tables_of(query.database, &query.select)),
+        );
     }
     found.into_iter().map(Relation::source).inserted()
 }
@@ -158,17 +190,14 @@ pub(super) fn mentioned(scenario: &Scenario) -> BTreeSet<Relation> {
     found
 }
 
-fn add_tables(database: u16, select: &Select, found: &mut BTreeSet<Relation>) {
-    found.insert(Relation::Table {
-        database,
-        table: select.table,
-    });
-    let order = select.order_by.iter().map(|order| &order.expr);
-    for expr in select.items.exprs.iter().chain(&select.filter).chain(order) {
-        expr.visit(&mut |part: &Expr| {
-            if let Some(select) = part.sub_select() {
-                add_tables(database, select, found);
-            }
-        });
-    }
+/// Returns the tables that a select reads, also in its sub-selects.
+pub(super) fn tables_of(database: u16, select: &Select) -> Vec<Relation> {
+    let own = sql::tables(select.table, &select.join).into_iter();
+    let inner = select
+        .selects()
+        .into_iter()
+        .flat_map(|inner| tables_of(database, inner));
+    own.map(|table| Relation::Table { database, table })
+        .chain(inner)
+        .collect()
 }

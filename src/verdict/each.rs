@@ -65,6 +65,19 @@ pub(super) fn first_effects(
         .collect()
 }
 
+/// Returns the effects of each cause, by their indexes. Of very many causes with the same effects, only the first is included.
+pub(super) fn effects_of_causes(
+    context: &CheckContext<'_>,
+    causes: &[SetItem],
+    effects: &[SetItem],
+    matching: &Expr,
+) -> Vec<(usize, Rc<[usize]>)> {
+    let pairs = MatchedPairs::find(context, causes, effects, matching);
+    let all = pairs.effects.into_iter().enumerate();
+    all.filter(|(cause, _)| pairs.repeated.binary_search(cause).is_err())
+        .collect()
+}
+
 /// Returns the table of a promise of exactly one effect, if an effect matches two of its rows. Messages may share an effect:
 /// they can be copies.
 pub(super) fn ambiguous_causes(context: &CheckContext<'_>, promise: &PromiseKind) -> Option<Relation> {
@@ -124,7 +137,7 @@ impl MatchedPairs {
         let rows = effects
             .iter()
             .flat_map(|item| item.versions.iter().map(|(row, _)| row.clone()));
-        let join = Join::new(Some(matching), CAUSE, EFFECT, context.evidence.now(), rows.collect());
+        let join = Join::new(Some(matching), CAUSE, EFFECT, context.scope(), rows.collect());
         let mut pairs = MatchedPairs {
             effects: Vec::with_capacity(causes.len()),
             repeated: Vec::new(),

@@ -1,6 +1,5 @@
 //! Promises about the state at the end: `value (select …) = …` (wrong value) and `at most n SET` (growth).
 
-use super::evidence::PromiseRows;
 use super::excuses::Excuses;
 use super::items::{RemainingRow, at_end, events, in_set, stamps_by_identity};
 use super::subject::whole;
@@ -20,7 +19,7 @@ pub(super) fn value(context: &CheckContext<'_>, database: u16, select: &Select, 
             .and_then(|row| row.values().first().cloned())
             .unwrap_or(Value::Null)
     });
-    let scope = PromiseRows::at(context.evidence.now());
+    let scope = context.scope();
     let promised = evaluate(equals, &scope);
     if let (Ok(found), Ok(promised)) = (&found, &promised)
         && found == promised

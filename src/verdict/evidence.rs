@@ -1,11 +1,13 @@
 //! State and facts that a verdict depends on, and the scope in which promises are evaluated.
 
-use crate::expression::{Failure, Scope, Slot};
+use super::queries::{QueryResults, rows_of};
+use crate::expression::{ErrorClass, Failure, Query, Scope, Slot};
 use crate::fact::{Fact, Log};
 use crate::program::{CAUSE, EFFECT, OWN, Program, Relation};
 use crate::simulation::Attempts;
 use crate::sql::Select;
 use crate::value::{Millis, Row, Value};
+use std::rc::Rc;
 
 /// State at the end of a run, and the facts of the whole run.
 pub trait Evidence {
@@ -23,6 +25,13 @@ pub trait Evidence {
     fn given_up(&self, program: &Program, queue: u16) -> Vec<QueuedMessage>;
     /// Runs a select on committed rows.
     fn select(&self, database: u16, select: &Select) -> Result<Vec<Row>, Failure>;
+    /// Runs a select that has parameters. Evidence that cannot bind them keeps this default.
+    fn select_with(&self, database: u16, select: &Select, parameters: &[Value]) -> Result<Vec<Row>, Failure> {
+        match parameters {
+            [] => self.select(database, select),
+            _ => Err(Failure::new(ErrorClass::Error, "parameters are not supported")),
+        }
+    }
     /// True if a request still waits for a lock or a reply, or a prepared transaction for its commit.
     fn has_waiting_request(&self) -> bool;
     /// The rows and messages that a service still tries to process.
@@ -49,6 +58,9 @@ pub(crate) struct PromiseRows<'a> {
     pub cause: Option<&'a Row>,
     pub own: Option<&'a Row>,
     pub now: Millis,
+    /// The tables of selects; without them a select has no rows.
+    pub(super) evidence: Option<&'a dyn Evidence>,
+    pub(super) results: Option<&'a QueryResults>,
 }
 
 impl<'a> PromiseRows<'a> {
@@ -57,6 +69,14 @@ impl<'a> PromiseRows<'a> {
         PromiseRows {
             now,
             ..PromiseRows::default()
+        }
+    }
+
+    /// Returns a scope without rows, in which selects read the end of a run.
+    pub fn of(evidence: &'a dyn Evidence) -> PromiseRows<'a> {
+        PromiseRows {
+            evidence: Some(evidence),
+            ..PromiseRows::at(evidence.now())
         }
     }
 
@@ -84,5 +104,13 @@ impl Scope for PromiseRows<'_> {
 
     fn now(&self) -> Millis {
         self.now
+    }
+
+    fn query(&self, query: &Rc<Query>, parameters: Vec<Value>) -> Result<Rc<Vec<Value>>, Failure> {
+        match (self.evidence, self.results) {
+            (Some(evidence), Some(results)) => results.of(evidence, query, parameters),
+            (Some(evidence), None) => rows_of(evidence, query, &parameters),
+            (None, _) => Ok(Rc::default()),
+        }
     }
 }

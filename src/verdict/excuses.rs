@@ -12,10 +12,10 @@ use crate::value::Row;
 pub(super) struct Excuses<'a>(Vec<Join<'a>>);
 
 impl<'a> Excuses<'a> {
-    pub fn new(context: &CheckContext<'_>, unless: &'a [RowSet]) -> Excuses<'a> {
+    pub fn new(context: &'a CheckContext<'a>, unless: &'a [RowSet]) -> Excuses<'a> {
         let join = |set: &'a RowSet| {
             let rows = at_end(context, set.relation).into_iter().map(|row| row.row);
-            Join::new(set.filter.as_ref(), CAUSE, OWN, context.evidence.now(), rows.collect())
+            Join::new(set.filter.as_ref(), CAUSE, OWN, context.scope(), rows.collect())
         };
         Excuses(unless.iter().map(join).collect())
     }

@@ -54,7 +54,7 @@ impl SetItem {
 /// Returns all items that were ever in the set, in the order of their first version.
 pub(super) fn items_ever(context: &CheckContext<'_>, set: &RowSet) -> Vec<SetItem> {
     let evidence = context.evidence;
-    let scope = PromiseRows::at(evidence.now());
+    let scope = context.scope();
     let mut items: Vec<SetItem> = Vec::new();
     let mut known: BTreeMap<u64, usize> = BTreeMap::new();
     // Versions with the same key are one item.
@@ -204,11 +204,11 @@ fn remaining(identity: u64, row: Row) -> RemainingRow {
 
 /// Filters the content of a relation by the set's `where`.
 pub(super) fn in_set<'a>(
-    context: &CheckContext<'_>,
+    context: &'a CheckContext<'a>,
     set: &'a RowSet,
     all: &'a [RemainingRow],
 ) -> impl Iterator<Item = &'a RemainingRow> {
-    let scope = PromiseRows::at(context.evidence.now());
+    let scope = context.scope();
     all.iter()
         .filter(move |item| contains(set.filter.as_ref(), &item.row, scope))
 }
@@ -230,7 +230,7 @@ pub(super) fn events(stamps: &[Stamp]) -> impl Iterator<Item = EventId> {
         .map(|stamp| stamp.event)
 }
 
-fn contains(filter: Option<&Expr>, row: &Row, scope: PromiseRows<'_>) -> bool {
+pub(super) fn contains(filter: Option<&Expr>, row: &Row, scope: PromiseRows<'_>) -> bool {
     filter.is_none_or(|filter| is_true(filter, &scope.with(OWN, row)) == Ok(true))
 }
 

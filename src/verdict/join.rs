@@ -8,7 +8,7 @@ use super::evidence::PromiseRows;
 use super::items::{FactTime, SetItem};
 use crate::expression::{Expr, Function, Operator, Slot, evaluate, is_true};
 use crate::sorting::Sorting;
-use crate::value::{Millis, Row, Value};
+use crate::value::{Row, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Index of the right rows of a condition.
@@ -16,7 +16,7 @@ pub(super) struct Join<'a> {
     condition: Option<&'a Expr>,
     left: Slot,
     right: Slot,
-    now: Millis,
+    scope: PromiseRows<'a>,
     rows: Vec<Row>,
     alternatives: Vec<JoinAlternative<'a>>,
 }
@@ -35,12 +35,18 @@ struct JoinAlternative<'a> {
 
 impl<'a> Join<'a> {
     /// Indexes `rows`, which the condition calls `right`; it calls the rows to look up `left`. Without a condition all pairs match.
-    pub fn new(condition: Option<&'a Expr>, left: Slot, right: Slot, now: Millis, rows: Vec<Row>) -> Join<'a> {
+    pub fn new(
+        condition: Option<&'a Expr>,
+        left: Slot,
+        right: Slot,
+        scope: PromiseRows<'a>,
+        rows: Vec<Row>,
+    ) -> Join<'a> {
         let mut join = Join {
             condition,
             left,
             right,
-            now,
+            scope,
             rows,
             alternatives: Vec::new(),
         };
@@ -114,8 +120,9 @@ impl<'a> Join<'a> {
             .is_none_or(|condition| is_true(condition, &scope) == Ok(true))
     }
 
-    fn scope<'r>(&self, slot: Slot, row: &'r Row) -> PromiseRows<'r> {
-        PromiseRows::at(self.now).with(slot, row)
+    fn scope<'r>(&'r self, slot: Slot, row: &'r Row) -> PromiseRows<'r> {
+        let scope: PromiseRows<'r> = self.scope;
+        scope.with(slot, row)
     }
 
     fn alternative(&self, conjuncts: &[&'a Expr]) -> JoinAlternative<'a> {
@@ -182,6 +189,12 @@ pub(super) fn flatten(expr: &Expr, operator: Operator) -> Vec<&Expr> {
     parts
 }
 
+/// Returns the `and` of conditions; `None` if there are none.
+pub(super) fn all_of(conditions: impl IntoIterator<Item = Expr>) -> Option<Expr> {
+    let and = |left, right| Expr::Binary(Operator::And, Box::new(left), Box::new(right));
+    conditions.into_iter().reduce(and)
+}
+
 /// Returns the values of a key; `None` if one fails or is null, which equals nothing.
 fn key(exprs: &[&Expr], scope: &PromiseRows<'_>) -> Option<Vec<Value>> {
     exprs
@@ -209,13 +222,20 @@ fn depends_on_rows(expr: &Expr, allowed: &mut dyn FnMut(Slot) -> bool) -> bool {
     match expr {
         Expr::Local(slot) => allowed(*slot),
         Expr::Literal(_) | Expr::EmptyList | Expr::Me => true,
-        Expr::Field(of, _) | Expr::Not(of) | Expr::Negate(of) | Expr::IsNull(of) | Expr::Cast(of, _) => {
-            depends_on_rows(of, allowed)
-        }
+        Expr::Field(of, _)
+        | Expr::Not(of)
+        | Expr::Negate(of)
+        | Expr::IsNull(of)
+        | Expr::Cast(of, _)
+        | Expr::Only(of) => depends_on_rows(of, allowed),
         Expr::Binary(_, a, b) | Expr::InValue(a, b) => depends_on_rows(a, allowed) && depends_on_rows(b, allowed),
         Expr::InList(of, items) => {
             depends_on_rows(of, allowed) && items.iter().all(|item| depends_on_rows(item, allowed))
         }
+        Expr::Query(query) => query
+            .parameters
+            .iter()
+            .all(|parameter| depends_on_rows(parameter, allowed)),
         Expr::Call(Function::Fresh, _)
         | Expr::Column { .. }
         | Expr::Memory(_)

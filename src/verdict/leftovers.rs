@@ -95,7 +95,7 @@ impl<'a> CauseHolder<'a> {
         let values = rows.iter().map(|row| row.row.clone()).collect();
         CauseHolder {
             index: LeftoverIndex::new(context, relation, &rows),
-            join: Join::new(set.filter.as_ref(), CAUSE, OWN, context.evidence.now(), values),
+            join: Join::new(set.filter.as_ref(), CAUSE, OWN, context.scope(), values),
             rows,
         }
     }

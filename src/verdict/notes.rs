@@ -1,10 +1,10 @@
 //! Verdicts, notes and numbers in words.
 
-use super::label::{number_of, number_of_effects, subject_name};
-use super::{Assessment, Note, PromiseCount, Verdict, healthy, sentence};
+use super::label::{number_of, number_of_effects, quoted, subject_name};
+use super::{Assessment, Note, OutdatedRow, PromiseCount, Verdict, healthy, sentence};
 use crate::describe;
 use crate::language::nearest;
-use crate::program::{ExpectedFinding, Fault, FindingKind, MissingSite, Program, Relation, Scenario, StepName};
+use crate::program::{Fault, FindingKind, MissingSite, Program, Relation, Scenario, StepName};
 use crate::texts::{self, Language};
 use crate::value::Name;
 
@@ -72,7 +72,10 @@ impl Assessment {
                 }
             )
         };
-        if self.counts.iter().any(|count| is_each(&count)) && self.counts.iter().filter(is_each).all(is_nothing) {
+        if self.findings.is_empty()
+            && self.counts.iter().any(|count| is_each(&count))
+            && self.counts.iter().filter(is_each).all(is_nothing)
+        {
             return texts::count_nothing_owed(language).to_owned();
         }
         let mut said: Vec<String> = Vec::new();
@@ -90,14 +93,37 @@ impl Assessment {
         }
     }
 
-    /// The numbers of a promise. They do not claim an order that the run has broken.
+    /// The numbers of a promise. They do not claim an order that the run has broken, and name the findings that they do not show.
     fn count_text(&self, promise: usize, program: &Program, language: Language) -> String {
-        let is_broken = self.findings.iter().any(|finding| finding.promise == promise);
-        match self.counts.get(promise) {
-            Some(PromiseCount::InOrder { items, relation }) if is_broken => {
-                texts::count_not_in_order(language, &number_of(program, *items, *relation, language))
+        let Some(count) = self.counts.get(promise) else {
+            return String::new();
+        };
+        let text = count.text(program, language);
+        let findings = || self.findings.iter().filter(|finding| finding.promise == promise);
+        let Some(worst) = findings().next() else { return text };
+        match *count {
+            PromiseCount::InOrder { items, relation } => {
+                texts::count_not_in_order(language, &number_of(program, items, relation, language))
             }
-            count => count.map_or_else(String::new, |count| count.text(program, language)),
+            PromiseCount::Each { causes, effects, .. } if worst.kind.shows_in(causes, effects) => text,
+            PromiseCount::Each { .. } | PromiseCount::Ends { .. } => {
+                let found = FindingKind::ALL.into_iter().filter_map(|kind| {
+                    let count = findings().filter(|finding| finding.kind == kind).count();
+                    (count > 0).then(|| texts::count_findings(language, &count, Verdict::Broken(kind).slug()))
+                });
+                format!("{text} ({})", found.collect::<Vec<String>>().join(", "))
+            }
+            PromiseCount::Left { .. } | PromiseCount::Value => text,
+        }
+    }
+}
+
+impl FindingKind {
+    /// True if the numbers of causes and effects differ as this kind makes them differ.
+    fn shows_in(self, causes: usize, effects: usize) -> bool {
+        match self {
+            FindingKind::Phantom | FindingKind::Duplicate => effects > causes,
+            _ => effects < causes,
         }
     }
 }
@@ -108,6 +134,12 @@ impl PromiseCount {
         let number = |count, relation| number_of(program, count, relation, language);
         match *self {
             PromiseCount::Each {
+                causes,
+                cause,
+                effects,
+                effect,
+            }
+            | PromiseCount::Ends {
                 causes,
                 cause,
                 effects,
@@ -133,6 +165,8 @@ impl Note {
             | Note::Unmentioned(Relation::Outside(_))
             | Note::Repeated { .. }
             | Note::AmbiguousMatching { .. }
+            | Note::Outdated(_)
+            | Note::FailedSelect { .. }
             | Note::NothingToCheck(_) => verdict == Verdict::NothingPromised,
             Note::Stopped | Note::InProgress(_) => verdict == Verdict::Unknown,
             Note::NotHit { .. } => verdict == Verdict::NotHit,
@@ -142,7 +176,11 @@ impl Note {
 
     /// True if a promise about the relation is missing.
     pub fn leaves_open(&self, relation: Relation) -> bool {
-        matches!(self, Note::Unmentioned(about) | Note::Repeated { party: about, .. } if *about == relation)
+        match self {
+            Note::Unmentioned(about) | Note::Repeated { party: about, .. } => *about == relation,
+            Note::Outdated(row) => row.subject.relation == relation,
+            _ => false,
+        }
     }
 
     /// "Nothing is promised about `payment`." `faults` are those of the run.
@@ -167,7 +205,22 @@ impl Note {
                 texts::note_ambiguous_matching(language, line, &program.relation_name(*table))
             }
             Note::NothingToCheck(relation) => texts::note_nothing_to_check(language, &program.relation_name(*relation)),
+            Note::Outdated(row) => row.sentence(scenario, language),
+            Note::FailedSelect { line, failure } => texts::note_failed_select(language, &failure.detail, line),
         }
+    }
+}
+
+impl OutdatedRow {
+    fn sentence(&self, scenario: &Scenario, language: Language) -> String {
+        let line = &scenario.promises.get(self.promise).map_or(0, |promise| promise.line);
+        let key = &quoted(&self.subject.shown_key());
+        let place = &scenario.program.relation_name(self.subject.relation);
+        let happened = match self.changed.is_empty() {
+            true => texts::note_outdated_deleted(language, key, line, place),
+            false => texts::note_outdated_changed(language, &self.changed.join("`, `"), key, line, place),
+        };
+        format!("{happened} {}", texts::note_outdated_cure(language, place))
     }
 }
 
@@ -204,49 +257,4 @@ fn missing_sentence(missing: &MissingSite, program: &Program, language: Language
         (MissingSite::NoParty(name), None) => texts::missing_party(language, name),
         (MissingSite::NotReached, _) => texts::note_never_there(language).to_owned(),
     }
-}
-
-/// Compares a run with the text's `expect` line: "Expected lost, came out healthy." `None` if it is met, or if there is no such line.
-pub fn unmet_expectation(scenario: &Scenario, assessment: &Assessment, language: Language) -> Option<String> {
-    let (expected, findings) = (&scenario.expected, &assessment.findings);
-    let is_found = |expected: &ExpectedFinding| {
-        let mut same = findings.iter().filter(|finding| finding.kind == expected.kind);
-        same.any(|finding| {
-            expected
-                .subject
-                .as_ref()
-                .is_none_or(|subject| finding.is_about(subject))
-        })
-    };
-    let is_expected = |kind: FindingKind| expected.iter().any(|expected| expected.kind == kind);
-    let is_met = match expected.is_empty() {
-        true => assessment.verdict.is_healthy(),
-        false => expected.iter().all(is_found) && findings.iter().all(|finding| is_expected(finding.kind)),
-    };
-    if is_met || !scenario.has_expectation {
-        return None;
-    }
-    let named = |expected: &ExpectedFinding| match &expected.subject {
-        Some(subject) => format!("{} {subject}", expected.kind.name()),
-        None => expected.kind.name().to_owned(),
-    };
-    let mut wanted: Vec<String> = expected.iter().map(named).collect();
-    let mut found: Vec<String> = Vec::new();
-    for finding in findings {
-        let text = format!("{} {}", finding.kind.name(), finding.subject.key);
-        if !found.contains(&text) {
-            found.push(text);
-        }
-    }
-    if wanted.is_empty() {
-        wanted.push(Verdict::Healthy.name().to_owned());
-    }
-    if found.is_empty() {
-        found.push(assessment.verdict.name().replace('-', " "));
-    }
-    Some(texts::expectation_unmet(
-        language,
-        &found.join(", "),
-        &wanted.join(", "),
-    ))
 }

@@ -3,9 +3,9 @@
 //! Only the first effect of an item counts; duplicates are ignored. Each key has at most one finding, about the first item that came
 //! after a later one.
 
-use super::evidence::PromiseRows;
 use super::excuses::Excuses;
 use super::items::{SetItem, items_ever};
+use super::subject::has_serial_key;
 use super::{CheckContext, FindingDetails, Subject, Violation};
 use crate::expression::{Expr, evaluate};
 use crate::program::{FindingKind, OWN, Relation, RowSet};
@@ -33,17 +33,18 @@ pub(super) fn judge(
     }
     let violations = sequences.into_iter().filter_map(|(key, sequence)| {
         let (late, overtaker) = sequence.late?;
+        let named = |item| named(context, set.relation, item, of);
         Some(Violation {
             kind: FindingKind::OutOfOrder,
-            subject: subject(context, set.relation, late, per.zip(key.as_ref())),
+            subject: in_sequence(named(late), per.zip(key.as_ref())),
             facts: [late, overtaker]
                 .iter()
                 .filter_map(|item| item.since().event())
                 .collect(),
             messages: Vec::new(),
             details: FindingDetails::Sequence {
-                late: context.item(set.relation, late),
-                overtaker: context.item(set.relation, overtaker),
+                late: named(late),
+                overtaker: named(overtaker),
                 per: key,
                 items: sequence.positions,
             },
@@ -52,9 +53,22 @@ pub(super) fn judge(
     violations.collect()
 }
 
+/// Returns the subject for an item. A serial key only counts the arrivals, so such a row is named by its place in the promised order.
+fn named(context: &CheckContext<'_>, relation: Relation, item: &SetItem, of: &Expr) -> Subject {
+    let mut subject = context.item(relation, item);
+    let schema = context.scenario.program.table_schema(relation);
+    if let Some(position) = value(context, of, item.row()).filter(|position| *position != subject.key)
+        && schema.is_some_and(has_serial_key)
+        && !matches!(relation, Relation::Changes { .. })
+    {
+        subject.keys.push(position.clone());
+        subject.key = position;
+    }
+    subject
+}
+
 /// Returns the late item with the key of its sequence.
-fn subject(context: &CheckContext<'_>, relation: Relation, late: &SetItem, per: Option<(&Expr, &Value)>) -> Subject {
-    let item = context.item(relation, late);
+fn in_sequence(item: Subject, per: Option<(&Expr, &Value)>) -> Subject {
     let Some((expr, key)) = per else { return item };
     let name = match expr {
         Expr::Field(_, column) => Some(column.clone()),
@@ -68,7 +82,7 @@ fn subject(context: &CheckContext<'_>, relation: Relation, late: &SetItem, per: 
 }
 
 fn value(context: &CheckContext<'_>, expr: &Expr, row: &Row) -> Option<Value> {
-    let scope = PromiseRows::at(context.evidence.now());
+    let scope = context.scope();
     evaluate(expr, &scope.with(OWN, row))
         .ok()
         .filter(|value| *value != Value::Null)

@@ -26,7 +26,7 @@ struct PastHolder<'a> {
 const HOLDERS_MAX: usize = 32;
 
 impl<'a> PastHolders<'a> {
-    pub fn new(context: &CheckContext<'_>, waiting: &'a [RowSet]) -> PastHolders<'a> {
+    pub fn new(context: &'a CheckContext<'a>, waiting: &'a [RowSet]) -> PastHolders<'a> {
         PastHolders(waiting.iter().map(|set| PastHolder::new(context, set)).collect())
     }
 
@@ -53,7 +53,7 @@ impl<'a> PastHolders<'a> {
 }
 
 impl<'a> PastHolder<'a> {
-    fn new(context: &CheckContext<'_>, set: &'a RowSet) -> PastHolder<'a> {
+    fn new(context: &'a CheckContext<'a>, set: &'a RowSet) -> PastHolder<'a> {
         // The condition may depend on the cause, so the join evaluates it.
         let unfiltered = RowSet {
             relation: set.relation,
@@ -69,7 +69,7 @@ impl<'a> PastHolder<'a> {
         PastHolder {
             relation: set.relation,
             identities,
-            join: Join::new(set.filter.as_ref(), CAUSE, OWN, context.evidence.now(), rows),
+            join: Join::new(set.filter.as_ref(), CAUSE, OWN, context.scope(), rows),
             stamps: stamps_by_identity(set.relation, context.evidence),
         }
     }

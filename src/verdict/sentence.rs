@@ -2,12 +2,12 @@
 
 use super::evidence::PromiseRows;
 use super::label::{quoted, subject_name};
-use super::signature::sequence;
+use super::signature::{columns_of, first_late, sequence};
 use super::{Finding, FindingDetails, Leftover, Subject, Verdict};
-use crate::expression::evaluate;
+use crate::expression::{Expr, evaluate};
 use crate::program::{FindingKind, Program, Promise, PromiseKind, Relation, Scenario, SentencePart};
 use crate::texts::{self, Language};
-use crate::value::{Row, Value};
+use crate::value::{Name, Row, Value};
 
 /// A finding without its kind: "Order 1001 is saved and paid; nothing will ever be shipped."
 pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> String {
@@ -78,6 +78,9 @@ fn rows(finding: &Finding) -> PromiseRows<'_> {
             rows.own = row(Some(&held.subject));
         }
     }
+    if let FindingDetails::Disagreement { cause, effect, .. } = &finding.details {
+        (rows.cause, rows.effect) = (row(cause.as_ref()), row(effect.as_ref()));
+    }
     rows
 }
 
@@ -122,12 +125,67 @@ impl SentenceWriter<'_> {
                     Some(_) => format!("{about}: {}", quoted(&late.shown_key())),
                     None => about.clone(),
                 };
+                let item = item + &self.position(late, items);
                 texts::out_of_order(language, &item, &self.relation(late.relation), &sequence(items))
             }
             FindingDetails::Values { found, promised } => {
                 texts::wrong_value(language, &quoted(found), place, &quoted(promised))
             }
             FindingDetails::Size { found, allowed } => texts::growth(language, allowed, found, place),
+            FindingDetails::Disagreement {
+                cause,
+                effect,
+                compared,
+            } => self.disagreement(cause.as_ref(), effect.as_ref(), compared),
+        }
+    }
+
+    /// " (seq 2)": the place of a late item in the promised order, unless its key says it.
+    fn position(&self, late: &Subject, items: &[Value]) -> String {
+        let position = first_late(items).map(|late| &items[late]);
+        match (position.filter(|position| **position != late.shown_key()), self.promise) {
+            (
+                Some(position),
+                Some(PromiseKind::InOrder {
+                    of: Expr::Field(_, column),
+                    ..
+                }),
+            ) => format!(" ({column} {position})"),
+            (Some(position), _) => format!(" ({position})"),
+            (None, _) => String::new(),
+        }
+    }
+
+    fn disagreement(&self, cause: Option<&Subject>, effect: Option<&Subject>, compared: &[Vec<Name>; 2]) -> String {
+        let Some(PromiseKind::Agree {
+            effect: copy,
+            cause: source,
+            ..
+        }) = self.promise
+        else {
+            return String::new(); // only such promises compare
+        };
+        let (language, copy, source) = (
+            self.language,
+            &self.relation(copy.relation),
+            &self.relation(source.relation),
+        );
+        let key = |row: &Subject| quoted(&row.shown_key());
+        let shown = |row: &Subject, columns: &[Name]| match columns {
+            [] => key(row),
+            _ => texts::disagree_row(language, &columns_of(row, columns), &key(row)),
+        };
+        match (effect, cause) {
+            (Some(effect), Some(cause)) => texts::disagree_values(
+                language,
+                copy,
+                &shown(effect, &compared[0]),
+                &shown(cause, &compared[1]),
+                source,
+            ),
+            (Some(effect), None) => texts::disagree_missing(language, &key(effect), source, copy),
+            (None, Some(cause)) => texts::disagree_missing(language, &key(cause), copy, source),
+            (None, None) => String::new(), // a finding has one of them
         }
     }
 

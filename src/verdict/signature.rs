@@ -52,6 +52,38 @@ impl SignatureWriter<'_> {
                 vec![texts::sign_value(language, &quoted(found), place, &quoted(promised))]
             }
             FindingDetails::Size { found, allowed } => vec![texts::sign_size(language, allowed, found, place)],
+            FindingDetails::Disagreement {
+                cause,
+                effect,
+                compared,
+            } => {
+                let Some(PromiseKind::Agree {
+                    effect: copy,
+                    cause: source,
+                    ..
+                }) = self.promise
+                else {
+                    return Vec::new();
+                };
+                let mut sides = [(effect, copy, &compared[0]), (cause, source, &compared[1])];
+                // "has nothing for it" follows the row that is there.
+                if effect.is_none() {
+                    sides.reverse();
+                }
+                sides
+                    .map(|(row, set, columns)| self.side(row.as_ref(), set.relation, columns))
+                    .into()
+            }
+        }
+    }
+
+    /// One of two sets that do not agree.
+    fn side(&self, row: Option<&Subject>, relation: Relation, columns: &[Name]) -> String {
+        let (language, place) = (self.language, &self.relation(relation));
+        match row {
+            None => texts::sign_missing(language, place),
+            Some(row) if columns.is_empty() => texts::sign_has(language, &quoted(&row.shown_key()), place),
+            Some(row) => texts::sign_has_with(language, &columns_of(row, columns), &quoted(&row.shown_key()), place),
         }
     }
 
@@ -192,13 +224,7 @@ fn bare(text: &str) -> Value {
 /// A sequence, `3 4 1 2`; a long one is cut to the surroundings of the first item that came late.
 pub(super) fn sequence(items: &[Value]) -> String {
     const AROUND: usize = 4;
-    let mut highest = items.first();
-    let late = items.iter().position(|item| {
-        let late = highest.is_some_and(|highest| item < highest);
-        highest = highest.max(Some(item));
-        late
-    });
-    let late = late.unwrap_or(0);
+    let late = first_late(items).unwrap_or(0);
     let from = late.saturating_sub(AROUND);
     let to = items.len().min(late + AROUND);
     let shown: Vec<String> = items
@@ -212,6 +238,24 @@ pub(super) fn sequence(items: &[Value]) -> String {
         if to < items.len() { " …" } else { "" },
     );
     format!("{before}{}{after}", shown.join(" "))
+}
+
+/// Returns the position of the first item that came after a later one.
+pub(super) fn first_late(items: &[Value]) -> Option<usize> {
+    items
+        .windows(2)
+        .position(|pair| pair[1] < pair[0])
+        .map(|before| before + 1)
+}
+
+/// "status = 'active', total = 3": some columns of a row.
+pub(super) fn columns_of(subject: &Subject, columns: &[Name]) -> String {
+    let value = |column: &Name| subject.row.as_ref().and_then(|row| row.get(column)).map(quoted);
+    let shown: Vec<String> = columns
+        .iter()
+        .filter_map(|column| Some(format!("{column} = {}", value(column)?)))
+        .collect();
+    shown.join(", ")
 }
 
 /// Values in a list, at most six of them.

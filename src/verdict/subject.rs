@@ -6,7 +6,7 @@ use super::{CheckContext, Subject};
 pub(super) use crate::describe::message_key;
 use crate::expression::Expr;
 use crate::program::{Instruction, Program, Relation, Request};
-use crate::sql::{Statement, TableSchema};
+use crate::sql::{Default, Statement, TableSchema};
 use crate::value::{Name, Row, Value};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -172,6 +172,14 @@ fn key_columns(schema: &TableSchema) -> &[u16] {
         Some(columns) if !columns.is_empty() => columns,
         _ => &[0],
     }
+}
+
+/// Returns true if the database numbers the key.
+pub(super) fn has_serial_key(schema: &TableSchema) -> bool {
+    let mut columns = key_columns(schema)
+        .iter()
+        .filter_map(|column| schema.columns.get(usize::from(*column)));
+    columns.all(|column| matches!(column.default, Default::Serial))
 }
 
 fn cell(row: &Row, column: u16) -> Value {

@@ -119,6 +119,7 @@ fn points(finding: &Finding, scenario: &Scenario, trace: &TraceQuery<'_>) -> Vec
         },
         FindingDetails::Left(held) => leftover::explain(trace, finding, held),
         FindingDetails::Sequence { late, overtaker, .. } => order::explain(trace, late, overtaker),
+        FindingDetails::Disagreement { .. } => None,
         FindingDetails::Size { .. } => return growth::explain(trace, finding.subject.relation),
         FindingDetails::Values { found, promised } => {
             return wrong_value::explain(trace, finding.subject.relation, found, promised);

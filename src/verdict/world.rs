@@ -1,14 +1,14 @@
 //! Implements [`Evidence`] for the simulated world.
 
-use super::evidence::{Evidence, PromiseRows, QueuedMessage};
+use super::evidence::{Evidence, QueuedMessage};
 use crate::broker::Message;
-use crate::expression::Failure;
+use crate::expression::{Failure, Scope, Slot};
 use crate::fact::{Fact, Log};
 use crate::program::{Program, Relation};
 use crate::simulation::{Attempts, World};
 use crate::sorting::Sorting;
 use crate::sql::Select;
-use crate::value::{Millis, Row};
+use crate::value::{Millis, Row, Value};
 
 impl Evidence for World {
     fn now(&self) -> Millis {
@@ -46,8 +46,15 @@ impl Evidence for World {
     }
 
     fn select(&self, database: u16, select: &Select) -> Result<Vec<Row>, Failure> {
-        self.database(database)
-            .select(select, &PromiseRows::at(World::now(self)))
+        self.select_with(database, select, &[])
+    }
+
+    fn select_with(&self, database: u16, select: &Select, parameters: &[Value]) -> Result<Vec<Row>, Failure> {
+        let scope = SelectScope {
+            parameters,
+            now: World::now(self),
+        };
+        self.database(database).select(select, &scope)
     }
 
     fn has_waiting_request(&self) -> bool {
@@ -59,6 +66,22 @@ impl Evidence for World {
 
     fn attempts(&self, program: &Program) -> Attempts {
         World::attempts(self, program)
+    }
+}
+
+/// The outer scope of a promise's select.
+struct SelectScope<'a> {
+    parameters: &'a [Value],
+    now: Millis,
+}
+
+impl Scope for SelectScope<'_> {
+    fn parameter(&self, slot: Slot) -> Value {
+        self.parameters.get(usize::from(slot)).cloned().unwrap_or(Value::Null)
+    }
+
+    fn now(&self) -> Millis {
+        self.now
     }
 }
 

@@ -95,7 +95,12 @@ impl AdviceState {
 impl Advice {
     fn of(loaded: &LoadedScenario) -> Advice {
         let (scenario, assessment) = (&loaded.scenario, &loaded.run.assessment);
-        let is_uncovered = |note: &Note| matches!(note, Note::NoPromise | Note::Unmentioned(_) | Note::Repeated { .. });
+        let is_uncovered = |note: &Note| {
+            matches!(
+                note,
+                Note::NoPromise | Note::Unmentioned(_) | Note::Repeated { .. } | Note::Outdated(_)
+            )
+        };
         Advice {
             promises: match assessment.notes.iter().any(is_uncovered) {
                 true => verdict::suggestions(scenario, &assessment.notes),

@@ -11,7 +11,7 @@ use super::symbols::{Symbols, table_shape};
 use super::types::{self, RowShape, Type};
 use super::variables::Variables;
 use crate::expression::{Aggregate, Expr};
-use crate::language::ast::{Expression, ExpressionKind, Ident};
+use crate::language::ast::{Expression, ExpressionKind, Ident, SelectSyntax};
 use crate::language::diagnostics::{Diagnostic, Problem, Span};
 use crate::sql::{self, Window};
 use crate::value::{Name, Value};
@@ -32,6 +32,8 @@ pub enum Names<'a> {
 #[derive(Clone, Copy, Default)]
 pub struct RowSource<'a> {
     pub own: Option<&'a RowShape>,
+    /// Name of the own row's table, by which a select can refer to that row.
+    pub table: Option<&'a Name>,
     pub effect: Option<&'a RowShape>,
     pub cause: Option<&'a RowShape>,
 }
@@ -67,6 +69,12 @@ pub struct Compiler<'a> {
     pub with: Vec<NamedRows>,
     /// The next union is that of this part of `with recursive`: its name and the new names of its columns.
     pub recursive: Option<(Name, Vec<Ident>)>,
+    /// The error of a select, where none is possible.
+    pub refuses_selects: Option<Problem>,
+    /// The selects outside SQL in a program's expression, in text order. They run as steps before its statement.
+    pub selects: Vec<SelectSyntax>,
+    /// The variables with their rows, once these steps are compiled.
+    pub selected: Vec<Typed>,
 }
 
 /// Scope of columns in SQL.
@@ -133,6 +141,9 @@ impl<'a> Compiler<'a> {
             in_items: false,
             with: Vec::new(),
             recursive: None,
+            refuses_selects: None,
+            selects: Vec::new(),
+            selected: Vec::new(),
         }
     }
 
@@ -189,6 +200,9 @@ impl<'a> Compiler<'a> {
             }
             ExpressionKind::InList(item, list) => self.in_list(item, list, span),
             ExpressionKind::InValue(item, list) => self.in_value(item, list),
+            ExpressionKind::InSelect(item, select) if self.sql.is_none() => self.in_rows(item, select, span),
+            ExpressionKind::Exists(select) if self.sql.is_none() => self.has_rows(select, span),
+            ExpressionKind::Scalar(select) if self.sql.is_none() => self.only_row(select, span),
             ExpressionKind::InSelect(item, select) => self.in_select(item, select, span),
             ExpressionKind::Exists(select) => self.exists(select, span),
             ExpressionKind::Scalar(select) => self.scalar(select, span),

@@ -2,8 +2,7 @@
 
 use super::expression::{Compiler, Names, RowSource, shape_of};
 use super::operators;
-use super::sql::table_of;
-use super::symbols::{Symbols, number, table_shape, unknown};
+use super::symbols::{Symbols, table_shape, unknown};
 use super::types::{RowShape, Type};
 use crate::expression::{Expr, Operator};
 use crate::language::ast::{self, Expression, File, Ident};
@@ -40,12 +39,7 @@ impl PromiseCompiler<'_> {
                 let (effects, causes) = (self.set(effects, None), self.set(causes, None));
                 let ((effects, effect_shape), (causes, cause_shape)) = (effects?, causes?);
                 (effect, cause) = (Some(effect_shape), Some(cause_shape));
-                let rows = RowSource {
-                    own: None,
-                    effect: effect.as_ref(),
-                    cause: cause.as_ref(),
-                };
-                let matching = self.compiler(rows).condition(matching);
+                let matching = self.pair(&effect, &cause).condition(matching);
                 let waiting = waiting.iter().map(|set| Some(self.set(set, cause.as_ref())?.0));
                 PromiseKind::Each {
                     count: *count,
@@ -57,8 +51,10 @@ impl PromiseCompiler<'_> {
             }
             ast::PromiseKindSyntax::InOrder { set, of, per } => {
                 let (set, shape) = self.set(set, None)?;
-                let of = self.own(&shape).any(of).expr;
-                let per = per.as_ref().map(|per| self.own(&shape).any(per).expr);
+                let of = self.own(&shape, set.relation, None).any(of).expr;
+                let per = per
+                    .as_ref()
+                    .map(|per| self.own(&shape, set.relation, None).any(per).expr);
                 own = Some(shape);
                 PromiseKind::InOrder { set, of, per }
             }
@@ -73,12 +69,30 @@ impl PromiseCompiler<'_> {
                 PromiseKind::AtMost(*most, set)
             }
             ast::PromiseKindSyntax::Value(select, equals) => self.value(select, equals)?,
+            ast::PromiseKindSyntax::Agree {
+                effect: effects,
+                cause: causes,
+                matching,
+                comparing,
+            } => {
+                let (effects, causes) = (self.set(effects, None), self.set(causes, None));
+                let ((effects, effect_shape), (causes, cause_shape)) = (effects?, causes?);
+                (effect, cause) = (Some(effect_shape), Some(cause_shape));
+                let mut compiler = self.pair(&effect, &cause);
+                PromiseKind::Agree {
+                    effect: effects,
+                    cause: causes,
+                    matching: compiler.condition(matching),
+                    comparing: comparing.as_ref().map(|comparing| compiler.condition(comparing)),
+                }
+            }
         };
         let unless = self.unless(promise, own.as_ref().or(cause.as_ref()))?;
         let rows = RowSource {
             own: own.as_ref(),
             effect: effect.as_ref(),
             cause: cause.as_ref(),
+            table: None,
         };
         let sentences = promise
             .sentences
@@ -115,9 +129,26 @@ impl PromiseCompiler<'_> {
         Compiler::new(self.symbols, Names::Promise(rows), self.diagnostics)
     }
 
-    fn own<'s>(&'s mut self, shape: &'s RowShape) -> Compiler<'s> {
+    /// A compiler for conditions about a row of a set.
+    fn own<'s>(&'s mut self, shape: &'s RowShape, relation: Relation, cause: Option<&'s RowShape>) -> Compiler<'s> {
+        let symbols = self.symbols;
+        let table = match relation.source() {
+            Relation::Table { database, table } => symbols.table_schema(database, table),
+            _ => None,
+        };
         self.compiler(RowSource {
             own: Some(shape),
+            table: table.map(|schema| &schema.name),
+            effect: None,
+            cause,
+        })
+    }
+
+    /// A compiler for conditions about an effect and a cause.
+    fn pair<'s>(&'s mut self, effect: &'s Option<RowShape>, cause: &'s Option<RowShape>) -> Compiler<'s> {
+        self.compiler(RowSource {
+            effect: effect.as_ref(),
+            cause: cause.as_ref(),
             ..RowSource::default()
         })
     }
@@ -128,25 +159,17 @@ impl PromiseCompiler<'_> {
             .map_err(|problem| self.diagnostics.push(problem))
             .ok()?;
         let shape = shape(relation, self.symbols);
-        let rows = RowSource {
-            own: Some(&shape),
-            effect: None,
-            cause,
-        };
-        let filter = set.filter.as_ref().map(|filter| self.compiler(rows).condition(filter));
+        let filter = set
+            .filter
+            .as_ref()
+            .map(|filter| self.own(&shape, relation, cause).condition(filter));
         Some((RowSet { relation, filter }, shape))
     }
 
     fn value(&mut self, select: &ast::SelectSyntax, equals: &Expression) -> Option<PromiseKind> {
-        let all: Vec<u16> = (0..number(self.symbols.databases.len())).collect();
-        let database = match table_of(select) {
-            Some(table) => {
-                let found = self.symbols.table(&all, table, None);
-                found.map_err(|problem| self.diagnostics.push(problem)).ok()?.0
-            }
-            None => 0,
-        };
-        let (compiled, shape) = self.compiler(RowSource::default()).select(database, select)?;
+        let mut compiler = self.compiler(RowSource::default());
+        let database = compiler.database_of(select)?;
+        let (compiled, shape) = compiler.select(database, select)?;
         let kind = match &*shape {
             [(_, kind)] => kind.clone(),
             several => {
@@ -179,6 +202,7 @@ impl PromiseCompiler<'_> {
             ast::SentencePartSyntax::Text(text) => SentencePart::Text(text.clone()),
             ast::SentencePartSyntax::Value(value) => {
                 let mut compiler = Compiler::new(self.symbols, Names::Promise(rows), self.diagnostics);
+                compiler.refuses_selects = Some(Problem::SelectInSentence);
                 SentencePart::Value(compiler.any(value).expr)
             }
         });

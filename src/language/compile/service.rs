@@ -152,7 +152,9 @@ fn memory(
     let mut memory = Vec::new();
     let mut types = Vec::new();
     for (index, (name, value)) in service.memory.iter().enumerate() {
-        let value = Compiler::new(symbols, Names::Constant, diagnostics).any(value);
+        let mut compiler = Compiler::new(symbols, Names::Constant, diagnostics);
+        compiler.refuses_selects = Some(Problem::SelectInProgram);
+        let value = compiler.any(value);
         let known = previous.and_then(|types| types.get(index)).unwrap_or(&Type::Nothing);
         types.push((name.text.clone(), known.join(&value.kind).flattened()));
         memory.push((name.text.clone(), value.expr));
@@ -289,6 +291,7 @@ impl ServiceCompiler<'_> {
         let ExpressionKind::Scalar(select) = &*after.node else {
             let names = Names::Program(&self.variables);
             let mut compiler = Compiler::new(self.symbols, names, self.diagnostics);
+            compiler.refuses_selects = Some(Problem::SelectInProgram);
             return Some(FollowStart::Expr(compiler.wanted(after, &Type::Int)));
         };
         let mut compiler = Compiler::new(self.symbols, Names::Constant, self.diagnostics);
@@ -305,19 +308,18 @@ impl ServiceCompiler<'_> {
 
     /// Compiles an expression of the program.
     pub(super) fn expression(&mut self, expression: &Expression) -> (Expr, Type) {
-        let names = Names::Program(&self.variables);
-        let value = Compiler::new(self.symbols, names, self.diagnostics).any(expression);
+        let value = self.after_selects(&|compiler| compiler.any(expression));
         (value.expr, value.kind)
     }
 
     pub(super) fn condition(&mut self, expression: &Expression) -> Expr {
-        let names = Names::Program(&self.variables);
-        Compiler::new(self.symbols, names, self.diagnostics).condition(expression)
+        self.after_selects(&|compiler| typed(compiler.condition(expression), Type::Bool))
+            .expr
     }
 
     pub(super) fn wanted(&mut self, expression: &Expression, wanted: &Type) -> Expr {
-        let names = Names::Program(&self.variables);
-        Compiler::new(self.symbols, names, self.diagnostics).wanted(expression, wanted)
+        self.after_selects(&|compiler| typed(compiler.wanted(expression, wanted), Type::Any))
+            .expr
     }
 
     /// An expression that must be a received message.

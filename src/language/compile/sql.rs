@@ -2,11 +2,10 @@
 
 mod changes;
 mod from;
+mod outside_sql;
 mod select;
 mod union;
 mod with;
-
-pub use with::table_of;
 
 use super::expression::{Aggregates, Compiler, InSql, Names, RowScope};
 use super::symbols::Symbols;

@@ -100,6 +100,7 @@ impl Problem {
             Placeholder(text) => texts::problem_placeholder(language, text),
             NotInSql(text) => texts::problem_not_in_sql(language, text),
             SelectInProgram => texts::problem_select_in_program(language).into(),
+            SelectInSentence => texts::problem_select_in_sentence(language).into(),
             SelectHere => texts::problem_select_here(language).into(),
             Colon(name) => texts::problem_colon(language, name),
             NoColon(name) => texts::problem_no_colon(language, name),

@@ -1,4 +1,4 @@
-//! Calls and selects within an expression: moves them to a statement of their own.
+//! Calls within an expression: moves them to a statement of their own.
 
 use super::{Correction, ErrorContext, FixAction, LinedText, replace};
 use crate::language::diagnostics::{Fix, Problem};
@@ -6,7 +6,6 @@ use std::ops::Range;
 
 pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     let fixes = match &context.diagnostic.problem {
-        Problem::SelectInProgram => select(context),
         Problem::HandlerInExpression(_) => call(context, "result", ""),
         Problem::FreshInSql => call(context, "new_id", ":"),
         _ => None,
@@ -24,21 +23,6 @@ fn unused<'n>(source: &LinedText<'_>, names: [&'n str; 2]) -> Option<&'n str> {
     names
         .into_iter()
         .find(|name| !tokens().any(|token| token.is_word(name)))
-}
-
-/// `exists (select …)` and `(select …)`.
-fn select(context: &ErrorContext<'_, '_>) -> Option<Vec<Fix>> {
-    let place = context.place();
-    let text = context.source.slice(place.clone());
-    let select = text.split_once('(')?.1.strip_suffix(')')?.trim();
-    let name = unused(context.source, ["rows", "found"])?;
-    // A select that is compared returns one value.
-    let column = select.split([' ', '(']).nth(1)?;
-    let values = [name.to_owned(), format!("{name}.{column}")];
-    let fixes = values
-        .iter()
-        .map(|value| hoisted(context, place.clone(), name, select, value));
-    fixes.collect()
 }
 
 /// A call whose name has the error.

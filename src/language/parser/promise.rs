@@ -82,7 +82,7 @@ fn promise_kind(cursor: &mut Cursor<'_>) -> Parsed<PromiseKindSyntax> {
         let most = cursor.int()?;
         return set(cursor).map(|set| PromiseKindSyntax::AtMost(most, set));
     } else {
-        return in_order(cursor);
+        return about_set(cursor);
     };
     let effect = set(cursor)?;
     cursor.require("for each")?;
@@ -97,13 +97,29 @@ fn promise_kind(cursor: &mut Cursor<'_>) -> Parsed<PromiseKindSyntax> {
     })
 }
 
-fn in_order(cursor: &mut Cursor<'_>) -> Parsed<PromiseKindSyntax> {
-    let path = path(cursor)?;
-    let filter = if cursor.eat("where") {
-        Some(expression(cursor)?)
-    } else {
-        None
-    };
+/// A promise that begins with its set.
+fn about_set(cursor: &mut Cursor<'_>) -> Parsed<PromiseKindSyntax> {
+    let set = set(cursor)?;
+    match cursor.eat("agrees with") {
+        true => agreement(set, cursor),
+        false => in_order(set, cursor),
+    }
+}
+
+fn agreement(effect: RowSetSyntax, cursor: &mut Cursor<'_>) -> Parsed<PromiseKindSyntax> {
+    let cause = set(cursor)?;
+    cursor.require("matching")?;
+    let matching = expression(cursor)?;
+    let comparing = cursor.eat("comparing").then(|| expression(cursor)).transpose()?;
+    Ok(PromiseKindSyntax::Agree {
+        effect,
+        cause,
+        matching,
+        comparing,
+    })
+}
+
+fn in_order(set: RowSetSyntax, cursor: &mut Cursor<'_>) -> Parsed<PromiseKindSyntax> {
     cursor.require("in order of")?;
     let of = expression(cursor)?;
     let per = if cursor.eat("per") {
@@ -111,7 +127,6 @@ fn in_order(cursor: &mut Cursor<'_>) -> Parsed<PromiseKindSyntax> {
     } else {
         None
     };
-    let set = RowSetSyntax { path, filter };
     Ok(PromiseKindSyntax::InOrder { set, of, per })
 }
 

@@ -86,7 +86,6 @@ refused! {
     for_update_with_an_aggregate: "select count(*) from orders for update" => "1:1 `for update` cannot lock the rows of an aggregate.";
     a_subquery_with_two_columns: "select id from orders where id in (select id, total from orders)" => "1:29 This select must return one column, but it returns 2.";
     fresh_in_sql: "insert into orders (id, note, total) values (1, fresh('a'), 2)" => "1:49 `fresh` does not exist in SQL. Set a variable first, as in `new_id = fresh('pay')`, then write `:new_id`.";
-    a_subquery_outside_sql: "if exists (select id from orders) fail" => "1:4 A select needs a statement of its own. Write `rows = select …` first, then use `rows`.";
     a_colon_outside_sql: "x = :count" => "1:5 Outside SQL a variable has no colon. Write `count`.";
     a_variable_without_colon: "select id from orders where id = count" => "1:34 In SQL a variable has a colon. Write `:count`.";
     self_without_colon: "update orders set note = self" => "1:26 In SQL a variable has a colon. Write `:self`.";

@@ -29,15 +29,8 @@ impl Blocks {
     pub fn of(program: &Program) -> Blocks {
         let mut blocks: BTreeMap<(u16, u16), ProgramBlock> = BTreeMap::new();
         for (number, service) in (0..).zip(&program.services) {
-            for (index, trigger) in (0..).zip(&service.triggers) {
-                let ends = service
-                    .triggers
-                    .iter()
-                    .map(|other| other.entry)
-                    .filter(|entry| *entry > trigger.entry);
-                let end = ends.min().map_or(service.code.len(), |end| end as usize);
-                let code = service.code.get(trigger.entry as usize..end).unwrap_or_default();
-                blocks.insert((number, index), ProgramBlock::of(program, &trigger.kind, code));
+            for (index, (trigger, code)) in (0..).zip(service.blocks()) {
+                blocks.insert((number, index), ProgramBlock::of(program, trigger, code));
             }
         }
         // Handlers can call handlers: each round adds one level.

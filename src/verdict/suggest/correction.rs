@@ -2,9 +2,10 @@
 
 use super::flow::{Flow, Observed};
 use super::key::Key;
+use super::written::expr_text;
 use super::{EVENTS_MAX, Relation};
 use crate::language::parse;
-use crate::program::{FindingKind, PromiseKind, Scenario};
+use crate::program::{EFFECT, FindingKind, PromiseKind, Scenario};
 use crate::simulation::end_of;
 use crate::simulation::trace::Ended;
 use crate::sorting::Sorting;
@@ -89,7 +90,7 @@ fn candidates(text: &str, scenario: &Scenario, flow: &Flow, promise: usize, kind
         let keys = keys
             .filter(|(quality, _)| quality.unique == 100 && quality.has_fitting_names)
             .take(KEYS_MAX);
-        keys.map(|(_, key)| key.text("effect.", "cause.")).collect()
+        keys.filter_map(|(_, key)| expr_text(&key.condition(EFFECT))).collect()
     };
     let mut lines = Vec::new();
     // The same code brings about both, in the other order. Elsewhere an early effect is an error of the program.

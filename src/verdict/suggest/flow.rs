@@ -2,8 +2,10 @@
 
 use super::blocks::Blocks;
 use super::key::{Key, KeyQuality};
+use super::written::{binary, column, text_value};
+use crate::expression::{Expr, Operator};
 use crate::fact::{Change, EventId, INITIAL};
-use crate::program::{Program, Relation};
+use crate::program::{OWN, Program, Relation};
 use crate::simulation::World;
 use crate::sorting::{Inserting, Sorting};
 use crate::sql::{Default, TableSchema};
@@ -188,7 +190,7 @@ impl Flow {
 
     /// Returns the condition of the causes that have an effect, if others have none: `topic = 'orders'`. Those others must have brought
     /// about something else, because otherwise they are lost.
-    pub fn cause_filter(&self, effect: Relation, cause: Relation, key: &Key) -> Option<String> {
+    pub fn cause_filter(&self, effect: Relation, cause: Relation, key: &Key) -> Option<Expr> {
         let (effects, causes) = (self.relations.get(&effect)?, self.relations.get(&cause)?);
         let has_effect = |cause: &&ObservedRow| effects.rows.iter().any(|effect| key.matches(&effect.row, &cause.row));
         let (with, without): (Vec<&ObservedRow>, Vec<&ObservedRow>) = causes.rows.iter().partition(has_effect);
@@ -218,7 +220,7 @@ impl Flow {
                 let has = |row: &&ObservedRow| matches!(row.row.get(column), Some(Value::Text(own)) if own == *text);
                 with.iter().all(has) && !without.iter().any(has)
             })
-            .map(|(column, text)| format!("{column} = '{}'", text.replace('\'', "''")))
+            .map(|(name, text)| binary(Operator::Equal, column(OWN, name), text_value(text)))
     }
 
     /// Returns true if the run's new rows have effects, and the initial ones have none.

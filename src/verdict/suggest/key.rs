@@ -1,8 +1,12 @@
 //! The key that connects effects with their causes: equal values, perhaps with a text before one of them.
 
 use super::flow::{Observed, ObservedRow};
+use super::written::{binary, column, text_value};
+use crate::expression::{Expr, Operator, Slot};
+use crate::program::CAUSE;
 use crate::sorting::Sorting;
 use crate::value::{Name, Row, Value};
+use crate::verdict::join::all_of;
 
 /// Rows of each side that are compared at most.
 const COMPARED_MAX: usize = 40;
@@ -29,10 +33,9 @@ enum KeyForm {
 }
 
 impl Key {
-    /// Writes the condition; `effect` and `cause` are the prefixes of the columns.
-    pub fn text(&self, effect: &str, cause: &str) -> String {
-        let parts: Vec<String> = self.0.iter().map(|part| part.text(effect, cause)).collect();
-        parts.join(" and ")
+    /// Returns the condition; `effect` is the row that has the effect's columns.
+    pub fn condition(&self, effect: Slot) -> Expr {
+        all_of(self.0.iter().map(|part| part.condition(effect))).unwrap_or(Expr::Literal(Value::Bool(true)))
     }
 
     pub fn matches(&self, effect: &Row, cause: &Row) -> bool {
@@ -123,12 +126,13 @@ impl Key {
 }
 
 impl KeyPart {
-    fn text(&self, effect: &str, cause: &str) -> String {
-        let (effect, cause) = (format!("{effect}{}", self.effect), format!("{cause}{}", self.cause));
+    fn condition(&self, effect: Slot) -> Expr {
+        let (effect, cause) = (column(effect, &self.effect), column(CAUSE, &self.cause));
+        let behind = |text: &str, value| binary(Operator::Concatenate, text_value(text), value);
         match &self.form {
-            KeyForm::Equal => format!("{effect} = {cause}"),
-            KeyForm::BeforeCause(text) => format!("{effect} = '{}' || {cause}", text.replace('\'', "''")),
-            KeyForm::BeforeEffect(text) => format!("'{}' || {effect} = {cause}", text.replace('\'', "''")),
+            KeyForm::Equal => binary(Operator::Equal, effect, cause),
+            KeyForm::BeforeCause(text) => binary(Operator::Equal, effect, behind(text, cause)),
+            KeyForm::BeforeEffect(text) => binary(Operator::Equal, behind(text, effect), cause),
         }
     }
 

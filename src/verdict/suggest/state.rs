@@ -1,11 +1,12 @@
 //! The condition under which a row still waits: `not sent`, `status <> 'done'`.
 
-use crate::expression::Expr;
+use super::written::{binary, column, text_value};
+use crate::expression::{Expr, Operator};
 use crate::fact::Change;
-use crate::program::{Program, Relation, Request};
+use crate::program::{OWN, Program, Relation, Request};
 use crate::simulation::World;
 use crate::sql::Statement;
-use crate::value::{Row, Value};
+use crate::value::{Name, Row, Value};
 use std::collections::BTreeMap;
 
 /// First and last version of a row.
@@ -17,7 +18,7 @@ struct RowHistory {
 
 /// Returns the condition of the rows that are not done yet, as the run's changes show it. `Some(None)`: done rows are deleted. `None`: the
 /// run changes no row of the table.
-pub(super) fn open_condition(program: &Program, world: &World, relation: Relation) -> Option<Option<String>> {
+pub(super) fn open_condition(program: &Program, world: &World, relation: Relation) -> Option<Option<Expr>> {
     let mut histories: BTreeMap<u64, RowHistory> = BTreeMap::new();
     for fact in world.facts(relation).iter() {
         let history = histories.entry(fact.identity).or_insert_with(|| RowHistory {
@@ -45,7 +46,7 @@ pub(super) fn open_condition(program: &Program, world: &World, relation: Relatio
 }
 
 /// Returns the condition that the last update of the program's code ends: `set sent = true`. For runs in which no row gets so far.
-fn written_condition(program: &Program, relation: Relation) -> Option<String> {
+fn written_condition(program: &Program, relation: Relation) -> Option<Expr> {
     let Relation::Table { database, table } = relation else {
         return None;
     };
@@ -69,15 +70,16 @@ fn written_condition(program: &Program, relation: Relation) -> Option<String> {
 }
 
 /// Returns the condition for a column that all done rows have changed in the same way, with its rank.
-fn condition(name: &str, changes: &[(&Value, &Value)]) -> Option<(u32, String)> {
+fn condition(name: &Name, changes: &[(&Value, &Value)]) -> Option<(u32, Expr)> {
+    let own = column(OWN, name);
     let (_, done) = changes.first()?;
     let is_same = changes.iter().all(|(_, last)| last == done);
     match done {
-        Value::Bool(true) if is_same => Some((0, format!("not {name}"))),
-        Value::Bool(false) if is_same => Some((0, name.to_owned())),
-        Value::Text(text) if is_same => Some((1, format!("{name} <> '{}'", text.replace('\'', "''")))),
+        Value::Bool(true) if is_same => Some((0, Expr::Not(Box::new(own)))),
+        Value::Bool(false) if is_same => Some((0, own)),
+        Value::Text(text) if is_same => Some((1, binary(Operator::NotEqual, own, text_value(text)))),
         Value::Time(_) if changes.iter().all(|(first, _)| **first == Value::Null) => {
-            Some((2, format!("{name} is null")))
+            Some((2, Expr::IsNull(Box::new(own))))
         }
         _ => None,
     }

@@ -36,10 +36,11 @@ impl Compiler<'_> {
         if self.sql.is_none() {
             return self.report(span, Problem::Colon(first.text.clone()));
         }
-        let Names::Program(variables) = self.names else {
-            return self.report(span, Problem::NoVariableHere(first.text.clone()));
+        let value = match self.names {
+            Names::Program(variables) => self.program_name(variables, path),
+            Names::Promise(rows) => self.promise_name(rows, path, span),
+            Names::Constant => return self.report(span, Problem::NoVariableHere(first.text.clone())),
         };
-        let value = self.program_name(variables, path);
         self.parameter(value)
     }
 
@@ -172,10 +173,32 @@ impl Compiler<'_> {
         {
             return self.report(span, Problem::NotInSql(system.to_owned()));
         }
+        if let Some(outer) = self.promise_column(&sql, table, name, span) {
+            return self.parameter(outer);
+        }
         match (table, Self::whole_row(&sql, name)) {
             (None, Some(row)) => row,
             _ => self.no_column(&sql, table, name, span),
         }
+    }
+
+    /// A column of a promise's row within a select: `cause.id`, or one of the set's own row, as of an enclosing select.
+    fn promise_column(&mut self, sql: &InSql, table: Option<&Ident>, name: &Ident, span: Span) -> Option<Typed> {
+        let Names::Promise(rows) = self.names else { return None };
+        let mut sources = sql.levels.iter().flat_map(|level| &level.sources);
+        let path = match table {
+            None if rows.own?.iter().any(|(column, _)| *column == name.text) => vec![name.clone()],
+            None => return None,
+            Some(table) if sources.any(|source| source.is_called(table)) => return None,
+            Some(table) if rows.table == Some(&table.text) => vec![name.clone()],
+            Some(table) => {
+                let row = [("effect", rows.effect), ("cause", rows.cause)].into_iter();
+                row.filter(|(own, _)| **own == *table.text)
+                    .find_map(|(_, shape)| shape)?;
+                vec![table.clone(), name.clone()]
+            }
+        };
+        Some(self.promise_name(rows, &path, span))
     }
 
     /// The name of a table or select as a value: its row.

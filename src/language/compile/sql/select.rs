@@ -1,6 +1,6 @@
 //! Selects, as statements and as subqueries.
 
-use super::super::expression::{Aggregates, Compiler, Names, ScopeSource, Typed, in_order_of, typed};
+use super::super::expression::{Aggregates, Compiler, ScopeSource, Typed, in_order_of, typed};
 use super::super::operators::{self, Callee};
 use super::super::symbols::unknown;
 use super::super::types::{RowShape, Type};
@@ -211,21 +211,10 @@ impl Compiler<'_> {
         (Some(items), Type::list(Type::Row(shape)))
     }
 
-    /// A subquery. Only SQL expressions can have one.
+    /// A subquery within SQL.
     pub(super) fn sub_select(&mut self, select: &ast::SelectSyntax, span: Span) -> Option<(Rc<Select>, RowShape)> {
-        let Some(sql) = &self.sql else {
-            let problem = match self.names {
-                Names::Program(_) => Problem::SelectInProgram,
-                _ => Problem::SelectHere,
-            };
-            self.report(span, problem);
-            return None;
-        };
-        let database = sql.database;
-        if matches!(self.names, Names::Constant) {
-            self.report(span, Problem::SelectHere);
-            return None;
-        }
+        let database = self.sql.as_ref()?.database;
+        self.allows_select(span)?;
         let (select, shape) = self.select(database, select)?;
         Some((Rc::new(select), shape))
     }
@@ -254,17 +243,30 @@ impl Compiler<'_> {
         let Some((select, shape)) = self.sub_select(select, span) else {
             return typed(Expr::Literal(crate::value::Value::Null), Type::Any);
         };
-        let kind = self.one_column(&shape, span);
-        self.adapt(&mut value, &kind, item.span);
-        if operators::result(Operator::Equal, &value.kind, &kind).is_none() {
-            let problem = Problem::Operator {
+        match self.fits_column(&mut value, item.span, &shape, span) {
+            Ok(()) => typed(Expr::InSelect(Box::new(value.expr), select), Type::Bool),
+            Err(problem) => self.report(span, problem),
+        }
+    }
+
+    /// Checks that the value in front of `in` can be compared with the only column of a select.
+    pub(super) fn fits_column(
+        &mut self,
+        value: &mut Typed,
+        place: Span,
+        shape: &RowShape,
+        span: Span,
+    ) -> Result<(), Problem> {
+        let kind = self.one_column(shape, span);
+        self.adapt(value, &kind, place);
+        match operators::result(Operator::Equal, &value.kind, &kind) {
+            Some(_) => Ok(()),
+            None => Err(Problem::Operator {
                 operator: "=",
                 left: value.kind.name(),
                 right: Some(kind.name()),
-            };
-            return self.report(span, problem);
+            }),
         }
-        typed(Expr::InSelect(Box::new(value.expr), select), Type::Bool)
     }
 
     /// `(a, b) in (select c, d …)`.

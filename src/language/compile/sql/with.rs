@@ -127,7 +127,7 @@ fn first_table_of<'s>(select: &'s SelectSyntax, parts: &[&Ident]) -> Option<&'s 
 }
 
 /// The table in which a promise's select begins.
-pub fn table_of(select: &SelectSyntax) -> Option<&Qualified> {
+pub(super) fn table_of(select: &SelectSyntax) -> Option<&Qualified> {
     first_table_of(select, &[])
 }
 

@@ -5,7 +5,7 @@ use super::super::service::{BlockFrame, Role, ServiceCompiler};
 use super::super::symbols::number;
 use super::super::types::Type;
 use crate::expression::{Expr, Function, Operator, Slot};
-use crate::language::ast::{Expression, Ident, StatementSyntax};
+use crate::language::ast::{Expression, ExpressionKind, Ident, SelectSyntax, StatementSyntax};
 use crate::language::diagnostics::{Problem, Span};
 use crate::program::{AssignTarget, Instruction, Trigger, TriggerKind};
 use crate::value::{Millis, Name, Value};
@@ -54,7 +54,13 @@ impl ServiceCompiler<'_> {
 
     pub(super) fn each(&mut self, item: &Ident, list: &Expression, block: &[StatementSyntax], line: u32) {
         let place = list.span;
-        let (list, kind) = self.expression(list);
+        let (list, kind) = match &*list.node {
+            ExpressionKind::Scalar(select) => {
+                let rows = self.selected(SelectSyntax::clone(select));
+                (rows.expr, rows.kind)
+            }
+            _ => self.expression(list),
+        };
         let item_kind = match kind {
             Type::List(items) => (*items).clone(),
             Type::Row(_) | Type::Any | Type::Nothing => kind,

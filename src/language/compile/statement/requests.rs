@@ -1,6 +1,6 @@
 //! Code generation for requests, the steps of a service.
 
-use super::super::expression::{Compiler, Names};
+use super::super::expression::{Compiler, Names, typed};
 use super::super::service::{Role, ServiceCompiler, learn_field};
 use super::super::symbols::{check_twice, unknown};
 use super::super::types::Type;
@@ -16,25 +16,34 @@ impl ServiceCompiler<'_> {
         if let Some(broker) = self.broker_of(sql) {
             return self.broker_transaction(statement, broker, sql);
         }
+        match self.sql_request(sql, statement.span) {
+            Some((name, request, kind)) => {
+                let step = self.step(statement.label.as_ref(), &name);
+                self.emit_step(step, statement, request, into, kind);
+            }
+            None => {
+                self.into(into, Type::Any);
+            }
+        }
+    }
+
+    /// Name, request and result type of an SQL step. None after an error (reported).
+    pub(super) fn sql_request(&mut self, sql: &ast::SqlSyntax, span: Span) -> Option<(String, Request, Type)> {
         let names = Names::Program(&self.variables);
         let mut compiler = Compiler::new(self.symbols, names, self.diagnostics);
-        let compiled = compiler.sql(sql, self.databases, &self.service.name.text, statement.span);
+        let compiled = compiler.sql(sql, self.databases, &self.service.name.text, span);
         let compares_now = compiler.compares_now;
         let parameters: Vec<Expr> = compiler.parameters.into_iter().map(|(expr, _)| expr).collect();
         if compares_now && self.role == Role::Poller && !self.symbols.has_until {
-            self.report(statement.span, Problem::NeedsUntil);
+            self.report(span, Problem::NeedsUntil);
         }
-        let Some(compiled) = compiled else {
-            self.into(into, Type::Any);
-            return;
-        };
-        let step = self.step(statement.label.as_ref(), &compiled.step);
+        let compiled = compiled?;
         let request = Request::Sql {
             database: compiled.database,
             statement: compiled.statement,
             parameters,
         };
-        self.emit_step(step, statement, request, into, compiled.kind);
+        Some((compiled.step, request, compiled.kind))
     }
 
     pub(super) fn emit_step(
@@ -201,8 +210,9 @@ impl ServiceCompiler<'_> {
                     .push(unknown(NameKind::Field, name, record.names.to_vec()));
                 continue;
             };
-            let names = Names::Program(&self.variables);
-            *place = Compiler::new(self.symbols, names, self.diagnostics).stored(value, &column.name, column.kind);
+            let stored =
+                |compiler: &mut Compiler<'_>| typed(compiler.stored(value, &column.name, column.kind), Type::Any);
+            *place = self.after_selects(&stored).expr;
         }
         Some(Request::CallOutside {
             outside: index,

@@ -64,6 +64,7 @@ fn row_condition(
         ..RowScope::default()
     };
     let mut compiler = Compiler::new(symbols, Names::Constant, diagnostics);
+    compiler.refuses_selects = Some(Problem::SelectHere);
     compiler.sql = Some(InSql {
         levels: vec![Rc::new(rows)],
         ..InSql::default()
@@ -106,6 +107,7 @@ pub(super) fn table(
             Some(value) => {
                 let mut compiler = Compiler::new(symbols, Names::Constant, diagnostics);
                 compiler.is_default = true;
+                compiler.refuses_selects = Some(Problem::SelectHere);
                 ColumnDefault::Expr(compiler.stored(value, &column.name.text, column.kind))
             }
         };
