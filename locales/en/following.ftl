@@ -1,6 +1,6 @@
 ## Page: notices about the file of `crashpoint open`
 
-file-followed = This page shows { $name } each time you save it. Changes made here are not written to the file.
+file-followed = Each save of { $name } appears here. This page never changes the file.
 file-missing = { $name } was deleted or moved. You see its last version until it is back.
 file-unreadable = { $name } cannot be read; the terminal says why. You see its last version.
 file-stopped = The command “crashpoint open” has ended, so this page no longer follows { $name }. Start it again to continue.

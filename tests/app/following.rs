@@ -4,6 +4,7 @@ use crate::{LOST, address, faults, open_at, update, verdict};
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::kept::StorageRequest;
 use crashpoint::app::core::play_head::PlayHead;
+use crashpoint::app::core::session::Tab;
 use crashpoint::app::following::{FileContent, Message};
 use crashpoint::app::import::Message as Import;
 use crashpoint::app::{Model, view};
@@ -61,7 +62,7 @@ fn the_page_begins_with_the_file() {
     let mut model = following(FILE);
     assert_eq!((&*model.session.text, verdict(&model)), (FILE, LOST));
     assert!(!view(&model).is_welcoming);
-    assert!(notices(&model)[0].starts_with("This page shows my.crash each time"));
+    assert!(notices(&model)[0].starts_with("Each save of my.crash appears here."));
     update(&mut model, Command::Undo);
     assert_eq!(&*model.session.text, FILE);
 }
@@ -98,6 +99,14 @@ fn errors_are_shown_beside_the_last_good_run() {
     assert_eq!(*model.session.text, broken);
     assert!(!view(&model).program.diagnostics.is_empty());
     assert_eq!(*model.session.loaded.text, FILE.replace(CRASH, MOVED));
+}
+
+#[test]
+fn the_program_opens_only_for_errors() {
+    let mut model = following(FILE);
+    assert_eq!(model.session.tab, Tab::CLOSED);
+    save(&mut model, &FILE.replace("    commit", "    comit"));
+    assert_eq!(model.session.tab, crashpoint::app::program::TAB);
 }
 
 #[test]

@@ -3,7 +3,7 @@
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::design_text::{faults_of, same_design};
 use crate::app::core::kept::DocumentId;
-use crate::app::core::session::{FileNotice, Greeting, NoticeKind, Reload, Session};
+use crate::app::core::session::{FileNotice, Greeting, NoticeKind, Reload, Session, Tab};
 use crate::link::fault_lines::is_fault_line;
 use crate::link::{SharedScenario, SharedView};
 use crate::text_error;
@@ -79,23 +79,32 @@ impl State {
         let mut commands: Vec<Command> = past.map(|notice| Command::DismissNotice(notice.id)).collect();
         let was_shown = self.has_shown_file();
         commands.extend(match content {
-            FileContent::Missing => Some(notify(FileNotice::Missing)),
-            FileContent::Unreadable => Some(notify(FileNotice::Unreadable)),
-            FileContent::Stopped => Some(notify(FileNotice::Stopped)),
+            FileContent::Missing => vec![notify(FileNotice::Missing)],
+            FileContent::Unreadable => vec![notify(FileNotice::Unreadable)],
+            FileContent::Stopped => vec![notify(FileNotice::Stopped)],
             // It was away for a while, and has not changed.
-            FileContent::Scenario(text) | FileContent::Import(text) if self.saved.as_ref() == Some(&text) => None,
-            FileContent::Scenario(text) => self.show(text, session),
+            FileContent::Scenario(text) | FileContent::Import(text) if self.saved.as_ref() == Some(&text) => vec![],
+            FileContent::Scenario(text) => {
+                let is_valid = text_error::read(&text).is_ok();
+                // The reader has the text in an editor, and often a narrow window beside it: the program opens only for errors.
+                let panel = match is_valid {
+                    true => Command::SelectTab(Tab::CLOSED),
+                    false => Command::ShowProgram,
+                };
+                let panel = (session.tab == Tab::CLOSED).then_some(panel);
+                self.show(text, is_valid, session).into_iter().chain(panel).collect()
+            }
             FileContent::Import(text) => {
                 self.saved = Some(text.clone());
-                Some(Command::ImportAgain(text))
+                vec![Command::ImportAgain(text)]
             }
         });
         commands.extend((self.has_shown_file() && !was_shown).then(|| notify(FileNotice::Followed)));
         commands
     }
 
-    fn show(&mut self, text: Rc<str>, session: &Session) -> Option<Command> {
-        let has_new_faults = self.note_faults(&text);
+    fn show(&mut self, text: Rc<str>, is_valid: bool, session: &Session) -> Option<Command> {
+        let has_new_faults = is_valid && self.note_faults(&text);
         match self.saved.replace(text.clone()) {
             Some(before) if self.document == Some(session.document) => Some(Command::Reload(Reload {
                 before,
@@ -117,7 +126,7 @@ impl State {
         }
     }
 
-    /// Returns true if the file has other faults than before.
+    /// Returns true if a valid text has other faults than before.
     fn note_faults(&mut self, text: &Rc<str>) -> bool {
         let faults = faults_of(text);
         // The beginning of a fault line can be a valid one.
@@ -126,7 +135,7 @@ impl State {
             let mut lines = self.with_faults.lines();
             lines.any(|line| line != start && line.starts_with(start))
         });
-        if faults.is_empty() || is_cut || text_error::read(text).is_err() {
+        if faults.is_empty() || is_cut {
             return false;
         }
         faults != faults_of(&std::mem::replace(&mut self.with_faults, text.clone()))
