@@ -33,8 +33,8 @@ fn grammar() -> Value {
             { "match": r"^ +([^\W\d][\w-]*):(?!:)", "captures": { "1": { "name": "entity.name.tag.label.crashpoint" } } },
             rule("variable.other", r"(?<![\w:]):[^\W\d]\w*(\.[^\W\d]\w*)*"),
             rule("constant.numeric", r"\b\d+(ms|s|min|m|h|d)?\b"),
-            // Directly after a dot, a colon or a hyphen a keyword is a name.
-            rule("keyword.other", &format!(r"(?i)(?<![.:-])\b({keywords})\b")),
+            // Directly after a dot, a hyphen or a single colon a keyword is a name.
+            rule("keyword.other", &format!(r"(?i)(?<![.-])(?<!\w:)\b({keywords})\b")),
         ],
     })
 }
