@@ -38,7 +38,7 @@ endif
 PAGE_SOURCES := Cargo.toml Cargo.lock Makefile Trunk.toml build.rs index.html $(shell find locales page src styles tools)
 
 .PHONY: help serve test quick check check-native check-wasm lint programs native wasm page release-page browser diagrams parts loading
-.PHONY: site shipped set-up conformance reality dist screenshot bench
+.PHONY: site shipped set-up conformance reality dist package installs screenshot bench
 .PHONY: tools tools-rust tools-page tools-browser tools-diagrams tools-conformance tools-release tools-binaryen tools-lint tools-shipped
 
 help:
@@ -51,6 +51,8 @@ help:
 	@echo "                  CONFORMANCE='database --seed 7' runs a part of it"
 	@echo "make dist         build the optimised release in dist/ and print its sizes;"
 	@echo "                  URL=https://... is the address that links and 'crashpoint share' will have"
+	@echo "make package      build the package that holds the page, in target/package/"
+	@echo "make installs     install the package and the last commit outside the checkout, and test their pages"
 	@echo "make screenshot   draw the README's picture from the page"
 	@echo "make bench        measure the engine, Wasm, download size and drag steps"
 
@@ -154,6 +156,15 @@ dist: tools-release
 	mkdir -p $(DIST)
 	$(TRUNK_RELEASE) --dist $(DIST)
 	$(call finish,$(DIST))
+
+# On loopback the page needs neither two parts nor a first view, so the package has it as Trunk writes it.
+package: release-page
+	$(WITH) tools/package $(PLAIN)
+
+# Two release builds: the release workflow runs this, `make test` does not.
+installs: package tools-browser
+	$(WITH) tools/installs package $(FEATURES)
+	$(WITH) tools/installs git $(FEATURES)
 
 # The README's picture. `make dist` draws the published copy in the same way.
 screenshot: tools-release page
