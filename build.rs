@@ -1,8 +1,11 @@
 //! Collects the scenarios, challenges and broker products under `src/` into tables, and turns the texts under `locales/` into
-//! functions, so that a new scenario, challenge, product or language is new data and nothing else.
+//! functions, so that a new scenario, challenge, product or language is new data and nothing else. Also puts the built page into the
+//! program, if there is one.
 
 #[path = "src/scenarios/collect.rs"]
 mod collect;
+#[path = "src/cli/open/embed.rs"]
+mod embed;
 #[path = "src/texts/generate.rs"]
 mod generate;
 #[path = "src/program/product/collect.rs"]
@@ -28,6 +31,7 @@ fn main() {
         .and_then(|()| generate_challenges())
         .and_then(|()| generate_products())
         .and_then(|()| generate_texts())
+        .and_then(|()| write("page.rs", &embed::table(&out_folder()?)?))
     {
         for problem in problems {
             println!("cargo::error={problem}");
@@ -73,8 +77,12 @@ fn generate_texts() -> Result<(), Vec<String>> {
 }
 
 fn write(name: &str, source: &str) -> Result<(), Vec<String>> {
-    let out = env::var_os("OUT_DIR").ok_or_else(|| vec!["cargo sets OUT_DIR, but it is missing".to_owned()])?;
-    fs::write(Path::new(&out).join(name), source).map_err(|error| vec![format!("{name}: {error}")])
+    fs::write(out_folder()?.join(name), source).map_err(|error| vec![format!("{name}: {error}")])
+}
+
+fn out_folder() -> Result<PathBuf, Vec<String>> {
+    let folder = env::var_os("OUT_DIR").map(PathBuf::from);
+    folder.ok_or_else(|| vec!["cargo sets OUT_DIR, but it is missing".to_owned()])
 }
 
 /// All files with the ending at and below `path`; `folder` is `path` relative to where the search began, with `/` on every system.

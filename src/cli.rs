@@ -11,6 +11,7 @@ mod arguments;
 mod catalog;
 mod check;
 mod importing;
+mod open;
 mod output;
 mod progress;
 mod publishing;
@@ -87,6 +88,7 @@ pub fn main_os(arguments: impl Iterator<Item = OsString>) -> ExitCode {
 /// Returns the exit status.
 fn execute(command: &Command, out: &mut impl Write) -> Result<u8, CliError> {
     match command {
+        Command::Open(open) => open.execute(out),
         Command::List => catalog::list(out),
         Command::Run(run) => run.execute(out),
         Command::Sweep(sweep) => sweep.execute(out),

@@ -7,6 +7,7 @@ use super::address::LinkCommand;
 use super::catalog::TextCommand;
 use super::check::CheckCommand;
 use super::importing::ImportCommand;
+use super::open::OpenCommand;
 use super::publishing::PagesCommand;
 use super::running::{RunCommand, TraceCommand};
 use super::sharing::ShareCommand;
@@ -21,6 +22,7 @@ const PROGRAM: &str = "crashpoint";
 
 const OVERVIEW: &str = "\
 Examples:
+  crashpoint open                    The playground in the browser
   crashpoint run O1                  A preset: an order is saved, and its event is lost
   crashpoint text O1 > my.crash      Begin your own scenario with it
   crashpoint sweep my.crash          Try a crash at each crash point
@@ -42,6 +44,7 @@ struct CommandLine {
 
 #[derive(Debug, Subcommand)]
 pub(super) enum Command {
+    Open(OpenCommand),
     /// List the presets with id and title
     #[command(after_help = "Examples:\n  crashpoint list\n  crashpoint list | grep -i outbox")]
     List,

@@ -3,7 +3,7 @@
 mod baseline;
 mod build_servers;
 mod diagrams;
-mod documents;
+pub(super) mod documents;
 mod examine;
 mod report;
 

@@ -120,7 +120,7 @@ impl ImportCommand {
 }
 
 /// Reads UTF-8 or, with a byte-order mark, UTF-16, as editors on Windows write it.
-fn decoded(bytes: &[u8]) -> String {
+pub(super) fn decoded(bytes: &[u8]) -> String {
     let pairs = |order: fn([u8; 2]) -> u16| {
         let units: Vec<u16> = bytes[2..]
             .chunks_exact(2)

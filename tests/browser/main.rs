@@ -15,6 +15,7 @@
 //! | comparison of designs; fault search; challenges | `comparison`; `fault_search`; `challenges` |
 //! | search of scenarios; own scenarios, files | `picker`; `own` |
 //! | import of diagrams; storage keys of a release | `import`; `released` |
+//! | the page of `crashpoint open`, and its file | `open` |
 //! | links; share menu, embed, offline; language, theme | `links`; `sharing`; `preferences` |
 //! | layout, screenshots; start, panic, endless runs | `layout`, `screenshots`; `start`, `endless_runs` |
 //!
@@ -67,6 +68,7 @@ mod keyboard;
 mod layout;
 mod links;
 mod markers;
+mod open;
 mod own;
 mod picker;
 mod picture;

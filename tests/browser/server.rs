@@ -45,7 +45,7 @@ pub fn origin() -> &'static str {
     })
 }
 
-fn dist() -> PathBuf {
+pub fn dist() -> PathBuf {
     let dist = std::env::var_os("CRASHPOINT_DIST")
         .map_or_else(|| Path::new(env!("CARGO_MANIFEST_DIR")).join("dist"), PathBuf::from);
     assert!(

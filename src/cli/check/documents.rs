@@ -179,7 +179,7 @@ impl<'a> Fence<'a> {
 }
 
 /// Returns the fenced blocks of a Markdown text that have a scenario. A block inside another block is an example and is left out.
-fn blocks(file: &str, text: &str) -> Vec<Document> {
+pub fn blocks(file: &str, text: &str) -> Vec<Document> {
     let mut found = Vec::new();
     let mut lines = text.lines().zip(1..);
     while let Some((line, number)) = lines.next() {

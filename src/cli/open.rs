@@ -1,0 +1,147 @@
+//! The `open` command: serves the page on loopback, starts the browser, and follows a file.
+
+// The rule against threads is for the engine.
+#![allow(clippy::disallowed_methods)]
+
+mod file;
+mod page;
+mod server;
+
+use super::CliError;
+use super::source::ScenarioSource;
+use super::terminal::{STRONG, painted, print_note, print_warning};
+use crate::link::{self, Link};
+use clap::Args;
+use file::FollowedFile;
+use page::Page;
+use server::Site;
+use std::io::{self, ErrorKind, Write};
+use std::net::{Ipv4Addr, TcpListener};
+use std::path::{Path, PathBuf};
+use std::{env, thread};
+
+/// The browser keeps the reader's scenarios and settings for each port, so the usual one is fixed.
+const USUAL_PORT: u16 = 8427;
+/// Ports from the usual one on that are tried.
+const PORTS: u16 = 20;
+
+/// Open the playground in the browser, and follow a file as it is saved
+#[derive(Debug, Args)]
+#[command(after_help = "\
+Examples:
+  crashpoint open                    The playground
+  crashpoint open my.crash           Shows each save; the dragged crash and the play head stay
+  crashpoint open O5                 A preset
+  crashpoint open flow.mmd           A sequence diagram, with its open questions
+
+The page is served on 127.0.0.1 only. The variable BROWSER names another browser than the system's.")]
+pub(super) struct OpenCommand {
+    /// A scenario, diagram or Markdown file, the id of a preset (O1), a link, or - for standard input
+    #[arg(value_name = "FILE|ID|LINK", value_hint = clap::ValueHint::FilePath, value_parser = ScenarioSource::parser())]
+    source: Option<ScenarioSource>,
+    /// Serve on this port, or with 0 on any free one [default: 8427, or the next free one]
+    #[arg(long, value_name = "N")]
+    port: Option<u16>,
+    /// Print the address and start no browser
+    #[arg(long, alias = "no-open")]
+    no_browser: bool,
+    /// Serve the built page in this folder in place of the program's own
+    #[arg(long, value_name = "FOLDER", value_hint = clap::ValueHint::DirPath)]
+    page: Option<PathBuf>,
+}
+
+impl OpenCommand {
+    /// Serves until the program is ended.
+    pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
+        let page = self.page.as_deref().map_or_else(Page::embedded, Page::read)?;
+        let (file, fragment) = match &self.source {
+            None => (None, String::new()),
+            Some(ScenarioSource::File(path)) => (Some(FollowedFile::open(path)?), String::new()),
+            Some(source) => (None, format!("#{}", fragment(source)?)),
+        };
+        let listener = listen(self.port)?;
+        let address = format!("http://{}/{fragment}", listener.local_addr().map_err(cannot_serve)?);
+        let server = tiny_http::Server::from_listener(listener, None).map_err(cannot_serve)?;
+        writeln!(out, "{}", painted(STRONG, &address))?;
+        out.flush()?;
+        match (&self.source, file.clone()) {
+            // A pipe can be read only once.
+            (Some(source @ ScenarioSource::File(path)), Some(file)) if is_regular_file(path) => {
+                print_note(&format!(
+                    "Following {source}: the page shows each save. Stop with Ctrl-C."
+                ));
+                thread::spawn(move || file.follow());
+            }
+            _ => print_note("Serving the playground. Stop with Ctrl-C."),
+        }
+        if !self.no_browser {
+            // Some launchers return only when the browser ends.
+            thread::spawn(move || start_browser(&address));
+        }
+        Err(cannot_serve(Site { page, file }.serve(&server)))
+    }
+}
+
+/// `/dev/stdin` and `-` are not followed, even if a file stands behind them.
+fn is_regular_file(path: &Path) -> bool {
+    path.is_file() && !path.starts_with("/dev/fd") && !["-", "/dev/stdin"].iter().any(|name| path.as_os_str() == *name)
+}
+
+/// Returns the fragment of a preset or a link. A link is written anew: it may have been damaged by a mail program.
+fn fragment(source: &ScenarioSource) -> Result<String, CliError> {
+    // Reports an unknown id, a broken link and changed presets.
+    source.read()?;
+    let ScenarioSource::Link(received) = source else {
+        return Ok(source.to_string());
+    };
+    let written = link::read(received).and_then(|decoded| match decoded.content {
+        Link::Scenario(shared) => link::encode(&shared),
+        Link::Comparison(compared) => link::encode_comparison(&compared),
+    });
+    written.map_err(|error| CliError::Input(error.to_string()))
+}
+
+fn listen(chosen: Option<u16>) -> Result<TcpListener, CliError> {
+    let first = chosen.unwrap_or(USUAL_PORT);
+    let last = chosen.unwrap_or(USUAL_PORT + PORTS - 1);
+    for port in first..=last {
+        match TcpListener::bind((Ipv4Addr::LOCALHOST, port)) {
+            Err(error) if error.kind() == ErrorKind::AddrInUse => {}
+            Err(error) => return Err(no_port(&format!("port {port} cannot be used: {error}"))),
+            Ok(listener) if port == first => return Ok(listener),
+            Ok(listener) => {
+                print_note(&format!(
+                    "Port {first} is busy, so this page has port {port}. The browser keeps saved scenarios for each port."
+                ));
+                return Ok(listener);
+            }
+        }
+    }
+    Err(no_port(&match chosen {
+        Some(port) => format!("port {port} is busy"),
+        None => format!("the ports {first} to {last} are busy"),
+    }))
+}
+
+fn no_port(problem: &str) -> CliError {
+    CliError::Input(format!(
+        "{problem}. Choose another one with --port, or any free one with --port 0."
+    ))
+}
+
+fn cannot_serve(error: impl std::fmt::Display) -> CliError {
+    CliError::Input(format!("cannot serve the page: {error}"))
+}
+
+fn start_browser(address: &str) {
+    let started: io::Result<()> = match env::var("BROWSER").ok().filter(|browser| !browser.is_empty()) {
+        Some(browser) => open::with(address, browser),
+        None => open::that(address),
+    };
+    if started.is_err() {
+        let tunnel = "On a remote machine, forward the port first (ssh -L).";
+        print_warning(&format!(
+            "no browser could be started. Open {address} yourself. {tunnel}"
+        ));
+    }
+}
