@@ -5,6 +5,7 @@
 //! `lexer` splits a line into tokens, `lines` builds the line tree, `parser` builds the abstract syntax tree (`ast`) and recovers from
 //! syntax errors, `compile` resolves names and emits the instructions of [`crate::program`].
 //! `fault` parses and formats fault lines, [`edit`] changes them in a text, [`highlight()`] classifies the words of a line.
+//! [`outline`] has the blocks of a text with their tokens, for all that reads or changes a text without compiling it.
 //! `completion` finds the words and names that may stand at the caret.
 //! `reference` explains a word by the reference of the language.
 //! `fixes` explains errors by the mistake behind them, and finds the edits that remove them.
@@ -12,7 +13,6 @@
 //! Must not depend on the simulation or the verdict. There is no pretty-printer: a text stays as it was typed.
 
 mod ast;
-mod blocks;
 mod compile;
 mod completion;
 mod cursor;
@@ -26,16 +26,17 @@ mod keywords;
 mod lexer;
 mod limits;
 mod lines;
+pub mod outline;
 mod parser;
 mod reference;
 
-pub use blocks::{TextBlock, blocks};
 pub use completion::{Completions, Suggestion, completions, opens_block};
 pub use diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, NameKind, Problem, Span, TokenClass, nearest};
 pub use fault::FAULT_WORDS;
 pub use highlight::{Class, highlight};
 pub use keywords::is_reserved;
 pub use limits::TEXT_MAX;
+pub use outline::{TextBlock, blocks};
 pub use reference::explain;
 
 use crate::program::Scenario;

@@ -13,8 +13,11 @@ use std::ops::Range;
 use std::rc::Rc;
 
 mod crash_sweep;
+mod design_check;
 
 pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
+pub(crate) use design_check::causes;
+pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
 
 pub use crate::simulation::{FaultFilter, KEPT_MAX, Reordering};
 

@@ -124,10 +124,26 @@ const LAYERS: &[(&str, &[&str])] = &[
             "verdict",
         ],
     ),
-    ("search", &["verdict", "simulation", "program"]),
+    (
+        "search",
+        &[
+            "expression",
+            "language",
+            "sorting",
+            "text_error",
+            "texts",
+            "value",
+            "verdict",
+            "simulation",
+            "program",
+        ],
+    ),
     (
         "repair",
         &[
+            "describe",
+            "scenarios",
+            "value",
             "texts",
             "language",
             "program",

@@ -13,24 +13,6 @@ find-what-breaks = Schwachstelle suchen
 repair-holds = Die kleinste bekannte Änderung, die an jeder Absturzstelle korrekt ist:
 try-repair = Abhilfe: { $rules }
 changed-line = geändert
-repair-rule = { $rule ->
-    [acknowledge-last] zuletzt bestätigen
-    [mark-after-sending] nach dem Senden markieren
-    [send-after-commit] nach dem Commit senden
-    [one-transaction] eine Transaktion
-    [await-confirmation] Bestätigung abwarten
-    [durable-queue] dauerhafte Queue
-    [stable-key] gleichbleibender Schlüssel
-    [idempotency-key] Idempotenzschlüssel
-    [lock-rows] Zeilen sperren
-    [inbox] Inbox
-    [inbox-key] Inbox je Consumer
-    [deduplication] Deduplizierung
-    [renew-lease] Zustellfrist verlängern
-    [unlimited-attempts] unbegrenzt wiederholen
-    [delete-processed] verarbeitete Zeilen löschen
-   *[other] Outbox
-}
 no-weak-place = { $count ->
     [one] Die Absturzstelle dieses Entwurfs ist korrekt.
    *[other] Alle { $count } Absturzstellen dieses Entwurfs sind korrekt.

@@ -13,25 +13,6 @@ find-what-breaks = Find a weak spot
 repair-holds = The smallest known change that holds at every crash point:
 try-repair = Fix: { $rules }
 changed-line = changed
-# The names of the changes that the search for a repair knows.
-repair-rule = { $rule ->
-    [acknowledge-last] acknowledge last
-    [mark-after-sending] mark after sending
-    [send-after-commit] send after commit
-    [one-transaction] one transaction
-    [await-confirmation] await confirmation
-    [durable-queue] durable queue
-    [stable-key] stable key
-    [idempotency-key] idempotency key
-    [lock-rows] lock rows
-    [inbox] inbox
-    [inbox-key] inbox per consumer
-    [deduplication] deduplication
-    [renew-lease] renew lease
-    [unlimited-attempts] unlimited retries
-    [delete-processed] delete processed rows
-   *[other] outbox
-}
 no-weak-place = { $count ->
     [one] The crash point of this design holds.
    *[other] All { $count } crash points of this design hold.

@@ -4,11 +4,11 @@
 
 mod names;
 
-use super::blocks::takes_block;
 use super::cursor::CARET;
 use super::diagnostics::{Expected, Problem, TokenClass};
 use super::lexer::{Token, TokenKind};
 use super::lines::{self, SourceLine};
+use super::outline::takes_block;
 use super::parser::Parser;
 use crate::value::Name;
 use names::Names;

@@ -5,6 +5,7 @@
 use super::cursor::Cursor;
 use super::fault;
 use super::lines::{self, SourceLine};
+use super::outline::Outline;
 use crate::program::{Fault, FaultLine};
 
 /// Valid fault lines, in source order.
@@ -31,13 +32,13 @@ fn is_fault(line: &SourceLine<'_>) -> bool {
 
 /// Splits a text into its lines, with their ends; a fault line and its continuation are one piece. True for fault lines.
 pub fn split_at_faults(text: &str) -> Vec<(bool, &str)> {
-    let tree = lines::tree(text, &mut Vec::new());
-    let mut faults = tree.iter().filter(|line| is_fault(line)).peekable();
+    let outline = Outline::new(text);
+    let mut faults = outline.faults().peekable();
     let mut pieces = Vec::new();
     let (mut rest, mut number) = (text, 1);
     while !rest.is_empty() {
-        let fault = faults.next_if(|line| line.number == number);
-        let next = fault.map_or(number, SourceLine::last) + 1;
+        let fault = faults.next_if(|block| block.line == number);
+        let next = fault.map_or(number, |block| block.last_line) + 1;
         let (piece, after) = rest.split_at(offset(rest, next - number + 1));
         pieces.push((fault.is_some(), piece));
         (rest, number) = (after, next);

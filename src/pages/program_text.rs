@@ -1,25 +1,16 @@
 //! The program on a page: the text without titles, sentences and sources, which the page shows in other places.
 
+use crate::language::outline::Outline;
 use crate::language::{Class, highlight};
 use crate::share::xml::escaped;
 
-/// Lines of the scenario block that say nothing about the run.
-const ABOUT_THE_TEXT: [&str; 6] = ["title", "about", "variants", "system", "pattern", "report"];
-
 /// Returns the lines that decide about the run. They are still a valid scenario.
 pub fn shown(text: &str) -> String {
-    let lines = text.lines().filter(|line| !is_description(line));
-    lines.map(|line| format!("{line}\n")).collect()
-}
-
-/// A line of the scenario block, or a sentence of a promise: `lost en "…"`.
-fn is_description(line: &str) -> bool {
-    let mut words = line.split_whitespace();
-    let (first, second, third) = (words.next(), words.next(), words.next());
-    let is_indented = line.starts_with("  ") && !line.starts_with("   ");
-    let is_sentence = second.is_some_and(|code| code.len() == 2 && code.bytes().all(|byte| byte.is_ascii_lowercase()))
-        && third.is_some_and(|text| text.starts_with('"'));
-    is_indented && (is_sentence || first.is_some_and(|word| ABOUT_THE_TEXT.contains(&word)))
+    let outline = Outline::new(text);
+    let removed = outline
+        .descriptions()
+        .map(|block| (outline.lines(block), String::new()));
+    outline.spliced(removed.collect())
 }
 
 /// The lines as HTML, keywords in bold.

@@ -1,7 +1,7 @@
 //! The number of a design: one crash at each crash point, with a restart after 5 s.
 //!
 //! The text's own crashes and pauses are left out; its other faults strike in every run. Every place that shows how many crash points
-//! hold must use this module, so that all show the same number.
+//! hold must use this module, through [`super::DesignCheck`], so that all show the same number.
 
 use super::{Search, SearchQuery, TriedSet, events_with_fault};
 use crate::program::{Fault, Point, Scenario};
@@ -132,6 +132,11 @@ impl CrashSweep {
         self.is_done
     }
 
+    /// Work of the crashes so far.
+    pub(super) fn work_done(&self) -> u64 {
+        self.search.work_done()
+    }
+
     /// Returns the result of a crash at a point, by either of its names.
     pub fn at(&self, point: &Point) -> Option<&SweptPoint> {
         let is_there = |swept: &&SweptPoint| swept.point == *point || swept.also.as_ref() == Some(point);
@@ -144,6 +149,12 @@ impl CrashSweep {
         tried.fold((0, 0), |(holding, all), verdict| {
             (holding + usize::from(verdict.is_healthy()), all + 1)
         })
+    }
+
+    /// Returns the first of the worst crash points, if any breaks a promise.
+    pub fn worst_point(&self) -> Option<&SweptPoint> {
+        let is_broken = |swept: &&SweptPoint| matches!(swept.verdict, Some(Verdict::Broken(_)));
+        self.points.iter().filter(is_broken).min_by_key(|swept| swept.verdict)
     }
 
     /// Returns the worst verdict of all crash points; without any, that of the run.

@@ -1,8 +1,7 @@
 //! The lines of service bodies that can be moved: a statement with its deeper lines and its `on` handlers is one unit, and goes up
 //! or down within its block.
 
-use super::lines::{indentation, line_end, said};
-use crate::sorting::Sorting;
+use crate::language::outline::{Body, Outline, Statement, Words};
 use std::ops::Range;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -13,126 +12,53 @@ pub struct MovableStatement {
     /// There is another unit above and below it in its block.
     pub up: bool,
     pub down: bool,
-    lines: Range<usize>,
+    /// From 1.
+    lines: Range<u32>,
 }
 
-/// Words whose deeper lines are statements. Below other statements they are continuations.
-const BLOCKS: [&str; 6] = ["if", "for", "repeat", "try", "on", "else"];
-
-/// The statements of all service bodies, in the sequence of the text.
+/// The statements of all service bodies, block by block.
 pub fn units(text: &str) -> Vec<MovableStatement> {
-    blocks(text).into_iter().flatten().collect()
+    let outline = Outline::new(text);
+    let unit = |body: &Body<'_>, index: usize| {
+        let Statement { block, handlers, .. } = body.statements[index];
+        let first_line = block.words.partition_point(|word| word.line == block.line);
+        MovableStatement {
+            line: block.line,
+            text: text[block.words[..first_line].span()].to_owned(),
+            up: index > 0,
+            down: index + 1 < body.statements.len(),
+            lines: block.line..handlers.last().unwrap_or(block).last_line + 1,
+        }
+    };
+    let mut units = Vec::new();
+    for body in outline.bodies() {
+        units.extend((0..body.statements.len()).map(|index| unit(&body, index)));
+    }
+    units
 }
 
 /// The innermost unit that a line (from 1) belongs to.
 pub fn unit_at(text: &str, line: u32) -> Option<MovableStatement> {
-    let index = (line as usize).checked_sub(1)?;
-    let around = units(text).into_iter().filter(|unit| unit.lines.contains(&index));
+    let around = units(text).into_iter().filter(|unit| unit.lines.contains(&line));
     around.min_by_key(|unit| unit.lines.len())
 }
 
 /// The text with the unit that begins on `line` one place further up or down in its block, and the line it begins on then.
 pub fn moved(text: &str, line: u32, up: bool) -> Option<(String, u32)> {
-    let blocks = blocks(text);
-    let block = blocks.iter().find(|block| block.iter().any(|unit| unit.line == line))?;
-    let own = block.iter().position(|unit| unit.line == line)?;
-    let (first, second) = if up { (own.checked_sub(1)?, own) } else { (own, own + 1) };
-    let (first, second) = (&block.get(first)?.lines, &block.get(second)?.lines);
-    let lines: Vec<&str> = text.split_inclusive('\n').collect();
-    let end = line_end(text);
-    let mut moved = lines[..first.start].concat();
-    let between = first.end..second.start;
-    for part in [second, &between, first] {
-        for line in &lines[part.clone()] {
-            moved.push_str(line);
-            if !line.ends_with('\n') {
-                moved.push_str(end);
-            }
-        }
-    }
-    moved.push_str(&lines[second.end..].concat());
-    let start = if up {
-        first.start
-    } else {
-        first.start + second.len() + between.len()
+    let outline = Outline::new(text);
+    let bodies = outline.bodies();
+    let mut pairs = bodies.iter().flat_map(|body| body.statements.windows(2));
+    let [first, second] = pairs.find(|pair| pair[usize::from(up)].block.line == line)? else {
+        return None;
     };
-    // A text has far fewer than 2^32 lines.
-    Some((moved, start as u32 + 1))
-}
-
-fn blocks(text: &str) -> Vec<Vec<MovableStatement>> {
-    let lines: Vec<&str> = text.lines().collect();
-    let mut found = Vec::new();
-    let mut in_service = false;
-    let mut index = 0;
-    while index < lines.len() {
-        let Some(said) = said(lines[index]) else {
-            index += 1;
-            continue;
-        };
-        if indentation(said) == 0 {
-            in_service = said.starts_with("service");
-            index += 1;
-            continue;
-        }
-        // A trigger, or `memory`, which has no deeper lines.
-        let body = deeper(&lines, index);
-        index = body.end;
-        if in_service {
-            statements(&lines, body, &mut found);
-        }
-    }
-    // Blocks stand behind the statements that own them; the sequence of the text is that of their first lines.
-    found.retain(|block: &Vec<MovableStatement>| !block.is_empty());
-    found.arrange_by_key(|block| block[0].line); // none is empty
-    found
-}
-
-/// The lines below one that are deeper than it; blank ones and comments behind the last of them are not among them.
-fn deeper(lines: &[&str], owner: usize) -> Range<usize> {
-    let depth = indentation(lines[owner]);
-    let mut end = owner + 1;
-    for (index, line) in lines.iter().enumerate().skip(owner + 1) {
-        match said(line) {
-            None => {}
-            Some(said) if indentation(said) > depth => end = index + 1,
-            Some(_) => break,
-        }
-    }
-    owner + 1..end
-}
-
-/// The statements among the lines of one block, and those of the blocks within it.
-fn statements(lines: &[&str], body: Range<usize>, found: &mut Vec<Vec<MovableStatement>>) {
-    let mut block: Vec<MovableStatement> = Vec::new();
-    let mut index = body.start;
-    while index < body.end {
-        let Some(said) = said(lines[index]) else {
-            index += 1;
-            continue;
-        };
-        let word = said.split_whitespace().next().unwrap_or_default();
-        let below = deeper(lines, index);
-        let end = below.end;
-        if BLOCKS.contains(&word) {
-            statements(lines, below, found);
-        }
-        match block.last_mut() {
-            // It belongs to the statement above.
-            Some(owner) if word == "on" || word == "else" => owner.lines.end = end,
-            _ => block.push(MovableStatement {
-                line: index as u32 + 1, // a text has far fewer than 2^32 lines
-                text: said.trim().to_owned(),
-                up: !block.is_empty(),
-                down: false,
-                lines: index..end,
-            }),
-        }
-        index = end;
-    }
-    let last = block.len().saturating_sub(1);
-    block.iter_mut().take(last).for_each(|unit| unit.down = true);
-    found.push(block);
+    let swapped = [(first, second), (second, first)];
+    let swapped = swapped.map(|(place, unit)| (place.lines.clone(), outline.whole(&unit.lines)));
+    let last_line = |unit: &Statement<'_>| unit.handlers.last().unwrap_or(unit.block).last_line;
+    let start = match up {
+        true => first.block.line,
+        false => first.block.line + last_line(second) - last_line(first),
+    };
+    Some((outline.spliced(swapped.into()), start))
 }
 
 #[cfg(test)]

@@ -1,41 +1,7 @@
 //! Differences between two texts, line by line.
 
+pub use crate::language::outline::unshared_lines as difference;
 use crate::link::fault_lines::is_fault_line;
-
-/// Returns the indices of the lines outside of the longest common subsequence.
-pub fn difference(one: &[&str], other: &[&str]) -> (Vec<usize>, Vec<usize>) {
-    // Length of the longest common subsequence of the rests that begin at each pair of lines.
-    let width = other.len() + 1;
-    let mut common = vec![0_u32; (one.len() + 1) * width];
-    for (i, line) in one.iter().enumerate().rev() {
-        for (j, rival) in other.iter().enumerate().rev() {
-            common[i * width + j] = if line == rival {
-                common[(i + 1) * width + j + 1] + 1
-            } else {
-                common[(i + 1) * width + j].max(common[i * width + j + 1])
-            };
-        }
-    }
-    let (mut i, mut j) = (0, 0);
-    let (mut only_one, mut only_other) = (Vec::new(), Vec::new());
-    while i < one.len() && j < other.len() {
-        if one[i] == other[j] {
-            (i, j) = (i + 1, j + 1);
-        } else if common[(i + 1) * width + j] >= common[i * width + j + 1] {
-            only_one.push(i);
-            i += 1;
-        } else {
-            only_other.push(j);
-            j += 1;
-        }
-    }
-    only_one.extend(i..one.len());
-    only_other.extend(j..other.len());
-    (only_one, only_other)
-}
-
-/// Pairs of lines that are compared. Texts that differ in more are taken as different from their first to their last difference.
-const PAIRS_MAX: usize = 1_000_000;
 
 /// Returns the lines of a text (from 1) that another one lacks. Faults and blank lines do not count.
 pub fn lines_missing_in(other: &str, text: &str) -> Vec<u32> {
@@ -46,20 +12,8 @@ pub fn lines_missing_in(other: &str, text: &str) -> Vec<u32> {
             .unzip()
     };
     let ((lines, numbers), (others, _)) = (lines(text), lines(other));
-    let start = lines
-        .iter()
-        .zip(&others)
-        .take_while(|(one, other)| one == other)
-        .count();
-    let (lines, others) = (&lines[start..], &others[start..]);
-    let both = lines.iter().rev().zip(others.iter().rev());
-    let end = both.take_while(|(one, other)| one == other).count();
-    let (lines, others) = (&lines[..lines.len() - end], &others[..others.len() - end]);
-    let missing = match lines.len().saturating_mul(others.len()) > PAIRS_MAX {
-        true => (0..lines.len()).collect(),
-        false => difference(lines, others).0,
-    };
-    missing.into_iter().map(|index| numbers[start + index]).collect()
+    let (missing, _) = difference(&lines, &others);
+    missing.into_iter().map(|index| numbers[index]).collect()
 }
 
 #[cfg(test)]

@@ -1,0 +1,111 @@
+## Abhilfen, Zwischenschritte und Abwägungen
+
+repair-rule = { $rule ->
+    [acknowledge-last] zuletzt bestätigen
+    [mark-after-sending] nach dem Senden markieren
+    [send-after-commit] nach dem Commit senden
+    [one-transaction] eine Transaktion
+    [await-confirmation] Bestätigung abwarten
+    [durable-queue] dauerhafte Queue
+    [stable-key] gleichbleibender Schlüssel
+    [idempotency-key] Idempotenzschlüssel
+    [lock-rows] Zeilen sperren
+    [inbox] Inbox
+    [inbox-key] Inbox je Consumer
+    [deduplication] Deduplizierung
+    [renew-lease] Zustellfrist verlängern
+    [unlimited-attempts] unbegrenzt wiederholen
+    [delete-processed] verarbeitete Zeilen löschen
+    [unique-index] Unique-Index
+    [more-attempts] mehr Versuche
+    [no-deduplication] keine Deduplizierung
+    [acknowledge-first] zuerst bestätigen
+    [mark-before-sending] vor dem Senden markieren
+    [receiver-inbox] Empfänger mit Inbox
+    [perhaps-twice] vielleicht doppelt
+    [perhaps-never] vielleicht nie
+   *[other] Outbox
+}
+
+edit-clause = { $edit ->
+    [inbox] der Consumer speichert die Nachrichten-ID in der Transaktion seiner Arbeit und überspringt bekannte IDs
+    [inbox-key] jeder Consumer hat eigene Einträge in der Inbox
+    [one-transaction] die Änderungen werden gemeinsam committet
+    [acknowledge-last] der Consumer bestätigt erst nach der Arbeit
+    [mark-after-sending] die Zeile wird erst nach dem Senden markiert
+    [send-after-commit] die Anfrage geht erst nach dem Commit hinaus
+    [await-confirmation] der Sender wartet auf die Bestätigung des Brokers
+    [durable-queue] die Queue speichert ihre Nachrichten dauerhaft
+    [lock-rows] gelesene Zeilen bleiben bis zum Commit gesperrt
+    [renew-lease] der Consumer verlängert die Zustellfrist, solange er arbeitet
+    [unlimited-attempts] die Queue stellt ohne Obergrenze erneut zu
+    [delete-processed] eine verarbeitete Zeile wird gelöscht statt markiert
+    [stable-key] eine Wiederholung hat denselben Schlüssel wie der erste Versuch
+    [idempotency-key] die ID des Aufrufs dient als Idempotenzschlüssel
+    [deduplication] die Queue verwirft Nachrichten mit bekannter ID
+    [unique-index] ein Unique-Index lehnt die zweite Zeile ab
+    [more-attempts] die Queue gibt eine Nachricht erst nach 10 Zustellungen auf
+    [no-deduplication] die Queue verwirft Nachrichten mit bekannter ID nicht mehr
+    [acknowledge-first] der Consumer bestätigt vor der Arbeit
+    [mark-before-sending] die Zeile wird vor dem Senden geschrieben
+    [receiver-inbox] ein Empfänger speichert die Nachrichten-ID in der Transaktion seiner Arbeit und überspringt bekannte IDs
+    [perhaps-twice] das Versprechen lautet dann „mindestens einmal“
+    [perhaps-never] das Versprechen lautet dann „höchstens einmal“
+   *[other] die Anfrage wird in der Transaktion der Arbeit gespeichert, und ein Relay sendet sie
+}
+
+offer-repair = Abhilfe
+offer-step = Zwischenschritt
+offer-choice = Abwägung
+offer-sibling = Anderer Entwurf
+offer-sibling-holds = Dieser Entwurf für dasselbe Problem ist an jeder Absturzstelle korrekt.
+offer-count = { $holding } von { $points }
+
+assumes-key = Gilt nur, wenn { $party } Wiederholungen am Schlüssel ({ $key }) erkennt und verwirft.
+assumes-deduplication = Gilt nur, wenn { $broker } Nachrichten verwirft, deren ID die Queue { $queue } schon kennt.
+
+offer-holds-without-crash = Ohne Absturz ist der Lauf jetzt korrekt.
+offer-points-fail = { $points ->
+    [one] 1 Absturzstelle führt
+   *[other] { $points } Absturzstellen führen
+} { $verdict ->
+    [phantom] zu einer Wirkung ohne Ursache
+    [lost] zu einem Verlust
+    [duplicate] zu einem Duplikat
+    [wrong-value] zu einem falschen Wert
+    [out-of-order] zu einer falschen Reihenfolge
+    [stuck] dazu, dass etwas festhängt
+    [blocked] zu einer Blockade
+    [dead-lettered] zu einem Dead Letter
+    [growth] zu überzähligen Einträgen
+    [nothing-promised] zu einer Wirkung, die kein Versprechen abdeckt
+   *[other] zu keinem bekannten Ergebnis
+}
+offer-cured-but = { $gone ->
+    [phantom] Jetzt hat jede Wirkung ihre Ursache
+    [lost] Jetzt geht nichts mehr verloren
+    [duplicate] Jetzt geschieht nichts mehr doppelt
+    [wrong-value] Jetzt stimmt der Wert
+    [out-of-order] Jetzt stimmt die Reihenfolge
+    [stuck] Jetzt hängt nichts mehr fest
+    [blocked] Jetzt ist nichts mehr blockiert
+    [dead-lettered] Jetzt gibt es keine Dead Letters mehr
+   *[other] Jetzt sammelt sich nichts mehr an
+}, aber { $failure }.
+offer-own-run-fails = Der Lauf mit den Störungen des Texts endet weiterhin mit „{ $verdict }“.
+offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
+offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
+offer-no-second-item = Nicht mit einem zweiten Vorgang geprüft.
+offer-other-faults = „{ $kind }“ bleibt bei anderen Störungen möglich: { $faults }.
+offer-new-dead-letters = Diese Störungen können jetzt einen Dead Letter hinterlassen: { $faults }.
+offer-repeats-in-queue = { $points ->
+    [0] Die Queue kann eine Nachricht weiterhin doppelt erhalten.
+    [one] An 1 Absturzstelle erhält die Queue eine Nachricht weiterhin doppelt.
+   *[other] An { $points } Absturzstellen erhält die Queue eine Nachricht weiterhin doppelt.
+} Das Versprechen zählt jetzt stattdessen die Arbeit des Empfängers.
+
+offer-nothing = Keine bekannte Änderung behebt den Fehler oder verbessert den Entwurf ohne neues Risiko.
+offer-no-repair = Keine bekannte Änderung behebt den Fehler vollständig.
+offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen.
+offer-never-once = „Genau einmal“ ist bei { $party } ohne Idempotenzschlüssel unmöglich, und Nachrichten an Menschen haben meist keinen. Es bleibt die Wahl: vielleicht doppelt oder vielleicht nie.
+offer-once-needs-key = „Genau einmal“ geht nur, wenn { $party } Wiederholungen am Schlüssel erkennt. Sonst bleibt die Wahl: vielleicht doppelt oder vielleicht nie.

@@ -1,0 +1,125 @@
+## Repairs, steps and choices
+
+# The names of the edits.
+repair-rule = { $rule ->
+    [acknowledge-last] acknowledge last
+    [mark-after-sending] mark after sending
+    [send-after-commit] send after commit
+    [one-transaction] one transaction
+    [await-confirmation] await confirmation
+    [durable-queue] durable queue
+    [stable-key] stable key
+    [idempotency-key] idempotency key
+    [lock-rows] lock rows
+    [inbox] inbox
+    [inbox-key] inbox per consumer
+    [deduplication] deduplication
+    [renew-lease] renew lease
+    [unlimited-attempts] unlimited retries
+    [delete-processed] delete processed rows
+    [unique-index] unique index
+    [more-attempts] more attempts
+    [no-deduplication] no deduplication
+    [acknowledge-first] acknowledge first
+    [mark-before-sending] mark before sending
+    [receiver-inbox] receiver with an inbox
+    [perhaps-twice] perhaps twice
+    [perhaps-never] perhaps never
+   *[other] outbox
+}
+
+# What an edit changes. Clauses are joined by semicolons; the first gets a capital.
+edit-clause = { $edit ->
+    [inbox] the consumer stores the message id in the transaction of its work and skips a known id
+    [inbox-key] each consumer has its own entries in the inbox
+    [one-transaction] the writes commit together
+    [acknowledge-last] the consumer acknowledges after its work
+    [mark-after-sending] the row is marked after sending
+    [send-after-commit] the request is sent after the commit
+    [await-confirmation] the sender waits for the broker's confirmation
+    [durable-queue] the queue stores its messages durably
+    [lock-rows] the rows that are read stay locked until the commit
+    [renew-lease] the consumer renews its lease while it works
+    [unlimited-attempts] the queue redelivers without a limit
+    [delete-processed] a processed row is deleted instead of marked
+    [stable-key] a retry has the same key as the first attempt
+    [idempotency-key] the call's id serves as an idempotency key
+    [deduplication] the queue drops a message with a known id
+    [unique-index] a unique index refuses the second row
+    [more-attempts] the queue gives a message up only after 10 deliveries
+    [no-deduplication] the queue no longer drops a message with a known id
+    [acknowledge-first] the consumer acknowledges before its work
+    [mark-before-sending] the row is written before sending
+    [receiver-inbox] a receiver stores the message id in the transaction of its work and skips a known id
+    [perhaps-twice] the promise becomes “at least one”
+    [perhaps-never] the promise becomes “at most one”
+   *[other] the request is stored in the transaction of the work, and a relay sends it
+}
+
+offer-repair = Repair
+offer-step = Step
+offer-choice = Choice
+offer-sibling = Other design
+offer-sibling-holds = This design for the same problem holds at every crash point.
+offer-count = { $holding } of { $points }
+
+assumes-key = Holds only if { $party } drops repeats by key ({ $key }).
+assumes-deduplication = Holds only if { $broker } drops a message whose id the queue { $queue } has seen.
+
+offer-holds-without-crash = Without a crash it holds now.
+offer-points-fail = { $points ->
+    [one] 1 crash point { $verdict ->
+        [phantom] has an effect without a cause
+        [lost] loses the item
+        [duplicate] sends twice
+        [wrong-value] ends with a wrong value
+        [out-of-order] breaks the order
+        [stuck] leaves the item stuck
+        [blocked] leaves the item blocked
+        [dead-lettered] ends in a dead letter
+        [growth] leaves too many entries
+        [nothing-promised] has an effect that no promise covers
+       *[other] has no known result
+    }
+   *[other] { $points } crash points { $verdict ->
+        [phantom] have an effect without a cause
+        [lost] lose the item
+        [duplicate] send twice
+        [wrong-value] end with a wrong value
+        [out-of-order] break the order
+        [stuck] leave the item stuck
+        [blocked] leave the item blocked
+        [dead-lettered] end in a dead letter
+        [growth] leave too many entries
+        [nothing-promised] have an effect that no promise covers
+       *[other] have no known result
+    }
+}
+offer-cured-but = { $gone ->
+    [phantom] No effect lacks its cause now
+    [lost] Nothing is lost now
+    [duplicate] Nothing happens twice now
+    [wrong-value] The value is right now
+    [out-of-order] The order is kept now
+    [stuck] Nothing is stuck now
+    [blocked] Nothing is blocked now
+    [dead-lettered] Nothing is dead-lettered now
+   *[other] Nothing piles up now
+}, but { $failure }.
+offer-own-run-fails = The run as written still ends as “{ $verdict }”.
+offer-other-timing = With other timing it can end as “{ $verdict }”.
+offer-second-item = With a second item it can end as “{ $verdict }”.
+offer-no-second-item = Not tried with a second item.
+offer-other-faults = It can still end as “{ $kind }” under other faults: { $faults }.
+offer-new-dead-letters = These faults can now leave a dead letter: { $faults }.
+offer-repeats-in-queue = { $points ->
+    [0] The queue can still get a message twice.
+    [one] At 1 crash point the queue still gets a message twice.
+   *[other] At { $points } crash points the queue still gets a message twice.
+} The promise now counts the receiver's work instead.
+
+offer-nothing = No known change repairs this design or improves it safely.
+offer-no-repair = No known change repairs this design completely.
+offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes.
+offer-never-once = Nothing can give exactly once at { $party } if it takes no idempotency key, as is usual for messages to people. The choice is: perhaps twice, or perhaps never.
+offer-once-needs-key = Nothing can give exactly once unless { $party } drops repeats by key. Without that, the choice is: perhaps twice, or perhaps never.

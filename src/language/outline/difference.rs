@@ -1,0 +1,125 @@
+//! Differences between two texts, line by line.
+
+use super::Outline;
+
+/// A line of a difference, with its indentation.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct DiffLine {
+    pub change: LineChange,
+    pub text: String,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LineChange {
+    Added,
+    Removed,
+    /// Shows where the others are.
+    Kept,
+}
+
+/// Pairs of lines that are compared. Texts that differ in more are taken as different from their first to their last difference.
+const PAIRS_MAX: usize = 1_000_000;
+
+/// Returns the changed lines of a design, with their neighbours and the heads of their blocks. Faults, `expect`, descriptions and blank
+/// lines do not count.
+pub fn difference(old: &str, new: &str) -> Vec<DiffLine> {
+    let lines = merged(&design_lines(old), &design_lines(new));
+    let mut is_shown = vec![false; lines.len()];
+    let depth = |index: usize| lines[index].1.len() - lines[index].1.trim_start().len();
+    for changed in (0..lines.len()).filter(|index| lines[*index].0 != LineChange::Kept) {
+        let mut level = depth(changed);
+        for near in changed.saturating_sub(1)..lines.len().min(changed + 2) {
+            is_shown[near] |= near == changed || level > 0 && depth(near) == level;
+        }
+        for above in (0..changed).rev() {
+            is_shown[above] |= depth(above) < level;
+            level = level.min(depth(above));
+        }
+    }
+    let shown = lines.iter().zip(is_shown).filter(|(_, is_shown)| *is_shown);
+    let line = |(&(change, text), _): (&(LineChange, &str), bool)| DiffLine {
+        change,
+        text: text.to_owned(),
+    };
+    shown.map(line).collect()
+}
+
+fn design_lines(text: &str) -> Vec<&str> {
+    let outline = Outline::new(text);
+    let mut lines: Vec<&str> = text.lines().map(str::trim_end).collect();
+    let others = outline.faults().chain(outline.declared("expect"));
+    for block in others.chain(outline.descriptions()) {
+        lines[block.line as usize - 1..block.last_line as usize].fill("");
+    }
+    lines.retain(|line| !line.is_empty());
+    lines
+}
+
+/// All lines of both texts in one sequence, removed ones before added ones.
+fn merged<'t>(old: &[&'t str], new: &[&'t str]) -> Vec<(LineChange, &'t str)> {
+    let (removed, added) = unshared_lines(old, new);
+    let (mut lines, mut i, mut j) = (Vec::new(), 0, 0);
+    while i < old.len() || j < new.len() {
+        if removed.binary_search(&i).is_ok() {
+            lines.push((LineChange::Removed, old[i]));
+            i += 1;
+        } else if added.binary_search(&j).is_ok() {
+            lines.push((LineChange::Added, new[j]));
+            j += 1;
+        } else {
+            lines.push((LineChange::Kept, old[i]));
+            (i, j) = (i + 1, j + 1);
+        }
+    }
+    lines
+}
+
+/// Returns the indices of the lines that only the first text has, and of those that only the second has.
+pub fn unshared_lines(one: &[&str], other: &[&str]) -> (Vec<usize>, Vec<usize>) {
+    let is_same = |(one, other): &(&&str, &&str)| one == other;
+    let start = one.iter().zip(other).take_while(is_same).count();
+    let (one, other) = (&one[start..], &other[start..]);
+    let end = one.iter().rev().zip(other.iter().rev()).take_while(is_same).count();
+    let (one, other) = (&one[..one.len() - end], &other[..other.len() - end]);
+    let (mut only_one, mut only_other) = match one.len().saturating_mul(other.len()) > PAIRS_MAX {
+        true => ((0..one.len()).collect(), (0..other.len()).collect()),
+        false => outside_common(one, other),
+    };
+    only_one
+        .iter_mut()
+        .chain(&mut only_other)
+        .for_each(|index| *index += start);
+    (only_one, only_other)
+}
+
+/// Returns the indices of the lines outside of the longest common subsequence.
+fn outside_common(one: &[&str], other: &[&str]) -> (Vec<usize>, Vec<usize>) {
+    // Length of the longest common subsequence of the rests that begin at each pair of lines.
+    let width = other.len() + 1;
+    let mut common = vec![0_u32; (one.len() + 1) * width];
+    for (i, line) in one.iter().enumerate().rev() {
+        for (j, rival) in other.iter().enumerate().rev() {
+            common[i * width + j] = if line == rival {
+                common[(i + 1) * width + j + 1] + 1
+            } else {
+                common[(i + 1) * width + j].max(common[i * width + j + 1])
+            };
+        }
+    }
+    let (mut i, mut j) = (0, 0);
+    let (mut only_one, mut only_other) = (Vec::new(), Vec::new());
+    while i < one.len() && j < other.len() {
+        if one[i] == other[j] {
+            (i, j) = (i + 1, j + 1);
+        } else if common[(i + 1) * width + j] >= common[i * width + j + 1] {
+            only_one.push(i);
+            i += 1;
+        } else {
+            only_other.push(j);
+            j += 1;
+        }
+    }
+    only_one.extend(i..one.len());
+    only_other.extend(j..other.len());
+    (only_one, only_other)
+}

@@ -1,0 +1,94 @@
+//! A valid text as the edits see it: its outline and its compiled scenario.
+
+use crate::language::outline::{Block, Body, Outline, Splice, Word, Words};
+use crate::program::{QueueSchema, Scenario};
+use std::ops::Deref;
+
+pub struct Draft<'t> {
+    outline: Outline<'t>,
+    pub scenario: &'t Scenario,
+}
+
+impl<'t> Deref for Draft<'t> {
+    type Target = Outline<'t>;
+
+    fn deref(&self) -> &Outline<'t> {
+        &self.outline
+    }
+}
+
+impl<'t> Draft<'t> {
+    pub fn new(text: &'t str, scenario: &'t Scenario) -> Draft<'t> {
+        Draft {
+            outline: Outline::new(text),
+            scenario,
+        }
+    }
+
+    /// One text for each of these changes.
+    pub fn texts(&self, changes: impl IntoIterator<Item = Vec<Splice>>) -> Vec<String> {
+        changes.into_iter().map(|splices| self.spliced(splices)).collect()
+    }
+
+    /// One text for each of these splices.
+    pub fn each(&self, splices: impl IntoIterator<Item = Splice>) -> Vec<String> {
+        self.texts(splices.into_iter().map(|splice| vec![splice]))
+    }
+
+    /// All triggers and statements of all services, also those on the line of their trigger.
+    pub fn service_blocks(&self) -> impl Iterator<Item = &Block<'t>> {
+        self.declared("service").flat_map(Block::descendants)
+    }
+
+    /// Each `queue` line with the rules that it has, those of its product included.
+    pub fn queues(&self) -> impl Iterator<Item = (&Block<'t>, &QueueSchema)> {
+        let program = &self.scenario.program;
+        self.declared("broker").flat_map(move |broker| {
+            let queues = broker.children.iter().filter(|block| block.is("queue"));
+            queues.filter_map(move |block| {
+                let is_it = |queue: &&QueueSchema| {
+                    *queue.name == *block.name() && *program.brokers[usize::from(queue.broker)].name == *broker.name()
+                };
+                Some((block, program.queues.iter().find(is_it)?))
+            })
+        })
+    }
+
+    /// The declaration of the single database of a service.
+    pub fn database_of(&self, body: &Body<'_>) -> Option<&Block<'t>> {
+        let name = body.database()?;
+        self.declared("database").find(|block| block.name() == name)
+    }
+
+    /// Adds a table behind the last one of a database.
+    pub fn with_table(&self, database: &Block<'_>, table: &str) -> Option<Splice> {
+        let last = self.lines(tables(database).next_back()?.1);
+        Some(self.new_lines(last.end, last.start, table))
+    }
+
+    /// The name, or the name with a number, so that nothing in the text has it.
+    pub fn unused(&self, name: &str) -> String {
+        let tables = self.declared("database").flat_map(tables).map(|(name, _)| name);
+        let used: Vec<&str> = self.blocks.iter().map(Block::name).chain(tables).collect();
+        free(name, |name| used.iter().any(|used| used.eq_ignore_ascii_case(name)))
+    }
+}
+
+/// The tables of a database, with their names.
+pub fn tables<'d>(database: &'d Block<'d>) -> impl DoubleEndedIterator<Item = (&'d str, &'d Block<'d>)> {
+    let tables = database.children.iter();
+    let tables = tables.filter(|block| block.is("table") || block.words.begins("create table"));
+    tables.filter_map(|table| Some((name_before_columns(&table.words)?, table)))
+}
+
+/// The word before the first parenthesis: the table of `insert into shop.orders (…)`.
+pub fn name_before_columns<'w>(words: &[Word<'w>]) -> Option<&'w str> {
+    Some(words[..words.locate("(")?.start].last()?.text)
+}
+
+/// The name, or the name with the first number that is not taken.
+pub fn free(name: &str, is_taken: impl Fn(&str) -> bool) -> String {
+    let numbered = (2..).map(|number| format!("{name}{number}"));
+    let mut names = std::iter::once(name.to_owned()).chain(numbered);
+    names.find(|name| !is_taken(name)).unwrap_or_default()
+}

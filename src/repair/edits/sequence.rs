@@ -1,0 +1,87 @@
+//! Edits that move a statement within its block.
+
+use super::draft::Draft;
+use crate::language::outline::{Body, Statement, StatementKind, Words};
+use std::ops::Range;
+
+/// Lines, and the place where they go.
+type Move = (Range<usize>, usize);
+
+/// One text for each move that `moves` finds for a statement of this kind, given its index.
+fn moving(
+    draft: &Draft<'_>,
+    kind: StatementKind,
+    moves: fn(&Body<'_>, usize, &Statement<'_>) -> Vec<Move>,
+) -> Vec<String> {
+    let mut all = Vec::new();
+    for body in draft.bodies() {
+        all.extend(body.of_kind(kind).flat_map(|(at, own)| moves(&body, at, own)));
+    }
+    all.retain(|(lines, to)| ![lines.start, lines.end].contains(to));
+    draft.texts(all.iter().map(|(lines, to)| draft.moved(lines, *to)))
+}
+
+/// Acknowledges a message after the work.
+pub fn acknowledge_last(draft: &Draft<'_>) -> Vec<String> {
+    moving(draft, StatementKind::Acknowledge, |body, _, ack| {
+        match body.is_outermost() || body.owner.is("if") {
+            true if !body.statements.last().is_some_and(|last| last.block.is("done")) => {
+                vec![(ack.lines.clone(), body.lines().end)]
+            }
+            _ => Vec::new(),
+        }
+    })
+}
+
+/// Acknowledges a message before the work.
+pub fn acknowledge_first(draft: &Draft<'_>) -> Vec<String> {
+    moving(draft, StatementKind::Acknowledge, |body, _, ack| {
+        match body.is_outermost() {
+            true => vec![(ack.lines.clone(), body.lines().start)],
+            false => Vec::new(),
+        }
+    })
+}
+
+/// Marks a row as done after the message is sent, or sends before the transaction that marks it.
+pub fn mark_after_sending(draft: &Draft<'_>) -> Vec<String> {
+    moving(draft, StatementKind::Send, |body, at, send| {
+        let marks = near_writes(body.statements[..at].iter().rev());
+        let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
+        let begin = body.of_kind(StatementKind::Begin).rfind(|(begin, _)| *begin < at);
+        let is_marked = near_writes(body.statements.iter().skip(begin.map_or(at, |(index, _)| index + 1))).any(is_mark);
+        moves.extend(
+            begin
+                .filter(|_| is_marked)
+                .map(|(_, begin)| (send.lines.clone(), begin.lines.start)),
+        );
+        moves
+    })
+}
+
+/// Marks a row as done before the message is sent.
+pub fn mark_before_sending(draft: &Draft<'_>) -> Vec<String> {
+    moving(draft, StatementKind::Send, |body, at, send| {
+        let marks = near_writes(body.statements[at..].iter());
+        marks.map(|mark| (mark.lines.clone(), send.lines.start)).collect()
+    })
+}
+
+/// Sends a message after the commit.
+pub fn send_after_commit(draft: &Draft<'_>) -> Vec<String> {
+    moving(draft, StatementKind::Send, |body, at, send| {
+        let commit = body.next(StatementKind::Commit, at).into_iter();
+        commit.map(|commit| (send.lines.clone(), commit.lines.end)).collect()
+    })
+}
+
+/// The writes up to the next `begin` or `commit`.
+fn near_writes<'s>(statements: impl Iterator<Item = &'s Statement<'s>>) -> impl Iterator<Item = &'s Statement<'s>> {
+    let near = statements.take_while(|own| !matches!(own.kind, StatementKind::Begin | StatementKind::Commit));
+    near.filter(|own| own.kind == StatementKind::Write)
+}
+
+/// True for a change of an existing row. Sending before the insert of a new one would announce what may never exist.
+fn is_mark(write: &Statement<'_>) -> bool {
+    !write.request().begins("insert")
+}

@@ -1,0 +1,80 @@
+//! Edits that widen a transaction.
+
+use super::draft::Draft;
+use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
+
+/// Commits together what was committed apart.
+pub fn one_transaction(draft: &Draft<'_>) -> Vec<String> {
+    let mut changes = Vec::new();
+    for body in draft.bodies() {
+        let is_sql = |own: &&Statement<'_>| matches!(own.kind, StatementKind::Read | StatementKind::Write);
+        for (at, commit) in body.of_kind(StatementKind::Commit) {
+            if let Some(begin) = body.next(StatementKind::Begin, at) {
+                changes.push([commit, begin].map(|own| (own.lines.clone(), String::new())).into());
+            } else if let Some(last) = body.statements[at + 1..].iter().take_while(is_sql).last() {
+                changes.push(draft.moved(&commit.lines, last.lines.end));
+            }
+        }
+        for (at, begin) in body.of_kind(StatementKind::Begin) {
+            if let Some(first) = body.statements[..at].iter().rev().take_while(is_sql).last() {
+                changes.push(draft.moved(&begin.lines, first.lines.start));
+            }
+        }
+        if body.statements.iter().filter(|own| has_sql(own)).count() > 1 {
+            changes.extend(enclosed(draft, &body).map(Vec::from));
+        }
+    }
+    draft.texts(changes)
+}
+
+/// Locks the rows that a statement reads until the transaction ends.
+pub fn lock_rows(draft: &Draft<'_>) -> Vec<String> {
+    let mut changes = Vec::new();
+    for body in draft.bodies() {
+        for (_, read) in body.of_kind(StatementKind::Read) {
+            if !read.request().has("for update") {
+                let mut splices = vec![draft.appended(read.request(), " for update")];
+                splices.extend(enclosed(draft, &body).into_iter().flatten());
+                changes.push(splices);
+            }
+        }
+    }
+    draft.texts(changes)
+}
+
+/// `begin` and `commit` for a body that has no transaction. Requests behind its last SQL statement stay outside: within the transaction
+/// they would announce work that is not committed yet.
+pub fn enclosed(draft: &Draft<'_>, body: &Body<'_>) -> Option<[Splice; 2]> {
+    body.database()?;
+    if body
+        .trigger
+        .descendants()
+        .iter()
+        .any(|block| block.is("begin") || block.is("commit"))
+    {
+        return None;
+    }
+    let is_work = |own: &&Statement<'_>| own.kind != StatementKind::Acknowledge && !own.block.is("keep");
+    let first = body.statements.iter().find(is_work)?.lines.start;
+    let end = body
+        .statements
+        .iter()
+        .rfind(|own| has_sql(own))
+        .map_or(first, |last| last.lines.end);
+    Some([
+        draft.new_lines(first, first, "begin"),
+        draft.new_lines(end, first, "commit"),
+    ])
+}
+
+fn has_sql(statement: &Statement<'_>) -> bool {
+    let blocks = std::iter::once(statement.block).chain(statement.handlers);
+    let mut words = blocks
+        .flat_map(|block| block.descendants())
+        .flat_map(|block| &block.words);
+    words.any(|word| {
+        ["select", "insert", "update", "delete"]
+            .iter()
+            .any(|verb| word.is(verb))
+    })
+}
