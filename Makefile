@@ -174,6 +174,7 @@ screenshot: tools-release page
 BENCH := target/bench
 bench: tools-browser tools-release
 	$(WITH) cargo bench -q --locked --bench engine
+	$(WITH) cargo bench -q --locked --bench cores
 	$(WITH) cargo bench -q --locked --features oracle --bench search
 	WASM_BINDGEN_TEST_TIMEOUT=1200 $(WITH) cargo test --locked --profile wasm-release --target wasm32-unknown-unknown --bench wasm -- --nocapture
 	$(TRUNK_RELEASE) --dist $(BENCH)

@@ -10,11 +10,13 @@ mod address;
 mod arguments;
 mod catalog;
 mod check;
+mod crash_points;
 mod importing;
 mod open;
 mod output;
 mod progress;
 mod publishing;
+mod repairing;
 mod running;
 mod sharing;
 mod snippet;
@@ -22,6 +24,7 @@ mod source;
 mod sweeping;
 mod terminal;
 mod unknown_source;
+mod workers;
 
 use crate::program::{Fault, Scenario};
 use crate::repair::{Repair, RepairSearch};
@@ -93,6 +96,7 @@ fn execute(command: &Command, out: &mut impl Write) -> Result<u8, CliError> {
         Command::Run(run) => run.execute(out),
         Command::Sweep(sweep) => sweep.execute(out),
         Command::Check(check) => check.execute(out),
+        Command::Repair(repair) => repair.execute(out),
         Command::Trace(trace) => trace.execute(out),
         Command::Text(text) => text.execute(out),
         Command::Link(link) => link.execute(out),

@@ -6,7 +6,6 @@
 use crate::program::{Fault, FaultLocation, FindingKind, Promise, PromiseScope, Relation, Scenario};
 use crate::simulation::trace::Ended;
 use crate::simulation::{ExplorationControl, ExplorationPlan, ExploredSet, Explorer, World};
-use crate::value::Millis;
 use crate::verdict::{Finding, OtherRuns, Verdict, conclude};
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -186,9 +185,9 @@ impl Search {
         }
     }
 
-    /// Returns the part of this search whose first fault is chosen within these times, so that threads can share the work.
-    pub fn first_fault_within(mut self, times: Range<Millis>) -> Search {
-        self.explorer.limit_first_fault(times);
+    /// Returns the part of this search whose first fault is chosen within these events of the run, so that threads can share the work.
+    pub fn first_fault_within(mut self, events: Range<u32>) -> Search {
+        self.explorer.limit_first_fault(events);
         self
     }
 

@@ -9,6 +9,7 @@ use super::check::CheckCommand;
 use super::importing::ImportCommand;
 use super::open::OpenCommand;
 use super::publishing::PagesCommand;
+use super::repairing::RepairCommand;
 use super::running::{RunCommand, TraceCommand};
 use super::sharing::ShareCommand;
 use super::sweeping::SweepCommand;
@@ -26,6 +27,7 @@ Examples:
   crashpoint run O1                  A preset: an order is saved, and its event is lost
   crashpoint text O1 > my.crash      Begin your own scenario with it
   crashpoint sweep my.crash          Try a crash at each crash point
+  crashpoint repair my.crash         Changes that make it hold
   crashpoint help sweep              Options and examples of a command
 
 Exit status:
@@ -51,6 +53,7 @@ pub(super) enum Command {
     Run(RunCommand),
     Sweep(SweepCommand),
     Check(CheckCommand),
+    Repair(RepairCommand),
     Trace(TraceCommand),
     Text(TextCommand),
     Link(LinkCommand),

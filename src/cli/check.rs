@@ -2,6 +2,7 @@
 
 mod baseline;
 mod build_servers;
+mod crashes;
 mod diagrams;
 pub(super) mod documents;
 mod examine;
@@ -9,6 +10,7 @@ mod report;
 
 use super::CliError;
 use super::arguments::events_parser;
+use super::workers::Threads;
 use baseline::Baseline;
 use clap::{Args, ValueEnum, ValueHint};
 use examine::ExaminedScenario;
@@ -44,6 +46,8 @@ pub(super) struct CheckCommand {
     /// Stop a run after N events
     #[arg(long, value_name = "N", default_value_t = 100_000, value_parser = events_parser())]
     events: u32,
+    #[command(flatten)]
+    threads: Threads,
 }
 
 impl CheckCommand {
@@ -54,15 +58,15 @@ impl CheckCommand {
             Some(path) => Baseline::read(path)?,
             None => Baseline::default(),
         };
-        let examined: Vec<ExaminedScenario> = documents
-            .iter()
-            .map(|document| {
-                let mut scenario = examine::examine(document, self.events);
+        let examined: Vec<ExaminedScenario> = self.threads.during("Checking", |workers| {
+            workers.map(&documents, |document| {
+                workers.bar.set_message(document.file.clone());
+                let mut scenario = examine::examine(document, self.events, workers);
                 let problems = std::mem::take(&mut scenario.problems).into_iter();
                 scenario.problems = problems.filter(|problem| !baseline.has(&scenario, problem)).collect();
                 scenario
             })
-            .collect();
+        })?;
         match self.format {
             Format::Text => report::text(out, &examined),
             Format::Markdown => report::markdown(out, &examined),

@@ -4,9 +4,8 @@ use super::terminal::{painted, style_of};
 use crate::describe;
 use crate::fact::EventId;
 use crate::program::{Fault, Scenario};
-use crate::repair::Repair;
-use crate::report::{SearchReport, SetReport, SweepReport};
-use crate::search::KEPT_MAX;
+use crate::report::{SearchReport, SetReport};
+use crate::search::{Assumption, KEPT_MAX};
 use crate::simulation::Trace;
 use crate::simulation::trace::Ended;
 use crate::texts::{self, Language, instant};
@@ -19,6 +18,28 @@ pub(super) fn json(out: &mut impl Write, report: &impl Serialize) -> io::Result<
     writeln!(out)
 }
 
+/// A report with the features of other systems that its design relies on.
+#[derive(Serialize)]
+pub(super) struct WithAssumptions<'a, R> {
+    #[serde(flatten)]
+    pub report: &'a R,
+    pub assumptions: &'a [String],
+}
+
+pub(super) fn sentences(assumptions: &[Assumption]) -> Vec<String> {
+    assumptions
+        .iter()
+        .map(|assumption| assumption.sentence(Language::En))
+        .collect()
+}
+
+pub(super) fn notes(out: &mut impl Write, sentences: &[String]) -> io::Result<()> {
+    sentences
+        .iter()
+        .try_for_each(|sentence| writeln!(out, "  note: {sentence}"))
+}
+
+/// Prints the verdict of a run with its reasons.
 pub(super) fn run(
     out: &mut impl Write,
     scenario: &Scenario,
@@ -26,7 +47,6 @@ pub(super) fn run(
     assessment: &Assessment,
     broken: &[verdict::BrokenPromise],
     suggestions: &[String],
-    repair: Option<&Repair>,
 ) -> io::Result<()> {
     let language = Language::En;
     let faults = super::faults(scenario);
@@ -70,13 +90,10 @@ pub(super) fn run(
         writeln!(out, "  perhaps you mean:")?;
         promise.lines().try_for_each(|line| writeln!(out, "    {line}"))?;
     }
-    if let Some(repair) = repair {
-        writeln!(
-            out,
-            "  repair: {} (then every crash point holds)",
-            repair.name(language)
-        )?;
-    }
+    Ok(())
+}
+
+pub(super) fn run_length(out: &mut impl Write, trace: &Trace) -> io::Result<()> {
     writeln!(out, "  {} events, {}", trace.events.len(), end(trace))
 }
 
@@ -89,21 +106,7 @@ fn end(trace: &Trace) -> String {
     }
 }
 
-/// Prints the verdict of each point; `points` names them in the summary: "crash points" or "faults".
-pub(super) fn sweep(out: &mut impl Write, report: &SweepReport, points: &str) -> io::Result<()> {
-    writeln!(out, "{}", report.scenario)?;
-    for point in &report.points {
-        writeln!(out, "  {:<14} {}", point.verdict, point.point)?;
-    }
-    let counts: Vec<String> = report
-        .counts
-        .iter()
-        .map(|(kind, count)| format!("{count} {kind}"))
-        .collect();
-    writeln!(out, "  {} {points}: {}", report.points.len(), counts.join(", "))
-}
-
-pub(super) fn search(out: &mut impl Write, report: &SearchReport) -> io::Result<()> {
+pub(super) fn search(out: &mut impl Write, report: &SearchReport, verdict: Verdict) -> io::Result<()> {
     let (kinds, orders) = (
         report.kinds.join(", "),
         if report.orders {
@@ -128,7 +131,7 @@ pub(super) fn search(out: &mut impl Write, report: &SearchReport) -> io::Result<
             "{}: no combination of up to {} faults ({kinds}) breaks a promise",
             report.scenario, report.faults
         )?,
-        Some(set) => broken(out, report, set)?,
+        Some(set) => broken(out, &report.scenario, verdict, set)?,
     }
     writeln!(
         out,
@@ -145,8 +148,8 @@ pub(super) fn search(out: &mut impl Write, report: &SearchReport) -> io::Result<
     Ok(())
 }
 
-fn broken(out: &mut impl Write, report: &SearchReport, set: &SetReport) -> io::Result<()> {
-    let (id, verdict) = (&report.scenario, report.verdict);
+fn broken(out: &mut impl Write, id: &str, verdict: Verdict, set: &SetReport) -> io::Result<()> {
+    let verdict = painted(style_of(verdict), verdict.name());
     match set.faults.len() {
         0 => writeln!(out, "{id}: {verdict} without any fault")?,
         1 => writeln!(out, "{id}: {verdict} with one fault")?,

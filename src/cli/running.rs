@@ -1,15 +1,23 @@
 //! The `run` and `trace` commands: one run of a scenario, with its own faults.
 
 use super::arguments::EventLimit;
+use super::output::WithAssumptions;
+use super::repairing::{QUICK_CHECK, print_summary};
 use super::source::ScenarioArgument;
-use super::{CliError, faults, output, progress, repair, status};
+use super::{CliError, faults, output, progress, status};
 use crate::program::Scenario;
+use crate::repair::OfferSearch;
 use crate::report::RunReport;
+use crate::search::DesignCheck;
 use crate::simulation::run;
 use crate::texts::Language;
 use crate::verdict::{self, Assessment, Suggestion, Verdict};
 use clap::Args;
 use std::io::{self, Write};
+use std::rc::Rc;
+
+/// Work of the search for a repair after a broken run, in the units of [`OfferSearch::advance`]: less than half a second.
+const REPAIR_WORK_MAX: u64 = 3_000_000;
 
 /// Run a scenario with its own faults and check its promises
 #[derive(Debug, Args)]
@@ -33,36 +41,38 @@ impl RunCommand {
         let (text, scenario) = self.scenario.source.load()?;
         // The explanations take time, too.
         let mut printed = Vec::new();
-        let status = progress::during("Running", |_| self.report(&text, &scenario, &mut printed))?;
+        let status = progress::during("Running", |_| self.report(&text, &Rc::new(scenario), &mut printed))?;
         out.write_all(&printed)?;
         Ok(status)
     }
 
     /// Returns the exit status.
-    fn report(&self, text: &str, scenario: &Scenario, out: &mut impl Write) -> io::Result<u8> {
+    fn report(&self, text: &str, scenario: &Rc<Scenario>, out: &mut impl Write) -> io::Result<u8> {
         let faults = faults(scenario);
         let trace = run(&scenario.program, &faults, self.limit.or_default());
         let assessment = verdict::assess(scenario, &faults, &trace.last, trace.ended);
         let mut report = RunReport::new(scenario, &trace, &assessment, Language::En);
         let broken = verdict::broken_without_fault(text);
         report.suggestions = suggestions(scenario, &assessment, &broken);
+        let assumptions = &match assessment.verdict {
+            Verdict::Healthy => output::sentences(&DesignCheck::assumptions_of(scenario, &faults, QUICK_CHECK)),
+            _ => Vec::new(),
+        };
         if self.json {
-            output::json(out, &report)?;
-        } else {
-            let repair = match assessment.verdict {
-                Verdict::Broken(_) => repair(text, scenario),
-                _ => None,
-            };
-            let suggestions = &report.suggestions;
-            output::run(
+            output::json(
                 out,
-                scenario,
-                &trace,
-                &assessment,
-                &broken,
-                suggestions,
-                repair.as_ref(),
+                &WithAssumptions {
+                    report: &report,
+                    assumptions,
+                },
             )?;
+        } else {
+            output::run(out, scenario, &trace, &assessment, &broken, &report.suggestions)?;
+            output::notes(out, assumptions)?;
+            if let Verdict::Broken(_) = assessment.verdict {
+                print_best_offer(out, text, scenario)?;
+            }
+            output::run_length(out, &trace)?;
         }
         // Without an answer the expectation is neither met nor unmet.
         Ok(match (status(assessment.verdict), report.expectation) {
@@ -70,6 +80,24 @@ impl RunCommand {
             (status, _) => status,
         })
     }
+}
+
+fn print_best_offer(out: &mut impl Write, text: &str, scenario: &Scenario) -> io::Result<()> {
+    let mut search = OfferSearch::new(text, scenario);
+    if !search.advance(REPAIR_WORK_MAX) {
+        return writeln!(
+            out,
+            "  `crashpoint repair` searches for changes that make this design hold."
+        );
+    }
+    if let Some(remark) = search.remark(Language::En) {
+        writeln!(out, "  {remark}")?;
+    }
+    let Some(offer) = search.offers().first() else {
+        return Ok(());
+    };
+    print_summary(out, "  ", offer)?;
+    writeln!(out, "    `crashpoint repair` prints all offers with their differences.")
 }
 
 /// Returns promises to add or to correct, as text.

@@ -1,19 +1,26 @@
 //! The `sweep` command: lists the verdict for each single fault, or searches for the smallest combination that breaks a promise.
 
+mod kinds;
+mod searching;
+mod strip;
+
 use super::arguments::EventLimit;
-use super::source::{ScenarioArgument, ScenarioSource};
-use super::{CliError, output, status};
-use crate::program::{Fault, Scenario};
-use crate::report::{SearchReport, SweepReport};
-use crate::search::{
-    CrashSweep, FAULTS_MAX, FaultFilter, Search, SearchQuery, TriedSet, events_with_fault, kept_in_sweeps,
-};
-use crate::simulation::trace::Ended;
-use crate::simulation::{EVENTS_MAX, end_of};
-use crate::texts::Language;
+use super::crash_points::SharedSweep;
+use super::output::WithAssumptions;
+use super::source::ScenarioArgument;
+use super::terminal::{painted, style_of};
+use super::workers::{Threads, Workers};
+use super::{CliError, faults, output, status};
+use crate::program::Scenario;
+use crate::report::SweepReport;
+use crate::search::{DesignCheck, FAULTS_MAX, events_with_fault, kept_in_sweeps};
+use crate::simulation::trace::{CrashPoint, Ended};
+use crate::simulation::{EVENTS_MAX, end_of, run};
 use crate::verdict::Verdict;
 use clap::Args;
-use std::io::Write;
+use kinds::FaultKinds;
+use searching::SharedSearch;
+use std::io::{self, Write};
 use std::rc::Rc;
 
 /// Limit of events in a sweep of an endless run. A sweep repeats the run for each fault: more events would take hours.
@@ -45,144 +52,143 @@ pub(super) struct SweepCommand {
     json: bool,
     #[command(flatten)]
     limit: EventLimit,
-}
-
-/// Sorted, and without duplicates.
-#[derive(Clone, Debug)]
-struct FaultKinds(Vec<String>);
-
-impl FaultKinds {
-    fn names() -> String {
-        let names: Vec<String> = FaultFilter::all().iter().map(FaultFilter::name).collect();
-        names.join(", ")
-    }
-
-    fn help() -> String {
-        let names = FaultKinds::names();
-        format!("Kinds of faults to try: {names}; or all, which leaves out crash-never [default: crash]")
-    }
-
-    fn parse(argument: &str) -> Result<FaultKinds, String> {
-        let unknown = |name| {
-            format!(
-                "unknown kind of fault {name}; expected some of {}, or all",
-                FaultKinds::names()
-            )
-        };
-        let mut filters = FaultFilter::all();
-        if argument == "all" {
-            // Almost no design survives without its only process: that is a question of its own.
-            filters.retain(|filter| !filter.for_good);
-        } else {
-            let named = argument
-                .split(',')
-                .map(|name| FaultFilter::named(name).ok_or_else(|| unknown(name)));
-            filters = named.collect::<Result<_, _>>()?;
-            filters.sort_unstable();
-            filters.dedup();
-        }
-        Ok(FaultKinds(filters.iter().map(FaultFilter::name).collect()))
-    }
-
-    fn filters(&self) -> Vec<FaultFilter> {
-        self.0.iter().filter_map(|name| FaultFilter::named(name)).collect()
-    }
+    #[command(flatten)]
+    threads: Threads,
 }
 
 impl SweepCommand {
     pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
-        let source = &self.scenario.source;
-        let scenario = Rc::new(source.load()?.1);
-        let standing = kept_in_sweeps(&super::faults(&scenario));
-        let query = SearchQuery {
-            filters: self
-                .kinds
-                .as_ref()
-                .map_or_else(|| vec![FaultFilter::CRASH], FaultKinds::filters),
-            among: None,
-            faults_min: 0,
+        let (text, scenario) = self.scenario.source.load()?;
+        let mut printed = Vec::new();
+        let activity = if self.is_search() { "Searching" } else { "Sweeping" };
+        let report = |workers: &Workers| self.report(&text, &Rc::new(scenario), workers, &mut printed);
+        let verdict = self.threads.during(activity, report)??;
+        out.write_all(&printed)?;
+        Ok(status(verdict))
+    }
+
+    fn is_search(&self) -> bool {
+        self.faults.is_some() || self.orders
+    }
+
+    /// Returns the worst verdict.
+    fn report(
+        &self,
+        text: &str,
+        scenario: &Rc<Scenario>,
+        workers: &Workers,
+        out: &mut impl Write,
+    ) -> Result<Verdict, CliError> {
+        let events_max = self.events_limit(scenario)?;
+        let points = &run(&scenario.program, &kept_in_sweeps(&faults(scenario)), events_max).crash_points;
+        let search = SharedSearch {
+            text,
+            kinds: self.kinds.as_ref(),
             faults_max: self.faults.map_or(1, usize::from),
             orders: self.orders,
-            events_max: events_limit(&scenario, &standing, source, self.limit.or_default())?,
-            standing,
-            whole: false,
+            events_max,
         };
-        if self.faults.is_some() || self.orders {
-            search(&scenario, query, self.json, out)
-        } else {
-            list(&scenario, query, self, self.json, out)
-        }
-    }
-}
-
-/// Returns the limit of events for a run with faults ([`events_with_fault`]). A fault can make a run endless, and a sweep has many runs.
-/// `--events` replaces it.
-fn events_limit(
-    scenario: &Scenario,
-    standing: &[Fault],
-    source: &ScenarioSource,
-    events_max: u32,
-) -> Result<u32, CliError> {
-    let (world, ended) = end_of(&scenario.program, standing, events_max);
-    if ended == Ended::Bound && events_max > ENDLESS_EVENTS_MAX {
-        return Err(CliError::Input(format!(
-            "{source}: the run without crashes was stopped at the limit of {events_max} events, and a sweep repeats it for each crash \
-             point: add `until` to the scenario, or use `--events {ENDLESS_EVENTS_MAX}` or less"
-        )));
-    }
-    match events_max {
-        EVENTS_MAX => Ok(events_with_fault(world.event_count()).min(EVENTS_MAX)),
-        chosen => Ok(chosen),
-    }
-}
-
-fn list(
-    scenario: &Rc<Scenario>,
-    query: SearchQuery,
-    faults: &SweepCommand,
-    json: bool,
-    out: &mut impl Write,
-) -> Result<u8, CliError> {
-    let mut report = SweepReport::new(scenario);
-    match &faults.kinds {
-        None => {
-            let sweep = CrashSweep::with_limit(scenario, &query.standing, query.events_max);
-            for swept in &sweep.points {
-                report.add(&swept.point, swept.verdict.unwrap_or(Verdict::Unknown));
+        if self.is_search() {
+            let found = search.smallest(scenario, points, workers);
+            match self.json {
+                true => output::json(out, &found.report)?,
+                false => output::search(out, &found.report, found.verdict)?,
             }
-            report.verdict = sweep.verdict();
+            return Ok(found.verdict);
         }
-        Some(_) => {
-            let mut search = Search::new(scenario.clone(), SearchQuery { whole: true, ..query });
-            let mut add = |tried: &TriedSet| {
-                if let [fault] = &*tried.faults {
-                    report.add(fault, tried.verdict);
-                }
-            };
-            while search.advance(u64::MAX, &mut add).is_none() {}
-            report.verdict = search.verdict();
+        if self.kinds.is_some() {
+            let report = search.singles(scenario, points, workers);
+            match self.json {
+                true => output::json(out, &report)?,
+                false => print_list(out, &report).and_then(|()| print_counts(out, &report, "faults"))?,
+            }
+            return Ok(report.verdict);
+        }
+        let sweep = SharedSweep {
+            text,
+            points,
+            events_max,
+            work_max: u64::MAX,
+        };
+        let tried = sweep.tried(workers, |_, _| ()).into_iter();
+        let verdicts: Vec<Verdict> = tried
+            .map(|tried| tried.map_or(Verdict::Unknown, |(verdict, ())| verdict))
+            .collect();
+        let check = DesignCheck::limited(scenario, &faults(scenario), events_max).with_assumptions();
+        let check = check.with_verdicts(&verdicts).finish();
+        self.print_crash_points(out, scenario, points, &verdicts, &check)?;
+        Ok(check.verdict())
+    }
+
+    /// Returns the limit of events for a run with faults ([`events_with_fault`]). A fault can make a run endless, and a sweep has many
+    /// runs. `--events` replaces it.
+    fn events_limit(&self, scenario: &Scenario) -> Result<u32, CliError> {
+        let (source, events_max) = (&self.scenario.source, self.limit.or_default());
+        let (world, ended) = end_of(&scenario.program, &kept_in_sweeps(&faults(scenario)), events_max);
+        if ended == Ended::Bound && events_max > ENDLESS_EVENTS_MAX {
+            return Err(CliError::Input(format!(
+                "{source}: the run without crashes was stopped at the limit of {events_max} events, and a sweep repeats it for each crash \
+                 point: add `until` to the scenario, or use `--events {ENDLESS_EVENTS_MAX}` or less"
+            )));
+        }
+        match events_max {
+            EVENTS_MAX => Ok(events_with_fault(world.event_count()).min(EVENTS_MAX)),
+            chosen => Ok(chosen),
         }
     }
-    match (json, &faults.kinds) {
-        (true, _) => output::json(out, &report)?,
-        (false, None) => output::sweep(out, &report, "crash points")?,
-        (false, Some(_)) => output::sweep(out, &report, "faults")?,
+
+    fn print_crash_points(
+        &self,
+        out: &mut impl Write,
+        scenario: &Scenario,
+        points: &[CrashPoint],
+        verdicts: &[Verdict],
+        check: &DesignCheck,
+    ) -> io::Result<()> {
+        let mut report = SweepReport::new(scenario);
+        for (crash_point, verdict) in points.iter().zip(verdicts) {
+            report.add(&crash_point.point, *verdict);
+        }
+        let assumptions = &output::sentences(&check.assumptions());
+        if self.json {
+            return output::json(
+                out,
+                &WithAssumptions {
+                    report: &report,
+                    assumptions,
+                },
+            );
+        }
+        print_list(out, &report)?;
+        strip::print(out, points, verdicts)?;
+        output::notes(out, assumptions)?;
+        if check.verdict() < report.verdict {
+            writeln!(out, "  note: Without any crash: {}.", check.verdict().name())?;
+        }
+        print_counts(out, &report, "crash points")
     }
-    Ok(status(report.verdict))
 }
 
-fn search(scenario: &Rc<Scenario>, query: SearchQuery, json: bool, out: &mut impl Write) -> Result<u8, CliError> {
-    let mut search = Search::new(scenario.clone(), query.clone());
-    let answer = loop {
-        if let Some(answer) = search.advance(u64::MAX, &mut |_| {}) {
-            break answer;
-        }
-    };
-    let report = SearchReport::new(scenario, &query, &answer, &search, Language::En);
-    if json {
-        output::json(out, &report)?;
-    } else {
-        output::search(out, &report)?;
+fn print_list(out: &mut impl Write, report: &SweepReport) -> io::Result<()> {
+    writeln!(out, "{}", report.scenario)?;
+    for point in &report.points {
+        let verdict = Verdict::all().find(|verdict| verdict.name() == point.verdict);
+        let name = painted(
+            verdict.map(style_of).unwrap_or_default(),
+            format!("{:<14}", point.verdict),
+        );
+        writeln!(out, "  {name} {}", point.point)?;
     }
-    Ok(status(search.verdict()))
+    Ok(())
+}
+
+/// `points` names what was tried: "crash points" or "faults".
+fn print_counts(out: &mut impl Write, report: &SweepReport, points: &str) -> io::Result<()> {
+    let counts = report.counts.iter().map(|(kind, count)| format!("{count} {kind}"));
+    writeln!(
+        out,
+        "  {} {points}: {}",
+        report.points.len(),
+        counts.collect::<Vec<_>>().join(", ")
+    )
 }

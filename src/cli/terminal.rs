@@ -10,6 +10,8 @@ use std::sync::LazyLock;
 pub(super) const GOOD: Style = AnsiColor::Green.on_default();
 pub(super) const ERROR: Style = AnsiColor::Red.on_default().bold();
 pub(super) const WARNING: Style = AnsiColor::Yellow.on_default().bold();
+pub(super) const ADDED: Style = AnsiColor::Green.on_default();
+pub(super) const REMOVED: Style = AnsiColor::Red.on_default();
 pub(super) const STRONG: Style = Style::new().bold();
 
 /// True for a terminal, unless `NO_COLOR` is set.

@@ -7,7 +7,6 @@ use super::{Search, SearchQuery, TriedSet, events_with_fault};
 use crate::program::{Fault, Point, Scenario};
 use crate::simulation::trace::Ended;
 use crate::simulation::{FaultFilter, run};
-use crate::value::Millis;
 use crate::verdict::{Finding, OtherRuns, Verdict, conclude};
 use std::ops::Range;
 use std::rc::Rc;
@@ -52,9 +51,14 @@ impl CrashSweep {
 
     /// Returns the complete sweep; each run has this limit of events in place of the usual one.
     pub fn with_limit(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
-        let mut sweep = CrashSweep::start(scenario, faults, events_max, Some(events_max));
+        let mut sweep = CrashSweep::limited(scenario, faults, events_max);
         while !sweep.advance(u64::MAX) {}
         sweep
+    }
+
+    /// Like [`CrashSweep::new`], with this limit of events in each run.
+    pub(crate) fn limited(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
+        CrashSweep::start(scenario, faults, events_max, Some(events_max))
     }
 
     fn start(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32, crashed_max: Option<u32>) -> CrashSweep {
@@ -93,9 +97,9 @@ impl CrashSweep {
         sweep
     }
 
-    /// Returns the part of this sweep that tries the crash points within these times. The others end as unknown.
-    pub fn within(self, times: Range<Millis>) -> CrashSweep {
-        let search = self.search.first_fault_within(times);
+    /// Returns the part of this sweep that tries the crash points within these events of the run. The others end as unknown.
+    pub fn within(self, events: Range<u32>) -> CrashSweep {
+        let search = self.search.first_fault_within(events);
         CrashSweep { search, ..self }
     }
 

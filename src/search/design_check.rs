@@ -4,6 +4,7 @@
 //! A check runs in slices and ends within its [`CheckLimits`]. If it ends early, it never says that the design holds.
 
 mod assumption;
+mod parts;
 mod probe;
 mod second_item;
 mod timing;
@@ -82,6 +83,10 @@ impl DesignCheck {
     /// Runs the scenario without a crash; [`DesignCheck::advance`] tries the crashes. Of `faults`, crashes and pauses are left out.
     pub fn new(scenario: &Rc<Scenario>, faults: &[Fault], limits: CheckLimits) -> DesignCheck {
         let sweep = CrashSweep::new(scenario, faults, limits.events_max);
+        DesignCheck::of_sweep(scenario, faults, limits, sweep)
+    }
+
+    fn of_sweep(scenario: &Rc<Scenario>, faults: &[Fault], limits: CheckLimits, sweep: CrashSweep) -> DesignCheck {
         let state = match sweep.ended {
             Ended::Bound => CheckState::Endless,
             _ if !sweep.is_within(limits.sweep_events_max) => CheckState::TooLarge,

@@ -110,8 +110,8 @@ pub struct Explorer<V> {
     comparison: ComparisonBudget,
     /// Some fault kinds can also strike between crash points.
     outside_crash_points: bool,
-    /// Times at which the first fault of a set may be chosen.
-    first_fault: Range<Millis>,
+    /// Numbers of events so far at which the first fault of a set may be chosen.
+    first_fault: Range<u32>,
     stack: Vec<BranchFrame<V>>,
     visited: VisitedStates<V>,
     counts: ExplorationCounts,
@@ -162,7 +162,7 @@ impl<V: Clone> Explorer<V> {
             initial_facts: Rc::new(FactsFingerprint::new(program, &compared)),
             comparison: ComparisonBudget::default(),
             outside_crash_points: plan.filters.iter().any(|filter| !filter.is_of_crash_points()),
-            first_fault: Millis::MIN..Millis::MAX,
+            first_fault: 0..u32::MAX,
             plan,
             budget,
             stack: Vec::new(),
@@ -173,9 +173,10 @@ impl<V: Clone> Explorer<V> {
         explorer
     }
 
-    /// Tries only the sets whose first fault is chosen within these times. Explorers for adjoining times together try each set once.
-    pub fn limit_first_fault(&mut self, times: Range<Millis>) {
-        self.first_fault = times;
+    /// Tries only the sets whose first fault is chosen when the run has one of these numbers of events. Explorers for adjoining ranges
+    /// together try each set once.
+    pub fn limit_first_fault(&mut self, events: Range<u32>) {
+        self.first_fault = events;
     }
 
     pub fn counts(&self) -> ExplorationCounts {
@@ -274,9 +275,8 @@ impl<V: Clone> Explorer<V> {
             }
             frame.postpone_comparison();
         }
-        let is_in_time = |at: Millis| self.first_fault.contains(&at);
         let branches = frame.faults_left > 0
-            && (!frame.faults.is_empty() || frame.world.agenda.next_at().is_some_and(is_in_time))
+            && (!frame.faults.is_empty() || self.first_fault.contains(&frame.world.event_count()))
             && (self.outside_crash_points || frame.world.agenda.next_may_reach_crash_point());
         let tied = self.orders.is_some() && frame.world.agenda.is_tied();
         let before = (branches || tied).then(|| frame.world.clone());

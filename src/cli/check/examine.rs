@@ -2,23 +2,20 @@
 //!
 //! A broken promise is reported once for each step after which a crash breaks it, at the line of this step.
 
+use super::crashes::{Breach, Crashes, crash_at, unexpected};
 use super::documents::Document;
 use crate::cli::snippet;
 use crate::cli::terminal::output_has_colours;
+use crate::cli::workers::Workers;
 use crate::describe;
-use crate::program::{Fault, FindingKind, Point, RESTART_DEFAULT, Scenario, Side};
-use crate::search::{CrashSweep, events_with_fault, kept_in_sweeps};
+use crate::program::{Fault, Point, Scenario};
+use crate::search::kept_in_sweeps;
 use crate::simulation::trace::Ended;
 use crate::simulation::{Trace, run};
 use crate::text_error::{self, TextError};
 use crate::texts::Language;
-use crate::value::Name;
 use crate::verdict::{self, Assessment, Finding, Note, Verdict};
-use std::collections::{BTreeMap, BTreeSet};
-use std::rc::Rc;
-
-/// Work of all crashes of one scenario, in the units of [`CrashSweep::advance`]: about two minutes.
-const WORK_MAX: u64 = 1_000_000_000;
+use std::collections::BTreeSet;
 
 /// Language of all messages of the command line.
 const LANGUAGE: Language = Language::En;
@@ -62,7 +59,7 @@ pub struct ExaminedScenario {
     pub problems: Vec<CheckProblem>,
 }
 
-pub fn examine(document: &Document, events_max: u32) -> ExaminedScenario {
+pub fn examine(document: &Document, events_max: u32, workers: &Workers) -> ExaminedScenario {
     let read = text_error::read(&document.text);
     let mut examination = Examination {
         document,
@@ -74,7 +71,7 @@ pub fn examine(document: &Document, events_max: u32) -> ExaminedScenario {
     match read {
         Ok(scenario) => {
             id = scenario.id.to_string();
-            examination.examine(&Rc::new(scenario), events_max);
+            examination.examine(&scenario, events_max, workers);
         }
         Err(errors) => {
             for error in errors {
@@ -126,32 +123,41 @@ struct Examination<'a> {
     tried: Vec<String>,
     problems: Vec<CheckProblem>,
     /// Promises and the kinds in which they were reported as broken.
-    seen: BTreeSet<(usize, FindingKind)>,
+    seen: BTreeSet<Breach>,
 }
 
 impl Examination<'_> {
-    fn examine(&mut self, scenario: &Rc<Scenario>, events_max: u32) {
+    fn examine(&mut self, scenario: &Scenario, events_max: u32, workers: &Workers) {
         let own: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
         let standing = kept_in_sweeps(&own);
         let written = run(&scenario.program, &own, events_max);
         let assessment = verdict::assess(scenario, &own, &written.last, written.ended);
         let without = run(&scenario.program, &standing, events_max);
         self.broken(scenario, &standing, &without, None);
+        let mut swept = Vec::new();
         if without.ended != Ended::Bound {
-            self.crash_points(scenario, &without, &standing, assessment.verdict);
+            let crashes = Crashes::tried(&self.document.text, scenario, &without, workers);
+            self.tried = without
+                .crash_points
+                .iter()
+                .map(|tried| crash_line(&tried.point))
+                .collect();
+            self.crash_points(scenario, &crashes);
+            swept = crashes.expected();
+            self.unknown_points(crashes.unknown(), assessment.verdict);
         } else if assessment.verdict != Verdict::Unknown {
             let message = format!("unknown: The run without crashes was stopped at {events_max} events: add `until`.");
             self.add(1, CheckProblem::new("unknown", message));
         }
         let line = scenario.faults.first().map(|line| line.line);
         self.broken(scenario, &own, &written, line);
-        self.verdict(scenario, &own, &assessment);
+        self.verdict(scenario, &own, &assessment, &swept);
     }
 
     /// Reports what a run breaks that was not reported before. `fault_line` is that of the text's own faults, if there are any.
     fn broken(&mut self, scenario: &Scenario, faults: &[Fault], trace: &Trace, fault_line: Option<u32>) {
         let assessment = verdict::assess(scenario, faults, &trace.last, trace.ended);
-        for finding in unexpected(scenario, &assessment) {
+        for finding in unexpected(scenario, &assessment.findings) {
             if !self.seen.insert((finding.promise, finding.kind)) {
                 continue;
             }
@@ -165,67 +171,38 @@ impl Examination<'_> {
         }
     }
 
-    /// Tries a crash at each crash point. `without` is the run without a crash.
-    fn crash_points(&mut self, scenario: &Rc<Scenario>, without: &Trace, standing: &[Fault], written: Verdict) {
-        let events_max = events_with_fault(without.last.event_count());
-        let mut sweep = CrashSweep::new(scenario, standing, events_max);
-        sweep.advance(WORK_MAX);
-        let lines: BTreeMap<&Point, u32> = without
-            .crash_points
-            .iter()
-            .map(|crash_point| (&crash_point.point, crash_point.line))
-            .collect();
-        // By promise, kind and step: the problem, and the number of further visits of the step.
-        let mut groups: BTreeMap<FindingGroup, (usize, u32)> = BTreeMap::new();
-        for swept in &sweep.points {
-            let crash = Fault::Crash(swept.point.clone(), Some(RESTART_DEFAULT));
-            self.tried.push(crash_line(&swept.point));
-            if !matches!(swept.verdict, Some(Verdict::Broken(_))) {
+    /// Reports what crashes break that was not reported before.
+    fn crash_points(&mut self, scenario: &Scenario, crashes: &Crashes<'_>) {
+        let mut groups = crashes.groups();
+        groups.retain(|group| !self.seen.contains(&group.breach));
+        for group in groups {
+            let point = &group.first.point;
+            let (trace, findings) = crashes.run_at(point);
+            let is_of_group = |finding: &&Finding| (finding.promise, finding.kind) == group.breach;
+            let Some(finding) = unexpected(scenario, &findings).find(is_of_group) else {
                 continue;
+            };
+            let when = format!("if {}", describe::fault(&crash_at(point), &scenario.program, LANGUAGE));
+            let mut problem = self.problem(scenario, finding, &trace, &when);
+            problem.fault = crash_line(point);
+            if group.later > 0 {
+                problem.message += &format!(" The same at {} later executions of this step.", group.later);
             }
-            let faults: Vec<Fault> = standing.iter().cloned().chain([crash.clone()]).collect();
-            let trace = run(&scenario.program, &faults, events_max);
-            let assessment = verdict::assess(scenario, &faults, &trace.last, trace.ended);
-            let when = format!("if {}", describe::fault(&crash, &scenario.program, LANGUAGE));
-            let mut here = BTreeSet::new();
-            for finding in unexpected(scenario, &assessment) {
-                let (promise, kind) = (finding.promise, finding.kind);
-                if self.seen.contains(&(promise, kind)) || !here.insert((promise, kind)) {
-                    continue;
-                }
-                let step = &swept.point.step;
-                let key = (promise, kind, step.service.clone(), step.step.clone(), swept.point.side);
-                if let Some((_, more)) = groups.get_mut(&key) {
-                    *more += 1;
-                    continue;
-                }
-                let mut problem = self.problem(scenario, finding, &trace, &when);
-                problem.fault = crash_line(&swept.point);
-                groups.insert(key, (self.problems.len(), 0));
-                self.add(lines.get(&swept.point).copied().unwrap_or(finding.line), problem);
-            }
+            self.seen.insert(group.breach);
+            self.add(group.first.line, problem);
         }
-        for ((promise, kind, ..), (index, more)) in groups {
-            self.seen.insert((promise, kind));
-            if let (1.., Some(problem)) = (more, self.problems.get_mut(index)) {
-                problem.message += &format!(" The same at {more} later executions of this step.");
-            }
-        }
-        self.unknown_points(&sweep, written);
     }
 
-    fn unknown_points(&mut self, sweep: &CrashSweep, written: Verdict) {
-        let is_unknown = |verdict: Option<Verdict>| matches!(verdict, None | Some(Verdict::Unknown));
-        let unknown = sweep.points.iter().filter(|swept| is_unknown(swept.verdict)).count();
+    fn unknown_points(&mut self, unknown: usize, written: Verdict) {
         if unknown > 0 && written != Verdict::Unknown {
-            let all = sweep.points.len();
+            let all = self.tried.len();
             let message = format!("unknown: The result of a crash is unknown at {unknown} of {all} crash points.");
             self.add(1, CheckProblem::new("unknown", message));
         }
     }
 
-    /// Reports a run that proves nothing, and an `expect` line that is not met.
-    fn verdict(&mut self, scenario: &Scenario, faults: &[Fault], assessment: &Assessment) {
+    /// Reports a run that proves nothing, and an `expect` line that is not met, also by the findings `swept` of crashes.
+    fn verdict(&mut self, scenario: &Scenario, faults: &[Fault], assessment: &Assessment, swept: &[Finding]) {
         let first_fault = assessment.notes.iter().find_map(|note| match note {
             Note::NotHit { fault, .. } => scenario.faults.get(*fault).map(|fault| fault.line),
             _ => None,
@@ -244,8 +221,8 @@ impl Examination<'_> {
             }
             Verdict::Healthy | Verdict::Broken(_) => {
                 // Unexpected findings have been reported.
-                if unexpected(scenario, assessment).next().is_none()
-                    && let Some(unmet) = verdict::unmet_expectation(scenario, assessment, LANGUAGE)
+                if unexpected(scenario, &assessment.findings).next().is_none()
+                    && let Some(unmet) = verdict::unmet_expectation_in_sweep(scenario, assessment, swept, LANGUAGE)
                 {
                     let lines = self.document.text.lines().zip(1..);
                     let line = lines.filter(|(line, _)| line.starts_with("expect")).last();
@@ -301,20 +278,3 @@ impl Examination<'_> {
 fn crash_line(point: &Point) -> String {
     format!("crash {point}")
 }
-
-/// The findings that the text's `expect` line does not name.
-fn unexpected<'a>(scenario: &'a Scenario, assessment: &'a Assessment) -> impl Iterator<Item = &'a Finding> {
-    let is_unexpected = move |finding: &&Finding| {
-        !scenario.expected.iter().any(|expected| {
-            let is_subject = expected
-                .subject
-                .as_ref()
-                .is_none_or(|subject| finding.is_about(subject));
-            expected.kind == finding.kind && is_subject
-        })
-    };
-    assessment.findings.iter().filter(is_unexpected)
-}
-
-/// Promise, kind, service, step and side of it.
-type FindingGroup = (usize, FindingKind, Name, Name, Side);

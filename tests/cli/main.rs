@@ -1,14 +1,25 @@
 //! The command line: exit status, standard output, standard error, the JSON.
 #![forbid(unsafe_code)]
 
+mod conventions;
+mod repairs;
+mod sweeps;
+
 use serde_json::Value;
 use std::process::{Command, Output};
 
+/// The program, without the variables that change its output.
+fn command(arguments: &[&str]) -> Command {
+    let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
+    for variable in ["CRASHPOINT_URL", "NO_COLOR", "CLICOLOR", "CLICOLOR_FORCE"] {
+        command.env_remove(variable);
+    }
+    command.args(arguments);
+    command
+}
+
 fn crashpoint(arguments: &[&str]) -> Output {
-    Command::new(env!("CARGO_BIN_EXE_crashpoint"))
-        .args(arguments)
-        .output()
-        .expect("the program can be started")
+    command(arguments).output().expect("the program can be started")
 }
 
 fn status(arguments: &[&str]) -> Option<i32> {
@@ -261,7 +272,7 @@ service S
 
 #[test]
 fn the_scenario_of_the_readme_has_the_documented_verdicts() {
-    let readme = include_str!("../README.md");
+    let readme = include_str!("../../README.md");
     let text = readme
         .split("```crash\n")
         .nth(1)

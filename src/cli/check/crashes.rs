@@ -1,0 +1,158 @@
+//! Tries a crash at each crash point of a scenario, and groups the findings by the step after which they appear.
+
+use crate::cli::crash_points::SharedSweep;
+use crate::cli::faults;
+use crate::cli::workers::Workers;
+use crate::program::{ExpectedFinding, Fault, FindingKind, Point, RESTART_DEFAULT, Scenario, Side};
+use crate::search::{SweptPoint, events_with_fault, kept_in_sweeps};
+use crate::simulation::trace::CrashPoint;
+use crate::simulation::{Trace, end_of, run};
+use crate::value::Name;
+use crate::verdict::{self, Finding, Verdict};
+use std::collections::{BTreeMap, BTreeSet};
+
+/// Work of all crashes of one scenario, in the units of [`crate::search::Search::advance`]: about two minutes on one core.
+const WORK_MAX: u64 = 1_000_000_000;
+
+/// Index of a promise, and the kind in which it is broken.
+pub type Breach = (usize, FindingKind);
+
+/// The results of all crashes of a scenario.
+pub struct Crashes<'a> {
+    scenario: &'a Scenario,
+    points: &'a [CrashPoint],
+    events_max: u32,
+    /// For each crash point; `None` if its result is unknown.
+    found: Vec<Option<CrashFindings>>,
+}
+
+/// The findings of one crash, in a form that can cross threads.
+#[derive(Default)]
+struct CrashFindings {
+    /// Those that the `expect` line does not name, the worst first.
+    unexpected: Vec<Breach>,
+    /// Indices of the entries of the `expect` line that are met.
+    expected: Vec<usize>,
+}
+
+/// The same breach at the same side of a step, in all executions of this step.
+pub struct FindingGroup<'a> {
+    pub breach: Breach,
+    pub first: &'a CrashPoint,
+    /// Number of further executions.
+    pub later: u32,
+}
+
+impl<'a> Crashes<'a> {
+    /// `without` is the run without a crash.
+    pub fn tried(text: &str, scenario: &'a Scenario, without: &'a Trace, workers: &Workers) -> Crashes<'a> {
+        let (points, events_max) = (&*without.crash_points, events_with_fault(without.last.event_count()));
+        let sweep = SharedSweep {
+            text,
+            points,
+            events_max,
+            work_max: WORK_MAX,
+        };
+        let tried = sweep.tried(workers, |scenario, swept| {
+            CrashFindings::of(scenario, swept, events_max)
+        });
+        Crashes {
+            scenario,
+            points,
+            events_max,
+            found: tried.into_iter().map(|tried| tried.map(|(_, found)| found)).collect(),
+        }
+    }
+
+    /// Number of crash points whose result is unknown.
+    pub fn unknown(&self) -> usize {
+        self.found.iter().filter(|found| found.is_none()).count()
+    }
+
+    /// Returns the groups of unexpected findings, in the order of the run.
+    pub fn groups(&self) -> Vec<FindingGroup<'a>> {
+        let mut groups: Vec<FindingGroup<'a>> = Vec::new();
+        let mut indices: BTreeMap<(Breach, &Name, &Name, Side), usize> = BTreeMap::new();
+        for (first, found) in self.points.iter().zip(&self.found) {
+            let Point { step, side } = &first.point;
+            for &breach in found.iter().flat_map(|found| &found.unexpected) {
+                let index = *indices
+                    .entry((breach, &step.service, &step.step, *side))
+                    .or_insert(groups.len());
+                match groups.get_mut(index) {
+                    Some(group) => group.later += 1,
+                    None => groups.push(FindingGroup {
+                        breach,
+                        first,
+                        later: 0,
+                    }),
+                }
+            }
+        }
+        groups
+    }
+
+    /// Returns findings that meet each entry of the `expect` line that some crash meets.
+    pub fn expected(&self) -> Vec<Finding> {
+        let first_point = |entry: usize| {
+            let meets =
+                |found: &Option<CrashFindings>| found.as_ref().is_some_and(|found| found.expected.contains(&entry));
+            self.found.iter().position(meets)
+        };
+        let points: BTreeSet<usize> = (0..self.scenario.expected.len()).filter_map(first_point).collect();
+        points
+            .into_iter()
+            .flat_map(|index| self.run_at(&self.points[index].point).1)
+            .collect()
+    }
+
+    /// Returns the run with a crash at this point, and its findings.
+    pub fn run_at(&self, point: &Point) -> (Trace, Vec<Finding>) {
+        let faults = with_crash(self.scenario, point);
+        let trace = run(&self.scenario.program, &faults, self.events_max);
+        let findings = verdict::assess(self.scenario, &faults, &trace.last, trace.ended).findings;
+        (trace, findings)
+    }
+}
+
+impl CrashFindings {
+    fn of(scenario: &Scenario, swept: &SweptPoint, events_max: u32) -> CrashFindings {
+        if !matches!(swept.verdict, Some(Verdict::Broken(_))) {
+            return CrashFindings::default();
+        }
+        let faults = with_crash(scenario, &swept.point);
+        let (world, ended) = end_of(&scenario.program, &faults, events_max);
+        let findings = verdict::assess(scenario, &faults, &world, ended).findings;
+        let mut seen = BTreeSet::new();
+        let breaches = unexpected(scenario, &findings).map(|finding| (finding.promise, finding.kind));
+        let is_met = |entry: &usize| {
+            findings
+                .iter()
+                .any(|finding| names(&scenario.expected[*entry], finding))
+        };
+        CrashFindings {
+            expected: (0..scenario.expected.len()).filter(is_met).collect(),
+            unexpected: breaches.filter(|breach| seen.insert(*breach)).collect(),
+        }
+    }
+}
+
+pub fn crash_at(point: &Point) -> Fault {
+    Fault::Crash(point.clone(), Some(RESTART_DEFAULT))
+}
+
+fn with_crash(scenario: &Scenario, point: &Point) -> Vec<Fault> {
+    let mut faults = kept_in_sweeps(&faults(scenario));
+    faults.push(crash_at(point));
+    faults
+}
+
+fn names(expected: &ExpectedFinding, finding: &Finding) -> bool {
+    expected.kind == finding.kind && expected.subject.iter().all(|subject| finding.is_about(subject))
+}
+
+/// The findings that the text's `expect` line does not name.
+pub fn unexpected<'a>(scenario: &'a Scenario, findings: &'a [Finding]) -> impl Iterator<Item = &'a Finding> {
+    let is_expected = |finding: &Finding| scenario.expected.iter().any(|expected| names(expected, finding));
+    findings.iter().filter(move |finding| !is_expected(finding))
+}

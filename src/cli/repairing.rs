@@ -1,0 +1,163 @@
+//! The `repair` command: changes of a design that were checked, each with its difference and its assumptions.
+
+use super::source::ScenarioArgument;
+use super::terminal::{ADDED, REMOVED, STRONG, painted, print_note};
+use super::{CliError, faults, output, progress, status};
+use crate::program::Scenario;
+use crate::repair::{DiffLine, LineChange, Offer, OfferSearch};
+use crate::search::{CheckLimits, DesignCheck, PointCount};
+use crate::texts::Language;
+use crate::verdict::Verdict;
+use clap::Args;
+use serde_json::{Value, json};
+use std::io::{self, Write};
+use std::num::NonZeroUsize;
+use std::rc::Rc;
+
+const LANGUAGE: Language = Language::En;
+
+/// Limits of a check that nobody has asked for: about a second.
+pub(super) const QUICK_CHECK: CheckLimits = CheckLimits {
+    events_max: 20_000,
+    sweep_events_max: usize::MAX,
+    work_max: 8_000_000,
+};
+
+/// Search for changes that make a design hold, and print their differences
+#[derive(Debug, Args)]
+#[command(after_help = "\
+The file is not changed. The exit status is that of the design as it is; with --text it is 0.
+
+Examples:
+  crashpoint repair my.crash                       The offers, the best first
+  crashpoint repair my.crash --text=1 > new.crash  The scenario with the first offer")]
+pub(super) struct RepairCommand {
+    #[command(flatten)]
+    scenario: ScenarioArgument,
+    /// Print the whole scenario of offer N, and its assumptions on standard error
+    #[arg(long, value_name = "N", conflicts_with = "json")]
+    text: Option<NonZeroUsize>,
+    /// Print the offers as JSON
+    #[arg(long)]
+    json: bool,
+}
+
+impl RepairCommand {
+    pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
+        let (text, scenario) = self.scenario.source.load()?;
+        let scenario = Rc::new(scenario);
+        let (check, search) = progress::during("Searching for repairs", |_| {
+            let mut search = OfferSearch::new(&text, &scenario);
+            while !search.advance(u64::MAX) {}
+            let check = DesignCheck::new(&scenario, &faults(&scenario), QUICK_CHECK);
+            (check.with_assumptions().finish(), search)
+        });
+        if let Some(number) = self.text {
+            return self.print_text(out, search.offers(), number);
+        }
+        match self.json {
+            true => output::json(out, &report(&scenario, &check, &search))?,
+            false => print(out, &scenario, &check, &search)?,
+        }
+        Ok(status(check.verdict()))
+    }
+
+    fn print_text(&self, out: &mut impl Write, offers: &[Offer], number: NonZeroUsize) -> Result<u8, CliError> {
+        let Some(offer) = offers.get(number.get() - 1) else {
+            let (source, count) = (&self.scenario.source, offers.len());
+            return Err(CliError::Input(format!(
+                "{source}: no offer {number}; the search found {count}. Without --text it prints the offers, or the reason."
+            )));
+        };
+        print_note(&heading(offer));
+        offer.caveats(LANGUAGE).iter().for_each(|caveat| print_note(caveat));
+        write!(out, "{}", offer.text)?;
+        Ok(0)
+    }
+}
+
+/// "Repair: outbox + inbox (crash points that hold: 4 of 7 → 12 of 12)".
+fn heading(offer: &Offer) -> String {
+    let (label, name, counts) = (offer.label(LANGUAGE), offer.name(LANGUAGE), offer.counts(LANGUAGE));
+    let preset = offer
+        .sibling
+        .map(|preset| format!("preset {}; ", preset.id))
+        .unwrap_or_default();
+    format!("{label}: {name} ({preset}crash points that hold: {counts})")
+}
+
+/// Prints an offer without its difference, after `lead` and indented as far.
+pub(super) fn print_summary(out: &mut impl Write, lead: &str, offer: &Offer) -> io::Result<()> {
+    writeln!(out, "{lead}{}", painted(STRONG, heading(offer)))?;
+    let mut sentences = [offer.sentence(LANGUAGE)].into_iter().chain(offer.caveats(LANGUAGE));
+    sentences.try_for_each(|sentence| writeln!(out, "{:width$}{sentence}", "", width = lead.len().max(4)))
+}
+
+fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> io::Result<()> {
+    let state = match (check.count(), check.verdict()) {
+        (None, _) => "The design is too large, or its run has no end; `crashpoint sweep` says more.".to_owned(),
+        (Some(PointCount { points, .. }), Verdict::Healthy) => format!("All {points} crash points hold."),
+        (Some(PointCount { holding, points }), verdict) => {
+            format!("{}. {holding} of {points} crash points hold.", verdict.word(LANGUAGE))
+        }
+    };
+    writeln!(out, "{}: {state}", scenario.id)?;
+    for sentence in output::sentences(&check.assumptions())
+        .into_iter()
+        .chain(search.remark(LANGUAGE))
+    {
+        writeln!(out, "{sentence}")?;
+    }
+    for (number, offer) in (1..).zip(search.offers()) {
+        writeln!(out)?;
+        print_summary(out, &format!("{number}.  "), offer)?;
+        if !offer.difference.is_empty() {
+            writeln!(out)?;
+        }
+        for line in &offer.difference {
+            let style = match line.change {
+                LineChange::Added => ADDED,
+                LineChange::Removed => REMOVED,
+                LineChange::Kept => Default::default(),
+            };
+            writeln!(out, "    {}", painted(style, signed(line)))?;
+        }
+    }
+    match search.offers() {
+        [] => Ok(()),
+        _ => writeln!(out, "\n--text=N prints the whole scenario of offer N."),
+    }
+}
+
+fn signed(line: &DiffLine) -> String {
+    let sign = match line.change {
+        LineChange::Added => '+',
+        LineChange::Removed => '-',
+        LineChange::Kept => ' ',
+    };
+    format!("{sign} {}", line.text).trim_end().to_owned()
+}
+
+fn report(scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> Value {
+    let count = |count: PointCount| json!({ "holding": count.holding, "points": count.points });
+    let offer = |offer: &Offer| {
+        json!({
+            "kind": offer.kind.name(),
+            "name": offer.name(LANGUAGE),
+            "preset": offer.sibling.map(|preset| preset.id),
+            "change": offer.sentence(LANGUAGE),
+            "before": count(offer.before),
+            "after": count(offer.after),
+            "caveats": offer.caveats(LANGUAGE),
+            "difference": offer.difference.iter().map(signed).collect::<Vec<_>>(),
+            "text": offer.text,
+        })
+    };
+    json!({
+        "scenario": &*scenario.id,
+        "verdict": check.verdict().name(),
+        "assumptions": output::sentences(&check.assumptions()),
+        "remark": search.remark(LANGUAGE),
+        "offers": search.offers().iter().map(offer).collect::<Vec<_>>(),
+    })
+}
