@@ -9,6 +9,7 @@ mod candidate;
 mod edits;
 mod exploration;
 mod finalists;
+mod findings;
 mod judgement;
 mod offer;
 mod own_faults;

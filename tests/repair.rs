@@ -1,46 +1,22 @@
-//! Repairs: the smallest known change of a program that holds at every crash point.
+//! Offers for a broken design, and the check that judges them.
 
-use crashpoint::program::Fault;
-use crashpoint::repair::{Repair, RepairSearch};
-use crashpoint::search::CrashSweep;
+use crashpoint::program::FindingKind::{Duplicate, Lost, Phantom};
+use crashpoint::program::{Fault, FaultKind, Scenario};
+use crashpoint::repair::{Caveat, EDITS, LineChange, Offer, OfferKind, OfferSearch, RULES, RepairSearch};
+use crashpoint::search::{
+    CheckLimits, CheckState, Circumstance, CrashSweep, DesignCheck, FaultFilter, Search, SearchQuery,
+};
+use crashpoint::texts::{self, Language};
 use crashpoint::verdict::{self, Verdict};
 use crashpoint::{scenarios, simulation, text_error};
 use std::rc::Rc;
 
-fn repaired(text: &str) -> Option<Repair> {
-    let scenario = text_error::read(text).expect("a valid text");
-    let mut search = RepairSearch::new(text, &scenario);
-    while !search.advance(100_000) {}
-    search.found().cloned()
-}
-
-fn preset(id: &str) -> &'static str {
-    scenarios::find(id).expect("a preset").text
-}
-
-/// The verdict of a text under its own faults, and how many of its crash points hold.
-fn tried(text: &str) -> (Verdict, (usize, usize)) {
-    let scenario = Rc::new(text_error::read(text).expect("a valid text"));
-    let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
-    let (world, ended) = simulation::end_of(&scenario.program, &faults, 10_000);
-    let verdict = verdict::assess(&scenario, &faults, &world, ended).verdict;
-    (verdict, CrashSweep::of(&scenario, &faults, 10_000).holding())
-}
-
-fn promises(text: &str) -> Vec<&str> {
-    let lines = text.lines().skip_while(|line| !line.starts_with("promise"));
-    lines.collect()
-}
-
-#[test]
-fn repair_holds_at_every_crash_point_and_keeps_the_promises() {
-    for id in ["O1", "O2", "O5", "O6", "I1", "I5", "I10", "P4"] {
-        let repair = repaired(preset(id)).unwrap_or_else(|| panic!("no repair for {id}"));
-        let (verdict, (holding, points)) = tried(&repair.text);
-        assert_eq!((verdict, holding), (Verdict::Healthy, points), "{id}: {}", repair.text);
-        assert_eq!(promises(&repair.text), promises(preset(id)), "{id}");
-    }
-}
+const EVENTS_MAX: u32 = 10_000;
+const DEDUPLICATED_JOB: &str = include_str!("fixtures/repairs/deduplicated-job.crash");
+const LUCKY_OUTBOX: &str = include_str!("fixtures/repairs/lucky-outbox.crash");
+const ONE_ATTEMPT: &str = include_str!("fixtures/repairs/one-attempt.crash");
+const DEAD_WAKER: &str = include_str!("fixtures/repairs/dead-waker.crash");
+const WEBHOOK_AND_MAIL: &str = include_str!("fixtures/repairs/webhook-and-mail.crash");
 
 /// The consumer acknowledges before its work, so a crash between them loses the message.
 const ACK_FIRST: &str = "\
@@ -63,57 +39,6 @@ crash after Worker.ack.1 restart 5s
 promise one d.done for each b.q matching effect.id = cause.id
   waiting in b.q where id = cause.id
 ";
-
-#[test]
-fn smallest_edit_wins() {
-    let repair = repaired(ACK_FIRST).expect("a repair");
-    assert_eq!(repair.rules, ["acknowledge-last"]);
-    let expected = ACK_FIRST
-        .replace("    ack job\n    insert", "    insert")
-        .replace("do nothing\n", "do nothing\n    ack job\n");
-    assert_eq!(
-        repair.text.replace("Worker.ack.1", ""),
-        expected.replace("Worker.ack.1", "")
-    );
-}
-
-#[test]
-fn no_repair_is_offered_that_leaves_nothing_to_do() {
-    // The party takes no key, so nothing on our side keeps a repeated call from a second effect.
-    let text = "\
-scenario own
-
-broker b
-  queue q
-outside printer (page int)
-
-service Sender
-  at 0s publish q (id = 7)
-service Worker
-  receive q as job
-    call printer (page = 1)
-    ack job
-
-crash after Worker.call-printer.1 restart 5s
-
-promise at most 1 printer
-";
-    assert_eq!(repaired(text), None);
-}
-
-#[test]
-fn more_than_half_of_the_broken_presets_have_a_known_repair() {
-    let is_broken = |text: &str| {
-        let mut lines = text.lines();
-        lines.any(|line| line.starts_with("expect ") && !line.contains("healthy"))
-    };
-    let broken = || scenarios::all().iter().filter(|preset| is_broken(preset.text));
-    let without: Vec<&str> = broken()
-        .filter(|preset| repaired(preset.text).is_none())
-        .map(|preset| preset.id)
-        .collect();
-    assert!(without.len() * 2 < broken().count(), "no repair for {without:?}");
-}
 
 /// Saves, charges, then sends a mail.
 const CHECKOUT: &str = "\
@@ -138,22 +63,432 @@ promise one card for each shop.orders matching effect.order_id = cause.id
 promise one mail for each shop.orders matching effect.order_id = cause.id
 ";
 
+fn preset(id: &str) -> &'static str {
+    scenarios::find(id).expect("a preset").text
+}
+
+fn read(text: &str) -> (Rc<Scenario>, Vec<Fault>) {
+    let scenario = text_error::read(text).unwrap_or_else(|_| panic!("invalid: {text}"));
+    let faults = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+    (Rc::new(scenario), faults)
+}
+
+fn check(text: &str) -> DesignCheck {
+    let (scenario, faults) = read(text);
+    DesignCheck::new(&scenario, &faults, CheckLimits::events(EVENTS_MAX))
+}
+
+/// The offers and the remark. Each offer is held against what it says.
+fn searched(text: &str) -> (Vec<Offer>, String) {
+    let mut search = OfferSearch::new(text, &read(text).0);
+    while !search.advance(10_000) {}
+    search.offers().iter().for_each(|offer| assert_true(text, offer));
+    let remark = search.remark(Language::En).unwrap_or_default();
+    (search.into_offers(), remark)
+}
+
+fn assert_true(original: &str, offer: &Offer) {
+    let (scenario, faults) = read(&offer.text);
+    let (holding, points) = CrashSweep::of(&scenario, &faults, EVENTS_MAX).holding();
+    assert_eq!(
+        (offer.after.holding, offer.after.points),
+        (holding, points),
+        "{}",
+        offer.text
+    );
+    let (world, ended) = simulation::end_of(&scenario.program, &faults, EVENTS_MAX);
+    let assessment = verdict::assess(&scenario, &faults, &world, ended);
+    assert_eq!(verdict::unmet_expectation(&scenario, &assessment, Language::En), None);
+    match offer.kind {
+        OfferKind::Step => assert!(!offer.remaining.is_empty(), "a step says what still fails: {offer:?}"),
+        _ => assert_eq!(
+            (assessment.verdict, holding),
+            (Verdict::Healthy, points),
+            "{}",
+            offer.text
+        ),
+    }
+    if offer.kind == OfferKind::Repair {
+        let promises = |text| Vec::from_iter(str::lines(text).filter(|line| line.starts_with("promise")));
+        assert_eq!(promises(&offer.text), promises(original));
+    }
+}
+
+/// "step outbox", "sibling O10".
+fn names(offers: &[Offer]) -> Vec<String> {
+    let name = |offer: &Offer| {
+        offer
+            .sibling
+            .map_or_else(|| offer.edits.join(" + "), |preset| preset.id.to_owned())
+    };
+    offers
+        .iter()
+        .map(|offer| format!("{} {}", offer.kind.name(), name(offer)))
+        .collect()
+}
+
+fn offered(text: &str) -> Vec<String> {
+    names(&searched(text).0)
+}
+
+/// The worst verdict under one fault of a kind.
+fn under(text: &str, kind: FaultKind) -> Verdict {
+    let mut search = Search::new(
+        read(text).0,
+        SearchQuery::singles(vec![FaultFilter::of_kind(kind)], EVENTS_MAX),
+    );
+    while search.advance(u64::MAX, &mut |_| {}).is_none() {}
+    search.verdict()
+}
+
+#[test]
+fn a_check_gives_the_same_result_in_slices() {
+    let text = preset("O5");
+    let thorough = || check(text).with_variations(text).with_other_faults();
+    let (whole, mut sliced) = (thorough().finish(), thorough());
+    let slices = std::iter::repeat_with(|| sliced.advance(200))
+        .take_while(|is_over| !is_over)
+        .count();
+    assert!(slices > 20, "{slices}");
+    assert_eq!((sliced.count(), sliced.failures()), (whole.count(), whole.failures()));
+    assert_eq!(whole.verdict(), Verdict::Broken(Duplicate));
+    let worst = whole.worst_point().map(|swept| swept.point.to_string());
+    assert_eq!(worst.as_deref(), Some("after Relay.publish-events.1"));
+}
+
+#[test]
+fn a_check_that_reaches_a_limit_does_not_say_that_the_design_holds() {
+    let (scenario, faults) = read(preset("O10"));
+    let limited = |limits| DesignCheck::new(&scenario, &faults, limits).finish();
+    let usual = CheckLimits::events(EVENTS_MAX);
+    assert!(limited(usual).holds());
+    let cases = [
+        (CheckLimits::events(5), CheckState::Endless),
+        (
+            CheckLimits {
+                sweep_events_max: 20,
+                ..usual
+            },
+            CheckState::TooLarge,
+        ),
+        (CheckLimits { work_max: 500, ..usual }, CheckState::TooLarge),
+    ];
+    for (limits, state) in cases {
+        let check = limited(limits);
+        assert_eq!((check.state(), check.holds(), check.count()), (state, false, None));
+        assert!(!check.verdict().is_healthy());
+    }
+}
+
+#[test]
+fn other_timings_find_a_design_that_holds_by_luck() {
+    assert!(check(LUCKY_OUTBOX).finish().holds());
+    let check = check(LUCKY_OUTBOX).with_variations(LUCKY_OUTBOX).finish();
+    let mut failures = check.failures().iter();
+    assert!(failures.any(|own| (&own.circumstance, own.verdict, &own.fault)
+        == (&Circumstance::OtherTiming, Verdict::Broken(Lost), &None)));
+    assert!(!check.holds());
+}
+
+#[test]
+fn a_second_item_finds_a_design_that_holds_for_one() {
+    let text = LUCKY_OUTBOX.replace("  at 3s edit(2)\n", "");
+    assert!(check(&text).finish().holds());
+    let check = check(&text).with_variations(&text).finish();
+    assert!(
+        check
+            .failures()
+            .iter()
+            .any(|own| own.circumstance == Circumstance::SecondItem)
+    );
+}
+
+#[test]
+fn sound_designs_hold_in_all_variations() {
+    for id in ["O10", "I2", "P4-key"] {
+        let check = check(preset(id)).with_variations(preset(id)).finish();
+        assert!(check.holds() && check.has_second_item(), "{id}: {:?}", check.failures());
+    }
+}
+
+#[test]
+fn only_a_feature_that_the_design_needs_is_an_assumption() {
+    let sentences = |text: &str| {
+        let assumptions = check(text).with_assumptions().finish().assumptions();
+        Vec::from_iter(assumptions.iter().map(|own| own.sentence(Language::En)))
+    };
+    assert_eq!(
+        sentences(preset("P4-key")),
+        ["Holds only if bank drops repeats by key (order_id)."]
+    );
+    assert!(sentences(&preset("I2").replace("queue claims\n", "queue claims dedupe 1h\n")).is_empty());
+}
+
+#[test]
+fn the_smallest_edit_wins_and_changes_nothing_else() {
+    for line_end in ["\n", "\r\n"] {
+        let text = ACK_FIRST.replace("ack job\n", "ack job -- early\n");
+        let expected = text
+            .replace("    ack job -- early\n", "")
+            .replace("do nothing\n", "do nothing\n    ack job -- early\n");
+        let (offers, remark) = searched(&text.replace('\n', line_end));
+        assert_eq!(
+            (names(&offers), &*remark),
+            (vec!["repair acknowledge-last".to_owned()], "")
+        );
+        assert_eq!(offers[0].text, expected.replace('\n', line_end));
+        assert_eq!(
+            offers[0].sentence(Language::En),
+            "The consumer acknowledges after its work."
+        );
+    }
+}
+
+#[test]
+fn edits_read_tokens_not_spelling() {
+    let text = preset("I1")
+        .replace(
+            "table cases (id serial primary key, claim int not null)",
+            "CREATE TABLE cases (\n    id serial PRIMARY KEY,\n    claim int NOT NULL\n  );",
+        )
+        .replace("    begin\n", "    BEGIN; -- commit later\n")
+        .replace(
+            "insert into cases (claim) values",
+            "INSERT INTO cases (claim)\n    VALUES",
+        )
+        .replace("receive claims as", "receive  rabbit.claims  as");
+    assert_eq!(offered(&text), ["repair inbox"]);
+}
+
+#[test]
+fn steps_lead_from_the_dual_write_to_the_outbox_and_on_to_the_inbox() {
+    let (offers, _) = searched(preset("O1"));
+    assert_eq!(
+        names(&offers),
+        ["step outbox", "sibling O10", "repair outbox + deduplication"]
+    );
+    assert_eq!(
+        offers[0].caveats(Language::En),
+        ["Nothing is lost now, but 1 crash point sends twice."]
+    );
+    assert_eq!(offers[0].counts(Language::En), "4 of 5 → 7 of 8");
+    let (next, _) = searched(&offers[0].text);
+    assert_eq!(names(&next)[0], "step receiver-inbox");
+    assert_eq!(next[0].remaining[0], Caveat::RepeatsInQueue(1));
+    assert!(check(&next[0].text).finish().holds());
+}
+
+#[test]
+fn an_inbox_comes_before_the_deduplication_of_a_broker() {
+    let consumer = "service Warehouse on shop\n  receive events as m\n    insert into parcels (event) values (:m.id)\n    ack m\n\ncrash after";
+    let text = preset("O1")
+        .replace("broker rabbit", "  table parcels (event text)\nbroker rabbit")
+        .replace("\ncrash after", &format!("\n{consumer}"))
+        .replace(
+            "one rabbit.events for each shop.orders matching effect.id",
+            "one shop.parcels for each shop.orders matching effect.event",
+        );
+    let (offers, _) = searched(&text);
+    assert_eq!(names(&offers), ["repair outbox + inbox", "step outbox"]);
+    assert!(offers[0].assumptions.is_empty());
+    assert_eq!(offered(&offers[1].text), ["repair inbox"]);
+}
+
+#[test]
+fn a_feature_of_another_system_is_said_as_an_assumption() {
+    for (id, party) in [
+        ("O2", "rabbit"),
+        ("O5", "rabbit"),
+        ("O6", "rabbit"),
+        ("P2", "bank"),
+        ("P7", "bank"),
+    ] {
+        let (offers, _) = searched(preset(id));
+        let repair = offers.iter().find(|offer| offer.kind == OfferKind::Repair).expect(id);
+        let caveat = &repair.caveats(Language::En)[0];
+        assert!(
+            caveat.starts_with(&format!("Holds only if {party} drops")),
+            "{id}: {caveat}"
+        );
+        // Without a bank nothing is paid twice: that is no design for this problem.
+        assert!(
+            party != "bank" || offers.iter().all(|offer| offer.sibling.is_none()),
+            "{id}"
+        );
+    }
+}
+
+#[test]
+fn rows_are_deleted_where_their_number_is_promised() {
+    let text = preset("O9-keep").replace("  at 25s place(1005, 60)\n  at 35s place(1006, 40)\n", "");
+    let (offers, _) = searched(
+        &text
+            .replace("at most 2", "at most 1")
+            .replace("down rabbit at 24s for 30s\n", ""),
+    );
+    assert_eq!(names(&offers)[0], "step delete-processed");
+    let repair = offers.iter().find(|offer| offer.kind == OfferKind::Repair);
+    assert_eq!(repair.map(|repair| repair.assumptions.len()), Some(1));
+}
+
+#[test]
+fn an_edit_that_holds_by_luck_of_timing_is_not_offered() {
+    for text in [
+        DEDUPLICATED_JOB.to_owned(),
+        DEDUPLICATED_JOB.replace("at 3s", "at 2500ms").replace("15s", "12s"),
+    ] {
+        assert_eq!(offered(&text), ["repair outbox + no-deduplication"]);
+    }
+}
+
+#[test]
+fn no_offer_loses_under_a_pause_that_the_original_survived() {
+    assert_eq!(under(WEBHOOK_AND_MAIL, FaultKind::Pause), Verdict::Healthy);
+    // With a key at the mail service, publishing inside the transaction holds at every crash point.
+    let with_key = WEBHOOK_AND_MAIL.replace("SendGrid (id int)", "SendGrid (id int unique)");
+    for (text, first) in [
+        (WEBHOOK_AND_MAIL, "choice perhaps-twice + outbox + inbox"),
+        (&with_key, "repair outbox + inbox"),
+    ] {
+        let (offers, _) = searched(text);
+        assert_eq!(names(&offers)[0], first);
+        for offer in offers {
+            let kind = under(&offer.text, FaultKind::Pause).kind();
+            assert!(!matches!(kind, Some(Lost | Phantom)), "{}", offer.text);
+        }
+    }
+}
+
+#[test]
+fn no_offer_deletes_the_evidence() {
+    for text in [DEAD_WAKER, preset("O14")] {
+        let (offers, remark) = searched(text);
+        assert_eq!(
+            (names(&offers), remark),
+            (vec![], texts::offer_nothing(Language::En).to_owned())
+        );
+    }
+}
+
+#[test]
+fn an_edit_is_named_after_what_it_does() {
+    assert_eq!(offered(preset("I6")), ["repair unique-index"]);
+    assert_eq!(offered(preset("I7")), ["repair inbox-key"]);
+    // Without `attempts 1` the product's limit of ten would apply.
+    let (offers, _) = searched(ONE_ATTEMPT);
+    assert_eq!(names(&offers), ["repair renew-lease + more-attempts"]);
+    let mut added = offers[0]
+        .difference
+        .iter()
+        .filter(|line| line.change == LineChange::Added);
+    assert!(added.any(|line| line.text.ends_with("attempts 10")));
+    assert_eq!(offered(preset("C42"))[0], "step renew-lease");
+    assert_eq!(offered(preset("O11"))[0], "step lock-rows");
+}
+
+#[test]
+fn an_e_mail_is_sent_perhaps_twice_or_perhaps_never() {
+    for id in ["I10", "C02", "C42"] {
+        let (offers, remark) = searched(preset(id));
+        assert!(
+            remark.starts_with("Nothing can give exactly once at mail"),
+            "{id}: {remark}"
+        );
+        assert!(offers.iter().all(|offer| offer.kind != OfferKind::Repair), "{id}");
+        let choices = offers.iter().filter(|offer| offer.kind == OfferKind::Choice);
+        let choices: Vec<String> = choices.map(|offer| offer.name(Language::En)).collect();
+        assert_eq!(choices, ["perhaps twice", "perhaps never"], "{id}");
+    }
+}
+
+#[test]
+fn new_dead_letters_are_said() {
+    // Once the message is acknowledged last, a crash uses up its only attempt.
+    let text = ACK_FIRST.replace("queue q\n", "queue q attempts 1 dead failed\n  queue failed\n");
+    let (offers, _) = searched(&format!("{text}  unless b.failed where id = cause.id\n"));
+    let is_said = |offer: &Offer| {
+        offer
+            .remaining
+            .iter()
+            .any(|own| matches!(own, Caveat::NewDeadLetters(_)))
+    };
+    assert!(offers.first().is_some_and(is_said), "{offers:?}");
+}
+
+#[test]
+fn a_sibling_is_offered_where_no_edit_holds() {
+    assert_eq!(offered(preset("P12")), ["sibling P12-topic"]);
+}
+
 #[test]
 fn an_outbox_keeps_the_order_of_the_requests() {
-    let repair = repaired(CHECKOUT).expect("a repair");
+    let (offers, _) = searched(CHECKOUT);
     let relayed = "
       call card (order_id = row.order_id, amount = row.amount)
       call mail (order_id = row.order_id, amount = row.amount2)
       mark: ";
-    assert!(repair.text.contains(relayed), "{}", repair.text);
-    let (verdict, (holding, points)) = tried(&repair.text);
-    assert_eq!((verdict, holding), (Verdict::Healthy, points));
+    assert!(offers[0].text.contains(relayed), "{}", offers[0].text);
 }
 
 #[test]
-fn a_text_that_saves_and_sends_nothing_is_no_repair() {
+fn an_outbox_keeps_the_condition_of_a_request() {
+    let (offers, _) = searched(&preset("O1").replace("    publish events", "    if total > 10\n      publish events"));
+    let stored = "    if total > 10\n      insert into outbox (id, body) values ('evt-' || :id, 'OrderPlaced ' || :id)\n    commit\n";
+    assert!(offers[0].text.contains(stored), "{}", offers[0].text);
+}
+
+#[test]
+fn an_outbox_drops_no_handler_of_a_refusal() {
+    assert!(offered(preset("P16")).iter().all(|name| !name.contains("outbox")));
+}
+
+#[test]
+fn a_text_that_saves_and_sends_nothing_is_not_offered() {
     let uncommitted = CHECKOUT
         .replace("    commit\n", "")
         .replace("crash after Shop.commit.1 restart 5s\n", "");
-    assert_eq!(repaired(&uncommitted), None);
+    for offer in searched(&uncommitted).0 {
+        assert!(offer.text.contains("    commit\n"), "{}", offer.text);
+    }
+}
+
+#[test]
+fn a_design_that_holds_gets_no_offer_and_an_endless_one_a_reason() {
+    assert_eq!(searched(preset("I2")), (vec![], String::new()));
+    let endless = format!("{ACK_FIRST}service Clock\n  every 1s publish q (id = 8)\n");
+    assert_eq!(
+        searched(&endless),
+        (vec![], texts::offer_incomplete(Language::En).to_owned())
+    );
+}
+
+#[test]
+fn the_released_search_gives_the_repair() {
+    let mut search = RepairSearch::new(preset("I5"), &read(preset("I5")).0);
+    while !search.advance(100_000) {}
+    assert_eq!(
+        search.found().map(|repair| repair.name(Language::En)).as_deref(),
+        Some("one transaction")
+    );
+    assert_eq!((RULES[0].0, RULES[15].0), ("outbox", "deduplication"));
+}
+
+#[test]
+fn each_edit_has_a_name_and_a_clause_of_its_own_in_each_language() {
+    for language in [Language::En, Language::De] {
+        let names = EDITS
+            .iter()
+            .map(|edit| edit.name)
+            .chain(["perhaps-twice", "perhaps-never"]);
+        let words = names.flat_map(|name| {
+            [
+                texts::repair_rule(language, name).to_string(),
+                texts::edit_clause(language, name).to_string(),
+            ]
+        });
+        assert_eq!(
+            std::collections::BTreeSet::from_iter(words).len(),
+            2 * (EDITS.len() + 2)
+        );
+    }
 }

@@ -46,7 +46,7 @@ edit-clause = { $edit ->
     [unique-index] ein Unique-Index lehnt die zweite Zeile ab
     [more-attempts] die Queue gibt eine Nachricht erst nach 10 Zustellungen auf
     [no-deduplication] die Queue verwirft Nachrichten mit bekannter ID nicht mehr
-    [acknowledge-first] der Consumer bestätigt vor der Arbeit
+    [acknowledge-first] der Consumer bestätigt vor seiner Anfrage
     [mark-before-sending] die Zeile wird vor dem Senden geschrieben
     [receiver-inbox] ein Empfänger speichert die Nachrichten-ID in der Transaktion seiner Arbeit und überspringt bekannte IDs
     [perhaps-twice] das Versprechen lautet dann „mindestens einmal“
@@ -71,7 +71,8 @@ offer-points-fail = { $points ->
 } { $verdict ->
     [phantom] zu einer Wirkung ohne Ursache
     [lost] zu einem Verlust
-    [duplicate] zu einem Duplikat
+    [sent-twice] zu doppeltem Senden
+    [duplicate] zu doppelter Verarbeitung
     [wrong-value] zu einem falschen Wert
     [out-of-order] zu einer falschen Reihenfolge
     [stuck] dazu, dass etwas festhängt
@@ -92,11 +93,11 @@ offer-cured-but = { $gone ->
     [dead-lettered] Jetzt gibt es keine Dead Letters mehr
    *[other] Jetzt sammelt sich nichts mehr an
 }, aber { $failure }.
-offer-own-run-fails = Der Lauf mit den Störungen des Texts endet weiterhin mit „{ $verdict }“.
+offer-own-run-fails = Im Lauf des Texts selbst bleibt es bei „{ $verdict }“.
 offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
 offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
-offer-no-second-item = Nicht mit einem zweiten Vorgang geprüft.
-offer-other-faults = „{ $kind }“ bleibt bei anderen Störungen möglich: { $faults }.
+offer-no-second-item = Die Prüfung konnte diesem Text keinen zweiten Vorgang hinzufügen.
+offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.
 offer-new-dead-letters = Diese Störungen können jetzt einen Dead Letter hinterlassen: { $faults }.
 offer-repeats-in-queue = { $points ->
     [0] Die Queue kann eine Nachricht weiterhin doppelt erhalten.

@@ -32,7 +32,7 @@ repair-rule = { $rule ->
 edit-clause = { $edit ->
     [inbox] the consumer stores the message id in the transaction of its work and skips a known id
     [inbox-key] each consumer has its own entries in the inbox
-    [one-transaction] the writes commit together
+    [one-transaction] the statements commit together
     [acknowledge-last] the consumer acknowledges after its work
     [mark-after-sending] the row is marked after sending
     [send-after-commit] the request is sent after the commit
@@ -48,7 +48,7 @@ edit-clause = { $edit ->
     [unique-index] a unique index refuses the second row
     [more-attempts] the queue gives a message up only after 10 deliveries
     [no-deduplication] the queue no longer drops a message with a known id
-    [acknowledge-first] the consumer acknowledges before its work
+    [acknowledge-first] the consumer acknowledges before its request
     [mark-before-sending] the row is written before sending
     [receiver-inbox] a receiver stores the message id in the transaction of its work and skips a known id
     [perhaps-twice] the promise becomes “at least one”
@@ -71,7 +71,8 @@ offer-points-fail = { $points ->
     [one] 1 crash point { $verdict ->
         [phantom] has an effect without a cause
         [lost] loses the item
-        [duplicate] sends twice
+        [sent-twice] sends twice
+        [duplicate] does the work twice
         [wrong-value] ends with a wrong value
         [out-of-order] breaks the order
         [stuck] leaves the item stuck
@@ -84,7 +85,8 @@ offer-points-fail = { $points ->
    *[other] { $points } crash points { $verdict ->
         [phantom] have an effect without a cause
         [lost] lose the item
-        [duplicate] send twice
+        [sent-twice] send twice
+        [duplicate] do the work twice
         [wrong-value] end with a wrong value
         [out-of-order] break the order
         [stuck] leave the item stuck
@@ -106,11 +108,11 @@ offer-cured-but = { $gone ->
     [dead-lettered] Nothing is dead-lettered now
    *[other] Nothing piles up now
 }, but { $failure }.
-offer-own-run-fails = The run as written still ends as “{ $verdict }”.
+offer-own-run-fails = In the run of the text itself, “{ $verdict }” remains.
 offer-other-timing = With other timing it can end as “{ $verdict }”.
 offer-second-item = With a second item it can end as “{ $verdict }”.
-offer-no-second-item = Not tried with a second item.
-offer-other-faults = It can still end as “{ $kind }” under other faults: { $faults }.
+offer-no-second-item = The check could not add a second item to this text.
+offer-other-faults = It can end as “{ $kind }” under other faults: { $faults }.
 offer-new-dead-letters = These faults can now leave a dead letter: { $faults }.
 offer-repeats-in-queue = { $points ->
     [0] The queue can still get a message twice.

@@ -55,6 +55,9 @@ fn fits(edit: &Edit, design: &Swept) -> bool {
         EditRole::Own => proposal.is_own(),
         EditRole::Assumption => !proposal.has(EditRole::AtMostOnce),
         EditRole::AtMostOnce => design.broken.iter().any(is_at_outside_party),
-        EditRole::Receiver => proposal.edits.is_empty() && design.kinds() == [FindingKind::Duplicate],
+        // An inbox would hide a fault of the sender that needs no crash.
+        EditRole::Receiver => {
+            proposal.edits.is_empty() && !design.fails_without_crash() && design.kinds() == [FindingKind::Duplicate]
+        }
     }
 }

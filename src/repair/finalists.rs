@@ -3,7 +3,7 @@
 use super::candidate::{Candidate, Proposal, Swept, read};
 use super::edits::{Draft, EditRole, Weaker, exactly_once_at, takes_no_key, weakened};
 use super::judgement::is_progress;
-use crate::program::Design;
+use crate::program::{Design, Scenario};
 use crate::scenarios::{self, Preset};
 use crate::search::DesignCheck;
 use crate::sorting::Sorting;
@@ -14,6 +14,9 @@ use std::rc::Rc;
 
 /// Designs that are tried for one place.
 const TRIES_MAX: usize = 6;
+
+/// Variants of a text that are read.
+const SIBLINGS_MAX: usize = 12;
 
 /// A place in the list of offers; it takes one offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -100,7 +103,7 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
         });
         add(Place::Choice(weaker), choices);
     }
-    finalists.extend(siblings(original).map(Finalist::Sibling));
+    finalists.extend(siblings(original).into_iter().map(Finalist::Sibling));
     finalists
 }
 
@@ -141,17 +144,25 @@ pub(super) fn party_of_choice(design: &Swept) -> Option<Name> {
     parties.min_by_key(|party| !takes_no_key(party)).cloned()
 }
 
-/// The variants of a text that are known to hold at every crash point.
-fn siblings(original: &Swept) -> impl Iterator<Item = &'static Preset> {
+/// The variants of a text that are known to hold at every crash point, those with the same task first.
+fn siblings(original: &Swept) -> Vec<&'static Preset> {
     let numbers = scenarios::design_numbers();
-    let holds = move |preset: &&Preset| {
+    let holds = |preset: &&Preset| {
         numbers
             .get(preset.id)
             .is_some_and(|own| own.points > 0 && own.holding == own.points)
     };
-    let variants = original.scenario().variants.iter();
-    variants
-        .filter_map(|id| scenarios::find(id))
-        .filter(holds)
-        .take(TRIES_MAX)
+    let variants = original.scenario().variants.iter().filter_map(|id| scenarios::find(id));
+    let is_comparable =
+        |preset: &&Preset| read(preset.text).is_some_and(|own| has_same_task(original.scenario(), &own));
+    let (mut siblings, others): (Vec<_>, Vec<_>) = variants.filter(holds).take(SIBLINGS_MAX).partition(is_comparable);
+    siblings.extend(others);
+    siblings
+}
+
+/// False for a sibling that holds because it lacks a party: without a bank nothing is paid twice.
+pub(super) fn has_same_task(original: &Scenario, sibling: &Scenario) -> bool {
+    let (original, sibling) = (&original.program, &sibling.program);
+    sibling.outsides.len() >= original.outsides.len()
+        && (original.databases.is_empty() || !sibling.databases.is_empty())
 }

@@ -64,6 +64,8 @@ pub enum Caveat {
         gone: Option<FindingKind>,
         verdict: Verdict,
         points: usize,
+        /// The effects are messages or calls, not rows.
+        are_sent: bool,
     },
     /// The verdict with the faults of the text, or with none.
     OwnFaults(Verdict),
@@ -137,8 +139,18 @@ impl Caveat {
         };
         match self {
             Caveat::HoldsWithoutCrash => texts::offer_holds_without_crash(language).to_owned(),
-            Caveat::CrashPoints { gone, verdict, points } => {
-                let failure = texts::offer_points_fail(language, points, verdict.slug());
+            Caveat::CrashPoints {
+                gone,
+                verdict,
+                points,
+                are_sent,
+            } => {
+                let is_sent_twice = *are_sent && verdict.kind() == Some(FindingKind::Duplicate);
+                let failure = texts::offer_points_fail(
+                    language,
+                    points,
+                    if is_sent_twice { "sent-twice" } else { verdict.slug() },
+                );
                 match gone {
                     Some(kind) => texts::offer_cured_but(language, &failure, Verdict::Broken(*kind).slug()),
                     None => format!("{failure}."),

@@ -1,16 +1,14 @@
 //! The search for offers, in slices: checks the original, then the edited texts, then the best of them thoroughly.
 
-use super::candidate::{Candidate, Swept};
-use super::edits::{EditRole, takes_no_key};
+use super::candidate::Candidate;
+use super::edits::takes_no_key;
 use super::exploration::Exploration;
-use super::finalists::{self, Finalist, Place};
-use super::offer::{Caveat, Offer, OfferKind, Remark};
-use super::{difference, judgement};
+use super::finalists::Finalist;
+use super::findings::Findings;
+use super::offer::{Offer, OfferKind, Remark};
 use crate::program::Scenario;
-use crate::search::{CheckState, DesignCheck, DesignFailure};
-use crate::sorting::Sorting;
+use crate::search::{CheckState, DesignCheck};
 use crate::texts::Language;
-use crate::value::Name;
 use std::rc::Rc;
 
 /// Work after which no further text is proposed, in the units of [`DesignCheck::advance`].
@@ -34,19 +32,6 @@ enum Trial {
     Original(Candidate),
     Proposal(Candidate),
     Finalist(Finalist, Candidate),
-}
-
-struct Findings {
-    original: Rc<Swept>,
-    /// Failures of the original under other faults.
-    failures: Vec<DesignFailure>,
-    /// `None` once it is over.
-    exploration: Option<Exploration>,
-    tried: Vec<Rc<Swept>>,
-    /// The next one is first.
-    finalists: Vec<Finalist>,
-    offers: Vec<Offer>,
-    party_of_choice: Option<Name>,
 }
 
 impl OfferSearch {
@@ -157,143 +142,5 @@ impl OfferSearch {
             (_, None) => {}
         }
         self.is_cut |= check.state() == CheckState::TooLarge;
-    }
-}
-
-impl Findings {
-    fn new(original: Swept, failures: &[DesignFailure]) -> Findings {
-        let kinds = original.kinds();
-        let mut exploration = Exploration::default();
-        exploration.extend(&original, &original, &kinds);
-        Findings {
-            original: Rc::new(original),
-            failures: failures.to_vec(),
-            exploration: (!kinds.is_empty()).then_some(exploration),
-            tried: Vec::new(),
-            finalists: Vec::new(),
-            offers: Vec::new(),
-            party_of_choice: None,
-        }
-    }
-
-    /// Takes the result of a proposal. An own repair ends the search, so it is checked at once.
-    fn add(&mut self, design: Option<Swept>) {
-        let (Some(design), Some(exploration)) = (design.map(Rc::new), &mut self.exploration) else {
-            return;
-        };
-        if design.holds() && design.proposal().is_own() {
-            self.finalists
-                .push(Finalist::Edited(Place::OwnRepair, Rc::clone(&design)));
-        }
-        // A first edit may only prepare the next one; after two something must have changed.
-        let is_idle = design.proposal().edits.len() > 1 && design.failing == self.original.failing;
-        let breaks_the_usual = design.candidate.undisturbed < self.original.candidate.undisturbed;
-        if !is_idle && !breaks_the_usual {
-            exploration.extend(&self.original, &design, &design.kinds());
-        }
-        self.tried.push(design);
-    }
-
-    fn end_exploration(&mut self) {
-        self.exploration = None;
-        self.finalists = finalists::all(
-            &self.original,
-            &self.tried,
-            self.offers.first().map(|repair| &*repair.edits),
-        );
-    }
-
-    fn judge(&mut self, finalist: &Finalist, offered: &Candidate, check: &DesignCheck) {
-        let place = finalist.place();
-        let Some(offer) = self.offer(finalist, offered, check) else {
-            if let (Finalist::Edited(_, design), Some(exploration)) = (finalist, &mut self.exploration) {
-                exploration.extend(&self.original, design, &judgement::kinds_in_variations(check));
-            }
-            return;
-        };
-        if let Finalist::Edited(Place::Choice(_), design) = finalist {
-            self.party_of_choice = finalists::party_of_choice(design);
-        }
-        self.offers.push(offer);
-        let is_choice_first = self.party_of_choice.as_deref().is_some_and(takes_no_key);
-        self.offers.arrange_by_key(|offer| rank(offer, is_choice_first));
-        self.finalists.retain(|other| other.place() != place);
-        if place == Place::OwnRepair {
-            self.end_exploration();
-        }
-    }
-
-    /// The offer of a finalist, if it qualifies.
-    fn offer(&self, finalist: &Finalist, offered: &Candidate, check: &DesignCheck) -> Option<Offer> {
-        let holds = check.holds() && offered.own.assessment.verdict.is_healthy();
-        let mut offer = Offer {
-            kind: OfferKind::Sibling,
-            edits: offered.proposal.names(),
-            text: offered.own.text.clone(),
-            sibling: None,
-            before: self.original.count,
-            after: check.count()?,
-            assumptions: check.assumptions(),
-            remaining: Vec::new(),
-            difference: Vec::new(),
-        };
-        let (place, design) = match finalist {
-            Finalist::Edited(place, design) => (*place, design),
-            Finalist::Sibling(preset) => {
-                // It must offer more than an edit of the user's own text does.
-                let is_matched = |other: &Offer| {
-                    let holds = other.kind != OfferKind::Choice && other.after.holding == other.after.points;
-                    holds && (other.assumptions.is_empty() || !offer.assumptions.is_empty())
-                };
-                let is_needed = holds && !self.offers.iter().any(is_matched);
-                offer.sibling = Some(preset);
-                return is_needed.then_some(offer);
-            }
-        };
-        let moves_promise = design.proposal().has(EditRole::Receiver);
-        let is_partial = place == Place::Step && !moves_promise;
-        let qualifies = match is_partial {
-            true => judgement::is_progress_in_variations(&self.original, design, check),
-            false => holds,
-        };
-        if !qualifies || judgement::adds_harm(&self.failures, check, is_partial && !design.holds()) {
-            return None;
-        }
-        offer.kind = match place {
-            Place::Step => OfferKind::Step,
-            Place::Choice(weaker) => {
-                offer.edits.insert(0, weaker.name());
-                OfferKind::Choice
-            }
-            _ => OfferKind::Repair,
-        };
-        offer.remaining = judgement::caveats(&self.original, &self.failures, design, check);
-        if moves_promise {
-            offer
-                .remaining
-                .insert(0, Caveat::RepeatsInQueue(self.original.failing.len()));
-        }
-        offer.text = offered.own.text_with_expectation();
-        offer.difference = difference(&self.original.proposal().text, &offer.text);
-        Some(offer)
-    }
-}
-
-/// The order of offers: what the user controls comes before what another system must do.
-fn rank(offer: &Offer, is_choice_first: bool) -> usize {
-    let is_own = |name: &&str| {
-        super::EDITS
-            .iter()
-            .any(|edit| edit.name == *name && edit.role == EditRole::Own)
-    };
-    match offer.kind {
-        OfferKind::Repair if offer.edits.iter().all(is_own) => 0,
-        OfferKind::Step => 1,
-        // The party takes no key, so a design that assumes one is no way out.
-        OfferKind::Choice if is_choice_first => 2,
-        OfferKind::Sibling if offer.assumptions.is_empty() => 3,
-        OfferKind::Repair => 4,
-        OfferKind::Choice => 5,
-        OfferKind::Sibling => 6,
     }
 }

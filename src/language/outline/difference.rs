@@ -20,28 +20,49 @@ pub enum LineChange {
 /// Pairs of lines that are compared. Texts that differ in more are taken as different from their first to their last difference.
 const PAIRS_MAX: usize = 1_000_000;
 
-/// Returns the changed lines of a design, with their neighbours and the heads of their blocks. Faults, `expect`, descriptions and blank
-/// lines do not count.
+/// Returns the changed lines of a design, with their neighbours and the heads of their blocks; `…` stands for lines left out within a
+/// block. Faults, `expect`, descriptions and blank lines do not count.
 pub fn difference(old: &str, new: &str) -> Vec<DiffLine> {
     let lines = merged(&design_lines(old), &design_lines(new));
+    let mut result = Vec::new();
+    let mut last: Option<usize> = None;
+    for index in shown(&lines) {
+        let (change, text) = lines[index];
+        let level = depth(text);
+        if last.is_some_and(|last| last + 1 < index && level > 0 && depth(lines[last].1) >= level) {
+            result.push((LineChange::Kept, format!("{}…", &text[..level])));
+        }
+        result.push((change, text.to_owned()));
+        last = Some(index);
+    }
+    result
+        .into_iter()
+        .map(|(change, text)| DiffLine { change, text })
+        .collect()
+}
+
+/// Indices of the changed lines and of their context.
+fn shown(lines: &[(LineChange, &str)]) -> Vec<usize> {
     let mut is_shown = vec![false; lines.len()];
-    let depth = |index: usize| lines[index].1.len() - lines[index].1.trim_start().len();
     for changed in (0..lines.len()).filter(|index| lines[*index].0 != LineChange::Kept) {
-        let mut level = depth(changed);
+        let mut level = depth(lines[changed].1);
         for near in changed.saturating_sub(1)..lines.len().min(changed + 2) {
-            is_shown[near] |= near == changed || level > 0 && depth(near) == level;
+            is_shown[near] |= near == changed || level > 0 && depth(lines[near].1) == level;
         }
         for above in (0..changed).rev() {
-            is_shown[above] |= depth(above) < level;
-            level = level.min(depth(above));
+            is_shown[above] |= depth(lines[above].1) < level;
+            level = level.min(depth(lines[above].1));
         }
     }
-    let shown = lines.iter().zip(is_shown).filter(|(_, is_shown)| *is_shown);
-    let line = |(&(change, text), _): (&(LineChange, &str), bool)| DiffLine {
-        change,
-        text: text.to_owned(),
-    };
-    shown.map(line).collect()
+    (0..lines.len()).filter(|index| is_shown[*index]).collect()
+}
+
+fn depth(line: &str) -> usize {
+    line.len() - line.trim_start().len()
+}
+
+fn first_word(line: &str) -> Option<&str> {
+    line.split(' ').next()
 }
 
 fn design_lines(text: &str) -> Vec<&str> {
@@ -60,7 +81,10 @@ fn merged<'t>(old: &[&'t str], new: &[&'t str]) -> Vec<(LineChange, &'t str)> {
     let (removed, added) = unshared_lines(old, new);
     let (mut lines, mut i, mut j) = (Vec::new(), 0, 0);
     while i < old.len() || j < new.len() {
-        if removed.binary_search(&i).is_ok() {
+        // The end of the block above comes before a changed declaration.
+        let waits =
+            || added.binary_search(&j).is_ok() && depth(old[i]) == 0 && first_word(new[j]) != first_word(old[i]);
+        if removed.binary_search(&i).is_ok() && !waits() {
             lines.push((LineChange::Removed, old[i]));
             i += 1;
         } else if added.binary_search(&j).is_ok() {

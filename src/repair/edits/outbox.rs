@@ -1,7 +1,7 @@
 //! The outbox: the message is stored in the transaction of the work, and a relay sends it.
 
 use super::draft::{Draft, free, tables};
-use crate::language::outline::{Body, Splice, Statement, StatementKind, Word, WordKind, Words};
+use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 
 /// Types for a column whose values do not show theirs. Each gives a text, and the wrong one fails its check.
 pub const GUESSED_TYPES: [&str; 2] = ["int", "text"];
@@ -38,6 +38,11 @@ fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, guess: &str) -> Opt
         .take_while(|own| own.kind == StatementKind::Send)
         .count();
     let sends = &body.statements[at..at + count];
+    // The relay retries, so a handler for outages is not needed any more. What the service does about a refusal would be lost.
+    let mut handlers = sends.iter().flat_map(|send| send.handlers);
+    if handlers.any(|handler| handler.words.has("refused")) {
+        return None;
+    }
     let (columns, requests) = relayed(draft, sends)?;
     let table = free("outbox", |name| tables(database).any(|(own, _)| own == name));
     let listed = |each: &dyn Fn(&Column<'_>) -> String| columns.iter().map(each).collect::<Vec<_>>().join(", ");
@@ -53,39 +58,69 @@ fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, guess: &str) -> Opt
         format!("      mark: update {table} set sent = true where position = :row.position"),
     ];
     let service = draft.lines(body.service);
-    let mut splices = stored(
-        draft,
-        body,
-        at,
-        &format!("insert into {table} ({names}) values ({values})"),
-    );
-    splices.push((sends.first()?.lines.start..sends.last()?.lines.end, String::new()));
+    let insert = format!("insert into {table} ({names}) values ({values})");
+    let mut splices = replaced(draft, body, sends, at, &insert)?;
     splices.push(draft.with_table(database, &create)?);
     splices.push(draft.new_lines(service.end, service.start, &relay.join("\n")));
     Some(splices)
 }
 
-/// Puts the insert into the transaction before, around or behind the request at this index; without any, into a new one.
-fn stored(draft: &Draft<'_>, body: &Body<'_>, at: usize, insert: &str) -> Vec<Splice> {
-    let send = body.statements[at].lines.start;
-    let lines = |place: usize, text: &str| draft.new_lines(place, send, text);
-    let before = |kind| body.of_kind(kind).rfind(|(index, _)| *index < at);
-    let later_commit = body.next(StatementKind::Commit, at);
-    match (
-        before(StatementKind::Begin),
-        before(StatementKind::Commit),
-        later_commit,
-    ) {
-        (Some((begin, _)), Some((end, commit)), _) if begin < end => vec![lines(commit.lines.start, insert)],
-        (Some(_), ..) => vec![lines(send, insert)],
-        (None, _, Some(commit)) => vec![lines(commit.lines.start, insert)],
-        (None, ..) => {
-            let writes = || body.of_kind(StatementKind::Write).map(|(_, write)| &write.lines);
-            let start = writes().next().map_or(send, |first| first.start.min(send));
-            let end = writes().next_back().map_or(send, |last| last.end.max(send));
-            vec![lines(start, "begin"), lines(end, &format!("{insert}\ncommit"))]
-        }
+/// Replaces the requests by the insert. An `if` or `for` that has nothing else moves into the transaction with it.
+fn replaced(
+    draft: &Draft<'_>,
+    body: &Body<'_>,
+    sends: &[Statement<'_>],
+    at: usize,
+    insert: &str,
+) -> Option<Vec<Splice>> {
+    if let Some(mut splices) = stored(draft, body, at, insert) {
+        splices.push((sends.first()?.lines.start..sends.last()?.lines.end, String::new()));
+        return Some(splices);
     }
+    let is_alone = sends.len() == body.statements.len() && (body.owner.is("if") || body.owner.is("for"));
+    let is_owner = |own: &Statement<'_>| is_alone && own.block.line == body.owner.line && own.handlers.is_empty();
+    let bodies = draft.bodies();
+    let (outer, at) = bodies
+        .iter()
+        .find_map(|outer| Some((outer, outer.statements.iter().position(is_owner)?)))?;
+    let insert = format!("{}\n  {insert}", draft.code(&body.owner.words));
+    replaced(draft, outer, &outer.statements[at..=at], at, &insert)
+}
+
+/// Puts the insert into the transaction before, around or behind the request at this index; without any, into a new one with the writes
+/// of its block. `None` if there is no work to commit it with.
+fn stored(draft: &Draft<'_>, body: &Body<'_>, at: usize, insert: &str) -> Option<Vec<Splice>> {
+    let send = &body.statements[at];
+    let lines = |place: usize, text: &str| draft.new_lines(place, send.lines.start, text);
+    // `begin on kafka` starts no transaction of the database.
+    let is_of_database = |block: &Block<'_>| {
+        block
+            .words
+            .behind("on")
+            .is_none_or(|name| name.first().map(|name| name.text) == body.database())
+    };
+    let is_border = |block: &&Block<'_>| (block.is("begin") || block.is("commit")) && is_of_database(block);
+    let earlier = body
+        .trigger
+        .descendants()
+        .into_iter()
+        .filter(|block| block.line < send.block.line);
+    let is_open = earlier.rev().find(is_border).is_some_and(|border| border.is("begin"));
+    let commits = || {
+        body.of_kind(StatementKind::Commit)
+            .filter(|(_, commit)| is_of_database(commit.block))
+    };
+    let place = match commits().rfind(|(index, _)| *index < at).or(commits().next()) {
+        _ if is_open => send.lines.start,
+        Some((_, commit)) => commit.lines.start,
+        None => {
+            let writes = || body.of_kind(StatementKind::Write).map(|(_, write)| &write.lines);
+            let start = writes().next()?.start.min(send.lines.start);
+            let end = writes().next_back()?.end.max(send.lines.start);
+            return Some(vec![lines(start, "begin"), lines(end, &format!("{insert}\ncommit"))]);
+        }
+    };
+    Some(vec![lines(place, insert)])
 }
 
 /// Returns the columns for the fields of these requests, and the requests as the relay makes them. Equal fields share a column.

@@ -21,25 +21,21 @@ fn moving(
     draft.texts(all.iter().map(|(lines, to)| draft.moved(lines, *to)))
 }
 
-/// Acknowledges a message after the work.
+/// Acknowledges a message after the work. The `ack` of a handler or of an early exit belongs where it is.
 pub fn acknowledge_last(draft: &Draft<'_>) -> Vec<String> {
     moving(draft, StatementKind::Acknowledge, |body, _, ack| {
-        match body.is_outermost() || body.owner.is("if") {
-            true if !body.statements.last().is_some_and(|last| last.block.is("done")) => {
-                vec![(ack.lines.clone(), body.lines().end)]
-            }
-            _ => Vec::new(),
-        }
+        let is_exit = body.owner.is("on") || body.statements.iter().any(|own| own.block.is("done"));
+        Vec::from_iter((!is_exit).then(|| (ack.lines.clone(), body.lines().end)))
     })
 }
 
-/// Acknowledges a message before the work.
+/// Acknowledges a message before a request: first of all, or after the other work.
 pub fn acknowledge_first(draft: &Draft<'_>) -> Vec<String> {
-    moving(draft, StatementKind::Acknowledge, |body, _, ack| {
-        match body.is_outermost() {
-            true => vec![(ack.lines.clone(), body.lines().start)],
-            false => Vec::new(),
-        }
+    moving(draft, StatementKind::Acknowledge, |body, at, ack| {
+        let sends = body.of_kind(StatementKind::Send).filter(|(index, _)| *index + 1 < at);
+        let sends = sends.map(|(_, send)| (send.lines.clone(), ack.lines.end));
+        let moves = std::iter::once((ack.lines.clone(), body.lines().start)).chain(sends);
+        moves.filter(|_| body.is_outermost()).collect()
     })
 }
 

@@ -23,8 +23,20 @@ pub fn one_transaction(draft: &Draft<'_>) -> Vec<String> {
         if body.statements.iter().filter(|own| has_sql(own)).count() > 1 {
             changes.extend(enclosed(draft, &body).map(Vec::from));
         }
+        changes.extend(claim_with_work(draft, &body));
     }
     draft.texts(changes)
+}
+
+/// A row that is first deleted or marked, and then processed, is committed only after that work.
+fn claim_with_work(draft: &Draft<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
+    let first = body.statements.first()?;
+    let is_claim = body.trigger.is("every") && first.kind == StatementKind::Write && !first.request().begins("insert");
+    let [begin, _] = enclosed(draft, body).filter(|_| is_claim)?;
+    Some(vec![
+        begin,
+        draft.new_lines(body.lines().end, first.lines.start, "commit"),
+    ])
 }
 
 /// Locks the rows that a statement reads until the transaction ends.

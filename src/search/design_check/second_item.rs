@@ -2,7 +2,6 @@
 //!
 //! The copy is a guess. It is used only if it adds a cause and, long after the first item and without a fault, breaks nothing new.
 
-use crate::expression::Expr;
 use crate::language::outline::{Block, Outline, Splice, Statement, Word, WordKind, Words, statements};
 use crate::program::{CAUSE, Promise, PromiseKind, Scenario};
 use crate::simulation::end_of;
@@ -36,7 +35,9 @@ pub(super) fn items(text: &str, events_max: u32) -> Items {
     }
     let is_fair = |(both, _): (Assessment, Millis)| {
         let is_known = |kind| alone.findings.iter().any(|finding| finding.kind == kind);
-        most(&both) > 1 && both.findings.iter().all(|finding| is_known(finding.kind))
+        // Promises such as `no …` count no causes.
+        let has_more = most(&both) > 1 || most(&alone) == 0 && !both.counts.is_empty();
+        has_more && both.findings.iter().all(|finding| is_known(finding.kind))
     };
     match added(text, end + 1_000).map(assessed).is_some_and(is_fair) {
         true => Items::OneAndCopy,
@@ -74,6 +75,7 @@ pub(super) fn added(text: &str, gap: Millis) -> Option<Scenario> {
             splices.push((lines.end..lines.end, copy(&outline, &lines, values)));
         }
     }
+    splices.first()?;
     let mut scenario = text_error::read(&outline.spliced(splices)).ok()?;
     scenario.promises.retain(tells_items_apart);
     let program = Rc::make_mut(&mut scenario.program);
@@ -161,11 +163,7 @@ fn copy(outline: &Outline<'_>, lines: &std::ops::Range<usize>, changes: Vec<Spli
 /// False for a promise about a total, and for a `matching` that does not look at the cause.
 fn tells_items_apart(promise: &Promise) -> bool {
     match &promise.kind {
-        PromiseKind::Each { matching, .. } => {
-            let mut reads_cause = false;
-            matching.visit(&mut |part| reads_cause |= *part == Expr::Local(CAUSE));
-            reads_cause
-        }
+        PromiseKind::Each { matching, .. } => !matching.fields_of(CAUSE).is_empty(),
         PromiseKind::AtMost(..) | PromiseKind::Value { .. } => false,
         _ => true,
     }
