@@ -54,7 +54,6 @@ mod strikes;
 mod subject;
 mod suggest;
 mod why;
-mod work_lists;
 mod world;
 
 pub(crate) use assessment::conclude;

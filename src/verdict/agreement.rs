@@ -2,10 +2,12 @@
 //!
 //! A table counts with its rows at the end. Of messages, calls and changes, the last one for each key counts.
 
+use super::each::messages;
 use super::evidence::PromiseRows;
 use super::excuses::Excuses;
 use super::items::{at_end, contains, events, items_ever, stamps_by_identity};
 use super::join::{Join, equality, flatten};
+use super::subject::whole;
 use super::{CheckContext, FindingDetails, Subject, Violation};
 use crate::expression::{Expr, Operator, Slot, evaluate, is_true};
 use crate::fact::Stamp;
@@ -21,7 +23,7 @@ pub(super) fn judge(
     comparing: Option<&Expr>,
     excuses: &Excuses<'_>,
 ) -> Vec<Violation> {
-    let side = |set, slot| Side::new(context, set, slot, matching, comparing);
+    let side = |set, slot| ComparedSet::new(context, set, slot, matching, comparing);
     let (effects, causes) = (side(effect, EFFECT), side(cause, CAUSE));
     let rows = effects.rows.iter().map(|(_, row)| row.clone()).collect();
     let join = Join::new(Some(matching), CAUSE, EFFECT, context.scope(), rows);
@@ -59,15 +61,21 @@ pub(super) fn entries(context: &CheckContext<'_>, set: &RowSet) -> Vec<(u64, Row
 }
 
 /// One of the two sets.
-struct Side {
+struct ComparedSet {
     relation: Relation,
     /// No two are equal in the columns that count.
     rows: Vec<(u64, Row)>,
     stamps: BTreeMap<u64, Vec<Stamp>>,
 }
 
-impl Side {
-    fn new(context: &CheckContext<'_>, set: &RowSet, slot: Slot, matching: &Expr, comparing: Option<&Expr>) -> Side {
+impl ComparedSet {
+    fn new(
+        context: &CheckContext<'_>,
+        set: &RowSet,
+        slot: Slot,
+        matching: &Expr,
+        comparing: Option<&Expr>,
+    ) -> ComparedSet {
         let mut columns = matching.fields_of(slot);
         if let (Relation::Table { .. }, Some(comparing)) = (set.relation, comparing) {
             columns.extend(comparing.fields_of(slot));
@@ -76,7 +84,7 @@ impl Side {
         rows.reverse();
         rows.retain(|(_, row)| seen.insert(columns.iter().map(|name| row.get(name).cloned()).collect::<Vec<_>>()));
         rows.reverse();
-        Side {
+        ComparedSet {
             relation: set.relation,
             rows,
             stamps: stamps_by_identity(set.relation, context.evidence),
@@ -115,16 +123,20 @@ fn differences(comparing: &Expr, scope: &PromiseRows<'_>) -> Option<[Vec<Name>; 
 }
 
 /// `pair` has the cause and the effect, at least one of them. The finding is about the effect if there is one.
-fn disagreement(context: &CheckContext<'_>, pair: [(&Side, Option<usize>); 2], compared: [Vec<Name>; 2]) -> Violation {
+fn disagreement(
+    context: &CheckContext<'_>,
+    pair: [(&ComparedSet, Option<usize>); 2],
+    compared: [Vec<Name>; 2],
+) -> Violation {
     let [cause, effect] = pair.map(|(side, index)| index.map(|index| side.subject(context, index)));
     let present = || pair.into_iter().filter_map(|(side, index)| Some((side, index?)));
     let subject = effect.clone().or_else(|| cause.clone());
     Violation {
         kind: FindingKind::WrongValue,
-        subject: subject.unwrap_or_else(|| super::subject::whole(pair[1].0.relation)),
+        subject: subject.unwrap_or_else(|| whole(pair[1].0.relation)),
         facts: present().flat_map(|(side, index)| events(side.stamps(index))).collect(),
         messages: present()
-            .flat_map(|(side, index)| super::each::messages(side.relation, &[side.rows[index].0]))
+            .flat_map(|(side, index)| messages(side.relation, &[side.rows[index].0]))
             .collect(),
         details: FindingDetails::Disagreement {
             cause,

@@ -93,7 +93,7 @@ pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended
         });
     }
     notes.extend(failed_selects(scenario, world));
-    if conclusion.findings.is_empty() {
+    if matches!(conclusion.verdict, Verdict::NothingPromised | Verdict::NotHit) {
         notes.extend(outdated(scenario, world, &runs));
     }
     notes.extend(gaps(scenario, world, &runs));

@@ -39,6 +39,8 @@ fn a_copy_that_ends_unlike_its_source_is_not_healthy() {
 fn a_changed_or_deleted_row_on_either_side_leaves_the_end_open() {
     assert_open(&copied("update copy set status = 'canceled'", BY_STATUS));
     assert_open(&copied("delete from copy", BY_ID));
+    let sent = "publish events (id = 1, status = 'active')\nupdate source set status = 'canceled'";
+    assert_open(&copied(sent, &BY_STATUS.replace("db.copy", "bus.events")));
     assert_open(&copied("delete from source where id = 1", BY_ID));
     assert_open(&copied("update copy set id = 2", BY_ID));
 }
@@ -90,6 +92,8 @@ promise one bank for each db.orders where status <> 'failed' matching effect.ord
 ";
     assert_eq!(verdict(text), "healthy");
     assert_open(&format!("{text}lose reply Shop.call-bank.1\n"));
+    let deletes = text.replace("update orders set status = 'failed'", "delete from orders where id = 1");
+    assert_open(&format!("{deletes}lose reply Shop.call-bank.1\n"));
 }
 
 #[test]
@@ -106,6 +110,13 @@ fn another_promise_about_the_end_of_the_copy_decides() {
         with("value (select status from source) = 'canceled'"),
         "nothing-promised"
     );
+    assert_eq!(
+        with("db.copy agrees with db.source matching effect.id = cause.id"),
+        "nothing-promised"
+    );
+    let deleted = |other: &str| verdict(&copied("delete from copy", &format!("{BY_ID}\npromise {other}")));
+    assert_eq!(deleted("no db.copy"), "healthy");
+    assert_eq!(deleted("no db.copy where status = 'failed'"), "nothing-promised");
     let on_purpose =
         "promise one db.copy.changes where change = 'insert' for each db.source matching effect.id = cause.id";
     assert_eq!(verdict(&copied("delete from copy", on_purpose)), "healthy");

@@ -1,23 +1,38 @@
 //! Tables whose rows are work to be passed on, such as an outbox or a list of jobs. Deleting a row there ends its work and undoes nothing.
 
-use super::join::flatten;
 use crate::expression::{Expr, Operator};
 use crate::program::{Instruction, Program, Relation, Request, TriggerKind};
 use crate::sql::Statement;
 use crate::value::Value;
+use crate::verdict::join::flatten;
 
-/// Returns true if code passes the rows of the table on, and deletions are its own or those of a cleanup.
-pub(super) fn is_work_list(program: &Program, database: u16, table: u16) -> bool {
+/// The way in which the rows of a table are passed on.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) enum WorkList {
+    /// Other code reads them and passes them on; deletions are its own or those of a cleanup.
+    Relayed,
+    /// The code that inserts a row sends something and deletes the row. That can be a compensation, too.
+    SentAtOnce,
+}
+
+pub(super) fn work_list(program: &Program, relation: Relation) -> Option<WorkList> {
+    let Relation::Table { database, table } = relation else {
+        return None;
+    };
     let uses: Vec<TableUse> = program
         .blocks()
         .map(|(trigger, code)| TableUse::of(program, (database, table), trigger, code))
         .collect();
     let mut relays = uses.iter().filter(|block| block.passes_on());
     let is_withdrawn = uses.iter().any(|block| block.deletes_on_request);
-    relays.any(|relay| relay.updates || relay.deletes || !is_withdrawn)
+    if relays.any(|relay| relay.updates || relay.deletes || !is_withdrawn) {
+        return Some(WorkList::Relayed);
+    }
+    let is_sent_at_once = uses.iter().any(|block| block.inserts && block.sends && block.deletes);
+    is_sent_at_once.then_some(WorkList::SentAtOnce)
 }
 
-/// What the code of one trigger does with the table.
+/// The use of the table by the code of one trigger.
 #[derive(Default)]
 struct TableUse {
     reads: bool,
@@ -80,12 +95,9 @@ impl TableUse {
         }
     }
 
-    /// Code that fills the table reads it only to recognise duplicates, unless it sends its own row at once and then deletes it.
+    /// Code that fills the table reads it only to recognise duplicates.
     fn passes_on(&self) -> bool {
-        match self.inserts {
-            true => self.sends && self.deletes,
-            false => self.reads && (self.sends || self.writes_other_table),
-        }
+        self.reads && !self.inserts && (self.sends || self.writes_other_table)
     }
 }
 
