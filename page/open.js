@@ -10,7 +10,7 @@
    * @typedef {object} FollowedFile
    * @property {string} path Its path on the server.
    * @property {string} version Changes with its content.
-   * @property {string} name
+   * @property {string} name Empty for standard input, which is read only once.
    * @property {'scenario' | 'import' | 'missing' | 'unreadable' | 'stopped'} kind
    * @property {string} text
    */
@@ -58,7 +58,7 @@
   };
 
   addEventListener('crashpoint-file-wanted', report);
-  addEventListener('crashpoint-file-wanted', poll, { once: true });
+  if (file.name) addEventListener('crashpoint-file-wanted', poll, { once: true });
   // Browsers slow down the timers of a hidden tab to one a minute.
   document.addEventListener('visibilitychange', () => {
     if (document.hidden || !timer) return;

@@ -185,6 +185,16 @@ fn the_kind_of_a_file_is_told_by_its_content() {
 }
 
 #[test]
+fn standard_input_is_shown_and_not_followed() {
+    let folder = folder();
+    let input = std::fs::File::open(folder.0.join("my.crash")).expect("it exists");
+    let opened = Opened::start(command(&folder, &["-", "--port", "0", "--no-browser"]).stdin(input));
+    opened.await_note("Serving the playground.");
+    let file = file(&opened);
+    assert_eq!([&file["name"], &file["text"]], ["", SCENARIO]);
+}
+
+#[test]
 fn a_preset_or_a_link_is_in_the_address() {
     let folder = folder();
     assert!(open(&folder, &["O5"]).address.ends_with("/#O5"));

@@ -15,9 +15,9 @@ use clap::Args;
 use file::FollowedFile;
 use page::Page;
 use server::Site;
-use std::io::{self, ErrorKind, Write};
+use std::io::{ErrorKind, Write};
 use std::net::{Ipv4Addr, TcpListener};
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 use std::{env, thread};
 
 /// The browser keeps the reader's scenarios and settings for each port, so the usual one is fixed.
@@ -65,8 +65,7 @@ impl OpenCommand {
         writeln!(out, "{}", painted(STRONG, &address))?;
         out.flush()?;
         match (&self.source, file.clone()) {
-            // A pipe can be read only once.
-            (Some(source @ ScenarioSource::File(path)), Some(file)) if is_regular_file(path) => {
+            (Some(source), Some(file)) if file.can_change() => {
                 print_note(&format!(
                     "Following {source}: the page shows each save. Stop with Ctrl-C."
                 ));
@@ -80,11 +79,6 @@ impl OpenCommand {
         }
         Err(cannot_serve(Site { page, file }.serve(&server)))
     }
-}
-
-/// `/dev/stdin` and `-` are not followed, even if a file stands behind them.
-fn is_regular_file(path: &Path) -> bool {
-    path.is_file() && !path.starts_with("/dev/fd") && !["-", "/dev/stdin"].iter().any(|name| path.as_os_str() == *name)
 }
 
 /// Returns the fragment of a preset or a link. A link is written anew: it may have been damaged by a mail program.
@@ -134,7 +128,7 @@ fn cannot_serve(error: impl std::fmt::Display) -> CliError {
 }
 
 fn start_browser(address: &str) {
-    let started: io::Result<()> = match env::var("BROWSER").ok().filter(|browser| !browser.is_empty()) {
+    let started = match env::var("BROWSER").ok().filter(|browser| !browser.is_empty()) {
         Some(browser) => open::with(address, browser),
         None => open::that(address),
     };

@@ -12,6 +12,7 @@ use std::rc::Rc;
 /// The file as it is now.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
+    /// Empty for standard input, which is shown once and not followed.
     pub name: Rc<str>,
     pub content: FileContent,
 }
@@ -99,7 +100,8 @@ impl State {
                 vec![Command::ImportAgain(text)]
             }
         });
-        commands.extend((self.has_shown_file() && !was_shown).then(|| notify(FileNotice::Followed)));
+        let begins = self.has_shown_file() && !was_shown && !name.is_empty();
+        commands.extend(begins.then(|| notify(FileNotice::Followed)));
         commands
     }
 

@@ -4,7 +4,7 @@
 
 use crate::cli::check::documents::blocks;
 use crate::cli::importing::decoded;
-use crate::cli::source::{name_of, read_bytes};
+use crate::cli::source::{STANDARD_INPUT, name_of, read_bytes};
 use crate::cli::terminal::{print_error, print_note, print_warning};
 use crate::cli::{CliError, snippet};
 use crate::import::{self, ImportSource};
@@ -40,6 +40,7 @@ enum Content {
 pub struct FollowedFile {
     path: PathBuf,
     route: String,
+    can_change: bool,
     /// The content and its version.
     latest: Arc<Mutex<(Content, String)>>,
 }
@@ -56,12 +57,19 @@ impl FollowedFile {
         }
         print_errors(path, &content);
         let version = hash(&content);
+        let is_standard_input = [STANDARD_INPUT, "/dev/stdin"].map(Path::new).contains(&path);
         Ok(FollowedFile {
             path: path.to_owned(),
+            can_change: path.is_file() && !is_standard_input,
             // A tab of an earlier `crashpoint open` continues only with the same file.
             route: format!("file/{}", hash(&std::path::absolute(path).ok())),
             latest: Arc::new(Mutex::new((content, version))),
         })
+    }
+
+    /// False for standard input and pipes, which can be read only once.
+    pub fn can_change(&self) -> bool {
+        self.can_change
     }
 
     /// Path on the server, without the first `/`.
@@ -82,7 +90,8 @@ impl FollowedFile {
             Content::Missing => ("missing", ""),
             Content::Unreadable(_) => ("unreadable", ""),
         };
-        let name = name_of(self.path.file_name().map_or(&self.path, Path::new));
+        let name = self.path.file_name().filter(|_| self.can_change);
+        let name = name.unwrap_or_default().to_string_lossy();
         serde_json::json!({ "path": self.route, "version": version, "name": name, "kind": kind, "text": text })
             .to_string()
     }
