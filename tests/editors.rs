@@ -1,4 +1,4 @@
-//! Generates the TextMate grammar from the keywords of the language. `UPDATE_GOLDEN=1 cargo test --test editors` renews the file.
+//! Generates the TextMate grammar from the keywords of the language. `UPDATE_GOLDEN=1` renews the file.
 
 use crashpoint::language::{Class, FAULT_WORDS, GRAMMAR, highlight};
 use serde_json::{Value, json};

@@ -47,6 +47,7 @@ fn files_named_in_the_documents_exist() {
         "docs/conformance.md",
         "docs/figures.md",
         "docs/for-agents.md",
+        "docs/open.md",
         "src/lib.rs",
     ];
     for document in documents {
