@@ -6,7 +6,7 @@ use super::context::parties;
 use super::{Correction, ErrorContext, among, words, write};
 use crate::language::diagnostics::{Mistake, nearest};
 use crate::language::fault::FAULT_WORDS;
-use crate::language::lexer::{Token, TokenKind};
+use crate::language::lexer::{self, Token, TokenKind};
 use crate::program::{Program, Service};
 use crate::value::{Duration, Millis};
 
@@ -35,8 +35,8 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         let fix = parts.is_exact(fault).then(|| write(range, form.clone()));
         return match fix {
             Some(fix) => vec![Correction::guess(Mistake::Form(form), [fix])],
-            // Other rules, or the parser, say more about the word that was not read.
-            None if parts.has_unread => Vec::new(),
+            // Other rules, or the parser, say more about a word or a time that the form would drop.
+            None if parts.has_unread || parts.times.len() > 1 => Vec::new(),
             None => vec![Correction::known(Mistake::Form(form), [])],
         };
     }
@@ -89,6 +89,13 @@ impl FaultParts {
             rest = after;
             match &token.kind {
                 TokenKind::Time(time) => parts.times.push((before.to_owned(), *time)),
+                TokenKind::Int(_) if before != "." => match after.first().and_then(|unit| spaced_time(token, unit)) {
+                    Some(time) => {
+                        parts.times.push((before.to_owned(), time));
+                        rest = &after[1..];
+                    }
+                    None => parts.has_unread = true,
+                },
                 TokenKind::Symbol("+") => parts.all_later = true,
                 TokenKind::Word => rest = parts.word(token, after, program),
                 TokenKind::Symbol(_) | TokenKind::Comment => {}
@@ -266,9 +273,18 @@ impl FaultParts {
     fn lasting(&self) -> Option<Millis> {
         let (word, time) = self.times.iter().rfind(|(word, _)| !self.begins(word))?;
         match among(word, "to until till") {
-            true => Some((time - self.start()?).max(1_000)),
+            true => Some(time - self.start()?).filter(|lasting| *lasting > 0),
             false => Some(*time),
         }
+    }
+}
+
+/// The time of `250 ms`.
+fn spaced_time(number: &Token<'_>, unit: &Token<'_>) -> Option<Millis> {
+    let joined = format!("{}{}", number.text, words::instead("unit", unit.text)?);
+    match lexer::tokens(&joined, 1).first()?.kind {
+        TokenKind::Time(time) => Some(time),
+        _ => None,
     }
 }
 

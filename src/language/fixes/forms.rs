@@ -65,6 +65,10 @@ pub fn loop_header(context: &ErrorContext<'_, '_>) -> Option<Correction> {
 fn repeat(context: &ErrorContext<'_, '_>) -> Option<Correction> {
     let tokens = context.tokens();
     let count = tokens.iter().find(|token| matches!(token.kind, TokenKind::Int(_)))?;
+    let is_part = |token: &Token<'_>| !is_name(token) || is_one_of(token, "repeat times every x");
+    if !tokens.iter().all(is_part) {
+        return None;
+    }
     let every = tokens
         .iter()
         .position(|token| token.is_word("every"))

@@ -158,7 +158,7 @@ impl<'t> WrittenNumber<'t> {
         })
     }
 
-    /// The time with this unit; `1500ms` for `1.5s`.
+    /// The time with this unit; `1500ms` for `1.5s`. `None` for a part of a millisecond.
     fn time(&self, unit: &str) -> Option<String> {
         if self.decimals.is_empty() {
             return Some(format!("{}{unit}", self.digits));
@@ -166,10 +166,10 @@ impl<'t> WrittenNumber<'t> {
         let TokenKind::Time(unit) = lexer::tokens(&format!("1{unit}"), 1).first()?.kind else {
             return None;
         };
-        let count: Millis = self.digits.parse().ok()?;
-        let thousandths: Millis = format!("{}000", self.decimals).get(..3)?.parse().ok()?;
-        let time = count.checked_mul(unit)?.checked_add(thousandths * unit / 1_000)?;
-        Some(Duration(time).to_string())
+        let scale = Millis::checked_pow(10, self.decimals.len().try_into().ok()?)?;
+        let count: Millis = [self.digits, self.decimals].concat().parse().ok()?;
+        let scaled = count.checked_mul(unit)?;
+        (scaled % scale == 0).then(|| Duration(scaled / scale).to_string())
     }
 }
 

@@ -160,7 +160,12 @@ fn reserved(context: &ErrorContext<'_, '_>, name: &str) -> Option<Correction> {
         return nearest(name, tables.chain(queues)).map(|near| Correction::edit([write(place, near)]));
     }
     // A handler, and its calls.
-    if next == "(" {
+    if next == "("
+        && !context
+            .tokens()
+            .iter()
+            .any(|token| is_one_of(token, "select insert update delete where if"))
+    {
         return Some(Correction::edit([write(place, format!("do_{name}"))]));
     }
     let names_variable = is_one_of(first, "for handle receive follow") && super::among(previous.text, "for as ( ,");

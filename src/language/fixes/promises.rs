@@ -5,6 +5,10 @@ use crate::language::diagnostics::{Mistake, Problem};
 use crate::language::lexer::Token;
 use crate::program::Program;
 
+/// Words of conditions and of other counts than one.
+const BEYOND_FORM: &str =
+    "where matching unless except without not of value changes dead more less fewer two twice three";
+
 /// A table, a queue or the requests to an outside party.
 struct NamedSet<'p> {
     name: &'p str,
@@ -42,7 +46,7 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     let says = |words: &str| line.tokens.iter().any(|token| is_one_of(token, words));
     let form = match named.as_slice() {
         [one] if says("no never none empty zero") => format!("promise no {}", one.path),
-        [one, other, ..] => {
+        [one, other, ..] if !says("no never none") => {
             // "every order has one payment" names the cause first.
             let cause_first = line
                 .tokens
@@ -69,7 +73,7 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     };
     // The form has no place for a condition or a number, so it must not replace a line with one.
     let has_more = |token: &Token<'_>| !is_name(token) && !super::among(token.text, ". 1");
-    if says("where matching unless of value changes dead") || line.tokens.iter().any(has_more) {
+    if says(BEYOND_FORM) || line.tokens.iter().any(has_more) {
         return Vec::new();
     }
     // Keys of different types are compared as texts.

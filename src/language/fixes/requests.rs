@@ -219,11 +219,9 @@ fn method_call(context: &ErrorContext<'_, '_>) -> Option<Correction> {
         ("commit" | "rollback" | "begin", _) => vec![method.text.to_owned(), format!("{} on {object}", method.text)],
         // The SQL statement needs no quotes here.
         ("query" | "execute" | "exec" | "run", TokenKind::Text(sql) | TokenKind::Quoted(sql)) => vec![sql.to_string()],
-        ("sleep", TokenKind::Int(_)) => {
-            // Python counts seconds, Java and C# milliseconds.
-            let unit = if object == "time" { "s" } else { "ms" };
-            vec![format!("sleep {inner}{unit}")]
-        }
+        // Python counts seconds, Java and C# milliseconds.
+        ("sleep", TokenKind::Int(_)) if super::among(object, "time asyncio") => vec![format!("sleep {inner}s")],
+        ("sleep", TokenKind::Int(_)) if object == "Thread" => vec![format!("sleep {inner}ms")],
         _ => vec![
             format!("call {object} ({fields})"),
             format!("call {object}.{}({inner})", method.text),

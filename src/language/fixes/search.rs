@@ -10,7 +10,7 @@ use crate::language::keywords::is_keyword;
 use crate::language::lexer::Token;
 
 /// Words without a meaning here, which can be left out.
-const FILLERS: &str = "the a an to do exactly then with transaction work tran key new await each of has message event events table all rows \
+const FILLERS: &str = "the a an to do exactly then with transaction work tran key new await each of has message event events table rows \
                        step times please";
 
 const SIGNS: &str = ", : ; . = - *";
@@ -88,6 +88,13 @@ fn missing_word(missing: &str, next: Option<&Token<'_>>) -> Mistake {
 
 /// `keep m 10s` instead of `keep m every 10s`. Some words are missed one token later.
 fn inserted(context: &ErrorContext<'_, '_>, wanted: &[&'static str]) -> Option<Correction> {
+    // `delete from orders unless sent` would become its opposite: the parser has read `unless` as another name of the table.
+    if context
+        .previous()
+        .is_some_and(|word| is_one_of(word, "unless except without until"))
+    {
+        return None;
+    }
     let places = [context.found(), context.previous()];
     places.into_iter().find_map(|next| {
         let at = next.map_or_else(|| context.place().start, |next| context.range(next).start);
