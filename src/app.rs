@@ -234,7 +234,7 @@ impl Model {
             || self.sharing.is_pending()
             || self.challenge.is_pending();
         !self.session.is_dragging()
-            && (is_computing || self.result.is_pending(&self.session) || self.result.repair.is_pending(&self.session))
+            && (is_computing || self.result.is_pending(&self.session) || self.result.needs_changes(&self.session))
     }
 
     fn link(&self) -> Result<String, LinkError> {
@@ -320,8 +320,9 @@ fn advance(model: &mut Model) -> Vec<Command> {
             None if model.sharing.is_pending() => model.sharing.advance(&model.session),
             None if model.challenge.is_pending() => commands = challenge::advance(&mut model.challenge, &model.session),
             None if model.result.is_pending(&model.session) => model.result.compute(&model.session),
-            None if model.timeline.preview_queue.is_none() => model.result.repair.advance(&model.session),
-            None => model.timeline.advance(),
+            None if model.timeline.preview_queue.is_some() => model.timeline.advance(),
+            None if model.result.needs_changes(&model.session) => model.result.changes.advance(&model.session),
+            None => {}
         }
     }
     model.comparison.advance(&model.session);
@@ -442,6 +443,7 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
             session.reload(reload);
         }
         Command::Edit(text) => session.edit(text),
+        Command::Revise(offer) => session.revise(offer),
         Command::Type(text) | Command::EditText(text) => session.edit_typed(text),
         Command::EditDone => session.history.end_typing(),
         Command::Undo => session.undo(),
@@ -576,6 +578,7 @@ pub struct View {
     pub verdict: Rc<result::view::VerdictView>,
     pub findings: Rc<result::view::Findings>,
     pub alternatives: Rc<result::AlternativesView>,
+    pub changes: Rc<result::ChangesView>,
     pub challenge: Option<Rc<challenge::view::ChallengeView>>,
     pub picture: Rc<picture::view::PictureView>,
     pub timeline: Rc<timeline::view::Timeline>,
@@ -625,7 +628,7 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
     let marker_lines = model.timeline.marker_lines(session);
     let first = || {
         vec![
-            own::view::group(&model.own, session),
+            own::view::group(&model.own, session, model.comparison.texts()),
             challenge::view::picker(&model.challenge, session),
         ]
     };
@@ -639,6 +642,7 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
         verdict: Rc::new(result::view::verdict(&model.result, context)),
         findings: Rc::new(result::view::findings(&model.result, context)),
         alternatives: Rc::new(model.result.alternatives.view(session)),
+        changes: Rc::new(model.result.changes.view(session)),
         challenge: challenge::view::view(&model.challenge, context).map(Rc::new),
         timeline,
         picture: Rc::new(picture::view::view(context, before.map(|before| &*before.picture))),

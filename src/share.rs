@@ -8,14 +8,16 @@ mod comment;
 pub mod icons;
 pub mod markdown;
 mod matrix;
+mod notes;
 mod picture;
 mod sequence;
 mod task;
 
 pub use crate::xml;
-pub use answer::{Answer, HoldingDesign};
+pub use answer::{Answer, HoldingDesign, with_only_crash};
 pub use comment::{Comment, CommentLink};
 pub use matrix::{CellResult, MatrixPicture, PictureRow, matrix_picture};
+pub use notes::{ChangeNote, DesignNotes, sign};
 pub use picture::{Theme, picture};
 pub use sequence::sequence_picture;
 pub use task::AnswerTask;

@@ -22,9 +22,14 @@ fn out(arguments: &[&str]) -> String {
 fn a_comment_names_verdict_reason_crash_points_a_design_that_holds_and_the_link() {
     let comment = out(&["O1", "--as", "markdown", "--url", "https://example.org/play/"]);
     let paragraphs: Vec<&str> = comment.trim_end().split("\n\n").collect();
-    let [head, body, diagram, tried, link] = paragraphs.as_slice() else {
-        panic!("five paragraphs: {comment}");
+    let [head, body, diagram, tried, offer, difference, link] = paragraphs.as_slice() else {
+        panic!("seven paragraphs: {comment}");
     };
+    assert!(offer.contains("Crash points that hold: 4 of 5 → "), "{offer}");
+    assert!(
+        difference.starts_with("```diff\n") && difference.contains("\n+  table outbox"),
+        "{difference}"
+    );
     assert_eq!(*head, "**✗ Lost: 1 order → 0 events** · Save, then publish");
     assert!(body.starts_with("Order 1001 is saved, but its event was never sent. Shop crashed after commit"));
     assert!(
@@ -135,8 +140,24 @@ fn texts_of_a_scenario_cannot_break_out() {
 fn a_comment_on_an_own_scenario_names_its_repair() {
     let comment = out(&["tests/check/broken.crash", "--as", "markdown"]);
     assert!(
-        comment.contains("A repair that holds at every crash point: outbox"),
+        comment.contains(": outbox") && comment.contains(" → ") && comment.contains("```diff\n"),
         "{comment}"
+    );
+}
+
+#[test]
+fn a_comment_names_what_its_design_assumes_of_another_system() {
+    let path = std::env::temp_dir().join(format!("crashpoint-assumed-{}.crash", std::process::id()));
+    let text = "scenario s\nbroker b\n  queue q lease 30s\noutside bank (id int unique)\nservice A\n  at 0s publish q (id = 7)\n\
+                service B\n  receive q as m\n    call bank (id = m.id)\n    ack m\n\
+                promise one bank for each b.q matching effect.id = cause.id\n";
+    std::fs::write(&path, text).expect("a temporary file can be written");
+    let file = path.to_str().expect("a UTF-8 path");
+    let answers = ["markdown", "json"].map(|format| out(&[file, "--as", format]));
+    let _ = std::fs::remove_file(&path);
+    assert!(
+        answers.iter().all(|answer| answer.contains("Holds only if")),
+        "{answers:?}"
     );
 }
 

@@ -10,8 +10,12 @@ same-crash = Gleicher Absturz, anderer Entwurf
 other-designs = Andere Entwürfe für dasselbe Problem
 heading-survives = Warum der Lauf korrekt ist
 find-what-breaks = Schwachstelle suchen
-repair-holds = Die kleinste bekannte Änderung, die an jeder Absturzstelle korrekt ist:
-try-repair = Abhilfe: { $rules }
+other-findings = Außerdem: { $kinds }.
+no-repair-found = keine Abhilfe gefunden
+changes-title = Änderungen an diesem Entwurf
+change-counts = Korrekte Absturzstellen: { $counts }
+take-change = Übernehmen
+changed-lines = Geänderte Zeilen
 changed-line = geändert
 no-weak-place = { $count ->
     [one] Die Absturzstelle dieses Entwurfs ist korrekt.

@@ -10,8 +10,12 @@ same-crash = Same crash, other design
 other-designs = Other designs of the same problem
 heading-survives = Why it survives
 find-what-breaks = Find a weak spot
-repair-holds = The smallest known change that holds at every crash point:
-try-repair = Fix: { $rules }
+other-findings = Also found: { $kinds }.
+no-repair-found = no repair found
+changes-title = Changes to this design
+change-counts = Crash points that hold: { $counts }
+take-change = Apply
+changed-lines = Changed lines
 changed-line = changed
 no-weak-place = { $count ->
     [one] The crash point of this design holds.

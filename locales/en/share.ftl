@@ -6,6 +6,8 @@ share-design-holds = A design that holds: “{ $design }”, at { $points ->
    *[other] all { $points } crash points
 }.
 share-repair-holds = A repair that holds at every crash point: { $rules }.
+share-offer = { $label }: { $name }. Crash points that hold: { $counts }.
+share-changed = The design was changed. Crash points that hold: { $before } → { $now }.
 share-faults-kept = In each of these runs: { $faults }.
 share-open = Move the crash yourself in Crashpoint, a simulator
 share-command = Run it yourself: { $command }

@@ -15,6 +15,7 @@ pub mod lockstep;
 pub mod long_run;
 pub mod play_head;
 pub mod presets;
+pub mod revision;
 pub mod scenario;
 pub mod search_protocol;
 pub mod session;

@@ -3,14 +3,15 @@
 mod advice;
 mod alternatives;
 mod card;
+mod changes;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 mod design;
-mod repairs;
 mod update;
 pub mod view;
 
 pub use advice::Offer;
 pub use alternatives::{AlternativeView, AlternativesView};
+pub use changes::{ChangeView, ChangesView, DIALOG};
 pub use update::{Message, State, update};
 pub use view::TAB;

@@ -9,7 +9,7 @@ use crate::mermaid::{self, RunDiagram};
 use crate::program::Scenario;
 use crate::report::{RunReport, SweepReport};
 use crate::scenarios;
-use crate::share::{Answer, Comment, CommentLink, HoldingDesign, Theme, picture};
+use crate::share::{Answer, AnswerTask, Comment, CommentLink, Theme, picture};
 use crate::texts::Language;
 use crate::verdict::Verdict;
 use clap::builder::{PossibleValuesParser, TypedValueParser};
@@ -69,6 +69,8 @@ struct ShareReport {
     sweep: Option<SweepReport>,
     /// "4 of 5 crash points hold, 1 loses order 1001."
     crash_points: String,
+    /// Features of other systems without which the design does not hold, a sentence each.
+    assumptions: Vec<String>,
     /// The first other design that holds at every crash point.
     holds: Option<String>,
     /// Part of the address from `#` on.
@@ -139,21 +141,27 @@ impl ShareCommand {
         Answer::of(text, scenario, self.limit.or_default())
     }
 
+    /// The answer with its assumptions, another design that holds, and the best offer.
+    fn task(&self, text: &str, scenario: Scenario) -> Result<AnswerTask, CliError> {
+        let variants = scenario.variants.iter().filter_map(|id| scenarios::find(id));
+        let variants = variants.filter_map(|preset| crate::language::parse(preset.text).ok());
+        let others = self.others.iter().map(|source| Ok(source.load()?.1));
+        let designs: Vec<Scenario> = variants.map(Ok).chain(others).collect::<Result<_, CliError>>()?;
+        let designs = designs.into_iter().map(Rc::new).collect();
+        Ok(progress::during("Checking", |_| {
+            AnswerTask::finished(text, scenario, designs, self.limit.or_default(), self.language())
+        }))
+    }
+
     fn comment(&self, text: &str, scenario: Scenario) -> Result<String, CliError> {
         let (events_max, language) = (self.limit.or_default(), self.language());
-        let answer = progress::during("Checking", |_| {
-            self.answer(text, scenario).with_breaking_crash(events_max)
-        });
-        let holding = self.holding_design(&answer)?;
+        let task = self.task(text, scenario)?;
+        let notes = task.notes().clone();
+        let answer = task.answer.with_breaking_crash(events_max);
         let link = self.comment_link(&fragment(&answer.text)?);
-        Ok(progress::during("Writing the comment", |_| {
-            let diagram = RunDiagram::of(&answer.scenario, events_max, language);
-            let needs_repair = holding.is_none() && answer.can_break();
-            let repair = needs_repair
-                .then(|| super::repair(&answer.text, &answer.scenario))
-                .flatten();
-            Comment::new(&answer, holding.as_ref(), repair.as_ref(), diagram, link, language).markdown(language)
-        }))
+        let diagram = RunDiagram::of(&answer.scenario, events_max, language);
+        let comment = Comment::new(&answer, task.holding.as_ref(), None, diagram, link, language);
+        Ok(comment.with_assumptions(&notes).markdown_with(&notes.changes, language))
     }
 
     fn comment_link(&self, fragment: &str) -> CommentLink {
@@ -166,29 +174,10 @@ impl ShareCommand {
         }
     }
 
-    fn holding_design(&self, answer: &Answer) -> Result<Option<HoldingDesign>, CliError> {
-        let designs = self.designs(answer)?;
-        let first = |_: &_| HoldingDesign::first(&designs, self.limit.or_default(), self.language());
-        Ok(progress::during("Checking other designs", first))
-    }
-
-    /// The other designs, if this one does not hold itself.
-    fn designs(&self, answer: &Answer) -> Result<Vec<Rc<Scenario>>, CliError> {
-        let holds = |sweep: &crate::search::CrashSweep| sweep.verdict().is_healthy();
-        if answer.assessment.verdict.is_healthy() && answer.sweep.as_ref().is_some_and(holds) {
-            return Ok(Vec::new());
-        }
-        let variants = answer.scenario.variants.iter().filter_map(|id| scenarios::find(id));
-        let variants = variants
-            .filter_map(|preset| crate::language::parse(preset.text).ok())
-            .map(Rc::new);
-        let others = self.others.iter().map(|source| Ok(Rc::new(source.load()?.1)));
-        variants.map(Ok).chain(others).collect()
-    }
-
     fn report(&self, text: &str, scenario: Scenario) -> Result<ShareReport, CliError> {
-        let answer = progress::during("Checking", |_| self.answer(text, scenario));
-        let holding = self.holding_design(&answer)?;
+        let task = self.task(text, scenario)?;
+        let assumptions = task.notes().assumptions.clone();
+        let (answer, holding) = (task.answer, task.holding);
         let fragment = fragment(&answer.text)?;
         let sweep = answer.sweep.as_ref().map(|sweep| {
             let mut report = SweepReport::new(&answer.scenario);
@@ -201,6 +190,7 @@ impl ShareCommand {
             run: RunReport::new(&answer.scenario, &answer.trace, &answer.assessment, self.language()),
             sweep,
             crash_points: answer.crash_points(self.language()),
+            assumptions,
             holds: holding.map(|design| design.title),
             link: format!("#{fragment}"),
             url: self.address.link(&fragment),

@@ -2,9 +2,8 @@
 
 use crate::language::{self, FixAction};
 use crate::program::{Fault, Point, RESTART_DEFAULT, Scenario};
-use crate::search::CrashSweep;
+use crate::search::{CheckLimits, CrashSweep, DesignCheck};
 use crate::simulation::end_of;
-use crate::simulation::trace::Ended;
 use crate::sorting::Sorting;
 use crate::verdict::Verdict;
 use std::cmp::Reverse;
@@ -26,16 +25,15 @@ pub struct ImportOutcome {
 /// Tries a crash at every crash point, and adds the one that shows the verdict.
 pub(super) fn judged(text: String) -> (String, ImportOutcome) {
     let (text, scenario) = readable(text);
-    let work = WORK_MAX / weight(&scenario) as u64;
+    let limits = CheckLimits {
+        work_max: WORK_MAX / weight(&scenario) as u64,
+        ..CheckLimits::events(EVENTS_MAX)
+    };
     let scenario = Rc::new(scenario);
-    let mut sweep = CrashSweep::new(&scenario, &[], EVENTS_MAX);
-    // A run without an end has thousands of crash points, and none of them has a result.
-    if sweep.ended != Ended::Bound {
-        sweep.advance(work);
-    }
-    let mut outcome = ImportOutcome::of(&sweep);
+    let check = DesignCheck::new(&scenario, &[], limits).finish();
+    let mut outcome = ImportOutcome::of(&check);
     if outcome.verdict == Verdict::Healthy {
-        outcome.crash = most_telling(&scenario, &sweep).or(outcome.crash);
+        outcome.crash = most_telling(&scenario, check.partial_sweep()).or(outcome.crash);
     }
     let Some(point) = &outcome.crash else {
         return (text, outcome);
@@ -60,11 +58,14 @@ fn most_telling(scenario: &Scenario, sweep: &CrashSweep) -> Option<Point> {
 /// Makes a scenario readable. Returns its outcome, too, if trying all crashes takes no more than the events that are left.
 pub(super) fn outcome_within(text: String, events: &mut usize) -> (String, Option<ImportOutcome>) {
     let (text, scenario) = readable(text);
-    let allowed = *events / weight(&scenario);
-    let mut sweep = CrashSweep::new(&Rc::new(scenario), &[], EVENTS_MAX);
-    let is_tried = sweep.finish_within(allowed);
+    let limits = CheckLimits {
+        sweep_events_max: *events / weight(&scenario),
+        ..CheckLimits::events(EVENTS_MAX)
+    };
+    let check = DesignCheck::new(&Rc::new(scenario), &[], limits).finish();
+    let sweep = check.partial_sweep();
     *events = events.saturating_sub(sweep.points.len().saturating_mul(sweep.cost));
-    (text, is_tried.then(|| ImportOutcome::of(&sweep)))
+    (text, check.sweep().map(|_| ImportOutcome::of(&check)))
 }
 
 /// Cost of judging a run, compared with a usual diagram: each effect has a promise, and each promise may read all effects.
@@ -73,11 +74,8 @@ fn weight(scenario: &Scenario) -> usize {
 }
 
 impl ImportOutcome {
-    fn of(sweep: &CrashSweep) -> ImportOutcome {
-        let verdict = match sweep.verdict().min(sweep.without) {
-            Verdict::Healthy if sweep.points.iter().any(|swept| swept.verdict.is_none()) => Verdict::Unknown,
-            verdict => verdict,
-        };
+    fn of(check: &DesignCheck) -> ImportOutcome {
+        let (verdict, sweep) = (check.verdict(), check.partial_sweep());
         let shown = sweep.points.iter().find(|swept| swept.verdict == Some(verdict));
         let (holding, crash_points) = sweep.holding();
         let mut verdicts: Vec<Verdict> = sweep.points.iter().filter_map(|swept| swept.verdict).collect();

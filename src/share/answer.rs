@@ -4,10 +4,10 @@ use crate::columns::{TimelineColumns, UndisturbedRun};
 use crate::describe;
 use crate::language::edit;
 use crate::program::{Fault, Point, RESTART_DEFAULT, Scenario};
-use crate::search::{CrashSweep, SweptPoint, kept_in_sweeps};
-use crate::simulation::trace::Ended;
+use crate::search::{CheckLimits, CrashSweep, DesignCheck, kept_in_sweeps};
 use crate::simulation::{Trace, run};
 use crate::sorting::Sorting;
+use crate::story::Decisive;
 use crate::text_error;
 use crate::texts::{self, Language};
 use crate::verdict::{self, Assessment, Finding, Verdict};
@@ -42,14 +42,17 @@ impl Answer {
     /// crash does to it.
     pub fn of(text: &str, scenario: Scenario, events_max: u32) -> Answer {
         let scenario = Rc::new(scenario);
-        let faults = faults(&scenario);
-        let sweep = swept(&scenario, &faults, events_max);
+        let sweep = check(&scenario, events_max).finish().into_sweep();
         let answer = Answer::judged(text.to_owned(), scenario, events_max);
-        let has_own = kept_in_sweeps(&faults).len() < faults.len();
-        let answer = Answer { sweep, ..answer };
-        match has_own {
-            true => answer,
-            false => answer.with_breaking_crash(events_max),
+        Answer { sweep, ..answer }.with_some_crash(events_max)
+    }
+
+    /// Adds the worst crash to a text that has no crash or pause of its own.
+    pub(super) fn with_some_crash(self, events_max: u32) -> Answer {
+        let faults = self.faults();
+        match kept_in_sweeps(&faults).len() < faults.len() {
+            true => self,
+            false => self.with_breaking_crash(events_max),
         }
     }
 
@@ -57,21 +60,9 @@ impl Answer {
     /// place of the text's crashes and pauses.
     pub fn with_breaking_crash(self, events_max: u32) -> Answer {
         let is_broken = matches!(self.assessment.verdict, Verdict::Broken(_));
-        let worst = self.sweep.as_ref().filter(|_| !is_broken).and_then(worst_point);
+        let worst = self.worst_point().filter(|_| !is_broken);
         let crashed = worst.and_then(|point| {
-            let crash = Fault::Crash(point, Some(RESTART_DEFAULT));
-            let own = self.scenario.faults.iter();
-            let mut own = own.filter(|line| line.fault.kind().is_replaced_in_sweeps());
-            // In the same line the link stays short.
-            let text = match own.next() {
-                Some(first) => {
-                    let text = own
-                        .rev()
-                        .fold(self.text.clone(), |text, line| edit::remove(&text, line.line));
-                    edit::replace(&text, first.line, &crash)
-                }
-                None => edit::insert(&self.text, &crash).0,
-            };
+            let text = with_only_crash(&self.text, Some(point));
             let scenario = text_error::read(&text).ok()?;
             Some(Answer::judged(text, Rc::new(scenario), events_max))
         });
@@ -84,7 +75,11 @@ impl Answer {
         }
     }
 
-    fn judged(text: String, scenario: Rc<Scenario>, events_max: u32) -> Answer {
+    fn worst_point(&self) -> Option<&Point> {
+        Some(&self.sweep.as_ref()?.worst_point()?.point)
+    }
+
+    pub(super) fn judged(text: String, scenario: Rc<Scenario>, events_max: u32) -> Answer {
         let faults = faults(&scenario);
         let trace = run(&scenario.program, &faults, events_max);
         let undisturbed = UndisturbedRun::of(&scenario.program, events_max);
@@ -101,7 +96,7 @@ impl Answer {
 
     /// True if this run, or a crash at one of the crash points, breaks a promise.
     pub fn can_break(&self) -> bool {
-        matches!(self.assessment.verdict, Verdict::Broken(_)) || self.sweep.as_ref().and_then(worst_point).is_some()
+        matches!(self.assessment.verdict, Verdict::Broken(_)) || self.worst_point().is_some()
     }
 
     pub fn faults(&self) -> Vec<Fault> {
@@ -139,13 +134,8 @@ impl Answer {
 
     /// Why the worst promise is broken, or why the run survives its faults; empty if the run does not show it.
     pub fn why(&self, language: Language) -> String {
-        if self.assessment.verdict.is_healthy() {
-            return verdict::why_healthy(&self.trace).conclusion(&self.scenario.program, language);
-        }
-        let worst = self.assessment.findings.first();
-        worst.map_or_else(String::new, |finding| {
-            verdict::why(finding, &self.scenario, &self.trace).conclusion(&self.scenario.program, language)
-        })
+        let why = Decisive::explanation(&self.scenario, &self.trace, &self.assessment);
+        why.map_or_else(String::new, |why| why.conclusion(&self.scenario.program, language))
     }
 
     /// "Shop and Relay": the services that crashed at the crash points.
@@ -175,7 +165,7 @@ impl Answer {
 
     /// Names the faults that strike beside each crash of the sweep, if there are any.
     pub fn kept_faults(&self, language: Language) -> Option<String> {
-        let kept = crate::search::kept_in_sweeps(&self.faults());
+        let kept = kept_in_sweeps(&self.faults());
         let said: Vec<String> = kept
             .iter()
             .map(|fault| describe::fault(fault, &self.scenario.program, language))
@@ -187,11 +177,15 @@ impl Answer {
 impl HoldingDesign {
     /// The first of these designs that holds at every crash point.
     pub fn first(designs: &[Rc<Scenario>], events_max: u32, language: Language) -> Option<HoldingDesign> {
-        designs.iter().find_map(|scenario| {
-            let sweep = swept(scenario, &faults(scenario), events_max)?;
-            let (holding, points) = sweep.holding();
-            (points > 0 && holding == points).then(|| HoldingDesign::new(scenario, points, language))
-        })
+        let holding =
+            |scenario: &Rc<Scenario>| HoldingDesign::checked(scenario, &check(scenario, events_max).finish(), language);
+        designs.iter().find_map(holding)
+    }
+
+    /// The design, if it has crash points and holds at all of them.
+    pub(super) fn checked(scenario: &Scenario, check: &DesignCheck, language: Language) -> Option<HoldingDesign> {
+        let points = check.count().filter(|_| check.holds())?.points;
+        (points > 0).then(|| HoldingDesign::new(scenario, points, language))
     }
 
     pub fn new(scenario: &Scenario, points: usize, language: Language) -> HoldingDesign {
@@ -206,19 +200,34 @@ fn faults(scenario: &Scenario) -> Vec<Fault> {
     scenario.faults.iter().map(|line| line.fault.clone()).collect()
 }
 
-fn swept(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> Option<CrashSweep> {
-    let mut sweep = CrashSweep::new(scenario, faults, events_max);
-    // A run without an end has crash points without an end.
-    (sweep.ended != Ended::Bound && sweep.advance(WORK_MAX)).then_some(sweep)
+/// Begins the check of a design under its own faults.
+pub(super) fn check(scenario: &Rc<Scenario>, events_max: u32) -> DesignCheck {
+    let limits = CheckLimits {
+        work_max: WORK_MAX,
+        ..CheckLimits::events(events_max)
+    };
+    DesignCheck::new(scenario, &faults(scenario), limits)
 }
 
-/// The first of the worst crash points, if any breaks a promise.
-fn worst_point(sweep: &CrashSweep) -> Option<Point> {
-    let is_broken = |swept: &&SweptPoint| matches!(swept.verdict, Some(Verdict::Broken(_)));
-    let broken = sweep.points.iter().filter(is_broken);
-    broken
-        .min_by_key(|swept| swept.verdict)
-        .map(|swept| swept.point.clone())
+/// The text of one run of a sweep: a crash at this point, or none, takes the place of its crashes and pauses.
+pub fn with_only_crash(text: &str, point: Option<&Point>) -> String {
+    let lines = edit::fault_lines(text);
+    let mut own = lines.iter().filter(|line| line.fault.kind().is_replaced_in_sweeps());
+    let first = own.next();
+    // From the last line up, so that the numbers of the others stay.
+    let text = own
+        .rev()
+        .fold(text.to_owned(), |text, line| edit::remove(&text, line.line));
+    match (
+        first,
+        point.map(|point| Fault::Crash(point.clone(), Some(RESTART_DEFAULT))),
+    ) {
+        // In the same line a link stays short.
+        (Some(first), Some(crash)) => edit::replace(&text, first.line, &crash),
+        (Some(first), None) => edit::remove(&text, first.line),
+        (None, Some(crash)) => edit::insert(&text, &crash).0,
+        (None, None) => text,
+    }
 }
 
 /// The title; without any, the id.

@@ -1,8 +1,8 @@
 //! The answer as a comment for GitHub and GitLab: Markdown without headings. A reader who has never heard of Crashpoint must
 //! understand it.
 
-use super::markdown::{code, escaped};
-use super::{Answer, HoldingDesign};
+use super::markdown::{code, escaped, fenced};
+use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
 use crate::mermaid::RunDiagram;
 use crate::repair::Repair;
 use crate::texts::{self, Language};
@@ -68,14 +68,31 @@ impl Comment {
         }
     }
 
+    /// Adds each assumption behind the statement that depends on it.
+    pub fn with_assumptions(mut self, notes: &DesignNotes) -> Comment {
+        for (text, assumptions) in [
+            (&mut self.body, &notes.assumptions),
+            (&mut self.tried, &notes.other_assumptions),
+        ] {
+            text.extend(assumptions.iter().flat_map(|assumption| [" ", assumption]));
+        }
+        self
+    }
+
     pub fn markdown(&self, language: Language) -> String {
+        self.markdown_with(&[], language)
+    }
+
+    /// The comment with changes of its design in front of the link.
+    pub fn markdown_with(&self, changes: &[ChangeNote], language: Language) -> String {
         let head = format!("**{}** · {}", escaped(&self.verdict), escaped(&self.title));
-        let diagram = format!("```mermaid\n{}\n```", self.diagram.text().trim_end());
+        let diagram = fenced("mermaid", self.diagram.text().trim_end());
         let link = match &self.link {
             CommentLink::Address(address) => format!("[{}]({address})", texts::share_open(language)),
             CommentLink::Command(command) => texts::share_command(language, &code(command)),
         };
-        let mut paragraphs = vec![head, escaped(&self.body), diagram, escaped(&self.tried), link];
+        let mut paragraphs = vec![head, escaped(&self.body), diagram, escaped(&self.tried)];
+        paragraphs.extend(changes.iter().flat_map(ChangeNote::markdown).chain([link]));
         paragraphs.retain(|paragraph| !paragraph.is_empty());
         paragraphs.join("\n\n") + "\n"
     }

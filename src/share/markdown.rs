@@ -9,7 +9,7 @@ pub fn escaped(text: &str) -> String {
             '\\' | '`' | '*' | '[' | ']' | '<' | '>' | '|' | '~' | '&' | '$' => escaped.extend(['\\', letter]),
             // Inside a word it is a letter: `order_lines`.
             '_' if !before.is_alphanumeric() => escaped.push_str("\\_"),
-            // An empty comment ends the mention or number.
+            // A word joiner ends the mention or number.
             '@' | '#' if !before.is_alphanumeric() => escaped.extend([letter, '\u{2060}']),
             '\n' | '\r' => escaped.push(' '),
             _ => escaped.push(letter),
@@ -21,12 +21,23 @@ pub fn escaped(text: &str) -> String {
 
 /// Returns the text as code, whatever backticks it has.
 pub fn code(text: &str) -> String {
-    let longest = text.split(|letter| letter != '`').map(str::len).max().unwrap_or(0);
+    let longest = backticks(text);
     let fence = "`".repeat(longest + 1);
     match longest {
         0 => format!("`{text}`"),
         _ => format!("{fence} {text} {fence}"),
     }
+}
+
+/// Returns the text as a block of code in a notation, whatever backticks it has.
+pub(super) fn fenced(notation: &str, text: &str) -> String {
+    let fence = "`".repeat(backticks(text).max(2) + 1);
+    format!("{fence}{notation}\n{text}\n{fence}")
+}
+
+/// Length of the longest run of backticks.
+fn backticks(text: &str) -> usize {
+    text.split(|letter| letter != '`').map(str::len).max().unwrap_or(0)
 }
 
 #[cfg(test)]
@@ -44,6 +55,7 @@ mod tests {
     #[test]
     fn code_may_have_backticks() {
         assert_eq!(code("a"), "`a`");
+        assert_eq!(fenced("diff", " ```"), "````diff\n ```\n````");
         assert_eq!(code("a ``b`` c"), "``` a ``b`` c ```");
     }
 }

@@ -1,11 +1,11 @@
-//! An answer in slices, for a page that must not wait: first the crash points, then the first other design that holds, or a
-//! repair.
+//! An answer in slices, for a page that must not wait: first the crash points, then the first other design that holds, then the
+//! changes that can be offered.
 
-use super::{Answer, HoldingDesign};
+use super::answer::check;
+use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
 use crate::program::Scenario;
-use crate::repair::{Repair, RepairSearch};
-use crate::search::CrashSweep;
-use crate::simulation::trace::Ended;
+use crate::repair::{Offer, OfferKind, OfferSearch, Repair};
+use crate::search::DesignCheck;
 use crate::texts::Language;
 use std::rc::Rc;
 
@@ -14,73 +14,128 @@ pub struct AnswerTask {
     pub holding: Option<HoldingDesign>,
     /// Designs that were not tried yet; the next one is last.
     others: Vec<Rc<Scenario>>,
-    /// The other design that is being tried; `None`: the answer's own.
-    tried: Option<Rc<Scenario>>,
     /// `None`: done.
-    sweep: Option<CrashSweep>,
-    repair: Option<RepairSearch>,
-    work: u64,
+    stage: Option<Stage>,
+    notes: DesignNotes,
+    repair: Option<Repair>,
     events_max: u32,
     language: Language,
+}
+
+enum Stage {
+    Own(Box<DesignCheck>),
+    Other(Rc<Scenario>, Box<DesignCheck>),
+    Offers(Box<OfferSearch>),
 }
 
 impl AnswerTask {
     /// `others` are further designs of the same problem, the best known first.
     pub fn new(answer: Answer, mut others: Vec<Rc<Scenario>>, events_max: u32, language: Language) -> AnswerTask {
         others.reverse();
+        let own = check(&answer.scenario, events_max).with_assumptions();
         AnswerTask {
-            sweep: Some(CrashSweep::new(&answer.scenario, &answer.faults(), events_max)),
+            stage: Some(Stage::Own(Box::new(own))),
             answer,
             holding: None,
             others,
-            tried: None,
+            notes: DesignNotes::default(),
             repair: None,
-            work: 0,
             events_max,
             language,
         }
     }
 
-    /// The smallest change of the program that holds, if no other design does.
+    /// The whole task at once. Its answer is that of [`Answer::of`].
+    pub fn finished(
+        text: &str,
+        scenario: Scenario,
+        others: Vec<Rc<Scenario>>,
+        events_max: u32,
+        language: Language,
+    ) -> AnswerTask {
+        let answer = Answer::judged(text.to_owned(), Rc::new(scenario), events_max);
+        let mut task = AnswerTask::new(answer, others, events_max, language);
+        while !task.advance(u64::MAX) {}
+        AnswerTask {
+            answer: task.answer.with_some_crash(events_max),
+            ..task
+        }
+    }
+
+    /// The smallest change of the program that holds without an assumption, if no other design does.
     pub fn repair(&self) -> Option<&Repair> {
-        self.repair.as_ref()?.found()
+        self.repair.as_ref()
+    }
+
+    pub fn notes(&self) -> &DesignNotes {
+        &self.notes
     }
 
     /// Continues for about this much work. Returns true when everything is known, or not worth more work.
     pub fn advance(&mut self, work: u64) -> bool {
-        let Some(mut sweep) = self.sweep.take() else {
-            return self.repair.as_mut().is_none_or(|search| search.advance(work));
+        let is_over = match &mut self.stage {
+            Some(Stage::Own(check) | Stage::Other(_, check)) => check.advance(work),
+            Some(Stage::Offers(search)) => search.advance(work),
+            None => false,
         };
-        let is_tried = sweep.advance(work);
-        self.work += work;
-        if !is_tried && sweep.ended != Ended::Bound && self.work < super::answer::WORK_MAX {
-            self.sweep = Some(sweep);
-            return false;
+        match self.stage.take_if(|_| is_over) {
+            Some(Stage::Own(check)) => self.take_own(*check),
+            Some(Stage::Other(design, check)) => self.take_other(&design, &check),
+            Some(Stage::Offers(search)) => self.take_offers(&search),
+            None => {}
         }
-        let (holding, points) = sweep.holding();
-        let holds = is_tried && points > 0 && holding == points;
-        match self.tried.take() {
-            None => {
-                if holds && self.answer.assessment.verdict.is_healthy() {
-                    self.others.clear();
-                }
-                self.answer.sweep = is_tried.then_some(sweep);
-            }
-            Some(design) if holds => {
-                self.holding = Some(HoldingDesign::new(&design, points, self.language));
-                self.others.clear();
-            }
-            Some(_) => {}
+        self.stage.is_none()
+    }
+
+    fn take_own(&mut self, check: DesignCheck) {
+        if check.holds() && self.answer.assessment.verdict.is_healthy() {
+            self.others.clear();
         }
-        self.work = 0;
-        self.tried = self.others.pop();
-        self.sweep = self.tried.as_ref().map(|design| {
-            let faults: Vec<_> = design.faults.iter().map(|line| line.fault.clone()).collect();
-            CrashSweep::new(design, &faults, self.events_max)
+        self.notes.assumptions = self.assumptions(&check);
+        self.answer.sweep = check.into_sweep();
+        self.begin_next();
+    }
+
+    fn take_other(&mut self, design: &Scenario, check: &DesignCheck) {
+        self.holding = HoldingDesign::checked(design, check, self.language);
+        if self.holding.is_some() {
+            self.notes.other_assumptions = self.assumptions(check);
+            self.others.clear();
+        }
+        self.begin_next();
+    }
+
+    fn take_offers(&mut self, search: &OfferSearch) {
+        // The comment names one other design.
+        let is_new = |offer: &&Offer| offer.kind != OfferKind::Sibling || self.holding.is_none();
+        let best = search.offers().iter().find(is_new);
+        let remark = search.remark(self.language);
+        self.notes
+            .changes
+            .extend(ChangeNote::offered(remark, best, self.language));
+        let repair = best.filter(|offer| offer.kind == OfferKind::Repair && offer.assumptions.is_empty());
+        self.repair = repair.filter(|_| self.holding.is_none()).map(|offer| Repair {
+            rules: offer.edits.clone(),
+            text: offer.text.clone(),
         });
-        if self.sweep.is_none() && self.holding.is_none() && self.answer.can_break() {
-            self.repair = Some(RepairSearch::new(&self.answer.text, &self.answer.scenario));
-        }
-        false
+    }
+
+    fn begin_next(&mut self) {
+        self.stage = match self.others.pop() {
+            Some(design) => {
+                let other = check(&design, self.events_max).with_assumptions();
+                Some(Stage::Other(design, Box::new(other)))
+            }
+            None if self.answer.can_break() => {
+                let search = OfferSearch::new(&self.answer.text, &self.answer.scenario);
+                Some(Stage::Offers(Box::new(search)))
+            }
+            None => None,
+        };
+    }
+
+    fn assumptions(&self, check: &DesignCheck) -> Vec<String> {
+        let assumptions = check.assumptions();
+        assumptions.iter().map(|one| one.sentence(self.language)).collect()
     }
 }

@@ -6,7 +6,7 @@ use crate::program::{FindingKind, PromiseScope, Relation, Scenario};
 use crate::simulation::Trace;
 use crate::simulation::trace::EventKind;
 use crate::texts::{self, Language};
-use crate::verdict::{self, Assessment, Finding, FindingDetails, Subject};
+use crate::verdict::{self, Assessment, Explanation, Finding, FindingDetails, Subject};
 
 /// Findings whose breaches are marked, the worst.
 const FINDINGS_MAX: usize = 24;
@@ -26,12 +26,22 @@ pub struct Decisive {
 
 impl Decisive {
     pub fn of(scenario: &Scenario, trace: &Trace, assessment: &Assessment) -> Decisive {
+        let why = Decisive::explanation(scenario, trace, assessment);
+        Decisive::explained(trace, assessment, why.as_ref())
+    }
+
+    /// The explanation of the worst finding, or of a healthy run; `None` for other verdicts.
+    pub fn explanation(scenario: &Scenario, trace: &Trace, assessment: &Assessment) -> Option<Explanation> {
+        match assessment.findings.first() {
+            Some(finding) => Some(verdict::why(finding, scenario, trace)),
+            None => assessment.verdict.is_healthy().then(|| verdict::why_healthy(trace)),
+        }
+    }
+
+    /// As [`Decisive::of`], for a caller that has the [explanation](Decisive::explanation) already.
+    pub fn explained(trace: &Trace, assessment: &Assessment, why: Option<&Explanation>) -> Decisive {
         let worst = assessment.findings.first();
-        let events = match worst {
-            Some(finding) => verdict::why(finding, scenario, trace).events,
-            None if assessment.verdict.is_healthy() => verdict::why_healthy(trace).events,
-            None => Vec::new(),
-        };
+        let events = why.map(|why| why.events.clone()).unwrap_or_default();
         let breach = worst.and_then(|finding| breaking(finding).first()?.made);
         let cause = events.first().copied();
         let is_fault = |event: &EventId| {

@@ -1,45 +1,220 @@
-//! Offers of the page for a broken design: its smallest repair, and other designs of the same problem.
+//! Offers of the page for a design that fails: repairs, steps and choices, and other designs of the same problem.
 
 use super::*;
-use crashpoint::app::result::{self, view::OfferView};
+use crashpoint::app::result::{self, ChangeView, view::CardAction};
+use crashpoint::app::{comparison, sharing};
+use crashpoint::repair::{LineChange, OfferKind};
 use crashpoint::{challenges, scenarios};
 use std::collections::BTreeSet;
 
-fn repair(model: &Model) -> Option<OfferView> {
-    let notes = view(model).findings.notes.clone();
-    let mut offers = notes.into_iter().flat_map(|note| note.offers);
-    offers.find(|offer| offer.offer == result::Offer::Repair)
+/// A payment that is made again if its message is delivered again.
+const PAYMENT: &str = "\
+scenario payment
+broker rabbit
+  queue orders lease 30s
+outside bank (order_id int)
+service Shop
+  at 0s publish orders (id = 7)
+service Payer
+  receive orders as m
+    call bank (order_id = m.id)
+    ack m
+
+crash after Payer.call-bank.1 restart 5s
+
+promise one bank for each rabbit.orders matching effect.order_id = cause.id
+";
+
+/// The preset I1 as a text of the reader's own.
+fn consumer() -> String {
+    let preset = scenarios::find("I1").expect("a preset").text;
+    preset.replace("scenario I1", "scenario mine")
+}
+
+/// The label of the card's button, if it shows changes.
+fn button(model: &Model) -> Option<String> {
+    match &view(model).verdict.action {
+        CardAction::Accept(offer) if offer.offer == result::Offer::ShowChanges => Some(offer.label.clone()),
+        _ => None,
+    }
+}
+
+/// Waits for the search and opens its dialog.
+fn changes(model: &mut Model) -> Vec<ChangeView> {
+    finish(model);
+    update(model, result::Message::Accept(result::Offer::ShowChanges));
+    view(model).changes.list.clone()
+}
+
+fn take_first(model: &mut Model) -> ChangeView {
+    let first = changes(model).into_iter().next().expect("an offer");
+    update(model, result::Message::TakeChange(0));
+    finish(model);
+    first
+}
+
+fn comment(model: &mut Model) -> String {
+    update(model, Command::Show(Some(sharing::DIALOG)));
+    finish(model);
+    let markdown = view(model).sharing.result.as_ref().expect("a comment").markdown.clone();
+    update(model, Command::Show(None));
+    markdown
+}
+
+/// Title and count of each row of the comparison.
+fn rows(model: &mut Model) -> Vec<(String, String)> {
+    update(model, Command::SelectTab(comparison::TAB));
+    finish(model);
+    let matrix = view(model).comparison.matrix.clone();
+    matrix
+        .rows
+        .iter()
+        .map(|row| (row.title.clone(), row.summary.clone()))
+        .collect()
 }
 
 #[test]
-fn the_repair_of_an_own_text_is_an_edit_that_can_be_undone() {
-    let preset = scenarios::find("I1").expect("a preset").text;
-    let own = preset.replace("scenario I1", "scenario mine");
+fn a_repair_is_shown_with_its_lines_before_it_is_taken_and_can_be_undone() {
+    let own = consumer();
     let mut model = text(&own);
-    assert_eq!(repair(&model), None, "it is not searched yet");
-    finish(&mut model);
-    let found = repair(&model).expect("a repair");
-    assert_eq!(found.label, "Fix: inbox");
-    assert!(found.text.contains("insert into inbox"), "{}", found.text);
-    update(&mut model, result::Message::Accept(found.offer));
-    assert_eq!(verdict(&model), Verdict::Healthy);
+    assert_eq!(button(&model), None, "it is not searched yet");
+    let first = changes(&mut model).remove(0);
+    assert_eq!(button(&model), Some(format!("Repair: {} …", first.name)));
+    assert_eq!(*model.session.text, *own, "the button only shows the offers");
+    assert!(
+        first.counts.contains(" → ") && first.sentence.ends_with('.'),
+        "{first:?}"
+    );
+    let added = first.difference.iter().filter(|line| line.change == LineChange::Added);
+    let added: Vec<&str> = added.map(|line| &*line.text).collect();
+
+    update(&mut model, result::Message::TakeChange(0));
+    assert_eq!((verdict(&model), model.session.overlay), (Verdict::Healthy, None));
     assert_eq!(&*view(&model).header.id, "mine", "it is not another program");
     let lines = view(&model).program.lines.clone();
-    let marked = model
-        .session
-        .text
-        .lines()
-        .zip(lines.iter())
-        .filter(|(_, line)| line.mark.is_some());
-    let marked: String = marked.map(|(text, _)| text).collect();
+    let marked = model.session.text.lines().zip(lines.iter());
+    let marked: Vec<&str> = marked
+        .filter(|(_, line)| line.mark.is_some())
+        .map(|(text, _)| text)
+        .collect();
     assert!(
-        marked.contains("insert into inbox") && !marked.contains("promise"),
-        "{marked}"
+        !marked.is_empty()
+            && marked
+                .iter()
+                .all(|line| added.contains(line) || line.starts_with("expect")),
+        "{marked:?} {added:?}"
     );
     finish(&mut model);
-    assert_eq!(repair(&model), None, "a healthy design needs no repair");
+    assert_eq!(button(&model), None, "a healthy design needs no repair");
+    assert_eq!(view(&model).verdict.design.assumptions, "");
     update(&mut model, Command::Undo);
-    assert_eq!(*model.session.text, *own);
+    assert_eq!((&*model.session.text, &model.session.revision), (&*own, &None));
+}
+
+#[test]
+fn an_assumption_is_in_the_offer_the_result_the_comment_and_the_result_of_the_link() {
+    let mut model = text(PAYMENT);
+    let offers = changes(&mut model);
+    let is_assumption = |caveat: &&String| caveat.starts_with("Holds only if");
+    let assumed =
+        |(index, offer): (usize, &ChangeView)| Some((index, offer.caveats.iter().find(is_assumption)?.clone()));
+    let (index, assumption) = offers.iter().enumerate().find_map(assumed).expect("a key at the bank");
+    update(&mut model, result::Message::TakeChange(index));
+    finish(&mut model);
+    assert_eq!(view(&model).verdict.design.assumptions, assumption);
+    assert!(comment(&mut model).replace('\\', "").contains(&assumption));
+
+    let mut reader = open_at(&model.session.link);
+    finish(&mut reader);
+    assert_eq!(view(&reader).verdict.design.assumptions, assumption);
+    assert!(comment(&mut reader).replace('\\', "").contains(&assumption));
+}
+
+#[test]
+fn a_step_says_what_still_fails_and_the_result_leads_on_from_there() {
+    let mut model = preset("O1");
+    let offers = changes(&mut model);
+    let step = offers
+        .iter()
+        .position(|offer| offer.kind == OfferKind::Step)
+        .expect("the outbox");
+    assert!(
+        offers[step].caveats.concat().contains("twice"),
+        "{:?}",
+        offers[step].caveats
+    );
+    update(&mut model, result::Message::TakeChange(step));
+    assert!(
+        !changes(&mut model).is_empty(),
+        "the design still fails, so the search goes on"
+    );
+}
+
+#[test]
+fn the_comment_has_the_counts_and_the_lines_of_a_change_before_and_after_it_is_taken() {
+    let mut model = text(&consumer());
+    let offered = comment(&mut model);
+    let taken = take_first(&mut model);
+    let made = comment(&mut model);
+    for comment in [&offered, &made] {
+        let plain = comment.replace('\\', "");
+        assert!(
+            plain.contains(&taken.counts) && plain.contains(&taken.sentence),
+            "{comment}"
+        );
+        assert!(comment.contains("```diff\n") && comment.contains("\n+ "), "{comment}");
+    }
+    assert!(made.contains("The design was changed.") && !offered.contains("The design was changed."));
+}
+
+#[test]
+fn the_comparison_has_the_design_before_a_repair_until_the_reader_removes_it() {
+    let mut model = text(&consumer());
+    let taken = take_first(&mut model);
+    let shown = rows(&mut model);
+    let [(before, was), (after, is), ..] = shown.as_slice() else {
+        panic!("{shown:?}");
+    };
+    assert!(
+        before.starts_with("Before: ") && after.starts_with("After: "),
+        "{shown:?}"
+    );
+    assert!(
+        taken.counts.ends_with(&format!("{was} → {is}").replace(" hold", "")),
+        "{shown:?}"
+    );
+    update(&mut model, comparison::Message::RemoveDesign(0));
+    assert_eq!(rows(&mut model).len(), shown.len() - 1);
+}
+
+#[test]
+fn the_result_says_that_no_repair_was_found() {
+    let mut model = text(
+        "scenario wrong\ndatabase db\n  table t (n int)\nservice S on db\n  at 0s insert into t (n) values (1)\n\
+         promise value (select sum(n) from t) = 2\n",
+    );
+    finish(&mut model);
+    let shown = view(&model);
+    assert_eq!(shown.verdict.action, CardAction::ExplainWithoutRepair);
+    assert!(
+        shown
+            .findings
+            .notes
+            .iter()
+            .any(|note| note.text.starts_with("No known change"))
+    );
+}
+
+#[test]
+fn the_card_names_every_kind_of_finding() {
+    let model = text(
+        "scenario both\nbroker b\n  queue q\noutside mail (id int)\nservice S\n  at 0s\n    publish q (id = 1)\n    \
+         publish q (id = 2)\n    call mail (id = 1)\n    call mail (id = 1)\n\
+         promise one mail for each b.q matching effect.id = cause.id\n",
+    );
+    let card = view(&model).verdict.clone();
+    assert_eq!([&*card.word, &*card.others], ["Lost", "Also found: Duplicate."]);
+    assert_eq!(view(&preset("O1")).verdict.others, "");
 }
 
 #[test]
@@ -47,8 +222,8 @@ fn an_exercise_does_not_offer_its_solution() {
     let challenge = challenges::all().first().expect("an exercise");
     let mut model = open_at("");
     update(&mut model, Command::Open(Opening::Preset(challenge.id.into())));
-    finish(&mut model);
-    assert_eq!(repair(&model), None);
+    assert_eq!(changes(&mut model), []);
+    assert_eq!(button(&model), None);
 }
 
 #[test]

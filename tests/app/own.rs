@@ -353,3 +353,30 @@ fn the_title_of_the_tab_has_verdict_and_name() {
         "Healthy: Outbox with a polling relay – Crashpoint"
     );
 }
+
+#[test]
+fn an_own_scenario_can_be_added_to_a_comparison_once() {
+    use crashpoint::app::comparison;
+    let browser = browser(10);
+    let own = "scenario mine\n  title en \"My flow\"\nservice Shop\n  at 0s sleep 1s\n";
+    browser.borrow_mut().texts.insert(1, own.to_owned());
+    let mut tab = Tab::open(&browser, "O1");
+    let entry = |model: &mut Model| {
+        update(model, Command::Show(Some(Overlay::Adding)));
+        let groups = view(model).picker;
+        let mut entries = groups.iter().flat_map(|group| &group.presets);
+        entries
+            .find(|entry| entry.title == "My flow")
+            .expect("the own scenario")
+            .clone()
+    };
+    update(&mut tab.model, Command::SelectTab(comparison::TAB));
+    update(&mut tab.model, comparison::Message::RemoveDesign(1));
+    let offered = entry(&mut tab.model);
+    assert_eq!((offered.open, offered.opening), (false, Opening::Design(own.into())));
+    update(&mut tab.model, comparison::Message::AddOwn(own.into()));
+    let matrix = view(&tab.model).comparison.matrix.clone();
+    assert_eq!(matrix.rows.last().map(|row| &*row.title), Some("My flow"));
+    assert_eq!(&*view(&tab.model).header.id, "O1", "the open design stays");
+    assert!(entry(&mut tab.model).open);
+}

@@ -245,9 +245,12 @@ fn the_whole_task_takes_at_most_25_keys() {
         // Read why, then take the change that holds.
         press(&["F6", "Tab", "Enter"]).await;
         page.wait_until("document.querySelector('.why-conclusion')").await;
-        page.wait_until("document.querySelector('.verdict-action .offer')")
+        page.wait_until("document.querySelector('.verdict-action [aria-haspopup]')")
             .await;
         press(&["Shift+F6", "Shift+F6", "Enter"]).await;
+        page.becomes("document.activeElement.matches('.change-take')", true)
+            .await;
+        press(&["Enter"]).await;
         page.wait_until(&format!("{VERDICT}.startsWith('Healthy')")).await;
         // The button is gone, the focus is not.
         page.becomes("document.activeElement.matches('.verdict *')", true).await;

@@ -5,11 +5,11 @@
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::slices::{Job, SLICE};
 use crate::program::{Fault, Point, Side};
-use crate::search::{CrashSweep, SweptPoint, kept_in_sweeps};
+use crate::search::{Assumption, CheckLimits, DesignCheck, SweptPoint, kept_in_sweeps};
 use crate::value::Name;
 
 /// Events of all tried runs of one design together at most: some 100 ms in Wasm.
-const WORK_MAX: usize = 20_000;
+const SWEEP_EVENTS_MAX: usize = 20_000;
 
 const POINTS_MAX: usize = 120;
 
@@ -22,18 +22,25 @@ pub struct DesignSweep {
     /// In the sequence of the run without a crash.
     pub crashes: Vec<SweptPoint>,
     pub more: usize,
+    pub assumptions: Vec<Assumption>,
 }
 
 impl DesignSweep {
-    pub fn start(loaded: &LoadedScenario) -> Job<CrashSweep> {
-        Job::new(CrashSweep::new(&loaded.scenario, &loaded.bare_faults(), EVENTS_AT_ONCE))
+    pub fn start(loaded: &LoadedScenario) -> Job<DesignCheck> {
+        let limits = CheckLimits {
+            sweep_events_max: SWEEP_EVENTS_MAX,
+            ..CheckLimits::events(EVENTS_AT_ONCE)
+        };
+        Job::new(DesignCheck::new(&loaded.scenario, &loaded.bare_faults(), limits).with_assumptions())
     }
 
-    /// Computes one slice of the sweep of this design. Returns the result at its end.
-    pub fn advance(job: &Job<CrashSweep>, loaded: &LoadedScenario) -> Option<DesignSweep> {
-        let mut sweep = job.borrow_mut();
-        let is_small = sweep.points.len() <= KEPT_MAX && sweep.is_within(WORK_MAX);
-        (!is_small || sweep.advance(SLICE)).then(|| DesignSweep {
+    /// Computes one slice of the check of this design. Returns the result at its end.
+    pub fn advance(job: &Job<DesignCheck>, loaded: &LoadedScenario) -> Option<DesignSweep> {
+        let mut check = job.borrow_mut();
+        let is_over = check.partial_sweep().points.len() > KEPT_MAX || check.advance(SLICE);
+        let sweep = check.partial_sweep();
+        is_over.then(|| DesignSweep {
+            assumptions: check.assumptions(),
             others: others(loaded),
             more: sweep.points.len().saturating_sub(KEPT_MAX),
             crashes: sweep.points.iter().take(KEPT_MAX).cloned().collect(),

@@ -9,12 +9,13 @@ use crate::app::core::command::Command;
 use crate::app::core::design_text::{as_written, same_design, scenario_id};
 use crate::app::core::lockstep::Lockstep;
 use crate::app::core::play_head::PlayHead;
-use crate::app::core::presets::other_designs;
+use crate::app::core::presets::{in_language, other_designs};
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::{Session, Tab};
 use crate::app::core::slices::Job;
 use crate::link::SharedComparison;
-use crate::search::CrashSweep;
+use crate::search::DesignCheck;
+use crate::texts::{self, Language};
 use std::rc::Rc;
 
 pub const TAB: Tab = Tab("designs");
@@ -29,6 +30,8 @@ pub struct State {
     open: usize,
     /// The reader chose them; otherwise the open scenario names them.
     chosen: bool,
+    /// The design before the offers that the reader has taken. It is added once, so it can be removed.
+    before: Option<Rc<str>>,
     /// The common play head, as long as designs are compared: another open design does not move it.
     head: Option<PlayHead>,
     runs: Option<Rc<ComparedRuns>>,
@@ -41,9 +44,11 @@ pub struct ComparedRuns {
     /// In the sequence of the comparison's texts.
     pub list: Vec<Rc<Design>>,
     pub open: usize,
+    /// Index of the design before the offers that the reader has taken.
+    pub before: Option<usize>,
     pub lockstep: Lockstep,
     pub crash_points: CrashPointGroups,
-    sweeping: Option<Job<CrashSweep>>,
+    sweeping: Option<Job<DesignCheck>>,
 }
 
 impl State {
@@ -63,6 +68,7 @@ impl State {
             texts: texts.iter().map(|text| (*text).into()).collect(),
             open,
             chosen: true,
+            before: self.before.take(),
             head: self.head,
             ..State::default()
         };
@@ -166,6 +172,7 @@ impl State {
             });
         }
         self.sync_with_text(session);
+        self.sync_with_revision(session);
         let is_compared = self.texts.len() > 1;
         let is_current = |runs: &Rc<ComparedRuns>| runs.shows(&self.texts, self.open, &session.loaded);
         if self.runs.as_ref().is_some_and(is_current) && session.lockstep.is_some() == is_compared {
@@ -202,12 +209,31 @@ impl State {
                 _ if self.chosen || is_edited => {}
                 _ => {
                     self.texts = named(loaded);
-                    self.open = 0;
+                    (self.open, self.before) = (0, None);
                 }
             }
         }
         if let Some(slot) = self.texts.get_mut(self.open) {
             *slot = loaded.text.clone();
+        }
+    }
+
+    /// Puts the design before a taken offer in front of the open one. If there is no room, the last other design gives way.
+    fn sync_with_revision(&mut self, session: &Session) {
+        let before = session.revision.as_ref().map(|revision| &revision.before);
+        let Some(before) = before.filter(|before| self.before.as_ref() != Some(before)) else {
+            return;
+        };
+        (self.before, self.runs) = (Some(before.clone()), None);
+        if self.texts.iter().any(|text| same_design(text, before)) {
+            return;
+        }
+        self.texts.insert(self.open, as_written(before));
+        self.open += 1;
+        if self.texts.len() > DESIGNS_MAX {
+            let is_open_last = self.open == DESIGNS_MAX;
+            self.texts.remove(if is_open_last { 0 } else { DESIGNS_MAX });
+            self.open -= usize::from(is_open_last);
         }
     }
 
@@ -258,8 +284,25 @@ impl ComparedRuns {
             lockstep: Lockstep::of(list.iter().filter_map(|design| design.loaded.as_ref().ok())),
             crash_points: crash_points(&list),
             open: state.open,
+            before: (state.before.as_ref())
+                .and_then(|before| state.texts.iter().position(|text| same_design(text, before))),
             sweeping: None,
             list,
+        }
+    }
+
+    /// The title of a design, or its id. The design before a taken offer has the same title as the changed one, so it is marked.
+    pub fn title(&self, index: usize, language: Language) -> String {
+        let Some(design) = self.list.get(index) else {
+            return String::new();
+        };
+        let loaded = design.loaded.as_ref().ok();
+        let title = loaded.and_then(|loaded| in_language(&loaded.scenario.title, language));
+        let title = title.as_deref().unwrap_or(design.id());
+        match self.before {
+            Some(before) if before == index => texts::design_before(language, &title),
+            Some(before) if self.list[before].id() == design.id() => texts::design_after(language, &title),
+            _ => title.to_owned(),
         }
     }
 

@@ -17,6 +17,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Message {
     AddDesign(Name),
+    /// Adds one of the reader's scenarios.
+    AddOwn(Rc<str>),
     RemoveDesign(usize),
     ShiftDesign {
         design: usize,
@@ -45,9 +47,9 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             let Some(preset) = scenarios::find(&id) else {
                 return vec![Command::Notify(NoticeKind::UnknownPreset(id))];
             };
-            state.add(preset.text);
-            vec![Command::Show(None), Command::UpdateAddress]
+            add(state, preset.text)
         }
+        Message::AddOwn(text) => add(state, &text),
         Message::RemoveDesign(design) => {
             state.remove(design);
             vec![Command::UpdateAddress]
@@ -84,6 +86,11 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             }]
         }
     }
+}
+
+fn add(state: &mut State, text: &str) -> Vec<Command> {
+    state.add(text);
+    vec![Command::Show(None), Command::UpdateAddress]
 }
 
 /// The open text stays open if it is one of the designs, or if it is edited: then it comes before them. Otherwise the first design

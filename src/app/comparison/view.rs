@@ -6,7 +6,7 @@ use crate::app::core::examples::EXAMPLES;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::Session;
 use crate::app::run_view::ViewContext;
-use crate::texts::{self, duration};
+use crate::texts::{self, Language, duration};
 use crate::value::{Millis, Name};
 use std::rc::Rc;
 
@@ -74,7 +74,7 @@ pub fn view(state: &State, context: &ViewContext<'_>) -> Rc<ComparisonView> {
         .lockstep
         .as_ref()
         .map_or(PlayHead::End, |_| session.head_in_time());
-    let curves = curves(runs);
+    let curves = curves(runs, session.language);
     let most = curves.iter().map(|curve| curve.at.len()).max().unwrap_or(0);
     let until = curves.iter().filter_map(|curve| curve.at.last()).max().copied();
     let until = until.unwrap_or(0);
@@ -101,16 +101,24 @@ pub fn view(state: &State, context: &ViewContext<'_>) -> Rc<ComparisonView> {
     })
 }
 
-fn curves(runs: &ComparedRuns) -> Vec<Series> {
-    let series = |design: &Rc<Design>| {
+fn curves(runs: &ComparedRuns, language: Language) -> Vec<Series> {
+    let series = |(index, design): (usize, &Rc<Design>)| {
         let loaded = design.loaded.as_ref().ok()?;
         let at = design.costs.effects_at.clone();
         (!at.is_empty()).then(|| Series {
-            id: loaded.scenario.id.clone(),
+            id: match runs.before == Some(index) {
+                true => texts::design_before(language, &loaded.scenario.id).into(),
+                false => loaded.scenario.id.clone(),
+            },
             at,
         })
     };
-    runs.list.iter().filter_map(series).take(CURVES_MAX).collect()
+    runs.list
+        .iter()
+        .enumerate()
+        .filter_map(series)
+        .take(CURVES_MAX)
+        .collect()
 }
 
 fn variants(state: &State, session: &Session) -> Option<ExampleOption> {

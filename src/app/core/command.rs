@@ -8,6 +8,7 @@ use crate::app::core::search_protocol::WorkerCommand;
 use crate::app::core::session::Reload;
 use crate::app::core::values::{MarkerId, NoticeId, NoticeKind, Overlay, Tab, Theme};
 use crate::program::Fault;
+use crate::repair::Offer;
 use crate::texts::Language;
 use std::rc::Rc;
 
@@ -27,6 +28,8 @@ pub enum Command {
     Reload(Reload),
     /// Changes the text. One undo entry.
     Edit(Rc<str>),
+    /// Takes an offered change of the design. One undo entry.
+    Revise(Rc<Offer>),
     /// The whole text after a keystroke. Only the program is redrawn. The text is run at the next pause, or before any other message.
     Type(Rc<str>),
     /// The whole text of the editor. Edits in one line are one undo entry.

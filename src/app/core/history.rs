@@ -2,6 +2,7 @@
 
 use crate::app::core::kept::DocumentId;
 use crate::app::core::play_head::PlayHead;
+use crate::app::core::revision::Revision;
 use std::rc::Rc;
 
 pub const STEPS_MAX: usize = 200;
@@ -11,6 +12,7 @@ pub struct HistoryEntry {
     pub text: Rc<str>,
     pub document: DocumentId,
     pub head: PlayHead,
+    pub revision: Option<Rc<Revision>>,
 }
 
 /// A new change clears what was undone.
@@ -85,6 +87,7 @@ mod tests {
             text: text.into(),
             document: 0,
             head: PlayHead::End,
+            revision: None,
         }
     }
 

@@ -10,7 +10,7 @@ use crate::simulation::trace::{Ended, InstanceId};
 use crate::simulation::{self, Trace};
 use crate::story::Decisive;
 use crate::text_error::{self, TextError};
-use crate::verdict::{self, Assessment, Finding, Verdict};
+use crate::verdict::{self, Assessment, Explanation, Finding, Verdict};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -46,6 +46,7 @@ pub struct JudgedRun {
     pub assessment: Assessment,
     pub columns: TimelineColumns,
     journeys: OnceCell<Rc<Journeys>>,
+    why: OnceCell<Option<Explanation>>,
     decisive: OnceCell<Decisive>,
 }
 
@@ -64,6 +65,7 @@ impl JudgedRun {
             assessment,
             columns,
             journeys: OnceCell::new(),
+            why: OnceCell::new(),
             decisive: OnceCell::new(),
         }
     }
@@ -74,10 +76,16 @@ impl JudgedRun {
             .get_or_init(|| Rc::new(Journeys::of(scenario, &self.trace)))
     }
 
+    /// The explanation of the worst finding, or of a healthy run. Computed at the first call.
+    pub fn why(&self, scenario: &Scenario) -> Option<&Explanation> {
+        let explain = || Decisive::explanation(scenario, &self.trace, &self.assessment);
+        self.why.get_or_init(explain).as_ref()
+    }
+
     /// Computed at the first call.
     pub fn decisive(&self, scenario: &Scenario) -> &Decisive {
         self.decisive
-            .get_or_init(|| Decisive::of(scenario, &self.trace, &self.assessment))
+            .get_or_init(|| Decisive::explained(&self.trace, &self.assessment, self.why(scenario)))
     }
 
     pub fn verdict(&self) -> Verdict {

@@ -6,6 +6,7 @@ use crate::app::core::lockstep::Lockstep;
 use crate::app::core::long_run::LongRun;
 use crate::app::core::play_head::{PlayHead, Speed};
 use crate::app::core::presets::{self, PresetListing};
+use crate::app::core::revision::Revision;
 use crate::app::core::scenario::LoadedScenario;
 use crate::columns::HalfColumns;
 use crate::text_error::TextError;
@@ -45,6 +46,8 @@ pub struct Session {
     before_drag: Option<(Rc<LoadedScenario>, PlayHead, bool)>,
     moved_faults: reloading::MovedFaults,
     pub history: History,
+    /// Offers that were taken for this document.
+    pub revision: Option<Rc<Revision>>,
     /// Typed edits that were neither kept by the browser, nor shared, nor discarded.
     pub unsaved: bool,
     pub notices: Vec<Notice>,
@@ -93,6 +96,7 @@ impl Session {
             before_drag: None,
             moved_faults: reloading::MovedFaults::default(),
             history: History::default(),
+            revision: None,
             unsaved: false,
             notices: Vec::new(),
             next_notice: 0,

@@ -71,7 +71,7 @@ impl State {
         if session.is_dragging() {
             return Vec::new();
         }
-        let is_picker_open = session.overlay == Some(Overlay::Picker);
+        let is_picker_open = matches!(session.overlay, Some(Overlay::Picker | Overlay::Adding));
         let was_picker_open = std::mem::replace(&mut self.is_picker_open, is_picker_open);
         // Other tabs may have written something since.
         let is_listed = is_picker_open && !was_picker_open || self.documents.is_empty();

@@ -2,6 +2,7 @@
 
 use super::state::{OwnScenario, State};
 use super::template::TEMPLATES;
+use crate::app::core::design_text::same_design;
 use crate::app::core::kept::KeptKey;
 use crate::app::core::presets::{PickerGroup, PresetEntry, SearchTexts, facet_names, in_language};
 use crate::app::core::session::{Greeting, Overlay, Session};
@@ -92,10 +93,12 @@ fn scenarios(state: &State, session: &Session) -> Vec<OwnEntry> {
     entries
 }
 
-/// The same scenarios for the search of the picker.
-pub fn group(state: &State, session: &Session) -> PickerGroup {
+/// The same scenarios for the picker: for its search, or as designs to add to the `compared` ones.
+pub fn group(state: &State, session: &Session, compared: &[Rc<str>]) -> PickerGroup {
+    let is_adding = session.overlay == Some(Overlay::Adding);
     let entry = |(entry, own): (OwnEntry, &OwnScenario)| PresetEntry {
         id: format!("own-{}", entry.key).into(),
+        open: entry.is_open || is_adding && compared.iter().any(|text| same_design(text, &entry.text)),
         opening: Opening::Design(entry.text),
         title: entry.title,
         about: String::new(),
@@ -106,10 +109,9 @@ pub fn group(state: &State, session: &Session) -> PickerGroup {
         number: String::new(),
         is_story: false,
         search: SearchTexts::of("", own.summary(), ""),
-        open: entry.is_open,
     };
     let entries = match session.overlay {
-        Some(Overlay::Picker) => scenarios(state, session),
+        Some(Overlay::Picker | Overlay::Adding) => scenarios(state, session),
         _ => Vec::new(),
     };
     PickerGroup {

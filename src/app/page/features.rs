@@ -52,6 +52,7 @@ impl Senders {
             open: page.callback(|opening| Message::from(Command::Open(opening))),
             add: page.callback(|opening| match opening {
                 Opening::Preset(id) => Message::from(comparison::Message::AddDesign(id)),
+                Opening::Design(text) => Message::from(comparison::Message::AddOwn(text)),
                 other => Message::from(Command::Open(other)),
             }),
             close: page.callback(|()| Message::from(Command::Show(None))),
@@ -88,6 +89,10 @@ pub fn overlay(view: &View, send: &Senders) -> Html {
                 </>
             };
             dialog("new", texts::new_scenario(language), templates)
+        }
+        (Some(result::DIALOG), _) => {
+            let changes = result::component::changes(language, &view.changes, &send.result);
+            dialog("changes", texts::changes_title(language), changes)
         }
         (Some(sharing::DIALOG), _) => {
             let sharing = html! { <Sharing {language} sharing={view.sharing.clone()} send={&send.sharing} /> };

@@ -1,5 +1,6 @@
 //! The scene at the play head, and the room for it.
 
+use crate::app::core::design_text::same_design;
 use crate::app::core::play_head::PlayHead;
 use crate::app::run_view::ViewContext;
 use crate::journey::ItemId;
@@ -52,7 +53,7 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         };
     }
     let room = Room::of(&run, &wiring);
-    let is_same_design = |before: &&PictureView| without_faults(&before.text).eq(without_faults(&context.loaded.text));
+    let is_same_design = |before: &&PictureView| same_design(&before.text, &context.loaded.text);
     let follow = |item| {
         (
             ItemId(item),
@@ -71,9 +72,4 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         items: (0..journeys.items().len().min(ITEMS_MAX)).map(follow).collect(),
         cut: is_beyond.then(|| texts::picture_cut(language, &texts::grouped(Lineage::EVENTS_MAX.into(), language))),
     }
-}
-
-fn without_faults(text: &str) -> impl Iterator<Item = &str> {
-    text.lines()
-        .filter(|line| !line.trim().is_empty() && !crate::link::fault_lines::is_fault_line(line))
 }

@@ -5,7 +5,7 @@ use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::language::edit;
 use crate::program::{Fault, FaultKind, FaultLocation, Point, Relation, Scenario};
-use crate::search::CrashSweep;
+use crate::search::{CheckLimits, DesignCheck};
 use crate::verdict::{self, BrokenPromise, Note, Suggestion, Verdict};
 use std::rc::Rc;
 
@@ -39,8 +39,8 @@ pub enum Offer {
     CorrectPromise(usize),
     /// Moves the fault that did not hit to the weak place.
     HitWeakPlace,
-    /// Replaces the text by its repair.
-    Repair,
+    /// Shows the changes of the design that were found.
+    ShowChanges,
     /// Puts the crash on the worst crash point of the design.
     ShowFailure,
 }
@@ -87,7 +87,7 @@ impl AdviceState {
                 };
                 Some(edit::replace(text, line.line, &fault))
             }
-            Offer::Repair | Offer::ShowFailure => None,
+            Offer::ShowChanges | Offer::ShowFailure => None,
         }
     }
 }
@@ -136,23 +136,14 @@ pub fn missed(loaded: &LoadedScenario) -> Option<usize> {
 /// `None` if it would take too long, or if another of the text's faults does not hit either.
 fn weak_place(loaded: &LoadedScenario) -> Option<WeakPlace> {
     let faults: Vec<Fault> = loaded.faults_with(missed(loaded)?, None);
-    let mut sweep = CrashSweep::new(&loaded.scenario, &faults, EVENTS_AT_ONCE);
-    if !sweep.finish_within(SWEEP_EVENTS_MAX) {
-        return None;
-    }
-    let verdicts = || {
-        sweep
-            .points
-            .iter()
-            .filter_map(|swept| Some((swept.verdict?, &swept.point)))
+    let limits = CheckLimits {
+        sweep_events_max: SWEEP_EVENTS_MAX,
+        ..CheckLimits::events(EVENTS_AT_ONCE)
     };
-    let (worst, _) = verdicts().min_by_key(|(verdict, _)| *verdict)?;
-    match worst {
-        Verdict::Healthy => Some(WeakPlace::Nowhere(sweep.points.len())),
-        Verdict::Broken(_) => {
-            let (_, point) = verdicts().find(|(verdict, _)| *verdict == worst)?;
-            Some(WeakPlace::At(point.clone(), worst))
-        }
-        Verdict::NotHit | Verdict::NothingPromised | Verdict::Unknown => None,
+    let check = DesignCheck::new(&loaded.scenario, &faults, limits).finish();
+    let points = check.count().filter(|count| count.points > 0)?.points;
+    match check.worst_point() {
+        Some(worst) => Some(WeakPlace::At(worst.point.clone(), worst.verdict?)),
+        None => check.holds().then_some(WeakPlace::Nowhere(points)),
     }
 }

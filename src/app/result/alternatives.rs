@@ -7,7 +7,7 @@ use crate::app::core::session::Session;
 use crate::language::edit;
 use crate::program::{Fault, FaultKind, Scenario};
 use crate::scenarios::{DesignNumber, Preset};
-use crate::search::{CrashSweep, kept_in_sweeps};
+use crate::search::{CheckLimits, DesignCheck, kept_in_sweeps};
 use crate::simulation;
 use crate::sorting::Sorting;
 use crate::text_error;
@@ -126,11 +126,14 @@ fn alternative(own: &str, preset: &'static Preset, number: Option<DesignNumber>)
 
 /// The known number is that with the preset's own faults. The reader gets the design with those of the open text.
 fn with_other_faults(known: DesignNumber, scenario: &Rc<Scenario>, faults: &[Fault]) -> Option<DesignNumber> {
-    let mut sweep = CrashSweep::new(scenario, faults, EVENTS_AT_ONCE);
-    let (holding, points) = sweep.finish_within(SWEEP_EVENTS_MAX).then(|| sweep.holding())?;
+    let limits = CheckLimits {
+        sweep_events_max: SWEEP_EVENTS_MAX,
+        ..CheckLimits::events(EVENTS_AT_ONCE)
+    };
+    let count = DesignCheck::new(scenario, faults, limits).finish().count()?;
     Some(DesignNumber {
-        holding: holding.try_into().ok()?,
-        points: points.try_into().ok()?,
+        holding: count.holding.try_into().ok()?,
+        points: count.points.try_into().ok()?,
         ..known
     })
 }

@@ -5,7 +5,9 @@ use super::advice::Offer;
 use super::design::{DesignOutcome, is_broken};
 use super::view::{self, OfferView};
 use crate::app::run_view::ViewContext;
+use crate::describe;
 use crate::journey::ChainLink;
+use crate::program::FindingKind;
 use crate::texts::{self, Language};
 use crate::verdict::Verdict;
 
@@ -24,6 +26,8 @@ pub struct VerdictView {
     pub sentence: String,
     /// "Shop crashed after the commit …", or the note that says most.
     pub reason: String,
+    /// "Also found: Duplicate, Stuck.", if the run has findings of other kinds than the worst; mostly empty.
+    pub others: String,
     /// "1 order → 2 events → 1 parcel"; empty if the promise pairs nothing.
     pub chain: Vec<ChainLink>,
     /// The counts of all promises in words: "1 order → 1 event."
@@ -54,6 +58,8 @@ pub struct DesignView {
     pub count: String,
     /// "But 3 of 7 crash points fail.", beside a healthy run only.
     pub warning: String,
+    /// "Holds only if bank drops repeats by the key order_id."; mostly empty.
+    pub assumptions: String,
 }
 
 /// The card's button.
@@ -63,6 +69,8 @@ pub enum CardAction {
     Accept(OfferView),
     FindWeakSpot,
     Explain,
+    /// As `Explain`; the search for changes has found none.
+    ExplainWithoutRepair,
 }
 
 pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
@@ -92,6 +100,7 @@ pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
         }),
         _ if verdict.is_healthy() => CardAction::FindWeakSpot,
         Some(offer) => CardAction::Accept(offer.clone()),
+        None if state.changes.current(session).is_some() => CardAction::ExplainWithoutRepair,
         None => CardAction::Explain,
     };
     let is_unproven = !design.warning.is_empty() || matches!(outcome, DesignOutcome::Pending);
@@ -103,6 +112,7 @@ pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
         word: verdict.word(language).to_owned(),
         sentence: view::sentence(context),
         reason: reason.or_else(|| Some(note()?.text.clone())).unwrap_or_default(),
+        others: other_kinds(context),
         chain: journeys.chain(&context.run.trace, &context.run.assessment, language),
         numbers: context.run.assessment.numbers(&context.loaded.scenario, language),
         ended: view::ended(context),
@@ -114,6 +124,22 @@ pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
     }
 }
 
+/// Names each kind of finding but the worst.
+fn other_kinds(context: &ViewContext<'_>) -> String {
+    let findings = context.run.findings();
+    let is_other = |kind: &FindingKind| {
+        findings.first().is_some_and(|worst| worst.kind != *kind) && findings.iter().any(|found| found.kind == *kind)
+    };
+    let kinds = FindingKind::ALL.into_iter().filter(is_other);
+    let words: Vec<&str> = kinds
+        .map(|kind| describe::finding_kind(kind, context.language))
+        .collect();
+    match words.is_empty() {
+        true => String::new(),
+        false => texts::other_findings(context.language, &words.join(", ")),
+    }
+}
+
 /// The card of a run that is being played: it does not tell the ending.
 fn undisclosed(language: Language) -> VerdictView {
     VerdictView {
@@ -122,6 +148,7 @@ fn undisclosed(language: Language) -> VerdictView {
         word: texts::result_open(language).to_owned(),
         sentence: texts::result_at_end(language).to_owned(),
         reason: String::new(),
+        others: String::new(),
         chain: Vec::new(),
         numbers: String::new(),
         ended: None,
@@ -138,13 +165,13 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
         count: count.to_owned(),
         ..DesignView::default()
     };
-    let (points, without) = match outcome {
+    let result = match outcome {
         DesignOutcome::Pending => return only(texts::design_pending(language)),
         DesignOutcome::TooLarge => return only(texts::design_too_large(language)),
-        DesignOutcome::Swept { points, without } => (points, *without),
+        DesignOutcome::Swept(result) => result,
     };
-    let verdicts = || points.iter().map(|(_, verdict)| *verdict);
-    let all = points.len();
+    let verdicts = || result.points.iter().copied();
+    let (all, without) = (result.points.len(), result.without);
     let failing = verdicts().filter(|verdict| is_broken(*verdict)).count();
     let holding = verdicts().filter(|verdict| verdict.is_healthy()).count();
     let warning = match failing {
@@ -167,9 +194,11 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
         0 if is_broken(run) => texts::design_holds_one_crash(language, &all),
         0 => texts::design_holds(language, &all),
     };
+    let assumptions: Vec<String> = result.assumptions.iter().map(|one| one.sentence(language)).collect();
     DesignView {
         dots: verdicts().filter(|_| all <= DOTS_MAX).collect(),
         count,
         warning,
+        assumptions: assumptions.join(" "),
     }
 }

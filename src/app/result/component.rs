@@ -2,7 +2,7 @@
 
 use crate::app::core::command::Command;
 use crate::app::result::view::{self, CardAction, CardHold, NoteView, OfferView};
-use crate::app::result::{Message, TAB};
+use crate::app::result::{Message, Offer, TAB};
 use crate::journey::ChainLink;
 use crate::texts::{self, Language};
 use crate::ui::browser;
@@ -13,9 +13,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 mod alternatives;
+mod changes;
 mod why;
 
 pub use alternatives::alternatives;
+pub use changes::changes;
 pub use why::Why;
 
 #[derive(PartialEq, Properties)]
@@ -64,9 +66,15 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                             <span class="verdict-text">{ with_code(&verdict.sentence) }</span>
                             { " " }
                             <span class="verdict-warning">{ &verdict.design.warning }</span>
+                            { " " }
+                            <span class="verdict-assumption">{ with_code(&verdict.design.assumptions) }</span>
                         </span>
                     </p>
-                    <p class="verdict-reason"><span class="verdict-note">{ with_code(reason.trim()) }</span></p>
+                    <p class="verdict-reason">
+                        <span class="verdict-note">{ with_code(reason.trim()) }</span>
+                        { " " }
+                        <span class="verdict-others">{ &verdict.others }</span>
+                    </p>
                 </div>
                 <div class="verdict-counts">
                     { chain(verdict) }
@@ -114,8 +122,13 @@ fn action(props: &VerdictProps) -> Html {
         CardAction::FindWeakSpot => html! {
             <button type="button" class="offer" onclick={sends(ask, Command::Act("search"))}>{ texts::find_what_breaks(language) }</button>
         },
-        CardAction::Explain => html! {
-            <button type="button" class="offer verdict-why" onclick={sends(ask, Command::SelectTab(TAB))}>{ texts::show_why(language) }</button>
+        CardAction::Explain | CardAction::ExplainWithoutRepair => html! {
+            <button type="button" class="offer verdict-why" onclick={sends(ask, Command::SelectTab(TAB))}>
+                { texts::show_why(language) }
+                if props.verdict.action == CardAction::ExplainWithoutRepair {
+                    <small>{ texts::no_repair_found(language) }</small>
+                }
+            </button>
         },
     }
 }
@@ -133,6 +146,7 @@ pub fn notes(notes: &[NoteView], send: &Callback<Message>) -> Html {
 
 fn offer(offer: &OfferView, send: &Callback<Message>) -> Html {
     html! {
-        <button type="button" class="offer" title={offer.text.clone()} onclick={sends(send, Message::Accept(offer.offer))}>{ offer.label.replace('`', "") }</button>
+        <button type="button" class="offer" title={offer.text.replace('`', "")} aria-haspopup={(offer.offer == Offer::ShowChanges).then_some("dialog")}
+             onclick={sends(send, Message::Accept(offer.offer))}>{ offer.label.replace('`', "") }</button>
     }
 }

@@ -4,9 +4,9 @@ use crate::app::core::design_text::same_design;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::app::core::slices::{Job, SLICE};
-use crate::language::edit;
-use crate::program::{Fault, Point, RESTART_DEFAULT, Scenario};
-use crate::search::{CrashSweep, kept_in_sweeps};
+use crate::program::{Fault, Point, Scenario};
+use crate::search::{Assumption, CheckLimits, DesignCheck, kept_in_sweeps};
+use crate::share::with_only_crash;
 use crate::verdict::Verdict;
 use std::rc::Rc;
 
@@ -19,7 +19,7 @@ const SWEEP_EVENTS_MAX: usize = 200_000;
 #[derive(Clone, Debug, Default)]
 pub struct DesignState {
     of: Option<SweptDesign>,
-    sweep: Option<Job<CrashSweep>>,
+    check: Option<Job<DesignCheck>>,
     outcome: DesignOutcome,
 }
 
@@ -36,12 +36,32 @@ pub enum DesignOutcome {
     #[default]
     Pending,
     TooLarge,
-    Swept {
-        /// In the order of the run.
-        points: Rc<[(Point, Verdict)]>,
-        /// The verdict without a crash.
-        without: Verdict,
-    },
+    Swept(Rc<DesignResult>),
+}
+
+#[derive(Clone, Debug)]
+pub struct DesignResult {
+    /// The verdict of each crash point, in the order of the run.
+    pub points: Vec<Verdict>,
+    /// The verdict without a crash.
+    pub without: Verdict,
+    /// Features of other systems that the design relies on.
+    pub assumptions: Vec<Assumption>,
+    worst: Option<Point>,
+}
+
+impl DesignOutcome {
+    fn of(check: &DesignCheck) -> DesignOutcome {
+        let Some(sweep) = check.sweep() else {
+            return DesignOutcome::TooLarge;
+        };
+        DesignOutcome::Swept(Rc::new(DesignResult {
+            points: sweep.points.iter().filter_map(|swept| swept.verdict).collect(),
+            without: sweep.without,
+            assumptions: check.assumptions(),
+            worst: check.worst_point().map(|swept| swept.point.clone()),
+        }))
+    }
 }
 
 impl DesignState {
@@ -77,7 +97,7 @@ impl DesignState {
             kept: kept_in_sweeps(&loaded.bare_faults()),
         });
         if !is_same {
-            (self.sweep, self.outcome) = Default::default();
+            (self.check, self.outcome) = Default::default();
             if loaded.run.trace.events.len() <= AT_ONCE_EVENTS_MAX {
                 self.advance();
             }
@@ -87,46 +107,30 @@ impl DesignState {
     /// Computes one slice.
     pub fn advance(&mut self) {
         let Some(of) = &self.of else { return };
-        let begin = || Job::new(CrashSweep::new(&of.scenario, &of.kept, EVENTS_AT_ONCE));
-        let job = self.sweep.get_or_insert_with(begin).clone();
-        let mut sweep = job.borrow_mut();
-        self.outcome = if !sweep.is_within(SWEEP_EVENTS_MAX) {
-            DesignOutcome::TooLarge
-        } else if sweep.advance(SLICE) {
-            let points = sweep.points.iter();
-            let points = points.filter_map(|swept| Some((swept.point.clone(), swept.verdict?)));
-            DesignOutcome::Swept {
-                points: points.collect(),
-                without: sweep.without,
-            }
-        } else {
-            return;
+        let limits = CheckLimits {
+            sweep_events_max: SWEEP_EVENTS_MAX,
+            ..CheckLimits::events(EVENTS_AT_ONCE)
         };
-        self.sweep = None;
+        let begin = || Job::new(DesignCheck::new(&of.scenario, &of.kept, limits).with_assumptions());
+        let job = self.check.get_or_insert_with(begin).clone();
+        let mut check = job.borrow_mut();
+        if check.advance(SLICE) {
+            (self.check, self.outcome) = (None, DesignOutcome::of(&check));
+        }
+    }
+
+    /// The result of the open design, if a run of its sweep breaks a promise.
+    pub fn failure(&self, session: &Session) -> Option<Rc<DesignResult>> {
+        let DesignOutcome::Swept(result) = self.current(session) else {
+            return None;
+        };
+        (result.worst.is_some() || is_broken(result.without)).then_some(result)
     }
 
     /// Returns the open text with the faults of the sweep's worst run; none if no run breaks a promise.
     pub fn failing_text(&self, session: &Session) -> Option<String> {
-        let DesignOutcome::Swept { points, without } = self.current(session) else {
-            return None;
-        };
-        let failing = points.iter().filter(|(_, verdict)| is_broken(*verdict));
-        let worst = failing.min_by_key(|(_, verdict)| *verdict);
-        if session.is_outdated() || worst.is_none() && !is_broken(without) {
-            return None;
-        }
-        let mut crash = worst.map(|(point, _)| Fault::Crash(point.clone(), Some(RESTART_DEFAULT)));
-        let mut text = session.text.to_string();
-        // From the last line up, so that the numbers of the others stay.
-        for line in edit::fault_lines(&session.text).iter().rev() {
-            if line.fault.kind().is_replaced_in_sweeps() {
-                text = match crash.take() {
-                    Some(crash) => edit::replace(&text, line.line, &crash),
-                    None => edit::remove(&text, line.line),
-                };
-            }
-        }
-        Some(crash.map_or_else(|| text.clone(), |crash| edit::insert(&text, &crash).0))
+        let failure = self.failure(session).filter(|_| !session.is_outdated())?;
+        Some(with_only_crash(&session.text, failure.worst.as_ref()))
     }
 }
 

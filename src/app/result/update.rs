@@ -2,9 +2,9 @@
 
 use super::advice::{AdviceState, Offer};
 use super::alternatives::AlternativesState;
-use super::design::DesignState;
-use super::repairs::RepairState;
-use crate::app::core::command::Command;
+use super::changes::{ChangesState, DIALOG};
+use super::design::{DesignState, is_broken};
+use crate::app::core::command::{Command, Opening};
 use crate::app::core::line_difference::lines_missing_in;
 use crate::app::core::session::Session;
 use crate::app::core::values::LineMark;
@@ -18,7 +18,7 @@ pub struct State {
     text: Rc<str>,
     pub advice: AdviceState,
     pub alternatives: AlternativesState,
-    pub repair: RepairState,
+    pub changes: ChangesState,
     pub design: DesignState,
     /// The text after the last accepted offer, and its new lines.
     changed: (Rc<str>, Vec<u32>),
@@ -29,6 +29,8 @@ pub enum Message {
     SelectFinding(usize),
     /// Makes an offered change.
     Accept(Offer),
+    /// Takes one of the offered changes of the design, by its index.
+    TakeChange(usize),
 }
 
 impl Default for State {
@@ -38,7 +40,7 @@ impl Default for State {
             text: "".into(),
             advice: AdviceState::default(),
             alternatives: AlternativesState::default(),
-            repair: RepairState::default(),
+            changes: ChangesState::default(),
             design: DesignState::default(),
             changed: Default::default(),
         }
@@ -57,6 +59,16 @@ impl State {
             false if self.design.is_pending(session) => self.design.advance(),
             false => self.alternatives.compute(session),
         }
+    }
+
+    /// True while changes are to be searched, because the run or another run of its design breaks a promise.
+    pub fn needs_changes(&self, session: &Session) -> bool {
+        let fails = || is_broken(session.loaded.run.verdict()) || self.design.failure(session).is_some();
+        self.changes.is_pending(session) && fails()
+    }
+
+    fn mark_changed(&mut self, session: &Session, text: &Rc<str>) {
+        self.changed = (text.clone(), lines_missing_in(&session.text, text));
     }
 
     /// Marks the lines of an accepted offer until the text changes again.
@@ -86,19 +98,32 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             state.finding = finding;
             Vec::new()
         }
+        Message::TakeChange(index) => take_change(state, index, session),
+        Message::Accept(Offer::ShowChanges) => vec![Command::Show(Some(DIALOG))],
         Message::Accept(offer) => {
             let text = match offer {
-                Offer::Repair => state.repair.current(session).map(|repair| repair.text.clone()),
                 Offer::ShowFailure => state.design.failing_text(session),
                 _ => state.advice.apply(offer, session),
             };
             let Some(text) = text.map(Rc::<str>::from) else {
                 return Vec::new();
             };
-            state.changed = (text.clone(), lines_missing_in(&session.text, &text));
+            state.mark_changed(session, &text);
             let moves_fault = matches!(offer, Offer::HitWeakPlace | Offer::ShowFailure);
             let shown = (!moves_fault).then_some(Command::ShowProgram);
             [Command::Edit(text)].into_iter().chain(shown).collect()
         }
     }
+}
+
+fn take_change(state: &mut State, index: usize, session: &Session) -> Vec<Command> {
+    let found = state.changes.current(session);
+    let Some(offer) = found.and_then(|found| found.offers.get(index)).cloned() else {
+        return Vec::new();
+    };
+    if let Some(preset) = offer.sibling {
+        return vec![Command::Show(None), Command::Open(Opening::Preset(preset.id.into()))];
+    }
+    state.mark_changed(session, &offer.text.as_str().into());
+    vec![Command::Show(None), Command::Revise(offer), Command::ShowProgram]
 }

@@ -100,18 +100,18 @@ pub fn findings(state: &State, context: &ViewContext<'_>) -> Findings {
             .collect(),
         more: findings.len().saturating_sub(FINDINGS_SHOWN),
         selected,
-        survived: context.run.verdict().is_healthy().then(|| survived(context)),
+        survived: survived(context),
         notes: notes(state, context),
     }
 }
 
-fn survived(context: &ViewContext<'_>) -> SurvivedView {
-    let why = verdict::why_healthy(&context.run.trace);
-    let events = why.events.iter();
-    SurvivedView {
-        conclusion: why.conclusion(context.program, context.language),
-        why: event_lines::in_order(context, events.copied()),
-    }
+fn survived(context: &ViewContext<'_>) -> Option<SurvivedView> {
+    let why = context.run.why(&context.loaded.scenario);
+    why.filter(|_| context.run.verdict().is_healthy())
+        .map(|why| SurvivedView {
+            conclusion: why.conclusion(context.program, context.language),
+            why: event_lines::in_order(context, why.events.iter().copied()),
+        })
 }
 
 pub(super) fn shown_verdict(context: &ViewContext<'_>) -> Verdict {
@@ -131,12 +131,8 @@ pub(super) fn sentence(context: &ViewContext<'_>) -> String {
 
 /// The cause of the worst finding, or what saved a healthy run; may be empty.
 pub(super) fn reason(context: &ViewContext<'_>) -> String {
-    let (program, language, trace) = (context.program, context.language, &context.run.trace);
-    match context.run.findings().first() {
-        Some(worst) => verdict::why(worst, &context.loaded.scenario, trace).conclusion(program, language),
-        None if shown_verdict(context).is_healthy() => verdict::why_healthy(trace).conclusion(program, language),
-        None => String::new(),
-    }
+    let why = context.run.why(&context.loaded.scenario);
+    why.map_or_else(String::new, |why| why.conclusion(context.program, context.language))
 }
 
 /// "Lost. Order 1001 …", with the reason of a broken run or the warning beside a healthy one.
@@ -146,8 +142,11 @@ pub fn announcement(state: &State, context: &ViewContext<'_>) -> String {
         Verdict::Broken(_) => &card.reason,
         _ => &card.design.warning,
     };
-    let said = format!("{}. {} {more}", card.word, card.sentence);
-    said.trim_end().to_owned()
+    let mut parts = vec![&card.sentence, more, &card.others, &card.design.assumptions];
+    parts.retain(|part| !part.is_empty());
+    parts
+        .iter()
+        .fold(format!("{}.", card.word), |said, part| format!("{said} {part}"))
 }
 
 /// The notes of the verdict but the one that is its sentence, and the advice.
@@ -174,7 +173,7 @@ pub(super) fn notes(state: &State, context: &ViewContext<'_>) -> Vec<NoteView> {
     }
     notes.extend(weak_place(&advice, context));
     notes.extend(broken_promises(&advice, language));
-    notes.extend(repair(state, context));
+    notes.extend(changes(state, context));
     notes.extend(missing_promises(&advice, &unmentioned, context));
     if context.session.is_outdated() {
         // They are edits of the last valid text, and would replace what was typed since.
@@ -228,19 +227,20 @@ fn weak_place(advice: &Advice, context: &ViewContext<'_>) -> Option<NoteView> {
     })
 }
 
-/// The smallest change that holds at every crash point.
-fn repair(state: &State, context: &ViewContext<'_>) -> Option<NoteView> {
-    let repair = state.repair.current(context.session)?;
-    let language = context.language;
-    let own: Vec<&str> = context.session.text.lines().collect();
-    let added = repair.text.lines().filter(|line| !own.contains(line));
+/// The result of the search for changes, with a button that names the best one and shows all.
+fn changes(state: &State, context: &ViewContext<'_>) -> Option<NoteView> {
+    let (found, language) = (state.changes.current(context.session)?, context.language);
+    let best = found.offers.first().map(|best| OfferView {
+        offer: Offer::ShowChanges,
+        label: match best.sibling {
+            Some(_) => format!("{} …", best.label(language)),
+            None => format!("{}: {} …", best.label(language), best.name(language)),
+        },
+        text: best.sentence(language),
+    });
     Some(NoteView {
-        text: texts::repair_holds(language).to_owned(),
-        offers: vec![OfferView {
-            offer: Offer::Repair,
-            label: texts::try_repair(language, &repair.name(language)),
-            text: added.collect::<Vec<_>>().join("\n"),
-        }],
+        text: found.remark(language).to_owned(),
+        offers: best.into_iter().collect(),
     })
 }
 
@@ -285,7 +285,10 @@ fn missing_promises(advice: &Advice, unmentioned: &[Relation], context: &ViewCon
 
 fn finding(context: &ViewContext<'_>, finding: &verdict::Finding, is_worst: bool, is_selected: bool) -> FindingView {
     let scenario = &context.loaded.scenario;
-    let why = (is_worst || is_selected).then(|| verdict::why(finding, scenario, &context.run.trace));
+    let why = match is_worst {
+        true => context.run.why(scenario).cloned(),
+        false => is_selected.then(|| verdict::why(finding, scenario, &context.run.trace)),
+    };
     let signature = match &why {
         Some(why) => why.signature(finding, scenario, context.language),
         None => verdict::signature(finding, scenario, context.language),

@@ -2,10 +2,12 @@
 
 mod buttons;
 mod caption;
+mod difference;
 mod event_list;
 mod player;
 
 pub use buttons::buttons;
 pub use caption::caption;
+pub use difference::difference;
 pub use event_list::EventList;
 pub use player::Player;

@@ -2,6 +2,7 @@
 
 use super::view::SharingView;
 use super::{Message, Pane};
+use crate::app::run_view::component::difference;
 use crate::share::{CommentLink, Theme};
 use crate::texts::{self, Language};
 use crate::ui::browser;
@@ -165,6 +166,9 @@ fn comment(SharingProps { language, sharing, .. }: &SharingProps) -> Html {
                 { image(light, "sharing-light", texts::sequence_diagram(*language)) }
                 { image(dark, "sharing-dark", texts::sequence_diagram(*language)) }
                 <p>{ &comment.tried }</p>
+                { for result.changes.iter().map(|change| html! {
+                    <><p>{ &change.text }</p>{ difference(*language, &change.difference) }</>
+                }) }
                 <p><a href={link} target="_blank" rel="noopener">{ texts::share_open(*language) }</a></p>
             </div>
             <details class="sharing-source">

@@ -7,7 +7,8 @@ use crate::language;
 use crate::link::{self, SharedScenario, SharedView};
 use crate::mermaid::RunDiagram;
 use crate::scenarios;
-use crate::share::{self, Answer, AnswerTask, Comment, CommentLink, Theme};
+use crate::search::PointCount;
+use crate::share::{self, Answer, AnswerTask, ChangeNote, Comment, CommentLink, Theme};
 use crate::text_error;
 use crate::texts::Language;
 use std::rc::Rc;
@@ -33,6 +34,8 @@ impl Pane {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedResult {
     pub comment: Comment,
+    /// The change that was made, and the best one that is offered.
+    pub changes: Vec<ChangeNote>,
     pub markdown: String,
     /// The comment's diagram and the picture of the run, each for light and dark surroundings.
     pub diagrams: [Rc<str>; 2],
@@ -105,12 +108,22 @@ fn task(loaded: &LoadedScenario, language: Language) -> AnswerTask {
     AnswerTask::new(answer, variants.map(Rc::new).collect(), EVENTS_AT_ONCE, language)
 }
 
+fn made_change(answer: &Answer, session: &Session) -> Option<ChangeNote> {
+    let (holding, points) = answer.sweep.as_ref()?.holding();
+    let revision = session.revision.as_ref()?;
+    revision.note(&answer.text, PointCount { holding, points }, session.language)
+}
+
 impl SharedResult {
     fn of(task: AnswerTask, session: &Session) -> SharedResult {
         let language = session.language;
         let both = |draw: &dyn Fn(Theme) -> String| [Theme::Light, Theme::Dark].map(|theme| draw(theme).into());
         let pictures = both(&|theme| share::picture(&task.answer, theme, language));
-        let repair = task.repair().cloned();
+        let notes = task.notes().clone();
+        let changes: Vec<ChangeNote> = made_change(&task.answer, session)
+            .into_iter()
+            .chain(notes.changes.clone())
+            .collect();
         let answer = task.answer.with_breaking_crash(EVENTS_AT_ONCE);
         let diagram = RunDiagram::of(&answer.scenario, DIAGRAM_EVENTS_MAX, language);
         let shared = SharedScenario {
@@ -120,12 +133,14 @@ impl SharedResult {
         // A text that is too long for a link has the address of the page.
         let fragment = link::encode(&shared).unwrap_or_default();
         let link = CommentLink::Address(format!("{}#{fragment}", session.page));
-        let comment = Comment::new(&answer, task.holding.as_ref(), repair.as_ref(), diagram, link, language);
+        let comment =
+            Comment::new(&answer, task.holding.as_ref(), None, diagram, link, language).with_assumptions(&notes);
         SharedResult {
-            markdown: comment.markdown(language),
+            markdown: comment.markdown_with(&changes, language),
             diagrams: both(&|theme| share::sequence_picture(&comment.diagram, theme)),
             pictures,
             comment,
+            changes,
         }
     }
 }

@@ -102,8 +102,9 @@ fn Row(
     html! {
         <tr class={classes!(row.open.then_some("design-open"))} data-row={row.id.to_string()}>
             <th key="design" scope="row">
-                <span class="matrix-title">{ if row.title.is_empty() { row.id.to_string() } else { row.title.clone() } }</span>
+                <span class="matrix-title">{ &row.title }</span>
                 <span class="matrix-holds"><b>{ number }</b>{ rest }</span>
+                <span class="matrix-assumption" hidden={row.assumptions.is_empty()}>{ row.assumptions.replace('`', "") }</span>
             </th>
             { for row.cells.iter().zip(places.iter()).enumerate().map(|(index, (cell, place))| html! {
                 <td key={index} class={classes!("matrix-cell", format!("tone-{}", cell.slug), place.first.then_some("matrix-first"))}>

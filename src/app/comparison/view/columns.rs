@@ -2,7 +2,7 @@
 
 use crate::app::comparison::design::Design;
 use crate::app::comparison::state::ComparedRuns;
-use crate::app::core::presets::{in_language, is_edited};
+use crate::app::core::presets::is_edited;
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::Session;
 use crate::costs::Costs;
@@ -59,7 +59,7 @@ pub(super) fn columns(session: &Session, runs: &ComparedRuns) -> Rc<[DesignColum
 fn column(session: &Session, runs: &ComparedRuns, index: usize, design: &Design) -> DesignColumn {
     let open = index == runs.open;
     match &design.loaded {
-        Ok(loaded) => read(session, index, open, design, loaded),
+        Ok(loaded) => read(session, runs, index, design, loaded),
         Err(errors) => DesignColumn {
             design: index,
             id: design.id().into(),
@@ -76,18 +76,23 @@ fn column(session: &Session, runs: &ComparedRuns, index: usize, design: &Design)
     }
 }
 
-fn read(session: &Session, index: usize, open: bool, design: &Design, loaded: &LoadedScenario) -> DesignColumn {
+fn read(
+    session: &Session,
+    runs: &ComparedRuns,
+    index: usize,
+    design: &Design,
+    loaded: &LoadedScenario,
+) -> DesignColumn {
     let language = session.language;
     let scenario = &loaded.scenario;
     let verdict = loaded.run.verdict();
-    let title = in_language(&scenario.title, language);
     let elsewhere = failing_points(design, language).filter(|_| verdict.is_healthy());
     DesignColumn {
         design: index,
         fails_elsewhere: elsewhere.is_some(),
         id: scenario.id.clone(),
-        title: title.map_or_else(|| scenario.id.to_string(), |title| title.to_string()),
-        open,
+        title: runs.title(index, language),
+        open: index == runs.open,
         edited: is_edited(&loaded.text, &scenario.id),
         verdict: Some(verdict),
         word: format!("{} {}", verdict.symbol(), verdict.word(language)),

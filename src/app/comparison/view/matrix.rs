@@ -2,7 +2,6 @@
 
 use crate::app::comparison::design::Design;
 use crate::app::comparison::state::{ComparedRuns, State, TAB};
-use crate::app::core::presets::in_language;
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::Session;
 use crate::describe;
@@ -53,6 +52,8 @@ pub struct MatrixRow {
     pub open: bool,
     /// "7 of 9 hold".
     pub summary: String,
+    /// "Holds only if …"; mostly empty.
+    pub assumptions: String,
     /// One for each of the places.
     pub cells: Rc<[MatrixCell]>,
 }
@@ -153,12 +154,12 @@ fn row(session: &Session, runs: &ComparedRuns, index: usize, design: &Design, pl
     let open = index == runs.open;
     let crash = loaded.filter(|_| open).and_then(|loaded| only_crash(loaded));
     let id: Name = design.id().into();
-    let title = loaded.and_then(|loaded| in_language(&loaded.scenario.title, session.language));
     MatrixRow {
         design: index,
-        title: title.map_or_else(String::new, |title| title.to_string()),
+        title: runs.title(index, session.language),
         open,
         summary: summary(session, design),
+        assumptions: assumptions(session, design),
         cells: places
             .iter()
             .map(|column| {
@@ -190,6 +191,12 @@ fn only_crash(loaded: &LoadedScenario) -> Option<Point> {
     });
     let first = crashes.next()?;
     crashes.next().is_none().then(|| first.clone())
+}
+
+fn assumptions(session: &Session, design: &Design) -> String {
+    let assumptions = design.swept.iter().flat_map(|swept| &swept.assumptions);
+    let sentences: Vec<String> = assumptions.map(|one| one.sentence(session.language)).collect();
+    sentences.join(" ")
 }
 
 fn summary(session: &Session, design: &Design) -> String {
@@ -315,10 +322,7 @@ pub fn matrix_picture(state: &State, session: &Session) -> Option<MatrixPicture>
         }
     };
     let rows = matrix.rows.iter().zip(&runs.list).map(|(row, design)| PictureRow {
-        title: match row.title.is_empty() {
-            true => row.id.to_string(),
-            false => row.title.clone(),
-        },
+        title: row.title.clone(),
         cells: (row.cells.iter().zip(matrix.places.iter()))
             .map(|(cell, place)| result(design, cell, &place.point))
             .collect(),
@@ -354,7 +358,11 @@ pub fn matrix_table(state: &State, session: &Session) -> Option<String> {
     table.push_str(&line((0..=matrix.places.len()).map(|_| "---".to_owned())));
     for row in matrix.rows.iter() {
         let cells = row.cells.iter().map(|cell| format!("{} {}", cell.symbol, cell.word));
-        table.push_str(&line(std::iter::once(format!("{} {}", row.id, row.title)).chain(cells)));
+        let mut head = format!("{} {}", row.id, row.title);
+        if !row.assumptions.is_empty() {
+            head = format!("{head} ({})", row.assumptions);
+        }
+        table.push_str(&line(std::iter::once(head).chain(cells)));
     }
     Some(table)
 }

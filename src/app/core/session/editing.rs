@@ -5,9 +5,11 @@ use crate::app::core::history::HistoryEntry;
 use crate::app::core::long_run::LongRun;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::presets;
+use crate::app::core::revision::Revision;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crate::app::core::values::Opening;
 use crate::link::{self, Link, LinkError, SharedView};
+use crate::repair::Offer;
 use crate::simulation::Trace;
 use std::rc::Rc;
 
@@ -111,6 +113,7 @@ impl Session {
     fn begin_document(&mut self) {
         self.document = self.next_document;
         self.next_document += 1;
+        self.revision = None;
         // If the new text has errors, the run of another program must not pass for its last valid one.
         if let Ok(empty) = LoadedScenario::of(NOTHING_LOADED.into(), EVENTS_AT_ONCE) {
             (self.loaded, self.long_run) = (Rc::new(empty), None);
@@ -155,6 +158,7 @@ impl Session {
             text: self.text.clone(),
             document: self.document,
             head: self.head,
+            revision: self.revision.clone(),
         }
     }
 
@@ -167,6 +171,14 @@ impl Session {
         self.load(text);
         self.address = Some(AddressChange::Replace);
         self.unannounced = true;
+    }
+
+    /// Changes the text as an offer says, and remembers the design before.
+    pub fn revise(&mut self, offer: Rc<Offer>) {
+        let text = offer.text.as_str().into();
+        let revision = Revision::after(self.revision.as_deref(), &self.text, offer);
+        self.edit(text);
+        self.revision = Some(Rc::new(revision));
     }
 
     /// The text as it is being typed.
@@ -193,6 +205,7 @@ impl Session {
     fn restore(&mut self, entry: Option<HistoryEntry>) {
         let Some(entry) = entry else { return };
         self.document = entry.document;
+        self.revision = entry.revision;
         self.load(entry.text);
         self.put_head(Some(entry.head).filter(|head| *head != PlayHead::End));
         self.address = Some(AddressChange::Replace);

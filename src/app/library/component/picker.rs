@@ -85,7 +85,10 @@ pub fn Picker(
                 // Without `value`: a redraw with an older question would take away the last letters.
                 <input type="search" class="picker-search" autofocus=true autocomplete="off" aria-label={label} placeholder={label} {oninput} />
             </div>
-            <div hidden={is_searched || !has_own}>{ has_own.then(|| children.clone()) }</div>
+            <div hidden={is_searched || !has_own}>
+                { has_own.then(|| children.clone()) }
+                { for groups.iter().filter(|group| *adds && group.is_search_only).map(|group| own_designs(group, chosen)) }
+            </div>
             <div class="picker-basics" hidden={is_searched}>
                 { for PATTERNS.iter().map(|pattern| basic_stories(*language, pattern, groups, *adds, chosen)) }
             </div>
@@ -131,6 +134,18 @@ fn found<'a>(
     };
     let ranked = ranking.entries.into_iter().filter_map(|at| all.get(at).copied());
     vec![(title, ranked.filter(is_shown).collect())]
+}
+
+/// The reader's scenarios as designs to compare.
+fn own_designs(group: &PickerGroup, chosen: &Callback<Opening>) -> Html {
+    html! {
+        <div class="picker-groups">
+            <section>
+                <h3>{ &group.title }</h3>
+                <ul>{ for group.presets.iter().map(|own| entry(own, true, chosen)) }</ul>
+            </section>
+        </div>
+    }
 }
 
 fn basic_stories(

@@ -1,0 +1,48 @@
+//! Offers that the reader has taken for the open document, and the design before the first of them.
+
+use super::design_text::{same_design, with_faults_of};
+use super::scenario::bare;
+use crate::language::edit;
+use crate::repair::Offer;
+use crate::search::{PointCount, kept_in_sweeps};
+use crate::share::ChangeNote;
+use crate::texts::Language;
+use std::rc::Rc;
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Revision {
+    pub before: Rc<str>,
+    /// In the order in which they were taken.
+    offers: Vec<Rc<Offer>>,
+}
+
+impl Revision {
+    /// The revision after an offer for `text`. Steps add up, unless the reader has changed the program between them.
+    pub fn after(earlier: Option<&Revision>, text: &Rc<str>, offer: Rc<Offer>) -> Revision {
+        let mut revision = earlier
+            .filter(|earlier| earlier.ends_with(text))
+            .cloned()
+            .unwrap_or(Revision {
+                before: text.clone(),
+                offers: Vec::new(),
+            });
+        revision.offers.push(offer);
+        revision
+    }
+
+    fn ends_with(&self, text: &str) -> bool {
+        self.offers.last().is_some_and(|last| same_design(&last.text, text))
+    }
+
+    /// The change up to this text, for a comment. `None` if the two counts were made under different faults.
+    pub fn note(&self, text: &str, count: PointCount, language: Language) -> Option<ChangeNote> {
+        let kept = |text: &str| kept_in_sweeps(&bare(&edit::fault_lines(text)));
+        let (first, last) = (self.offers.first()?, self.offers.last()?);
+        // After an edit of the reader's own, the lines say what has changed.
+        let offers = self.offers.iter().filter(|_| self.ends_with(text));
+        let sentences: Vec<String> = offers.map(|offer| offer.sentence(language)).collect();
+        let before = with_faults_of(text, &self.before);
+        (kept(&last.text) == kept(text))
+            .then(|| ChangeNote::made((&before, first.before), (text, count), &sentences, language))
+    }
+}

@@ -1,0 +1,129 @@
+//! Changes that the page offers for a design that fails: repairs, steps, choices and other designs. They are searched in slices, after
+//! everything else that the page computes.
+
+use crate::app::core::design_text::scenario_id;
+use crate::app::core::session::{Overlay, Session};
+use crate::app::core::slices::{Job, SLICE};
+use crate::challenges;
+use crate::repair::{DiffLine, Offer, OfferKind, OfferSearch};
+use crate::texts::{self, Language};
+use std::rc::Rc;
+
+/// Shows each offer with its difference and its caveats. An offer is taken only from here.
+pub const DIALOG: Overlay = Overlay::Dialog("changes");
+
+/// The search for the text that was open when it began.
+#[derive(Clone, Debug, Default)]
+pub struct ChangesState {
+    text: Option<Rc<str>>,
+    search: Option<Job<OfferSearch>>,
+    found: Option<Rc<FoundChanges>>,
+}
+
+#[derive(Debug)]
+pub struct FoundChanges {
+    /// The best first.
+    pub offers: Vec<Rc<Offer>>,
+    remarks: Vec<(Language, String)>,
+}
+
+impl FoundChanges {
+    fn of(search: &OfferSearch) -> FoundChanges {
+        let remark = |language| Some((language, search.remark(language)?));
+        FoundChanges {
+            offers: search.offers().iter().cloned().map(Rc::new).collect(),
+            remarks: Language::ALL.into_iter().filter_map(remark).collect(),
+        }
+    }
+
+    /// "No known change makes this design hold."; may be empty.
+    pub fn remark(&self, language: Language) -> &str {
+        let remark = self.remarks.iter().find(|(own, _)| *own == language);
+        remark.map_or("", |(_, remark)| remark)
+    }
+}
+
+/// Empty while the dialog is closed.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct ChangesView {
+    pub remark: String,
+    pub list: Vec<ChangeView>,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ChangeView {
+    pub kind: OfferKind,
+    /// "Repair", "Step".
+    pub label: String,
+    /// "outbox + inbox".
+    pub name: String,
+    /// "Crash points that hold: 4 of 7 → 12 of 12".
+    pub counts: String,
+    pub sentence: String,
+    /// Assumptions, and what still fails.
+    pub caveats: Vec<String>,
+    pub difference: Rc<[DiffLine]>,
+    pub button: &'static str,
+}
+
+impl ChangesState {
+    /// The offers for the open text, once the search is over.
+    pub fn current(&self, session: &Session) -> Option<&Rc<FoundChanges>> {
+        self.found
+            .as_ref()
+            .filter(|_| self.is_of(session) && !session.is_outdated())
+    }
+
+    fn is_of(&self, session: &Session) -> bool {
+        let text = self.text.as_ref();
+        text.is_some_and(|text| Rc::ptr_eq(text, &session.loaded.text))
+    }
+
+    /// True until the open text has been searched. To find the repair is the task of an exercise, so none is offered there.
+    pub fn is_pending(&self, session: &Session) -> bool {
+        let is_settled = !session.is_dragging() && !session.is_outdated() && session.long_run.is_none();
+        is_settled && self.current(session).is_none() && challenges::find(scenario_id(&session.text)).is_none()
+    }
+
+    /// Computes one slice.
+    pub fn advance(&mut self, session: &Session) {
+        let loaded = &session.loaded;
+        let Some(search) = self.search.clone().filter(|_| self.is_of(session)) else {
+            *self = ChangesState {
+                text: Some(loaded.text.clone()),
+                search: Some(Job::new(OfferSearch::new(&loaded.text, &loaded.scenario))),
+                found: None,
+            };
+            return;
+        };
+        let mut search = search.borrow_mut();
+        if search.advance(SLICE) {
+            (self.search, self.found) = (None, Some(Rc::new(FoundChanges::of(&search))));
+        }
+    }
+
+    pub fn view(&self, session: &Session) -> ChangesView {
+        let language = session.language;
+        let found = self.current(session).filter(|_| session.overlay == Some(DIALOG));
+        found.map_or_else(ChangesView::default, |found| ChangesView {
+            remark: found.remark(language).to_owned(),
+            list: found.offers.iter().map(|offer| change(offer, language)).collect(),
+        })
+    }
+}
+
+fn change(offer: &Offer, language: Language) -> ChangeView {
+    ChangeView {
+        kind: offer.kind,
+        label: offer.label(language).to_owned(),
+        name: offer.name(language),
+        counts: texts::change_counts(language, &offer.counts(language)),
+        sentence: offer.sentence(language),
+        caveats: offer.caveats(language),
+        difference: offer.difference.as_slice().into(),
+        button: match offer.sibling {
+            Some(_) => texts::open_design(language),
+            None => texts::take_change(language),
+        },
+    }
+}

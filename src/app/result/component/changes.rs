@@ -1,0 +1,40 @@
+//! The offered changes of a design, the best first: each with its sentence, its caveats and its lines.
+
+use crate::app::result::{ChangeView, ChangesView, Message};
+use crate::app::run_view::component::difference;
+use crate::repair::OfferKind;
+use crate::texts::{self, Language};
+use crate::ui::manual::with_code;
+use crate::ui::send::sends;
+use yew::prelude::*;
+
+pub fn changes(language: Language, changes: &ChangesView, send: &Callback<Message>) -> Html {
+    html! {
+        <div class="changes">
+            <p class="changes-remark" hidden={changes.remark.is_empty()}>{ with_code(&changes.remark) }</p>
+            <ul>{ for changes.list.iter().enumerate().map(|(index, one)| change(language, index, one, send)) }</ul>
+        </div>
+    }
+}
+
+fn change(language: Language, index: usize, change: &ChangeView, send: &Callback<Message>) -> Html {
+    // Green is for a change that holds everywhere, on the reader's own means.
+    let is_whole = change.kind == OfferKind::Repair && change.caveats.is_empty();
+    let heading = format!("change-{index}");
+    html! {
+        <li key={index} class={classes!("change", is_whole.then_some("change-whole"))}>
+            <h3 id={heading.clone()}><span class="change-label">{ &change.label }</span>{ " " }{ &change.name }</h3>
+            <p class="change-sentence">{ with_code(&change.sentence) }</p>
+            <p class="change-counts">{ &change.counts }</p>
+            <ul class="change-caveats" hidden={change.caveats.is_empty()}>
+                { for change.caveats.iter().map(|caveat| html! { <li>{ with_code(caveat) }</li> }) }
+            </ul>
+            <button type="button" class="offer change-take" autofocus={index == 0} aria-describedby={heading}
+                onclick={sends(send, Message::TakeChange(index))}>{ change.button }</button>
+            <details open={index == 0} hidden={change.difference.is_empty()}>
+                <summary>{ texts::changed_lines(language) }</summary>
+                { difference(language, &change.difference) }
+            </details>
+        </li>
+    }
+}
