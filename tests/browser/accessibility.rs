@@ -84,7 +84,9 @@ fn axe_core_is_silent_in_every_panel_and_dialog() {
                 ".tab-search",
                 ".header-scenario",
                 ".header-share",
+                ".verdict-action [aria-haspopup]",
             ] {
+                page.wait_until(&format!("document.querySelector('{opener}')")).await;
                 page.click(opener).await;
                 assert_eq!(axe_violations(page).await, json!([]), "{theme}: {opener}");
                 page.keys(&["Escape"]).await;

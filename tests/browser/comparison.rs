@@ -241,3 +241,21 @@ fn a_comparison_fits_its_width_in_both_themes() {
         }
     });
 }
+
+#[test]
+fn an_offer_is_read_in_its_dialog_and_the_comparison_keeps_the_design_before_it() {
+    with_page(async |page| {
+        page.open("").await;
+        page.wait_until("document.querySelector('.verdict-action [aria-haspopup]')")
+            .await;
+        page.click(".verdict-action .offer").await;
+        page.wait_for_text(".change-counts", "4 of 5 → 7 of 8").await;
+        page.wait_for_text(".change-caveats", "sends twice").await;
+        page.wait_for_text(".difference", "table outbox").await;
+        page.becomes(VERDICT, LOST).await;
+        page.click(".change-take").await;
+        page.wait_for_text(".verdict-warning", "1 of 8").await;
+        page.open_panel("designs").await;
+        page.wait_for_text(".matrix-title", "Before: Save, then publish").await;
+    });
+}

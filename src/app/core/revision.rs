@@ -38,11 +38,14 @@ impl Revision {
     pub fn note(&self, text: &str, count: PointCount, language: Language) -> Option<ChangeNote> {
         let kept = |text: &str| kept_in_sweeps(&bare(&edit::fault_lines(text)));
         let (first, last) = (self.offers.first()?, self.offers.last()?);
-        // After an edit of the reader's own, the lines say what has changed.
-        let offers = self.offers.iter().filter(|_| self.ends_with(text));
-        let sentences: Vec<String> = offers.map(|offer| offer.sentence(language)).collect();
+        let mut sentences = Vec::new();
+        // After an edit of the reader's own, only the lines say what has changed.
+        if self.ends_with(text) {
+            sentences.extend(self.offers.iter().map(|offer| offer.sentence(language)));
+            sentences.extend(last.remaining.iter().map(|caveat| caveat.sentence(language)));
+        }
         let before = with_faults_of(text, &self.before);
-        (kept(&last.text) == kept(text))
-            .then(|| ChangeNote::made((&before, first.before), (text, count), &sentences, language))
+        let is_comparable = self.offers.iter().all(|offer| kept(&offer.text) == kept(text));
+        is_comparable.then(|| ChangeNote::made((&before, first.before), (text, count), &sentences, language))
     }
 }
