@@ -18,7 +18,7 @@ mod naming;
 mod writes;
 
 use crate::fact::{Change, EventId};
-use crate::program::{InstanceId, Program, Relation, Scenario};
+use crate::program::{InstanceId, Program, Promise, Relation, Scenario};
 use crate::simulation::{Lineage, Source, Trace};
 use crate::texts::Language;
 use crate::value::Row;
@@ -88,6 +88,10 @@ pub struct Journeys {
 impl Journeys {
     /// `trace` is a run of the scenario's program, under any faults.
     pub fn of(scenario: &Scenario, trace: &Trace) -> Journeys {
+        Journeys::with_promises(&scenario.promises, trace)
+    }
+
+    pub(crate) fn with_promises(promises: &[Promise], trace: &Trace) -> Journeys {
         let lineage = Lineage::of(trace);
         let mut journeys = Journeys {
             program: trace.program.clone(),
@@ -99,7 +103,7 @@ impl Journeys {
             hops: Vec::new(),
             labels: BTreeMap::new(),
         };
-        journeys.find_items(scenario, trace);
+        journeys.find_items(promises, trace);
         naming::tell_apart(&journeys.program, &mut journeys.items);
         journeys.hops = hops::of(&journeys, trace);
         journeys.events = journeys.items_of_events(trace);
@@ -125,6 +129,16 @@ impl Journeys {
 
     pub fn of_event(&self, event: EventId) -> &[ItemId] {
         self.events.get(event as usize).map_or(&[], Vec::as_slice)
+    }
+
+    /// Returns the entries that the arguments of a step, or the row of its loop round, were computed from.
+    pub(crate) fn sources_of(&self, event: EventId) -> Vec<Entry> {
+        let sources = self
+            .lineage
+            .step(event)
+            .into_iter()
+            .flat_map(|step| step.arguments.iter().chain(&step.round));
+        sources.map(|source| source.entry).collect()
     }
 
     /// Returns the items of an entry's first version; none for a row that items only change, such as a counter.

@@ -24,7 +24,7 @@
 //! import               sequence diagram → scenario text, questions
 //! mermaid              design or run → sequence diagram
 //! link                 scenario text ⇄ URL fragment
-//! verdict              checks promises against facts and the final state, and explains findings
+//! verdict              checks promises against facts and the final state; its `why` stands above `journey`
 //! describe             events and faults in words
 //! text_error           reads a text and reports all its errors, those of its initial rows included
 //! scenarios, challenges, conformance   presets, designs to repair, results of the conformance tests
@@ -71,7 +71,7 @@
 //! 4. The [`simulation::Trace`] has the events, the crash points and the final state. A long run is continued in slices
 //!    (`app/core/long_run.rs`).
 //! 5. [`verdict::judge`] compares the facts of all parties with the promises, and [`verdict::assess`] gives the verdict;
-//!    `verdict/why.rs` explains a finding by its events.
+//!    `verdict/why.rs` explains a finding by the journey of its item and by runs with fewer faults.
 //! 6. [`journey::Journeys`] replays the run on show and follows each item through it; [`story::Story`] tells each event with the
 //!    item's name, and [`story::Decisive`] says where the run opens.
 //! 7. Each feature makes its view from the run, as plain data (`app/result/view.rs`, `app/picture/view.rs`,

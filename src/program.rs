@@ -8,6 +8,7 @@ mod lookup;
 mod missing_site;
 pub mod product;
 mod promise;
+pub(crate) mod routes;
 
 use crate::expression::{ErrorClass, Expr, Slot};
 use crate::sql::{DatabaseSchema, Select, Statement, TableSchema};

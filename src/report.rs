@@ -10,7 +10,7 @@ use crate::program::{Fault, Scenario};
 use crate::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};
 use crate::simulation::Trace;
 use crate::texts::Language;
-use crate::verdict::{self, Assessment, Finding, Verdict};
+use crate::verdict::{self, Assessment, Explainer, Explanation, Finding, Verdict};
 use serde::Serialize;
 pub use state::{QueueReport, QueuedMessageReport};
 pub use value::{Entries, Fields};
@@ -55,7 +55,7 @@ pub struct FindingReport {
     pub subject: String,
     pub message: String,
     pub signature: String,
-    /// Explanation; null if the run does not show the reason.
+    /// The cause; if the runs show none, how far the item got.
     #[serde(serialize_with = "text_or_null")]
     pub why: String,
     /// Numbers of the events that led to it: the decisive one, then the others, ascending.
@@ -127,6 +127,7 @@ impl RunReport {
     pub fn new(scenario: &Scenario, trace: &Trace, assessment: &Assessment, language: Language) -> RunReport {
         let not_reached = trace.not_reached().filter_map(|index| scenario.faults.get(index));
         let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
+        let explainer = Explainer::new(scenario, trace);
         RunReport {
             scenario: scenario.id.to_string(),
             verdict: assessment.verdict.name(),
@@ -135,11 +136,11 @@ impl RunReport {
             survived: assessment
                 .verdict
                 .is_healthy()
-                .then(|| verdict::why_healthy(trace).conclusion(&scenario.program, language)),
+                .then(|| explainer.why_healthy().conclusion(&scenario.program, language)),
             findings: assessment
                 .findings
                 .iter()
-                .map(|finding| FindingReport::new(finding, scenario, trace, language))
+                .map(|finding| FindingReport::new(finding, explainer.why(finding), scenario, language))
                 .collect(),
             notes: assessment
                 .notes
@@ -159,8 +160,7 @@ impl RunReport {
 }
 
 impl FindingReport {
-    fn new(finding: &Finding, scenario: &Scenario, trace: &Trace, language: Language) -> FindingReport {
-        let why = verdict::why(finding, scenario, trace);
+    fn new(finding: &Finding, why: Explanation, scenario: &Scenario, language: Language) -> FindingReport {
         FindingReport {
             kind: finding.kind.name(),
             subject: verdict::subject_label(&finding.subject, &scenario.program),

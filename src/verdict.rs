@@ -72,7 +72,7 @@ pub use signature::signature;
 pub(crate) use strikes::OtherRuns;
 pub(crate) use subject::shown_key;
 pub use suggest::{BrokenPromise, Suggestion, broken_without_fault, suggestions};
-pub use why::{Explanation, why, why_healthy};
+pub use why::{Explainer, Explanation, why, why_healthy};
 
 /// A violation of a promise.
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -404,6 +404,10 @@ fn may_import(from: &str, to: &str, sources: &Sources) -> bool {
             .find(|(name, _)| *name == layer)
             .map(|(_, allowed)| *allowed)
     };
+    // Explanations stand above the journeys, and those above the rest of the verdict.
+    if from.starts_with("verdict::why") && to_layer == "journey" {
+        return true;
+    }
     // A name that is no module is one of the crate itself.
     allowed(&to_layer).is_none()
         || from_layer == "lib"

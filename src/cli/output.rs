@@ -60,6 +60,7 @@ pub(super) fn run(
     if let Some(unmet) = verdict::unmet_expectation(scenario, assessment, language) {
         writeln!(out, "  {unmet}")?;
     }
+    let explainer = verdict::Explainer::new(scenario, trace);
     for finding in &assessment.findings {
         writeln!(
             out,
@@ -67,16 +68,13 @@ pub(super) fn run(
             painted(style_of(Verdict::Broken(finding.kind)), finding.kind.name()),
             verdict::sentence(finding, scenario, language)
         )?;
-        let why = verdict::why(finding, scenario, trace);
+        let why = explainer.why(finding);
         writeln!(out, "    signature: {}", why.signature(finding, scenario, language))?;
-        let conclusion = why.conclusion(&scenario.program, language);
-        if !conclusion.is_empty() {
-            writeln!(out, "    why: {conclusion}")?;
-        }
+        writeln!(out, "    why: {}", why.conclusion(&scenario.program, language))?;
         explaining(out, scenario, trace, &why.events)?;
     }
     if assessment.verdict.is_healthy() {
-        let why = verdict::why_healthy(trace);
+        let why = explainer.why_healthy();
         writeln!(out, "  why: {}", why.conclusion(&scenario.program, language))?;
         explaining(out, scenario, trace, &why.events)?;
     }

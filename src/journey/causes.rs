@@ -3,7 +3,7 @@
 use super::writes::Write;
 use super::{Item, ItemId, Journeys, naming};
 use crate::expression::{Expr, Slot, is_true};
-use crate::program::{CAUSE, EFFECT, OWN, PromiseKind, Relation, Scenario};
+use crate::program::{CAUSE, EFFECT, OWN, Promise, PromiseKind, Relation};
 use crate::simulation::Trace;
 use crate::value::{Name, Row, Value};
 use crate::verdict::PromiseRows;
@@ -21,12 +21,12 @@ struct CauseSet<'a> {
 }
 
 impl Journeys {
-    pub(super) fn find_items(&mut self, scenario: &Scenario, trace: &Trace) {
-        for set in cause_sets(scenario, &self.writes.all) {
+    pub(super) fn find_items(&mut self, promises: &[Promise], trace: &Trace) {
+        for set in cause_sets(promises, &self.writes.all) {
             if (!set.is_last_resort || self.items.is_empty()) && self.add_causes(&set) {
-                self.follow_forwards(scenario, trace);
+                self.follow_forwards(promises, trace);
                 if self.follow_backwards() {
-                    self.follow_forwards(scenario, trace);
+                    self.follow_forwards(promises, trace);
                 }
             }
         }
@@ -85,8 +85,8 @@ impl Journeys {
     }
 
     /// Returns the candidates for which a promise counts a write as an effect, or as waiting.
-    pub(super) fn promised(&self, scenario: &Scenario, write: &Write, candidates: &[ItemId]) -> Vec<ItemId> {
-        for promise in &scenario.promises {
+    pub(super) fn promised(&self, promises: &[Promise], write: &Write, candidates: &[ItemId]) -> Vec<ItemId> {
+        for promise in promises {
             let PromiseKind::Each {
                 effect,
                 cause,
@@ -121,7 +121,7 @@ impl Journeys {
 }
 
 /// The sets that can give items, the best first.
-fn cause_sets<'a>(scenario: &'a Scenario, writes: &[Write]) -> Vec<CauseSet<'a>> {
+fn cause_sets<'a>(promises: &'a [Promise], writes: &[Write]) -> Vec<CauseSet<'a>> {
     let whole = |relation, is_last_resort, has_initial_rows| CauseSet {
         relation,
         filter: None,
@@ -130,7 +130,7 @@ fn cause_sets<'a>(scenario: &'a Scenario, writes: &[Write]) -> Vec<CauseSet<'a>>
         is_last_resort,
     };
     let (mut sets, mut unfiltered, mut ordered) = (Vec::new(), Vec::new(), Vec::new());
-    for promise in &scenario.promises {
+    for promise in promises {
         match &promise.kind {
             PromiseKind::Each { cause, matching, .. } => {
                 let is_changes = matches!(cause.relation, Relation::Changes { .. });

@@ -2,7 +2,7 @@
 
 use super::{Entry, HopKind, ItemId, Journeys, naming};
 use crate::fact::{Change, EventId};
-use crate::program::{InstanceId, Request, Scenario, TransactionAction};
+use crate::program::{InstanceId, Promise, Request, TransactionAction};
 use crate::simulation::trace::EventKind;
 use crate::simulation::{Pass, Source, Trace};
 use crate::sorting::Sorting;
@@ -15,7 +15,7 @@ const MATCHES_MAX: usize = 50_000;
 const NEIGHBOURS_MAX: usize = 32;
 
 impl Journeys {
-    pub(super) fn follow_forwards(&mut self, scenario: &Scenario, trace: &Trace) {
+    pub(super) fn follow_forwards(&mut self, promises: &[Promise], trace: &Trace) {
         let all: Vec<ItemId> = (0..self.items.len()).map(ItemId).collect();
         let mut matches_left = MATCHES_MAX;
         for index in 0..self.writes.all.len() {
@@ -31,7 +31,7 @@ impl Journeys {
             if items.len() != 1 {
                 let candidates = if items.is_empty() { &all } else { &items };
                 matches_left = matches_left.saturating_sub(candidates.len());
-                let promised = (matches_left > 0).then(|| self.promised(scenario, write, candidates));
+                let promised = (matches_left > 0).then(|| self.promised(promises, write, candidates));
                 items = match promised.filter(|promised| !promised.is_empty()) {
                     Some(promised) => promised,
                     None if items.is_empty() => self.of_pass(trace, index),

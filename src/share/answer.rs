@@ -134,7 +134,7 @@ impl Answer {
 
     /// Why the worst promise is broken, or why the run survives its faults; empty if the run does not show it.
     pub fn why(&self, language: Language) -> String {
-        let why = Decisive::explanation(&self.scenario, &self.trace, &self.assessment);
+        let why = Decisive::explanation(&verdict::Explainer::new(&self.scenario, &self.trace), &self.assessment);
         why.map_or_else(String::new, |why| why.conclusion(&self.scenario.program, language))
     }
 

@@ -52,6 +52,24 @@ impl Pass {
         self.steps.first().copied().or(self.began_by).unwrap_or_default()
     }
 
+    /// Its delivery if it has a message, else its first event: a paused receiver makes its first step late.
+    pub(crate) fn received_at(&self) -> EventId {
+        self.message.and(self.began_by).unwrap_or(self.began_at())
+    }
+
+    /// Its last step, or the event that began it.
+    pub(crate) fn last_event(&self) -> Option<EventId> {
+        self.steps.last().copied().or(self.began_by)
+    }
+
+    pub(crate) fn first_step(&self, is_it: impl Fn(&EventId) -> bool) -> Option<EventId> {
+        self.steps.iter().copied().find(is_it)
+    }
+
+    pub(crate) fn has_step(&self, is_it: impl Fn(EventId) -> bool) -> bool {
+        self.steps.iter().copied().any(is_it)
+    }
+
     /// True if it goes on after an event.
     pub(crate) fn outlasts(&self, event: EventId) -> bool {
         match self.end {
@@ -106,6 +124,9 @@ pub struct UsedStatement<'a> {
 }
 
 impl RunHistory {
+    /// Events that are run again at most. Of a longer run, the history has the beginning.
+    pub const EVENTS_MAX: u32 = 20_000;
+
     pub fn pass_of(&self, event: EventId) -> Option<usize> {
         self.pass_of.get(&event).copied()
     }

@@ -44,6 +44,7 @@ pub struct Trace {
     pub ended_at: Millis,
     /// The world at the end.
     pub last: World,
+    faults: Rc<[Fault]>,
     checkpoints: Vec<World>,
     budget: u32,
     history: OnceCell<Rc<RunHistory>>,
@@ -59,6 +60,7 @@ pub fn run(program: &Rc<Program>, faults: &[Fault], events_max: u32) -> Trace {
 /// A run in steps, for callers that must not block.
 pub struct RunInProgress {
     program: Rc<Program>,
+    faults: Rc<[Fault]>,
     events_max: u32,
     recorder: TraceRecorder,
     world: World,
@@ -72,6 +74,7 @@ impl RunInProgress {
     pub fn start(program: &Rc<Program>, faults: &[Fault], events_max: u32) -> RunInProgress {
         let mut running = RunInProgress {
             program: Rc::clone(program),
+            faults: faults.into(),
             events_max,
             recorder: TraceRecorder::default(),
             world: begin(program, faults),
@@ -135,6 +138,7 @@ impl RunInProgress {
             ended: self.ended.unwrap_or(Ended::Bound),
             ended_at: self.world.now,
             last: self.world,
+            faults: self.faults,
             checkpoints: self.checkpoints,
             budget: self.events_max,
             history: OnceCell::new(),
@@ -173,6 +177,11 @@ impl Trace {
     /// The passes of the run, collected at the first call.
     pub fn history(&self) -> &RunHistory {
         self.history.get_or_init(|| Rc::new(collect_history(self)))
+    }
+
+    /// The faults that it was run with.
+    pub fn faults(&self) -> &[Fault] {
+        &self.faults
     }
 
     /// The limit of events of this run.

@@ -6,7 +6,7 @@ use crate::program::{FindingKind, PromiseScope, Relation, Scenario};
 use crate::simulation::Trace;
 use crate::simulation::trace::EventKind;
 use crate::texts::{self, Language};
-use crate::verdict::{self, Assessment, Explanation, Finding, FindingDetails, Subject};
+use crate::verdict::{Assessment, Explainer, Explanation, Finding, FindingDetails, Subject};
 
 /// Findings whose breaches are marked, the worst.
 const FINDINGS_MAX: usize = 24;
@@ -26,15 +26,15 @@ pub struct Decisive {
 
 impl Decisive {
     pub fn of(scenario: &Scenario, trace: &Trace, assessment: &Assessment) -> Decisive {
-        let why = Decisive::explanation(scenario, trace, assessment);
+        let why = Decisive::explanation(&Explainer::new(scenario, trace), assessment);
         Decisive::explained(trace, assessment, why.as_ref())
     }
 
     /// The explanation of the worst finding, or of a healthy run; `None` for other verdicts.
-    pub fn explanation(scenario: &Scenario, trace: &Trace, assessment: &Assessment) -> Option<Explanation> {
+    pub fn explanation(explainer: &Explainer<'_>, assessment: &Assessment) -> Option<Explanation> {
         match assessment.findings.first() {
-            Some(finding) => Some(verdict::why(finding, scenario, trace)),
-            None => assessment.verdict.is_healthy().then(|| verdict::why_healthy(trace)),
+            Some(finding) => Some(explainer.why(finding)),
+            None => assessment.verdict.is_healthy().then(|| explainer.why_healthy()),
         }
     }
 

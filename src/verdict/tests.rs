@@ -8,5 +8,4 @@ mod held;
 mod order;
 mod scale;
 mod stage;
-mod why;
 mod words;

@@ -1,64 +1,60 @@
 //! Explains a finding: the cause in one or two sentences, and the events behind it.
 //!
-//! A cause is found by rules on the passes of the run: which pass made the effect, which one should have, and what interrupted it.
-//! They must not depend on a scenario's names.
+//! The cause is read off the journey of the finding's item (`way`): where it ends, forks, crosses another or rests. `table` ranks the
+//! reasons that can say what happened there. A reason is given only if it passes two checks:
+//! 1. each fault that it names is in a smallest set of faults that gives this finding (`counterfactual`);
+//! 2. each service that it names is on the journey, or should by the program have taken the item next.
 //!
-//! The events are, for every kind of finding and every scenario:
-//! 1. the decisive event: without it the promise would not have been broken this way;
-//! 2. the other events that show the cause, the facts of the finding, the events of the messages that carried its cause, and the chains
-//!    of causes of all of them;
-//! 3. every fault that struck a process after its first event on these chains: until the end of the run if something is missing,
-//!    until the last fact otherwise (a duplicate needs no later crash);
-//! 4. the outages that made a step on a chain fail.
+//! If none passes, the explanation says how far the item got. Reasons must not depend on a scenario's names.
 
-mod chain;
+#[macro_use]
+mod reason;
+
 mod changes;
+mod counterfactual;
 mod duplicate;
+mod faults;
 mod growth;
+mod hand_over;
 mod healthy;
-mod interruption;
+mod incident;
 mod leftover;
 mod lost;
 mod order;
 mod phantom;
-mod race;
-mod reason;
 mod symptom;
+mod table;
 mod trace_query;
+mod way;
 mod wrong_value;
 
-use super::{Finding, FindingDetails, signature};
+use super::{Finding, signature};
 use crate::fact::EventId;
-use crate::program::{FindingKind, Program, PromiseKind, Scenario};
+use crate::journey::Journeys;
+use crate::program::{Program, Scenario};
 use crate::simulation::Trace;
-use crate::simulation::trace::EventKind;
 use crate::texts::Language;
-pub(super) use chain::causal_chain;
-pub use healthy::why_healthy;
-use reason::{Reason, ReasonWithEvents};
+use counterfactual::{Blame, Counterfactuals};
+use reason::{Reason, Sentences};
+use std::borrow::Cow;
+use std::cell::OnceCell;
 use symptom::Symptom;
+use table::Case;
 use trace_query::TraceQuery;
 
 /// The explanation of a finding.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// The decisive event, then the others, ascending.
+    /// The decisive event, then ascending: the others that show the cause, the facts of the finding, and the journey of its item.
     pub events: Vec<EventId>,
-    points: Vec<ReasonWithEvents>,
+    sentences: Sentences,
     symptoms: Vec<Symptom>,
 }
 
 impl Explanation {
-    /// The cause in one or two sentences; empty if the trace shows none.
-    pub fn conclusion(&self, program: &Program, language: Language) -> String {
-        let mut sentences: Vec<String> = Vec::new();
-        for point in &self.points {
-            let sentence = point.reason.sentence(program, language);
-            if !sentences.contains(&sentence) {
-                sentences.push(sentence);
-            }
-        }
-        sentences.join(" ")
+    /// The cause in a few sentences. If the runs show none, they say so, and how far the item got.
+    pub fn conclusion(&self, _program: &Program, language: Language) -> String {
+        self.sentences.in_language(language).to_owned()
     }
 
     /// The notes by which an operator recognises the finding: symptoms in the trace and other tables, then its own signature.
@@ -72,58 +68,95 @@ impl Explanation {
     }
 }
 
-/// Explains a finding. `trace` is that of the run that was judged.
+/// Explains a finding. `trace` is that of the run that was judged. For several findings of one run, use an [`Explainer`].
 pub fn why(finding: &Finding, scenario: &Scenario, trace: &Trace) -> Explanation {
-    let trace = &TraceQuery::new(trace);
-    let mut points = points(finding, scenario, trace);
-    let promise = scenario.promises.get(finding.promise).map(|promise| &promise.kind);
-    let symptoms = symptom::symptoms(trace, finding, promise, &points);
-    let shown: Vec<EventId> = points.iter().flat_map(|point| point.events.iter().copied()).collect();
-    let chain = causal_chain(finding, &shown, trace.events);
-    // "Failed at publish" is only half of the story if the broker was down.
-    let unnamed = chain
-        .iter()
-        .filter(|event| !shown.contains(event))
-        .find_map(|event| outage(trace, *event));
-    points.splice(0..0, unnamed);
-    let decisive = shown.first().copied();
-    let others = chain.into_iter().filter(|event| Some(*event) != decisive);
-    Explanation {
-        events: decisive.into_iter().chain(others).collect(),
-        points,
-        symptoms,
-    }
+    Explainer::new(scenario, trace).why(finding)
 }
 
-fn outage(trace: &TraceQuery<'_>, id: EventId) -> Option<ReasonWithEvents> {
-    let event = trace.event(id)?;
-    let EventKind::Down { party, until, .. } = event.kind else {
-        return None;
-    };
-    reason::point(Reason::Outage(party, until - event.at), vec![id])
+/// As [`Explainer::why_healthy`]. Without the promises it knows an item only by the id of its message.
+pub fn why_healthy(trace: &Trace) -> Explanation {
+    healthy::explain(&TraceQuery::new(trace, &Journeys::with_promises(&[], trace)))
 }
 
-fn points(finding: &Finding, scenario: &Scenario, trace: &TraceQuery<'_>) -> Vec<ReasonWithEvents> {
-    let promise = scenario.promises.get(finding.promise).map(|promise| &promise.kind);
-    let point = match &finding.details {
-        FindingDetails::Pairing {
-            cause, effects, held, ..
-        } => match (finding.kind, cause, held, promise) {
-            (FindingKind::Phantom, late, _, Some(PromiseKind::Each { cause, matching, .. })) => {
-                phantom::explain(trace, &finding.subject, late.as_ref(), cause.relation, matching)
-            }
-            (FindingKind::Duplicate, ..) => return duplicate::points(trace, effects),
-            (_, _, Some(held), _) => leftover::explain(trace, finding, held),
-            (FindingKind::Lost, Some(cause), None, Some(promise)) => lost::explain(trace, finding, promise, cause),
-            _ => None,
-        },
-        FindingDetails::Left(held) => leftover::explain(trace, finding, held),
-        FindingDetails::Sequence { late, overtaker, .. } => order::explain(trace, late, overtaker),
-        FindingDetails::Disagreement { .. } => None,
-        FindingDetails::Size { .. } => return growth::explain(trace, finding.subject.relation),
-        FindingDetails::Values { found, promised } => {
-            return wrong_value::explain(trace, finding.subject.relation, found, promised);
+/// Explains one run. Its findings share the journeys and the runs with fewer faults.
+pub struct Explainer<'a> {
+    scenario: &'a Scenario,
+    trace: &'a Trace,
+    journeys: OnceCell<Cow<'a, Journeys>>,
+    counterfactuals: Counterfactuals<'a>,
+}
+
+impl<'a> Explainer<'a> {
+    pub fn new(scenario: &'a Scenario, trace: &'a Trace) -> Explainer<'a> {
+        Explainer {
+            scenario,
+            trace,
+            journeys: OnceCell::new(),
+            counterfactuals: Counterfactuals::new(scenario, trace),
         }
-    };
-    point.into_iter().collect()
+    }
+
+    /// Uses the journeys of the trace that the caller has already.
+    pub fn with_journeys(self, journeys: &'a Journeys) -> Explainer<'a> {
+        let journeys = OnceCell::from(Cow::Borrowed(journeys));
+        Explainer { journeys, ..self }
+    }
+
+    fn query(&self) -> TraceQuery<'_> {
+        let journeys = || Cow::Owned(Journeys::of(self.scenario, self.trace));
+        TraceQuery::new(self.trace, self.journeys.get_or_init(journeys))
+    }
+
+    /// Explains a run without findings. The decisive event is the one that prevented the damage, such as the insert that an inbox refused.
+    pub fn why_healthy(&self) -> Explanation {
+        healthy::explain(&self.query())
+    }
+
+    pub fn why(&self, finding: &Finding) -> Explanation {
+        let trace = self.query();
+        let case = Case::new(&trace, self.scenario, finding);
+        let reason = self.reason(&case);
+        let decisive = reason.events.first().copied();
+        let others = case.way.shown_with(&reason.events, &finding.facts);
+        let others = others.into_iter().filter(|event| Some(*event) != decisive);
+        Explanation {
+            events: decisive.into_iter().chain(others).collect(),
+            symptoms: symptom::symptoms(&case, &reason.signs),
+            sentences: reason.sentences,
+        }
+    }
+
+    fn reason(&self, case: &Case<'_, '_>) -> Reason {
+        let trace = case.trace;
+        let Some(blame) = self.counterfactuals.blame(case.finding) else {
+            let mut reasons = table::reasons(case);
+            let reason = reasons.find(|reason| trace.faults_behind(reason).is_empty());
+            return reason
+                .unwrap_or_else(|| case.how_far())
+                .and(say!(trace, [] => why_too_long_to_compare()));
+        };
+        let best = table::reasons(case).next();
+        if let Some(reason) = best
+            && let Some(needed) = blame.set_with(&trace.faults_behind(&reason))
+        {
+            return trace.with_faults(reason, needed, &blame);
+        }
+        self.with_fewer_faults(case, &blame)
+            .unwrap_or_else(|| trace.only_faults(case.how_far(), &blame))
+    }
+
+    /// The reason in the run that has only the faults which the finding needs. In this run, the other faults hide it.
+    fn with_fewer_faults(&self, case: &Case<'_, '_>, blame: &Blame) -> Option<Reason> {
+        let needed = blame.smallest();
+        let (other, finding) = self.counterfactuals.run_with(needed, case.finding)?;
+        let journeys = Journeys::of(self.scenario, &other);
+        let other = TraceQuery::new(&other, &journeys);
+        let found = table::reasons(&Case::new(&other, self.scenario, &finding)).next()?;
+        let found = other.led_by_faults(found, &Vec::from_iter(0..needed.len()));
+        let last = case.way.last_event();
+        match needed {
+            [] => say!(case.trace, last => why_without_faults(quote(&found))),
+            _ => say!(case.trace, last => why_with_fewer_faults(quote(&found))),
+        }
+    }
 }

@@ -66,7 +66,9 @@ fn explain(cause: &Cause) -> Result<Explained, String> {
     let (scenario, trace, findings) = judged(&text(cause.id));
     let why = match findings.iter().find(|finding| finding.kind.name() == cause.kind) {
         Some(finding) => verdict::why(finding, &scenario, &trace),
-        None if cause.kind == "healthy" && findings.is_empty() => verdict::why_healthy(&trace),
+        None if cause.kind == "healthy" && findings.is_empty() => {
+            verdict::Explainer::new(&scenario, &trace).why_healthy()
+        }
         None => {
             let kinds: Vec<_> = findings.iter().map(|finding| finding.kind.name()).collect();
             return Err(format!("not {}, but {kinds:?}", cause.kind));

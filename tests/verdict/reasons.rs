@@ -580,7 +580,7 @@ expect lost
     let found = explained(text);
     assert_eq!(
         found.conclusion,
-        "Intake marked the row in d.box as done while Worker was still working on it. Worker crashed after work and before the insert into deeds."
+        "The request of Intake was lost at ack. Intake marked the row in d.box as done while Worker was still working on it. Worker crashed after work and before the insert into deeds."
     );
     assert!(
         found.signature.starts_with("d.box has 'm1' with state = 'done'; "),
@@ -670,6 +670,6 @@ expect blocked
     );
     assert_eq!(
         held,
-        "The transaction of Holder on d.jobs is still open, and others wait for its lock."
+        "The transaction of Holder on d.jobs is still open, and others wait for its lock. This also happens without any fault."
     );
 }

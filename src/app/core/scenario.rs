@@ -10,7 +10,7 @@ use crate::simulation::trace::{Ended, InstanceId};
 use crate::simulation::{self, Trace};
 use crate::story::Decisive;
 use crate::text_error::{self, TextError};
-use crate::verdict::{self, Assessment, Explanation, Finding, Verdict};
+use crate::verdict::{self, Assessment, Explainer, Explanation, Finding, Verdict};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -78,7 +78,8 @@ impl JudgedRun {
 
     /// The explanation of the worst finding, or of a healthy run. Computed at the first call.
     pub fn why(&self, scenario: &Scenario) -> Option<&Explanation> {
-        let explain = || Decisive::explanation(scenario, &self.trace, &self.assessment);
+        let explainer = || Explainer::new(scenario, &self.trace).with_journeys(self.journeys(scenario));
+        let explain = || Decisive::explanation(&explainer(), &self.assessment);
         self.why.get_or_init(explain).as_ref()
     }
 

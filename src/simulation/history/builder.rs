@@ -12,9 +12,6 @@ use crate::value::{Millis, Row};
 use rpds::RedBlackTreeMap;
 use std::collections::BTreeMap;
 
-/// Events that are run again at most. Of a longer run, the history has the beginning.
-const EVENTS_MAX: u32 = 20_000;
-
 /// Runs the program of a trace again and collects the details.
 pub(in crate::simulation) fn collect_history(trace: &Trace) -> RunHistory {
     let mut builder = HistoryBuilder {
@@ -25,7 +22,7 @@ pub(in crate::simulation) fn collect_history(trace: &Trace) -> RunHistory {
         uncommitted: BTreeMap::new(),
     };
     let mut world = trace.world_at_start();
-    let budget = Budget::events(trace.budget().min(EVENTS_MAX));
+    let budget = Budget::events(trace.budget().min(RunHistory::EVENTS_MAX));
     loop {
         let (first, before) = (world.events, world.tasks.clone());
         let mut recorder = StatementRecorder {

@@ -1,70 +1,59 @@
 //! Reasons for growth: rows that nobody deletes, messages that nobody processes.
 
-use super::duplicate;
+use super::changes::entry_of;
 use super::leftover::message_left;
-use super::race::double_insert;
-use super::reason::{Obstacle, ReasonWithEvents, point};
-use super::trace_query::TraceQuery;
+use super::reason::Reason;
+use super::table::Case;
 use super::wrong_value::repeated_inserts;
-use crate::fact::{Change, INITIAL};
-use crate::program::{Instruction, Relation, Request};
-use crate::simulation::UnmetCondition;
+use crate::fact::Change;
+use crate::program::{Relation, Request};
 use crate::sql::Statement;
+use crate::verdict::FindingDetails;
 
-pub(super) fn explain(trace: &TraceQuery<'_>, relation: Relation) -> Vec<ReasonWithEvents> {
-    if let Some(race) = double_insert(trace, relation) {
-        return vec![race];
-    }
-    if let Some(effects) = repeated_inserts(trace, relation) {
-        return duplicate::points(trace, &effects);
-    }
-    let found = match relation {
-        Relation::Queue(queue) => {
-            let queued = trace.evidence.messages(queue);
-            let mut messages = queued.iter().map(|message| (queue, message.identity));
-            messages.find_map(|message| message_left(trace, message))
-        }
-        _ => not_deleted(trace, relation),
+/// Without the copies among them, the entries would keep to the limit.
+pub(super) fn repeated(case: &Case<'_, '_>) -> Option<Reason> {
+    let FindingDetails::Size { found, allowed } = case.finding.details else {
+        return None;
     };
-    found.into_iter().collect()
+    let forks = repeated_inserts(case);
+    let fork = forks.first();
+    let fork = fork.filter(|_| found.saturating_sub(forks.len()) as i64 <= allowed)?;
+    fork.whole().or_else(|| fork.repetition())
+}
+
+pub(super) fn not_received(case: &Case<'_, '_>) -> Option<Reason> {
+    let Relation::Queue(queue) = case.effect() else {
+        return None;
+    };
+    let queued = case.trace.evidence.messages(queue);
+    queued
+        .iter()
+        .find_map(|message| message_left(case.trace, (queue, message.identity)))
 }
 
 /// A table from which no service deletes, or not these rows.
-fn not_deleted(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
+pub(super) fn not_deleted(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, relation) = (case.trace, case.effect());
     let Relation::Table { database, table } = relation else {
         return None;
     };
     let last = trace
-        .evidence
-        .facts(relation)
-        .iter()
-        .filter(|fact| fact.change == Change::Insert && fact.stamp != INITIAL)
+        .written(relation)
+        .filter(|fact| fact.change == Change::Insert)
         .last();
-    let insert = last.map(|fact| {
-        let commit = fact.stamp.event;
-        trace.changer(commit, relation, fact.identity).unwrap_or(commit)
+    let insert = last.and_then(|fact| trace.writer(relation, fact));
+    let is_delete = |statement: &Statement| matches!(statement, Statement::Delete(delete) if delete.table == table);
+    let mut requests = trace.program.services.iter().flat_map(|service| service.requests());
+    let is_deleted = requests.any(|(.., request)| {
+        matches!(request, Request::Sql { database: own, statement, .. } if *own == database && statement.steps().into_iter().any(is_delete))
     });
-    let events = insert.into_iter().collect();
-    let deletes = |instruction: &Instruction| {
-        matches!(instruction, Instruction::Step { request: Request::Sql { database: d, statement: Statement::Delete(delete), .. }, .. }
-            if (*d, delete.table) == (database, table))
-    };
-    let mut services = trace.program.services.iter();
-    if !services.any(|service| service.code.iter().any(deletes)) {
-        return point(Obstacle::NeverDeleted(relation), events);
+    if !is_deleted {
+        return say!(trace, insert => why_never_deleted(place(relation)));
     }
-    let (identity, _) = trace.evidence.rows(database, table).first().cloned()?;
-    let used = trace.statements_on(relation, identity).into_iter();
-    let delete = used
-        .into_iter()
-        .find(|used| matches!(used.statement, Statement::Delete(_)))?;
-    let column = delete.unmet.iter().find_map(|condition| match condition {
-        UnmetCondition::Columns(columns) => columns.first().copied(),
-        _ => None,
-    })?;
-    let (name, value) = trace.cell(relation, identity, column)?;
-    point(
-        Obstacle::NotYetDeleted((delete.instance, delete.step), relation, name, value),
-        events,
-    )
+    let (identity, _) = *trace.evidence.rows(database, table).first()?;
+    let row = entry_of(relation, trace.facts(relation).find(|fact| fact.identity == identity)?);
+    let statements = trace.statements_on(row);
+    let delete = statements.iter().find(|used| is_delete(used.statement))?;
+    let (step, (column, value)) = ((delete.instance, delete.step), &trace.excluding_cell(row, [delete])?);
+    say!(trace, insert => why_not_yet_deleted(plain(column), place(relation), label(step), value(value), who(step.0)))
 }

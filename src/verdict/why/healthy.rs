@@ -1,246 +1,246 @@
-//! Explains why a run kept its promises: how the work went on after a fault, and what prevented a second effect.
+//! Explains why a run kept its promises: the fault that changed a journey, how the work went on, and the step that prevented a
+//! second effect.
 
-mod recognised;
+mod absorbed;
 
 use super::Explanation;
-use super::reason::{ReasonWithEvents, Survival, point};
-use super::trace_query::TraceQuery;
-use crate::expression::ErrorClass;
+use super::counterfactual::{run_without, struck};
+use super::incident::Incident;
+use super::reason::Reason;
+use super::trace_query::{TableAccess, TraceQuery};
 use crate::fact::EventId;
+use crate::journey::Entry;
 use crate::program::{Party, Relation, Request, TriggerKind};
+use crate::simulation::Pass;
 use crate::simulation::trace::EventKind;
-use crate::simulation::{Pass, PassOutcome, Trace};
 use crate::sorting::Sorting;
-use crate::sql::Statement;
 use crate::value::Millis;
-
-/// Explains a run without findings. The decisive event is what prevented the damage, such as the insert that an inbox refused.
-pub fn why_healthy(trace: &Trace) -> Explanation {
-    let survivor = Survivor {
-        trace: &TraceQuery::new(trace),
-    };
-    let points = survivor.points();
-    // The last sentence names the protection.
-    let mut shown: Vec<EventId> = points
-        .iter()
-        .rev()
-        .flat_map(|point| point.events.iter().copied())
-        .collect();
-    if let Some((_, others)) = shown.split_first_mut() {
-        others.arrange();
-    }
-    shown.dedup();
-    Explanation {
-        events: shown,
-        points,
-        symptoms: Vec::new(),
-    }
-}
+use std::cmp::Reverse;
 
 /// A statement that takes longer has waited for a lock.
 const LOCK_WAIT: Millis = 100;
 
-struct Survivor<'a, 's> {
-    trace: &'a TraceQuery<'s>,
+/// Faults whose effect is looked at.
+const FAULTS_MAX: usize = 8;
+
+pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
+    let mut faults = struck(trace.trace);
+    faults.arrange_by_key(|fault| trace.trace.struck[*fault]);
+    faults.truncate(FAULTS_MAX);
+    let stories = faults.into_iter().filter_map(|fault| story_of(trace, fault));
+    // The first of the faults that changed a journey, and that the design had to do most about.
+    let is_on_journey = |part: &Reason| !trace.items_of(part.events.iter().copied()).is_empty();
+    let best = stories.min_by_key(|parts| Reverse((parts.iter().any(is_on_journey), parts.len())));
+    let parts = best.unwrap_or_else(|| without_faults(trace));
+    // The last sentence names the protection.
+    let mut events: Vec<EventId> = parts
+        .iter()
+        .rev()
+        .flat_map(|part| part.events.iter().copied())
+        .collect();
+    if let Some((_, others)) = events.split_first_mut() {
+        others.arrange();
+    }
+    events.dedup();
+    let whole = parts.into_iter().map(Some).fold(Reason::default(), Reason::and);
+    Explanation {
+        events,
+        sentences: whole.sentences,
+        symptoms: Vec::new(),
+    }
 }
 
-impl<'s> Survivor<'_, 's> {
-    fn points(&self) -> Vec<ReasonWithEvents> {
-        let mut strikes: Vec<EventId> = self.trace.trace.struck.iter().flatten().copied().collect();
-        strikes.arrange();
-        let first = strikes
-            .iter()
-            .copied()
-            .find_map(|strike| Some((strike, self.interrupted(strike)?)));
-        let Some((strike, (happened, pass))) = first else {
-            let finished = strikes.first().and_then(|strike| self.harmless(*strike));
-            let recognised = self.recognised(0).or(finished);
-            return recognised
-                .or_else(|| point(Survival::NothingFailed, Vec::new()))
-                .into_iter()
-                .collect();
-        };
-        let went_on = match pass {
-            Some(pass) => self.went_on(pass, strike),
-            None => self.waited_for_lock(strike),
-        };
-        let recognised = self.recognised(strike);
-        [Some(happened), went_on, recognised].into_iter().flatten().collect()
-    }
+/// What a fault did, how the work went on, and what absorbed a second attempt that the run without this fault does not have.
+fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
+    let strike = trace.strike(fault)?;
+    let absorbed = run_without(trace.trace, fault).and_then(|other| absorbed::after(trace, strike.event, Some(&other)));
+    let hit = trace.ids_from(strike.event).find_map(|id| {
+        let incident = trace.incident(id);
+        let has_interrupted = trace.failure(id).is_some() || incident.pass.is_some() && trace.outcome(id).is_none();
+        (has_interrupted && trace.fault_behind(id) == Some(fault)).then_some(incident)
+    });
+    let parts = match (hit, trace.kind(strike.event)?) {
+        (Some(hit), _) => [
+            trace.state(Some(hit)),
+            went_on(trace, hit).or_else(|| finished(trace, hit)),
+            absorbed,
+        ],
+        (None, EventKind::Pause { .. }) => {
+            let paused = say!(trace, [strike.event] => survived_paused(who(strike.event)));
+            [paused, waited_for_lock(trace, strike.event), absorbed]
+        }
+        (None, EventKind::Step { .. }) => [
+            say!(trace, [strike.event] => survived_delayed(label(strike.event), who(strike.event))),
+            None,
+            absorbed,
+        ],
+        (None, _) if absorbed.is_some() => [trace.state(Some(strike)), None, absorbed],
+        (None, _) => [harmless(trace, strike), None, None],
+    };
+    Some(parts.into_iter().flatten().collect::<Vec<_>>()).filter(|parts| !parts.is_empty())
+}
 
-    /// The effect of a fault, and the pass that it interrupted.
-    fn interrupted(&self, strike: EventId) -> Option<(ReasonWithEvents, Option<&'s Pass>)> {
-        let trace = self.trace;
-        let event = trace.event(strike)?;
-        let happened = |step: EventId| {
-            let failure = trace.failure(step)?;
-            let happened = ReasonWithEvents::new(Survival::Happened(failure), vec![step]);
-            Some((happened, trace.pass_at(step)))
-        };
-        match event.kind {
-            EventKind::Crash { .. } => self.interrupted_by(strike),
-            EventKind::StopRequested { .. } => {
-                self.interrupted_by(trace.process_end(event.instance?, strike, EventId::MAX)?)
-            }
-            EventKind::Down {
-                party: Party::Service(_),
-                ..
-            } => {
-                let crashes = trace.since(strike).take_while(|(_, later)| later.at == event.at);
-                let mut crashes =
-                    crashes.filter(|(_, later)| matches!(later.kind, EventKind::Crash { fault: None, .. }));
-                crashes.find_map(|(crash, _)| self.interrupted_by(crash))
-            }
-            EventKind::Pause { .. } => {
-                let who = event.instance?;
-                Some((ReasonWithEvents::new(Survival::Paused(who), vec![strike]), None))
-            }
-            EventKind::Step { step, .. } => happened(strike).or_else(|| {
-                let delayed = Survival::Delayed((event.instance?, step));
-                Some((ReasonWithEvents::new(delayed, vec![strike]), None))
-            }),
-            EventKind::Down { until, .. } | EventKind::Cut { until, .. } => {
-                let failed = trace
-                    .since(strike)
-                    .take_while(|(_, event)| event.sent_at <= until)
-                    .map(|(id, _)| id);
-                let mut failed = failed.filter(|id| {
-                    matches!(
-                        trace.error_class(*id),
-                        Some(ErrorClass::Unreachable | ErrorClass::Timeout)
-                    )
-                });
-                happened(failed.next()?)
-            }
-            _ => None,
-        }
-    }
+/// A run without faults can still have a failed attempt, or a copy.
+fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
+    let absorbed = absorbed::after(trace, 0, None);
+    let ended = trace.passes().filter_map(|pass| trace.interruption(pass.began_at()));
+    let failures = trace.ids_from(0).filter_map(|id| trace.failure(id));
+    let is_absorbing = |own: &Incident| {
+        absorbed
+            .as_ref()
+            .is_some_and(|reason| reason.events.contains(&own.event))
+    };
+    let incident = ended
+        .chain(failures)
+        .filter(|own| !is_absorbing(own))
+        .min_by_key(|own| own.event);
+    let lease = trace.first_between(0, EventId::MAX, |event| {
+        matches!(event.kind, EventKind::LeaseEnded { .. })
+    });
+    let parts = match (incident, lease) {
+        (Some(incident), _) => [trace.state(Some(incident)), went_on(trace, incident), absorbed],
+        (None, _) if absorbed.is_some() => [absorbed, None, None],
+        (None, Some(lease)) => [say!(trace, [lease] => survived_lease_ended()), None, None],
+        (None, None) => [say!(trace, [] => survived_nothing_failed()), None, None],
+    };
+    parts.into_iter().flatten().collect()
+}
 
-    /// The pass that the end of a process interrupted.
-    fn interrupted_by(&self, end: EventId) -> Option<(ReasonWithEvents, Option<&'s Pass>)> {
-        let trace = self.trace;
-        let mut passes = trace.history.passes.iter();
-        let pass = passes.find(|pass| pass.end == PassOutcome::ProcessEnded(end))?;
-        let (happened, _) = trace.interruption(pass.steps.last().copied().or(pass.began_by)?)?;
-        Some((
-            ReasonWithEvents::new(Survival::Happened(happened), vec![end]),
-            Some(pass),
-        ))
-    }
-
-    /// A fault that interrupted nothing: the work was done, or a queue kept its messages.
-    fn harmless(&self, strike: EventId) -> Option<ReasonWithEvents> {
-        let trace = self.trace;
-        let event = trace.event(strike)?;
-        match event.kind {
-            EventKind::Crash { .. } => point(Survival::Finished(event.instance?), vec![strike]),
-            EventKind::StopRequested { .. } => point(Survival::FinishedBeforeStop(event.instance?), vec![strike]),
-            EventKind::Down {
-                party: Party::Service(service),
-                until,
-                ..
-            } => {
-                let triggers = &trace.program.services.get(usize::from(service))?.triggers;
-                let queue = triggers.iter().find_map(|trigger| match trigger.kind {
-                    TriggerKind::Receive { queue, .. } => Some(queue),
-                    _ => None,
-                });
-                let mut later = trace.since(strike).filter(|(_, event)| event.at >= until);
-                let delivered = later.find(
-                    |(_, event)| matches!(event.kind, EventKind::Delivery { queue: of, .. } if Some(of) == queue),
-                );
-                match queue.zip(delivered) {
-                    Some((queue, (delivery, _))) => point(Survival::Waited(Relation::Queue(queue)), vec![delivery]),
-                    None => point(Survival::IdleWhenDown(Party::Service(service)), vec![strike]),
-                }
+/// A fault that interrupted no pass.
+fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
+    let (id, event) = (strike.event, trace.event(strike.event)?);
+    match event.kind {
+        EventKind::Crash { .. } if trace.first_step_prevented(id).is_some() => {
+            say!(trace, [id] => survived_not_begun(clause(strike)))
+        }
+        EventKind::Crash { .. } => {
+            let works_later = trace
+                .since(id)
+                .any(|(later, own)| own.instance == event.instance && trace.request(later).is_some());
+            match works_later {
+                true => say!(trace, [id] => survived_between_passes(who(id))),
+                false => say!(trace, [id] => survived_finished(who(id))),
             }
-            EventKind::Down { party, .. } => point(Survival::NotNeeded(party), vec![strike]),
-            _ => None,
         }
+        EventKind::StopRequested { .. } => say!(trace, [id] => survived_finished_before_stop(who(id))),
+        EventKind::Down {
+            party: party @ Party::Service(service),
+            until,
+            ..
+        } => {
+            let mut triggers = trace.program.services[usize::from(service)].triggers.iter();
+            let queue = triggers.find_map(|trigger| match trigger.kind {
+                TriggerKind::Receive { queue, .. } => Some(queue),
+                _ => None,
+            });
+            let delivery = trace.first_between(id, EventId::MAX, |later| {
+                later.at >= until && matches!(later.kind, EventKind::Delivery { queue: own, .. } if Some(own) == queue)
+            });
+            let sent = delivery.and_then(|delivery| trace.event(trace.message(trace.handled(delivery)?)?.0?));
+            match queue.filter(|_| sent.is_some_and(|sent| sent.at < until)) {
+                Some(queue) => say!(trace, delivery => survived_waited(place(Relation::Queue(queue)))),
+                None => say!(trace, [id] => survived_idle_when_down(party(party))),
+            }
+        }
+        EventKind::Down { party, .. } => say!(trace, [id] => survived_not_needed(party(party))),
+        _ => Some(
+            trace
+                .state(Some(strike))?
+                .and(say!(trace, [] => survived_no_request_lost())),
+        ),
     }
+}
 
-    /// The attempt that finished the work of an interrupted pass.
-    fn went_on(&self, pass: &'s Pass, strike: EventId) -> Option<ReasonWithEvents> {
-        let trace = self.trace;
-        let failed = trace.step_of(strike);
-        let again = pass.steps.iter().copied().find(|id| {
-            *id > strike && failed.is_some() && trace.step_of(*id) == failed && trace.failure(*id).is_none()
-        });
-        if let Some(again) = again {
-            return point(Survival::TriedAgain((pass.instance, failed?)), vec![again]);
-        }
-        let mut later = trace.history.passes.iter().filter(|other| other.began_at() > strike);
-        if let Some(message) = pass.message
-            && let Some(next) = later.clone().find(|other| other.message == Some(message))
-        {
-            return point(Survival::DeliveredAgain, vec![next.began_by?]);
-        }
-        let followed = |pass: &Pass| match trace.event(pass.began_by?)?.kind {
-            EventKind::Followed { position, .. } => Some(position),
-            _ => None,
-        };
-        if let Some(position) = followed(pass)
-            && let Some(next) = later
-                .clone()
-                .find(|other| followed(other) == Some(position) && other.instance == pass.instance)
-        {
-            return point(Survival::ReadAgain(pass.instance), vec![next.began_by?]);
-        }
-        if let Some(caller) = pass.caller.and_then(|caller| trace.history.passes.get(caller)) {
-            return self.went_on(caller, trace.call_of(pass)?);
-        }
-        let touched: Vec<(Relation, u64)> = pass
-            .steps
-            .iter()
-            .filter_map(|id| trace.history.step(*id))
-            .flat_map(|step| {
-                let changed = step.changed.iter().map(|row| (row.relation, row.identity));
-                step.found.iter().copied().chain(changed)
-            })
-            .collect();
-        let open = later.find_map(|other| {
-            let finds = |id: &EventId| {
-                trace
-                    .history
-                    .step(*id)
-                    .is_some_and(|step| step.found.iter().any(|row| touched.contains(row)))
-            };
-            let look = other.steps.iter().copied().find(finds)?;
-            let (place, _) = trace.touches(look)?;
-            let work = other.steps.iter().copied().find(|id| *id > look).unwrap_or(look);
-            Some((
-                Survival::RowStillOpen((other.instance, trace.step_of(work)?), place),
-                work,
-            ))
-        });
-        if let Some((reason, work)) = open {
-            return point(reason, vec![work]);
-        }
-        let committed = pass.steps.iter().any(|id| !trace.facts_of(*id).is_empty());
-        let last = pass.steps.last()?;
-        let in_transaction = match trace.request(*last) {
-            Some(Request::Sql { statement, .. }) => match statement {
-                Statement::Begin(_) => true,
-                Statement::Commit | Statement::Rollback => false,
-                _ => trace.is_in_transaction(*last),
-            },
-            _ => trace.is_in_transaction(*last),
-        };
-        match in_transaction && !committed {
-            true => point(Survival::RolledBack, Vec::new()),
-            false => None,
+/// The attempt that finished the work of an interrupted pass.
+fn went_on(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reason> {
+    let (at, pass) = (incident.event, trace.pass_at(incident.pass?)?);
+    let row_of = |step| trace.row_taken(step).map(|(_, row)| row);
+    let is_again = |id: &EventId| {
+        let is_same_item = row_of(*id) == row_of(at);
+        *id > at && trace.is_same_step(*id, at) && is_same_item && trace.failure(*id).is_none()
+    };
+    if let Some(again) = pass.first_step(is_again) {
+        return say!(trace, [again] => survived_tried_again(step(again), who(again)));
+    }
+    if let Some(message) = pass.message {
+        let later = trace
+            .attempts(message)
+            .filter_map(|other| other.began_by)
+            .find(|began| Some(*began) > pass.began_by);
+        let redrive = trace
+            .ids_from(at)
+            .find(|id| matches!(trace.request(*id), Some(Request::Redrive { .. })));
+        let is_dead = trace.is_given_up(message);
+        let moved = redrive
+            .filter(|_| is_dead)
+            .and_then(|moved| say!(trace, [moved] => why_redriven(who(moved))));
+        if let Some(reason) = moved.or_else(|| say!(trace, [later?] => survived_delivered_again())) {
+            return Some(reason);
         }
     }
+    let mut later = trace.passes().filter(|other| other.began_at() > at);
+    if let Some(next) = later.find(|other| {
+        trace.followed(pass).is_some()
+            && trace.followed(other) == trace.followed(pass)
+            && other.instance == pass.instance
+    }) {
+        return say!(trace, next.began_by => survived_read_again(who(pass.instance)));
+    }
+    if let Some(call) = trace.call_of(pass) {
+        return went_on(trace, trace.failure(call)?);
+    }
+    // A failure that its pass handled is made up for only by the same step.
+    let is_redone =
+        trace.failure(at).is_none() || trace.is_unanswered(at) || trace.ids_from(at).any(|id| is_again(&id));
+    let later = row_still_open(trace, pass, at).filter(|_| is_redone);
+    later.or_else(|| rolled_back(trace, pass))
+}
 
-    /// Another process waited for the lock of a paused one.
-    fn waited_for_lock(&self, strike: EventId) -> Option<ReasonWithEvents> {
-        let trace = self.trace;
-        let paused = trace.who(strike)?;
-        trace.since(strike).find_map(|(id, event)| {
-            let who = event.instance.filter(|who| *who != paused)?;
-            let (place, _) = trace.touches(id)?;
-            (event.at - event.sent_at > LOCK_WAIT)
-                .then(|| ReasonWithEvents::new(Survival::WaitedForLock(who, paused, place), vec![id]))
-        })
-    }
+/// A later pass took a row that the interrupted one had found or written.
+fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Reason> {
+    let steps = pass.steps.iter().copied();
+    let touched: Vec<Entry> = steps.flat_map(|id| trace.found(id).chain(trace.changed(id))).collect();
+    let takes = |other: &Pass| {
+        let looks = other.steps.iter().copied();
+        let looks = looks.filter(|id| !matches!(trace.touches(*id), Some((_, TableAccess::Inserts))));
+        let (look, row) = looks
+            .flat_map(|id| trace.found(id).map(move |row| (id, row)))
+            .find(|(_, row)| touched.contains(row))?;
+        Some((look, row, other.first_step(|id| *id > look)))
+    };
+    let mut later = trace.passes().filter(|other| other.began_at() > at).filter_map(takes);
+    let (look, row, work) = later.next()?;
+    let table = row.relation;
+    // A pass that only changes the row has released it for the next one.
+    let (released, work) = match (work, later.find_map(|(_, own, work)| work.filter(|_| own == row))) {
+        (None, Some(work)) if trace.changes_row(look, row) => (look, work),
+        _ => {
+            let work = work.or(Some(look).filter(|look| trace.changes_row(*look, row)))?;
+            return say!(trace, [work] => survived_row_still_open(place(table), label(work), who(work)));
+        }
+    };
+    say!(trace, [released, work] => survived_row_released(who(work), place(table), label(released), who(released)))
+}
+
+fn finished(trace: &TraceQuery<'_>, end: Incident) -> Option<Reason> {
+    let last = end
+        .pass
+        .filter(|last| *last < end.event && trace.trace.next_step(*last).is_none())?;
+    say!(trace, [] => survived_finished(who(last)))
+}
+
+fn rolled_back(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
+    let is_committed = pass.steps.iter().any(|id| !trace.facts_of(*id).is_empty());
+    say!(trace, [] => survived_rolled_back())
+        .filter(|_| !is_committed && pass.steps.last().is_some_and(|last| trace.is_in_transaction(*last)))
+}
+
+/// Another process waited for the lock of a paused one.
+fn waited_for_lock(trace: &TraceQuery<'_>, pause: EventId) -> Option<Reason> {
+    let (waiting, _) = trace.since(pause).find(|(id, event)| {
+        let is_slow = event.at - event.sent_at > LOCK_WAIT && trace.delay_of(*id).is_none();
+        event.instance != trace.who(pause) && is_slow && trace.touches(*id).is_some()
+    })?;
+    let (table, _) = trace.touches(waiting)?;
+    say!(trace, [waiting] => survived_waited_for_lock(who(pause), place(table), who(waiting)))
 }

@@ -1,193 +1,190 @@
-//! Reasons for rows and messages that are left at the end: what is in the way, or why no service asks for them.
+//! Reasons for a journey that rests: what is in the way of a row or message, or why no service asks for it.
 
 mod excluded;
 mod obstacle;
 mod row;
 
-use super::interruption::Interruption;
-use super::reason::{Loss, Obstacle, Reason, ReasonWithEvents, point};
+pub(super) use excluded::is_by_key;
+pub(super) use row::row_left;
+
+use super::reason::Reason;
+use super::table::Case;
 use super::trace_query::{MessageRef, TraceQuery};
 use crate::describe;
-use crate::expression::ErrorClass;
 use crate::fact::EventId;
-use crate::program::{Party, Relation, Request, TriggerKind};
+use crate::program::{Exhausted, InstanceId, Relation, Request, TriggerKind};
 use crate::simulation::trace::{EventKind, StepOutcome};
 use crate::simulation::{Pass, PassOutcome};
 use crate::sql::Statement;
-use crate::verdict::{Finding, Leftover, subject};
+use crate::verdict::{FindingDetails, Subject, subject};
 
-pub(super) fn explain(trace: &TraceQuery<'_>, finding: &Finding, held: &Leftover) -> Option<ReasonWithEvents> {
-    if let Some(point) = in_doubt(trace) {
-        return Some(point);
-    }
-    match held.subject.relation {
-        Relation::Table { .. } => row::row_left(trace, &held.subject),
-        Relation::Dead(_) => dead_letter(trace, finding),
-        _ if trace.is_dead_letter_queue(held.subject.relation) => dead_letter(trace, finding),
-        _ => finding
-            .messages
-            .iter()
-            .find_map(|message| message_left(trace, *message)),
+/// The row or message that is left.
+fn held<'a>(case: &Case<'a, '_>) -> Option<&'a Subject> {
+    match &case.finding.details {
+        FindingDetails::Pairing { held: Some(held), .. } | FindingDetails::Left(held) => Some(&held.subject),
+        _ => None,
     }
 }
 
 /// A transaction that was prepared and is neither committed nor rolled back.
-fn in_doubt(trace: &TraceQuery<'_>) -> Option<ReasonWithEvents> {
-    let last = &trace.trace.last;
-    if last.in_doubt().next().is_none() && last.brokers_in_doubt().next().is_none() {
-        return None;
-    }
-    let prepares = |request: &Request| {
-        matches!(
-            request,
-            Request::Sql {
-                statement: Statement::PrepareTransaction(_),
-                ..
-            }
-        )
-    };
-    let prepared = trace.since(0).filter(|(id, _)| {
-        matches!(trace.outcome(*id), Some(StepOutcome::Ok)) && trace.request(*id).is_some_and(prepares)
-    });
-    let (prepared, _) = prepared.last()?;
-    let (interruption, at) = trace.interruption(prepared)?;
-    point(Obstacle::InDoubt(interruption), vec![at, prepared])
+pub(super) fn in_doubt(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, last) = (case.trace, &case.trace.trace.last);
+    (last.in_doubt().next().is_some() || last.brokers_in_doubt().next().is_some()).then_some(())?;
+    let prepared = trace.ids_from(0).rfind(|id| {
+        trace.outcome(*id) == Some(&StepOutcome::Ok)
+            && matches!(trace.statement(*id), Some(Statement::PrepareTransaction(_)))
+    })?;
+    let end = trace.interruption(prepared)?;
+    say!(trace, [end.event, prepared] => why_in_doubt(clause(end)))
 }
 
-/// Why a message was given up: it was moved there, or all attempts failed.
-fn dead_letter(trace: &TraceQuery<'_>, finding: &Finding) -> Option<ReasonWithEvents> {
-    finding.messages.iter().find_map(|message| {
-        let nacked = trace.since(0).filter(|(id, _)| {
-            trace.handled(*id) == Some(*message) && matches!(trace.request(*id), Some(Request::Nack { dead: true, .. }))
+pub(super) fn row(case: &Case<'_, '_>) -> Option<Reason> {
+    let held = held(case).filter(|held| matches!(held.relation, Relation::Table { .. }))?;
+    row_left(case.trace, case.trace.journeys.entry_of(held, case.trace.trace)?)
+}
+
+pub(super) fn message(case: &Case<'_, '_>) -> Option<Reason> {
+    let Relation::Queue(queue) = held(case).filter(|held| !is_dead(case.trace, held.relation))?.relation else {
+        return None;
+    };
+    let mut own = case.finding.messages.iter().filter(|message| message.0 == queue);
+    own.find_map(|message| message_left(case.trace, *message))
+}
+
+fn is_dead(trace: &TraceQuery<'_>, relation: Relation) -> bool {
+    let mut queues = trace.program.queues.iter();
+    matches!(relation, Relation::Dead(_))
+        || queues.any(|queue| matches!(queue.exhausted, Exhausted::Dead(dead) if Relation::Queue(dead) == relation))
+}
+
+/// Why a message was given up: it was moved there, it expired, or all attempts failed.
+pub(super) fn dead_letter(case: &Case<'_, '_>) -> Option<Reason> {
+    let trace = case.trace;
+    is_dead(trace, held(case)?.relation).then_some(())?;
+    case.finding.messages.iter().find_map(|message| {
+        let ends = trace.events_of(*message).filter(|(id, kind)| {
+            matches!(kind, EventKind::Expired { .. } | EventKind::Exhausted { .. })
+                || matches!(trace.request(*id), Some(Request::Nack { dead: true, .. }))
         });
-        if let Some((nack, event)) = nacked.last() {
-            let pass = trace.pass(nack);
-            let before = pass.iter().rev().copied().filter(|id| *id < nack);
-            let failed = before.filter_map(|id| Some((trace.failure(id)?, id))).next();
-            return Some(match failed {
-                Some((failure, at)) => ReasonWithEvents::new(Obstacle::Fails(failure, 1), vec![at, nack]),
-                None => ReasonWithEvents::new(Obstacle::MovedToDead(event.instance?), vec![nack]),
-            });
+        let (end, kind) = ends.min_by_key(|(_, kind)| matches!(kind, EventKind::Exhausted { .. }))?;
+        match kind {
+            EventKind::Exhausted { .. } => attempts_in_vain(trace, *message),
+            EventKind::Expired { .. } => {
+                let expired = say!(trace, [end] => why_expired(place(Relation::Queue(message.0))));
+                Some(attempts_in_vain(trace, *message).unwrap_or_default().and(expired))
+            }
+            _ => match trace.failures(trace.pass_at(end)?).rfind(|failure| failure.event < end) {
+                Some(failure) => Some(
+                    trace
+                        .state(Some(failure))?
+                        .and(say!(trace, [end] => why_moved_to_dead(who(end)))),
+                ),
+                None => say!(trace, [end] => why_moved_to_dead(who(end))),
+            },
         }
-        attempts(trace, *message).or_else(|| {
-            let expired = trace.since(0).find(|(_, event)| {
-                matches!(event.kind, EventKind::Expired { queue, message: number, .. } if (queue, u64::from(number)) == *message)
-            })?;
-            point(Loss::Expired(Relation::Queue(message.0)), vec![expired.0])
-        })
     })
 }
 
-pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Option<ReasonWithEvents> {
-    let mut attempts_made = trace.history.passes.iter().filter(|pass| pass.message == Some(message));
-    let Some(last) = attempts_made.next_back() else {
-        return behind_other(trace, message).or_else(|| no_receiver(trace, message));
+pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
+    let last = trace.attempts(message).next_back();
+    let is_given_up = trace.is_given_up(message);
+    let Some(last) = last else {
+        return receivers_gone(trace, message).or_else(|| behind_other(trace, message));
     };
     let began = last.began_by?;
+    let is_released = trace.events_of(message).any(|(id, kind)| {
+        id > began
+            && matches!(
+                kind,
+                EventKind::LeaseEnded { .. } | EventKind::Returned { .. } | EventKind::Exhausted { .. }
+            )
+    });
     match last.end {
-        PassOutcome::Running(step) => obstacle::old_snapshot(trace, last).or_else(|| {
-            let at = last.steps.last().copied().unwrap_or(began);
-            let renews = trace.since(began).any(|(id, event)| {
-                event.instance == Some(last.instance)
-                    && trace.handled(id) == Some(message)
-                    && trace.request(id).is_none()
-            });
-            let step = step.or_else(|| trace.step_of(at))?;
-            let reason = match renews {
-                true => Obstacle::WaitsAndRenews((last.instance, step)),
-                false => Obstacle::Waits((last.instance, step)),
-            };
-            point(reason, vec![at])
-        }),
+        PassOutcome::Running(step) if !is_given_up => obstacle::old_snapshot(trace, last)
+            .or_else(|| outlasts_lease(trace, message))
+            .or_else(|| waits(trace, last, step)),
         // With a lease, the message returns later, and the earlier attempts say why it is still there.
-        PassOutcome::ProcessEnded(_) if !was_released(trace, message, began) => {
-            let earlier = attempts(trace, message).filter(|_| has_lease(trace, message));
-            let (interruption, at) = trace.interruption(began)?;
-            earlier.or_else(|| point(Obstacle::HeldByDead(interruption), vec![at]))
+        PassOutcome::ProcessEnded(_) if !is_released => {
+            let has_lease = trace.program.queues[usize::from(message.0)].rules.lease.is_some();
+            let end = trace.interruption(began)?;
+            let earlier =
+                attempts_in_vain(trace, message).filter(|_| has_lease && trace.attempts(message).nth(1).is_some());
+            earlier.or_else(|| say!(trace, [end.event] => why_held_by_dead(clause(end))))
         }
-        _ => attempts(trace, message),
+        _ if is_given_up => attempts_in_vain(trace, message),
+        _ => receivers_gone(trace, message).or_else(|| attempts_in_vain(trace, message)),
     }
 }
 
-fn has_lease(trace: &TraceQuery<'_>, message: MessageRef) -> bool {
-    let queue = trace.program.queues.get(usize::from(message.0));
-    queue.is_some_and(|queue| queue.rules.lease.is_some())
+fn waits(trace: &TraceQuery<'_>, pass: &Pass, step: Option<u16>) -> Option<Reason> {
+    let (who, at) = (pass.instance, pass.last_event()?);
+    let step = (who, step.or_else(|| trace.step_of(at))?);
+    let events = trace.events_of(pass.message?);
+    let mut events = events.filter(|(id, _)| Some(*id) > pass.began_by);
+    match events.any(|(id, _)| trace.outcome(id).is_some() && trace.request(id).is_none()) {
+        true => say!(trace, [at] => why_waits_and_renews(noun(step), who(who))),
+        false => say!(trace, [at] => why_waits(noun(step), who(who))),
+    }
 }
 
-fn was_released(trace: &TraceQuery<'_>, message: MessageRef, after: EventId) -> bool {
-    trace.since(after).any(|(_, event)| match event.kind {
-        EventKind::LeaseEnded { queue, message: m }
-        | EventKind::Returned { queue, message: m }
-        | EventKind::Exhausted { queue, message: m, .. } => (queue, u64::from(m)) == message,
-        _ => false,
-    })
+/// Why the attempts to process a message did not succeed. Only what happened while a delivery lasted counts.
+pub(super) fn attempts_in_vain(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
+    if let Some(reason) = outlasts_lease(trace, message) {
+        return Some(reason);
+    }
+    let times = trace.attempts(message).count();
+    let mut passes = trace.attempts(message).rev();
+    passes.find_map(|pass| obstacle::obstacle(trace, pass, times))
 }
 
-/// Why the attempts to process a message did not succeed.
-pub(super) fn attempts(trace: &TraceQuery<'_>, message: MessageRef) -> Option<ReasonWithEvents> {
-    let passes: Vec<&Pass> = trace
-        .history
-        .passes
-        .iter()
-        .filter(|pass| pass.message == Some(message))
-        .collect();
-    let times = u32::try_from(passes.len()).unwrap_or(u32::MAX);
-    let mut found = passes
-        .iter()
-        .rev()
-        .find_map(|pass| obstacle::obstacle(trace, pass, times))?;
-    if let Reason::Obstacle(Obstacle::Fails(failure, times)) = &found.reason
-        && let Interruption::Failed(.., failure) = failure
-        && matches!(failure.class, ErrorClass::Unreachable | ErrorClass::Timeout)
-        && let Some((down, party)) = outage(trace, &passes)
+/// The last lease that ended did so while its receiver was at work, and nothing had failed until then.
+fn outlasts_lease(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
+    let (ended, _) = trace
+        .events_of(message)
+        .filter(|(_, kind)| matches!(kind, EventKind::LeaseEnded { .. }))
+        .last()?;
+    let pass = trace.attempts(message).rfind(|pass| pass.began_by < Some(ended))?;
+    let has_failed = trace.failures(pass).any(|failure| failure.event < ended);
+    let is_hanging = matches!(pass.end, PassOutcome::Running(_)) && trace.attempts(message).nth(1).is_none();
+    (pass.outlasts(ended) && !has_failed && !is_hanging).then_some(())?;
+    match trace
+        .events_of(message)
+        .any(|(id, kind)| id > ended && matches!(kind, EventKind::Exhausted { .. }))
     {
-        found.reason = Obstacle::RetriedInOutage(party, *times).into();
-        found.events.insert(0, down);
+        true => say!(trace, [ended] => why_last_lease_expired(who(pass.instance))),
+        false => {
+            let mut events = trace.events_of(message);
+            let is_refused = events.any(|(id, _)| trace.is_ack(id) && trace.failure(id).is_some());
+            say!(trace, [ended] => why_lease_too_short(who(pass.instance))).filter(|_| is_refused)
+        }
     }
-    Some(found)
-}
-
-/// The outage during which the passes failed.
-fn outage(trace: &TraceQuery<'_>, passes: &[&Pass]) -> Option<(EventId, Party)> {
-    let failed = passes.iter().filter_map(|pass| trace.event(*pass.steps.last()?));
-    let last = failed.map(|event| event.at).max()?;
-    trace.since(0).find_map(|(id, event)| match event.kind {
-        EventKind::Down { party, until, .. } if event.at <= last && last <= until => Some((id, party)),
-        _ => None,
-    })
 }
 
 /// A message in front of this one that the queue or its receivers cannot get past.
-fn behind_other(trace: &TraceQuery<'_>, message: MessageRef) -> Option<ReasonWithEvents> {
+fn behind_other(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
     let queued = trace.evidence.messages(message.0);
-    let mut before = queued
+    let head = queued
         .iter()
-        .filter(|other| other.identity < message.1 && other.deliveries > 0);
-    let head = before.next_back()?;
+        .rfind(|other| other.identity < message.1 && other.deliveries > 0)?;
     let found = message_left(trace, (message.0, head.identity))?;
-    let key = describe::key_or_first_value(&subject::message_key(&head.row), &head.row);
-    point(
-        Obstacle::BehindOther(Box::new(found.reason), Relation::Queue(message.0), key),
-        found.events,
-    )
+    let (queue, key) = (
+        Relation::Queue(message.0),
+        describe::key_or_first_value(&subject::message_key(&head.row), &head.row),
+    );
+    say!(trace, found.events.clone() => why_behind_other(entry(queue, &key), reason(&found)))
 }
 
-/// Nobody receives from the queue: no service does so, or all its receivers have stopped.
-fn no_receiver(trace: &TraceQuery<'_>, message: MessageRef) -> Option<ReasonWithEvents> {
-    let receives = |trigger: &crate::program::Trigger| matches!(trigger.kind, TriggerKind::Receive { queue, .. } if queue == message.0);
-    let mut processes = trace.program.processes();
-    let receivers: Vec<u16> = processes
-        .by_ref()
-        .filter(|(_, service, _)| service.triggers.iter().any(receives))
-        .flat_map(|(.., own)| own)
-        .collect();
-    let ended = trace.since(0).filter(|(_, event)| {
-        matches!(event.kind, EventKind::Crash { .. } | EventKind::Exit { .. })
-            && event.instance.is_some_and(|who| receivers.contains(&who))
-    });
-    let accepted = trace.message(message).and_then(|(accepted, _)| accepted);
-    point(
-        Obstacle::NoReceiver(Relation::Queue(message.0)),
-        ended.last().map(|(id, _)| id).or(accepted).into_iter().collect(),
-    )
+/// No service receives from the queue, or all its receivers have ended for good.
+fn receivers_gone(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
+    let receives = |kind: &TriggerKind| matches!(*kind, TriggerKind::Receive { queue, .. } if queue == message.0);
+    let processes = trace.program.processes();
+    let receivers = processes.filter(|(_, service, _)| service.triggers.iter().any(|trigger| receives(&trigger.kind)));
+    let receivers: Vec<InstanceId> = receivers.flat_map(|(.., own)| own).collect();
+    let ends = receivers.iter().map(|who| trace.final_end(*who));
+    let ends: Vec<EventId> = ends.collect::<Option<_>>()?;
+    let queue = Relation::Queue(message.0);
+    match ends.into_iter().max() {
+        Some(end) => say!(trace, [end] => why_receiver_ended(clause(trace.incident(end)), place(queue))),
+        None => say!(trace, trace.message(message)?.0 => why_no_receiver(place(queue))),
+    }
 }

@@ -1,164 +1,197 @@
-//! Reasons for a wrong order: the earlier item was tried again, came late, or was processed beside the later one.
+//! Reasons for two journeys that cross: the earlier item was tried again, came late, or was processed beside the later one.
 
-use super::reason::{Disorder, Obstacle, ReasonWithEvents, point};
+use super::duplicate::redelivered;
+use super::hand_over::HAND_OVERS_MAX;
+use super::reason::Reason;
+use super::table::Case;
 use super::trace_query::TraceQuery;
 use crate::fact::EventId;
 use crate::program::{Relation, Request};
 use crate::simulation::Pass;
-use crate::simulation::trace::{EventKind, InstanceId};
+use crate::simulation::trace::EventKind;
 use crate::sql::{LockWait, Select, Statement};
 use crate::value::Millis;
-use crate::verdict::Subject;
+use crate::verdict::FindingDetails;
 
 /// A request that takes longer than this was delayed.
 const SLOW: Millis = 100;
 
-/// An item that arrived after a later one.
-pub(super) fn explain(trace: &TraceQuery<'_>, late: &Subject, overtaker: &Subject) -> Option<ReasonWithEvents> {
-    let at = |item: &Subject| trace.maker(item).or(item.made);
-    out_of_order(trace, at(late)?, at(overtaker)?)
-}
+type Rule = fn(&Crossing<'_, '_>) -> Option<Reason>;
 
-pub(super) fn out_of_order(trace: &TraceQuery<'_>, late: EventId, overtaker: EventId) -> Option<ReasonWithEvents> {
-    let (slow, fast) = (trace.pass_at(late)?, trace.pass_at(overtaker)?);
-    if let Some(point) = retried(trace, slow) {
-        return Some(point);
-    }
-    if let (Some(one), Some(other)) = (slow.message, fast.message)
-        && let (Some((Some(late_sent), _)), Some((Some(early_sent), _))) = (trace.message(one), trace.message(other))
-        && early_sent < late_sent
-    {
-        return sent_later(trace, late_sent, early_sent);
-    }
-    let (who, by) = (slow.instance, fast.instance);
-    if let Some(look) = skips_locked(trace, slow, fast) {
-        let (place, _) = trace.touches(look)?;
-        return point(Disorder::SkippedLocked(by, who, place), vec![look, late]);
-    }
-    if who == by {
+/// What held the earlier item up ranks above the rules that only say where it was meanwhile.
+const RULES: [Rule; 9] = [
+    |crossing| crossing.retried(),
+    |crossing| crossing.not_yet_due(),
+    |crossing| crossing.arrived_later(),
+    |crossing| crossing.skipped_locked(),
+    |crossing| crossing.paused(),
+    |crossing| crossing.overtaken(),
+    |crossing| crossing.read_later(),
+    |crossing| crossing.delivered_later(),
+    |crossing| crossing.sent_later(),
+];
+
+pub(super) fn crossing(case: &Case<'_, '_>) -> Option<Reason> {
+    let FindingDetails::Sequence { late, overtaker, .. } = &case.finding.details else {
         return None;
-    }
-    let began = slow.began_by.or(slow.steps.first().copied())?;
-    let paused = trace
-        .between(began, late)
-        .find(|(_, event)| event.instance == Some(who) && matches!(event.kind, EventKind::Pause { .. }));
-    if let Some((pause, _)) = paused {
-        return point(Disorder::OvertakenInPause(who, by), vec![pause, overtaker]);
-    }
-    let longest = slow
-        .steps
-        .iter()
-        .copied()
-        .filter(|id| *id <= late)
-        .max_by_key(|id| duration(trace, *id))?;
-    point(
-        Disorder::Overtaken((who, trace.step_of(longest)?), by),
-        vec![longest, overtaker],
-    )
-}
-
-fn duration(trace: &TraceQuery<'_>, id: EventId) -> Millis {
-    trace.event(id).map_or(0, |event| event.at - event.sent_at)
-}
-
-/// An earlier attempt to process the message failed.
-fn retried(trace: &TraceQuery<'_>, pass: &Pass) -> Option<ReasonWithEvents> {
-    let message = pass.message?;
-    let mut attempts = trace
-        .history
-        .passes
-        .iter()
-        .filter(|attempt| attempt.message == Some(message));
-    let first = attempts.next().filter(|first| !std::ptr::eq(*first, pass))?;
-    let failed = first
-        .steps
-        .iter()
-        .copied()
-        .find_map(|id| Some((trace.failure(id)?, id)));
-    let (failure, at) = failed.or_else(|| trace.interruption(first.began_by?))?;
-    point(Disorder::RetriedLater(failure), vec![at])
-}
-
-/// The items were already out of order when their queue accepted them.
-fn sent_later(trace: &TraceQuery<'_>, late: EventId, early: EventId) -> Option<ReasonWithEvents> {
-    let who = trace.who(late)?;
-    // A failed item that is sent again goes to the end of the queue.
-    let mut before = trace.up_to(late).into_iter().filter(|id| *id < late);
-    if let Some((failure, at)) = before.find_map(|id| Some((trace.failure(id)?, id))) {
-        return point(Disorder::RetriedLater(failure), vec![at, late]);
-    }
-    let on_its_way = duration(trace, late);
-    if on_its_way > SLOW {
-        return point(
-            Disorder::ArrivedLater((who, trace.step_of(late)?), on_its_way),
-            vec![late, early],
-        );
-    }
-    out_of_order(trace, late, early)
-        .or_else(|| point(Disorder::SentLater((who, trace.step_of(late)?)), vec![late, early]))
-}
-
-/// The look-up by which the faster pass skipped rows that the slower one had locked.
-fn skips_locked(trace: &TraceQuery<'_>, slow: &Pass, fast: &Pass) -> Option<EventId> {
-    let skips = |id: &EventId| {
-        let Some(Request::Sql { statement, .. }) = trace.request(*id) else {
-            return false;
-        };
-        let is_skipping = |select: &Select| select.lock.is_some_and(|lock| lock.wait == LockWait::SkipLocked);
-        let own = match statement {
-            Statement::Select(select) => is_skipping(select),
-            _ => false,
-        };
-        own || statement.selects().into_iter().any(|select| is_skipping(select))
     };
-    let place = |id: EventId| trace.touches(id).map(|(place, _)| place);
-    let look = fast.steps.iter().copied().find(skips)?;
-    let locked = slow.steps.iter().copied().find(skips)?;
-    (place(look) == place(locked) && slow.steps.last().is_some_and(|last| *last > look)).then_some(look)
+    out_of_order(case.trace, case.trace.maker(late)?, case.trace.maker(overtaker)?)
 }
 
-/// An instance that changed what another one was still working on, and how it judged that it might.
-pub(super) fn changed_at_work(trace: &TraceQuery<'_>) -> Option<ReasonWithEvents> {
-    trace.history.passes.iter().find_map(|pass| {
-        let last = *pass.steps.last()?;
-        let rows = pass.steps.iter().flat_map(|id| {
-            let changed = trace.history.step(*id).into_iter().flat_map(|step| &step.changed);
-            changed.map(|row| (*id, row.relation, row.identity))
-        });
-        let (event, place) = rows.into_iter().find_map(|(from, relation, identity)| {
-            let mut facts = trace.evidence.facts(relation).iter();
-            let fact = facts.find(|fact| {
-                let at = fact.stamp.event;
-                let by_other = trace.who(at).is_some_and(|by| by != pass.instance);
-                fact.identity == identity && fact.stamp != crate::fact::INITIAL && from < at && at < last && by_other
-            })?;
-            Some((trace.changer(fact.stamp.event, relation, identity)?, relation))
-        })?;
-        let by = trace.who(event)?;
-        let judged = judged_by(trace, event, pass.instance);
-        let mut events = vec![event];
-        events.extend(judged.map(|(.., change)| change));
-        events.push(last);
-        point(
-            Obstacle::ChangedAtWork(by, pass.instance, place, judged.map(|(place, step, _)| (place, step))),
-            events,
-        )
-    })
+/// Follows two steps back to the hand-over after which they first had the wrong order, and says what happened there.
+pub(super) fn out_of_order(trace: &TraceQuery<'_>, mut late: EventId, mut early: EventId) -> Option<Reason> {
+    for _ in 0..HAND_OVERS_MAX {
+        match trace.handed_by(late).zip(trace.handed_by(early)) {
+            Some((one, other)) if trace.took_effect_at(other) < trace.took_effect_at(one) => {
+                (late, early) = (one, other)
+            }
+            _ => break,
+        }
+    }
+    let crossing = Crossing {
+        trace,
+        late,
+        early,
+        slow: trace.pass_at(late)?,
+        fast: trace.pass_at(early)?,
+    };
+    RULES.iter().find_map(|rule| rule(&crossing))
 }
 
-/// The table that a pass looked at before a step, and the last change there by `other`, such as a heartbeat.
-fn judged_by(trace: &TraceQuery<'_>, step: EventId, other: InstanceId) -> Option<(Relation, u16, EventId)> {
-    let before = trace.up_to(step);
-    before.into_iter().filter(|id| *id < step).find_map(|id| {
-        let (relation, identity) = trace.history.step(id)?.found.first().copied()?;
-        let facts = trace.evidence.facts(relation).iter();
-        let change = facts
-            .filter(|fact| {
-                fact.identity == identity && fact.stamp.event < id && trace.who(fact.stamp.event) == Some(other)
+/// The steps of the earlier item (`late`) and of the later one (`early`), and their passes.
+struct Crossing<'a, 's> {
+    trace: &'a TraceQuery<'s>,
+    late: EventId,
+    early: EventId,
+    slow: &'s Pass,
+    fast: &'s Pass,
+}
+
+impl Crossing<'_, '_> {
+    /// An earlier attempt of this service at the item failed, or returned its message.
+    fn retried(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let (items, others) = (trace.journeys.of_event(self.late), trace.journeys.of_event(self.early));
+        let is_own = |id: EventId| {
+            let own = trace.journeys.of_event(id);
+            let is_same_message =
+                self.slow.message.is_some() && trace.pass_at(id).is_some_and(|pass| pass.message == self.slow.message);
+            let is_same_item = items != others && own.iter().any(|item| items.contains(item) && !others.contains(item));
+            (is_same_message || is_same_item)
+                && trace
+                    .who(id)
+                    .is_some_and(|who| trace.is_same_service(who, self.slow.instance))
+        };
+        let mut earlier = (0..self.late).filter(|id| is_own(*id));
+        let ended = |id| trace.interruption(id).filter(|end| end.event < self.late);
+        if let Some(incident) = earlier
+            .clone()
+            .find_map(|id| trace.failure(id))
+            .or_else(|| earlier.find_map(ended))
+        {
+            return say!(trace, [incident.event, self.late] => why_retried_later(clause(incident)));
+        }
+        let (message, again) = (self.slow.message?, self.slow.began_by?);
+        let first = trace.attempts(message).next()?.began_by?;
+        let is_again = !matches!(trace.kind(again)?, EventKind::Delivery { deliveries: 1, .. });
+        let reason = redelivered(trace, message, first, again).filter(|_| is_again)?;
+        Some(reason.and(say!(trace, [self.early] => why_next_meanwhile())))
+    }
+
+    /// The message was published with a delay.
+    fn not_yet_due(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let sent = trace.message(self.slow.message?)?.0?;
+        let Request::Publish { after: Some(delay), .. } = *trace.request(sent)? else {
+            return None;
+        };
+        let is_cause = self.slow.began_by > self.fast.began_by;
+        say!(trace, [sent, self.early] => why_sent_with_delay(duration(delay), label(sent), who(sent)))
+            .filter(|_| is_cause)
+    }
+
+    fn arrived_later(&self) -> Option<Reason> {
+        let (trace, late) = (self.trace, self.late);
+        let time = self.duration(late);
+        (time > SLOW && trace.delay_of(late).is_some()).then_some(())?;
+        Some(say!(trace, [late, self.early] => why_arrived_later(duration(time), label(late), who(late)))?.naming(late))
+    }
+
+    fn duration(&self, id: EventId) -> Millis {
+        self.trace.event(id).map_or(0, |event| event.at - event.sent_at)
+    }
+
+    /// The faster pass skipped rows that the slower one had locked.
+    fn skipped_locked(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let is_skipping = |select: &Select| select.lock.is_some_and(|lock| lock.wait == LockWait::SkipLocked);
+        let skips = |id: &EventId| {
+            trace.statement(*id).is_some_and(|statement| {
+                matches!(statement, Statement::Select(select) if is_skipping(select))
+                    || statement.selects().into_iter().any(|select| is_skipping(select))
             })
-            .last()?
-            .stamp
-            .event;
-        Some((relation, trace.step_of(change)?, change))
-    })
+        };
+        let (look, lock) = (self.fast.first_step(skips)?, self.slow.first_step(skips)?);
+        let (table, _) = trace.touches(look)?;
+        (lock < look && self.slow.outlasts(look) && trace.touches(lock)?.0 == table).then_some(())?;
+        say!(trace, [look, self.late] => why_skipped_locked(who(lock), place(table), who(look)))
+    }
+
+    fn paused(&self) -> Option<Reason> {
+        let (trace, slow) = (self.trace, self.slow.instance);
+        let pause = trace
+            .pause_between(slow, self.slow.received_at(), self.early)
+            .filter(|_| slow != self.fast.instance)?;
+        Some(say!(trace, [pause, self.early] => why_overtaken_in_pause(who(self.early), who(pause)))?.naming(pause))
+    }
+
+    /// Two passes ran side by side, and the one that began first was slower.
+    fn overtaken(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let first = trace.event(*self.slow.steps.first()?)?.sent_at;
+        let is_at_work = !std::ptr::eq(self.slow, self.fast) && first <= trace.event(self.early)?.at;
+        let until = trace.took_effect_at(self.late);
+        let steps = self.slow.steps.iter().copied().filter(|id| *id <= until);
+        let longest = steps.max_by_key(|id| self.duration(*id)).filter(|_| is_at_work)?;
+        say!(trace, [longest, self.early] => why_overtaken(who(self.early), label(longest), who(longest)))
+    }
+
+    /// Both rows were there, and a statement returned the later one first.
+    fn read_later(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let ((read, _), (_, row)) = (trace.row_taken(self.early)?, trace.row_taken(self.late)?);
+        let is_there = trace.commits(row).next().is_none_or(|commit| commit < read) || trace.inserter(row).is_none();
+        is_there.then_some(())?;
+        match trace.finds(read, row) {
+            true => {
+                say!(trace, [read, self.late] => why_read_in_other_order(place(row.relation), label(read), who(read)))
+            }
+            false => {
+                say!(trace, [read, self.late] => why_read_later_first(place(row.relation), label(read), who(read)))
+            }
+        }
+    }
+
+    /// The earlier message still waited in its queue or partition.
+    fn delivered_later(&self) -> Option<Reason> {
+        let (trace, (waiting, other)) = (self.trace, self.slow.message.zip(self.fast.message)?);
+        let (queue, events) = (Relation::Queue(waiting.0), [self.fast.began_by?, self.slow.began_by?]);
+        match waiting.0 == other.0 {
+            true if events[1] < events[0] => {
+                say!(trace, events => why_fetched_in_advance(who(self.early), who(self.late)))
+            }
+            true => say!(trace, events => why_other_partition(place(queue), who(self.early)))
+                .filter(|_| trace.is_partitioned(other.0)),
+            false => {
+                say!(trace, events => why_other_queue(place(Relation::Queue(other.0)), place(queue), who(self.early)))
+            }
+        }
+    }
+
+    /// The items had the wrong order at their source.
+    fn sent_later(&self) -> Option<Reason> {
+        let (trace, late) = (self.trace, self.late);
+        let is_source = trace.handed_by(late).is_none() || std::ptr::eq(self.slow, self.fast);
+        say!(trace, [late, self.early] => why_sent_later(label(late), who(late))).filter(|_| is_source)
+    }
 }

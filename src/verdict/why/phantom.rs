@@ -1,87 +1,138 @@
-//! Reasons for effects without a cause: the cause was rolled back, was committed later, or was never written.
+//! Reasons for effects without a cause: the cause was committed later, was rolled back, or was never written.
 
-use super::reason::{Disorder, ReasonWithEvents, point};
+use super::reason::Reason;
+use super::table::Case;
 use super::trace_query::TraceQuery;
-use crate::expression::{Expr, is_true};
+use crate::expression::Expr;
 use crate::fact::EventId;
-use crate::program::{CAUSE, EFFECT, Relation};
-use crate::verdict::Subject;
-use crate::verdict::evidence::PromiseRows;
+use crate::journey::Entry;
+use crate::program::routes::Routes;
+use crate::program::{PromiseKind, Relation};
+use crate::value::Row;
+use crate::verdict::{FindingDetails, Subject};
 
-/// `late` is the cause that was committed after the effect, if there is one.
-pub(super) fn explain(
-    trace: &TraceQuery<'_>,
-    effect: &Subject,
-    late: Option<&Subject>,
+pub(super) struct Phantom<'a, 's> {
+    trace: &'a TraceQuery<'s>,
+    effect: &'a Row,
+    /// The step that made the effect.
+    made: EventId,
     cause: Relation,
-    matching: &Expr,
-) -> Option<ReasonWithEvents> {
-    let made = trace.maker(effect).or(effect.made)?;
-    if let Some(commit) = late.and_then(|late| late.made) {
-        let early = sent_before(trace, made, commit).unwrap_or(made);
-        let reason = Disorder::EffectBeforeCommit((trace.who(early)?, trace.step_of(early)?), cause);
-        return point(reason, vec![early, made, commit]);
-    }
-    let effect_made = (trace.who(made)?, trace.step_of(made)?);
-    if let Some(written) = rolled_back_cause(trace, effect, cause, matching) {
-        let Some((rollback, failure)) = trace.rollback_after(written) else {
-            return point(trace.never_committed(written)?, vec![written, made]);
-        };
-        // The step of the same pass that led to the effect.
-        let made = sent_before(trace, made, written).unwrap_or(made);
-        let effect_made = (trace.who(made)?, trace.step_of(made)?);
-        let reason = match failure {
-            _ if rollback < made => Disorder::EffectAfterRollback(effect_made, cause),
-            Some(failure) => Disorder::EffectBeforeRollback(failure, effect_made, cause),
-            None => Disorder::EffectOfRolledBack(effect_made, cause),
-        };
-        return point(reason, vec![rollback, written, made]);
-    }
-    // The process of the effect, or of one of its senders, ended before it wrote the cause.
-    let mut sender = Some(made);
-    while let Some(event) = sender {
-        if let Some((interruption, at)) = trace.interruption(event) {
-            return point(Disorder::CauseMissing(interruption, cause), vec![at, event]);
-        }
-        let sent = trace
-            .pass_at(event)?
-            .message
-            .and_then(|message| trace.message(message)?.0);
-        sender = sent.filter(|sent| *sent < event);
-    }
-    super::lost::taken_for_failed(trace, effect).or_else(|| point(Disorder::NoCause(effect_made, cause), vec![made]))
+    /// The condition on causes, and that on a cause and its effect.
+    conditions: (Option<&'a Expr>, &'a Expr),
+    /// The cause that was committed after the effect.
+    late: Option<&'a Subject>,
 }
 
-/// The step in the pass of `commit` that led to the effect before the commit.
-fn sent_before(trace: &TraceQuery<'_>, made: EventId, commit: EventId) -> Option<EventId> {
-    let own = trace.history.pass_of(commit);
-    let mut event = made;
-    loop {
-        if trace.history.pass_of(event) == own {
-            return Some(event);
-        }
-        let pass = trace.pass_at(event)?;
-        let sent = pass.message.and_then(|message| trace.message(message)?.0);
-        event = sent
-            .or_else(|| trace.call_of(pass))
-            .filter(|earlier| *earlier < event)?;
-    }
-}
-
-/// A row that would be the cause, in a transaction that was rolled back.
-fn rolled_back_cause(trace: &TraceQuery<'_>, effect: &Subject, cause: Relation, matching: &Expr) -> Option<EventId> {
-    let row = effect.row.as_ref()?;
-    let written = trace.history.steps().filter(|(id, step)| {
-        step.changed.iter().any(|changed| {
-            let is_cause = changed.row.as_ref().is_some_and(|cause| {
-                let scope = PromiseRows::at(trace.evidence.now())
-                    .with(CAUSE, cause)
-                    .with(EFFECT, row);
-                is_true(matching, &scope) == Ok(true)
-            });
-            let place = changed.relation;
-            place == cause.source() && is_cause && trace.committed_at(*id, place, changed.identity).is_none()
+impl<'a, 's> Phantom<'a, 's> {
+    pub fn of(case: &Case<'a, 's>) -> Option<Phantom<'a, 's>> {
+        let (PromiseKind::Each { cause, matching, .. }, FindingDetails::Pairing { cause: late, .. }) =
+            (case.promise?, &case.finding.details)
+        else {
+            return None;
+        };
+        Some(Phantom {
+            trace: case.trace,
+            effect: case.finding.subject.row.as_ref()?,
+            made: case.trace.maker(&case.finding.subject)?,
+            cause: cause.relation,
+            conditions: (cause.filter.as_ref(), matching),
+            late: late.as_ref(),
         })
-    });
-    written.map(|(id, _)| id).last()
+    }
+
+    /// The step in the pass of an event that led to the effect; the effect itself if that pass is not on its journey.
+    fn sent_in_pass_of(&self, event: EventId) -> EventId {
+        let mut steps = self.trace.upstream(self.made);
+        steps
+            .find(|step| self.trace.is_same_pass(*step, event))
+            .unwrap_or(self.made)
+    }
+
+    pub fn committed_late(&self) -> Option<Reason> {
+        let commit = self.late?.made?;
+        let early = self.sent_in_pass_of(commit);
+        say!(self.trace, [early, self.made, commit] =>
+            why_effect_before_commit(place(self.cause), step(early), who(early)))
+    }
+
+    pub fn rolled_back(&self) -> Option<Reason> {
+        let (trace, table, written) = (self.trace, self.cause, self.rolled_back_cause()?);
+        let Some((rollback, incident)) = trace.rollback_after(written) else {
+            return Some(trace.never_committed(written)?.and_shows(self.made));
+        };
+        let made = self.sent_in_pass_of(written);
+        let events = [rollback, written, made];
+        match incident {
+            _ if rollback < made => {
+                let reason = say!(trace, events => why_effect_after_rollback(place(table), step(made), who(made)))?;
+                Some(reason.after(trace.state(incident)))
+            }
+            Some(incident) => say!(trace, events =>
+                why_effect_before_rollback(clause(incident), place(table), step(made), who(made))),
+            None => say!(trace, events => why_effect_of_rolled_back(place(table), step(made), who(made))),
+        }
+    }
+
+    /// The last step that wrote a row which would be the cause, in a transaction that was rolled back.
+    fn rolled_back_cause(&self) -> Option<EventId> {
+        let trace = self.trace;
+        let written = trace.history.steps().filter(|(id, step)| {
+            step.changed.iter().any(|changed| {
+                let (relation, identity) = (changed.relation, changed.identity);
+                let is_cause =
+                    relation == self.cause.source() && changed.row.as_ref().is_some_and(|row| self.matches(row));
+                is_cause && trace.committed_at(*id, Entry { relation, identity }).is_none()
+            })
+        });
+        written.map(|(id, _)| id).last()
+    }
+
+    fn matches(&self, cause: &Row) -> bool {
+        self.trace.is_pair(self.conditions.1, cause, self.effect)
+    }
+
+    /// A pass on the journey should have written the cause: that step failed, changed nothing, or never came.
+    pub fn never_written(&self) -> Option<Reason> {
+        let (trace, table) = (self.trace, self.cause);
+        let routes = Routes::to(trace.program, table);
+        trace.upstream(self.made).find_map(|sent| {
+            let pass = trace.pass_at(sent)?;
+            routes.has_block(trace.block(pass)?).then_some(())?;
+            let writes = |id: &EventId| trace.request(*id).is_some_and(|own| routes.reaches(own));
+            let own = pass.first_step(|id| writes(id) && trace.journeys.of_event(*id) == trace.journeys.of_event(sent));
+            let attempt = own.or_else(|| pass.first_step(|id| writes(id) && trace.changed(*id).next().is_none()));
+            let failure = attempt
+                .and_then(|id| trace.failure(id))
+                .filter(|own| !trace.is_unanswered(own.event));
+            match (failure.or_else(|| trace.interruption(sent)), attempt) {
+                (Some(end), _) if end.event < sent => {
+                    say!(trace, [end.event, sent] =>
+                        why_effect_after_failure(clause(end), place(table), step(sent), who(sent)))
+                }
+                (Some(end), _) => say!(trace, [end.event, sent] => why_cause_missing(clause(end), place(table))),
+                (None, Some(id)) if trace.rows(id) == Some(0) => {
+                    say!(trace, [id, sent] => why_effect_without_row(place(table), step(sent), who(sent), label(id)))
+                }
+                _ => None,
+            }
+        })
+    }
+
+    /// A row for the effect exists, and the promise does not count it as a cause.
+    pub fn not_a_cause(&self) -> Option<Reason> {
+        let (trace, table) = (self.trace, self.cause.source());
+        self.conditions.0?;
+        let row = trace.facts(table).filter(|fact| self.matches(&fact.row)).last()?;
+        let origin = trace.origin(self.made);
+        let reason =
+            say!(trace, [origin, self.made] => why_cause_outside_promise(place(table), step(origin), who(origin)))?;
+        let by = trace.writer(table, row);
+        Some(reason.and(by.and_then(|by| say!(trace, [by] => why_row_written_by(label(by), who(by))))))
+    }
+
+    /// The journey begins at a step that has no cause behind it.
+    pub fn no_cause(&self) -> Option<Reason> {
+        let (trace, origin) = (self.trace, self.trace.origin(self.made));
+        say!(trace, [origin, self.made] => why_no_cause(place(self.cause), step(origin), who(origin)))
+    }
 }

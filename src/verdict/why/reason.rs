@@ -1,149 +1,251 @@
-//! The causes of findings, in words.
+//! A reason: its sentences, the events that show it, and the services and incidents that it names.
+//!
+//! All names get into a sentence through [`Words`], which notes them. So the checks see exactly what the reader sees.
 
-mod disorder;
-mod loss;
-mod obstacle;
-mod repetition;
-mod survival;
-
-pub(in crate::verdict) use disorder::Disorder;
-pub(in crate::verdict) use loss::Loss;
-pub(in crate::verdict) use obstacle::Obstacle;
-pub(in crate::verdict) use repetition::Repetition;
-pub(in crate::verdict) use survival::Survival;
-
-use super::interruption::{Interruption, step_name, step_words};
+use super::incident::Incident;
+use super::trace_query::TraceQuery;
+use crate::describe::StepWords;
 use crate::fact::EventId;
-use crate::program::{Party, Program, Relation};
-use crate::simulation::trace::InstanceId;
+use crate::journey::Entry;
+use crate::program::{InstanceId, Party, Relation};
 use crate::texts::{self, Language};
-use crate::value::Millis;
+use crate::value::{Millis, Value};
+use crate::verdict::label::{entry_name, quoted};
+use std::cell::{Cell, RefCell};
 
-/// One point of an explanation, and the events that show it, the decisive one first.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::verdict) struct ReasonWithEvents {
-    pub reason: Reason,
-    pub events: Vec<EventId>,
+/// Makes an `Option<Reason>` of a trace, the events (the decisive one first) and a message of `locales/en/explanations.ftl`. The
+/// arguments are methods of [`Words`], in the alphabetical order of the message's variables.
+macro_rules! say {
+    ($trace:expr, $events:expr => $message:ident($($word:ident($($argument:expr),*)),* $(,)?) $(,)?) => {
+        $crate::verdict::why::reason::Reason::new(&$trace, $events, |words| {
+            $crate::texts::$message(words.language, $(&words.$word($($argument),*)),*).into()
+        })
+    };
 }
 
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::verdict) enum Reason {
-    Repetition(Repetition),
-    Loss(Loss),
-    Disorder(Disorder),
-    Obstacle(Obstacle),
-    Survival(Survival),
-    /// The outage that made a step of the other reasons fail, with its duration.
-    Outage(Party, Millis),
-}
+/// A text in each language.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub(super) struct Sentences([String; Language::ALL.len()]);
 
-/// A step and its instance.
-pub(in crate::verdict) type Made = (InstanceId, u16);
-
-impl ReasonWithEvents {
-    pub fn new(reason: impl Into<Reason>, events: Vec<EventId>) -> ReasonWithEvents {
-        ReasonWithEvents {
-            reason: reason.into(),
-            events,
-        }
+impl Sentences {
+    pub fn in_language(&self, language: Language) -> &str {
+        &self.0[language as usize]
     }
 }
 
-/// A reason that was found.
-pub(super) fn point(reason: impl Into<Reason>, events: Vec<EventId>) -> Option<ReasonWithEvents> {
-    Some(ReasonWithEvents::new(reason, events))
+#[derive(Clone, Debug, Default)]
+pub(super) struct Reason {
+    pub sentences: Sentences,
+    /// The decisive one first.
+    pub events: Vec<EventId>,
+    pub instances: Vec<InstanceId>,
+    /// Crashes, failed steps, pauses and outages.
+    pub incidents: Vec<EventId>,
+    pub signs: Vec<Sign>,
+}
+
+/// A part of a reason that symptoms and other reasons build on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum Sign {
+    /// A message was delivered again although its receiver was running.
+    Redelivered,
+    RecordDeleted {
+        by: EventId,
+        row: Entry,
+    },
+    AcknowledgedBeforeWork {
+        ack: EventId,
+    },
+    OwnerStopped {
+        at: EventId,
+    },
+    /// A step fails each time.
+    Fails,
 }
 
 impl Reason {
-    pub fn sentence(&self, program: &Program, language: Language) -> String {
-        ReasonWords { program, language }.sentence(self)
+    /// Returns `None` if the sentence asks for a name that the trace does not have.
+    pub fn new(
+        trace: &TraceQuery<'_>,
+        events: impl IntoIterator<Item = EventId>,
+        sentence: impl Fn(&Words<'_, '_>) -> String,
+    ) -> Option<Reason> {
+        let (named, is_whole) = (RefCell::default(), Cell::new(true));
+        let sentences = Language::ALL.map(|language| {
+            named.take();
+            sentence(&Words {
+                trace,
+                language,
+                named: &named,
+                is_whole: &is_whole,
+            })
+        });
+        is_whole.get().then(|| Reason {
+            sentences: Sentences(sentences),
+            events: events.into_iter().collect(),
+            ..named.into_inner()
+        })
     }
-}
 
-impl From<Repetition> for Reason {
-    fn from(reason: Repetition) -> Reason {
-        Reason::Repetition(reason)
+    /// Appends the sentences and events of another reason.
+    pub fn and(mut self, next: Option<Reason>) -> Reason {
+        let Some(next) = next else { return self };
+        for (own, more) in self.sentences.0.iter_mut().zip(&next.sentences.0) {
+            *own = [own.as_str(), more].join(" ").trim().to_owned();
+        }
+        self.events.extend(next.events);
+        self.instances.extend(next.instances);
+        self.incidents.extend(next.incidents);
+        self.signs.extend(next.signs);
+        self
     }
-}
 
-impl From<Loss> for Reason {
-    fn from(reason: Loss) -> Reason {
-        Reason::Loss(reason)
-    }
-}
-
-impl From<Disorder> for Reason {
-    fn from(reason: Disorder) -> Reason {
-        Reason::Disorder(reason)
-    }
-}
-
-impl From<Obstacle> for Reason {
-    fn from(reason: Obstacle) -> Reason {
-        Reason::Obstacle(reason)
-    }
-}
-
-impl From<Survival> for Reason {
-    fn from(reason: Survival) -> Reason {
-        Reason::Survival(reason)
-    }
-}
-
-/// Names of the program in a language.
-pub(in crate::verdict) struct ReasonWords<'a> {
-    program: &'a Program,
-    language: Language,
-}
-
-impl ReasonWords<'_> {
-    fn sentence(&self, reason: &Reason) -> String {
-        match reason {
-            Reason::Repetition(reason) => reason.sentence(self),
-            Reason::Loss(reason) => reason.sentence(self),
-            Reason::Disorder(reason) => reason.sentence(self),
-            Reason::Obstacle(reason) => reason.sentence(self),
-            Reason::Survival(reason) => reason.sentence(self),
-            Reason::Outage(party, time) => texts::why_outage(
-                self.language,
-                self.program.party_name(*party),
-                &texts::duration(*time, self.language),
-            ),
+    /// Puts the sentences of another reason first. The decisive event stays.
+    pub fn after(self, before: Option<Reason>) -> Reason {
+        let Some(before) = before else { return self };
+        let events = [self.events.as_slice(), &before.events].concat();
+        Reason {
+            events,
+            ..before.and(Some(self))
         }
     }
 
-    fn name(&self, instance: &InstanceId) -> String {
-        self.program.instance_name(*instance)
+    /// Notes an incident that the fixed words of the sentence speak of: "was paused".
+    pub fn naming(mut self, incident: EventId) -> Reason {
+        self.incidents.push(incident);
+        self
     }
 
-    fn place(&self, relation: &Relation) -> String {
-        self.program.relation_name(*relation)
+    pub fn and_shows(mut self, event: EventId) -> Reason {
+        self.events.push(event);
+        self
     }
 
-    /// A step in words, after a verb.
-    fn step(&self, (who, step): &Made) -> String {
-        step_words(self.program, *who, *step).object(self.language)
+    pub fn showing(mut self, sign: Sign) -> Reason {
+        self.signs.push(sign);
+        self
+    }
+}
+
+/// An instance: by its id, or as the one of an event.
+pub(super) trait Actor: Copy {
+    fn instance(self, trace: &TraceQuery<'_>) -> Option<InstanceId>;
+}
+
+impl Actor for InstanceId {
+    fn instance(self, _: &TraceQuery<'_>) -> Option<InstanceId> {
+        Some(self)
+    }
+}
+
+impl Actor for EventId {
+    fn instance(self, trace: &TraceQuery<'_>) -> Option<InstanceId> {
+        trace.who(self)
+    }
+}
+
+/// A step: by its event, or by instance and name if it has no event.
+pub(super) trait StepRef: Copy {
+    fn resolve(self, trace: &TraceQuery<'_>) -> Option<(InstanceId, u16)>;
+}
+
+impl StepRef for (InstanceId, u16) {
+    fn resolve(self, _: &TraceQuery<'_>) -> Option<(InstanceId, u16)> {
+        Some(self)
+    }
+}
+
+impl StepRef for EventId {
+    fn resolve(self, trace: &TraceQuery<'_>) -> Option<(InstanceId, u16)> {
+        trace.who(self).zip(trace.step_of(self))
+    }
+}
+
+/// The names of a run in one language.
+pub(super) struct Words<'a, 's> {
+    pub trace: &'a TraceQuery<'s>,
+    pub language: Language,
+    named: &'a RefCell<Reason>,
+    is_whole: &'a Cell<bool>,
+}
+
+impl Words<'_, '_> {
+    fn needed(&self, word: Option<String>) -> String {
+        self.is_whole.set(self.is_whole.get() && word.is_some());
+        word.unwrap_or_default()
     }
 
-    /// A step in words, after a preposition.
-    fn step_noun(&self, (who, step): &Made) -> String {
-        step_words(self.program, *who, *step).noun(self.language)
+    pub fn who(&self, actor: impl Actor) -> String {
+        let instance = actor.instance(self.trace);
+        self.named.borrow_mut().instances.extend(instance);
+        self.needed(instance.map(|instance| self.trace.program.instance_name(instance)))
+    }
+
+    pub fn place(&self, relation: Relation) -> String {
+        self.trace.program.relation_name(relation)
+    }
+
+    pub fn party(&self, party: Party) -> String {
+        self.trace.program.party_name(party).to_string()
     }
 
     /// A step as the program names it, for brackets.
-    fn step_name(&self, (who, step): &Made) -> &str {
-        step_name(self.program, *who, *step)
+    pub fn label(&self, step: impl StepRef) -> String {
+        self.of_step(step, |name, _| name.to_owned())
     }
 
-    fn clause(&self, interruption: &Interruption) -> String {
-        interruption.clause(self.program, self.language)
+    /// A step in words, after a verb.
+    pub fn step(&self, step: impl StepRef) -> String {
+        self.of_step(step, |_, words| words.object(self.language))
     }
 
-    /// The interruption that followed, as a sentence of its own.
-    fn then(&self, sentence: String, then: Option<&Interruption>) -> String {
-        match then {
-            Some(then) => format!("{sentence} {}.", self.clause(then)),
-            None => sentence,
-        }
+    /// A step in words, after a preposition.
+    pub fn noun(&self, step: impl StepRef) -> String {
+        self.of_step(step, |_, words| words.noun(self.language))
+    }
+
+    fn of_step(&self, step: impl StepRef, word: impl Fn(&str, StepWords<'_>) -> String) -> String {
+        self.needed(step.resolve(self.trace).and_then(|(instance, step)| {
+            let steps = &self.trace.service(instance)?.steps;
+            let name = steps.get(usize::from(step))?;
+            Some(word(name, StepWords::of(name).among(steps.iter().map(|step| &**step))))
+        }))
+    }
+
+    /// An incident as a main clause: "Relay crashed after publish and before mark".
+    pub fn clause(&self, incident: Incident) -> String {
+        self.named.borrow_mut().incidents.push(incident.event);
+        self.needed(incident.clause(self))
+    }
+
+    /// The sentences of another reason.
+    pub fn reason(&self, reason: &Reason) -> String {
+        let mut named = self.named.borrow_mut();
+        named.instances.extend(&reason.instances);
+        named.incidents.extend(&reason.incidents);
+        self.quote(reason)
+    }
+
+    /// The sentences of a reason from another run, which has checked it.
+    pub fn quote(&self, reason: &Reason) -> String {
+        reason.sentences.in_language(self.language).to_owned()
+    }
+
+    /// "order 1003".
+    pub fn entry(&self, relation: Relation, key: &Value) -> String {
+        entry_name(self.trace.program, relation, key, self.language)
+    }
+
+    pub fn value(&self, value: &Value) -> String {
+        quoted(value)
+    }
+
+    pub fn duration(&self, time: Millis) -> String {
+        texts::duration(time, self.language)
+    }
+
+    /// A number, or the name of a column.
+    pub fn plain<T>(&self, word: T) -> T {
+        word
     }
 }

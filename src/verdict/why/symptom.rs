@@ -1,23 +1,20 @@
 //! Symptoms that an operator sees afterwards in tables, queues and logs, beyond the rows that the promise is about: a row marked as done,
 //! a redelivery although the receiver was running, two messages that differ only in their ids.
 
-use super::duplicate::{deleted_by, equal_but_for_id, first_two};
-use super::lost::names_of;
-use super::reason::{Loss, Obstacle, Reason, ReasonWithEvents, Repetition};
+use super::duplicate::{equal_but_for_id, first_two};
+use super::reason::Sign;
+use super::table::Case;
 use super::trace_query::TraceQuery;
-use crate::fact::{EventId, Fact};
-use crate::program::{Program, PromiseKind, Relation};
-use crate::simulation::trace::InstanceId;
-use crate::sorting::Inserting;
-use crate::sql::Default as ColumnDefault;
+use crate::fact::{Change, EventId, Fact};
+use crate::journey::Entry;
+use crate::program::{InstanceId, Program, Relation};
 use crate::texts::{self, Language, duration, instant};
 use crate::value::{Millis, Name, Row, Value};
 use crate::verdict::label::quoted;
-use crate::verdict::{Finding, FindingDetails, Leftover, Subject, subject};
-use std::collections::BTreeSet;
+use crate::verdict::{Finding, FindingDetails, Leftover, QueuedMessage, subject};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(in crate::verdict) enum Symptom {
+pub(super) enum Symptom {
     /// A row about the cause, and those of its columns that changed during the run.
     Row(Relation, Value, Vec<(Name, Value)>),
     /// Deliveries of a message although its receiver was running.
@@ -68,80 +65,44 @@ impl Symptom {
 }
 
 /// The symptoms of a finding.
-pub(super) fn symptoms(
-    trace: &TraceQuery<'_>,
-    finding: &Finding,
-    promise: Option<&PromiseKind>,
-    points: &[ReasonWithEvents],
-) -> Vec<Symptom> {
-    let mut symptoms = Vec::new();
-    match &finding.details {
-        FindingDetails::Pairing {
-            cause: Some(cause),
-            effects,
-            held: None,
-            ..
-        } if effects.is_empty() => symptoms.extend(rows_about(trace, cause, promise)),
-        FindingDetails::Pairing {
-            effects, held: None, ..
-        } => symptoms.extend(copies(trace, effects)),
+pub(super) fn symptoms(case: &Case<'_, '_>, signs: &[Sign]) -> Vec<Symptom> {
+    let (trace, finding) = (case.trace, case.finding);
+    let mut symptoms = match &finding.details {
         FindingDetails::Pairing { held: Some(held), .. } | FindingDetails::Left(held) => {
-            symptoms.extend(about_held(trace, finding, held))
+            Vec::from_iter(about_held(trace, finding, held))
         }
-        _ => {}
-    }
-    for point in points {
-        symptoms.extend(of_point(trace, finding, point));
-    }
+        FindingDetails::Pairing { effects, .. } if effects.is_empty() => rows_about(case),
+        _ => Vec::from_iter(copies(trace, finding)),
+    };
+    symptoms.extend(signs.iter().filter_map(|sign| of_sign(trace, finding, *sign)));
     symptoms
 }
 
-fn of_point(trace: &TraceQuery<'_>, finding: &Finding, point: &ReasonWithEvents) -> Option<Symptom> {
-    let at = |id: Option<&EventId>| id.and_then(|id| trace.event(*id)).map(|event| event.at);
-    match &point.reason {
-        Reason::Repetition(Repetition::LeaseExpiredAtWork(_))
-        | Reason::Repetition(Repetition::LeaseExpiredPrefetched(_))
-        | Reason::Repetition(Repetition::LeaseExpiredInPause(_))
-        | Reason::Repetition(Repetition::PartitionLostInPause(..))
-        | Reason::Repetition(Repetition::Disconnected(_)) => {
-            let (first, second) = first_two(effects(finding))?;
+fn of_sign(trace: &TraceQuery<'_>, finding: &Finding, sign: Sign) -> Option<Symptom> {
+    let time = |id: EventId| Some(trace.event(id)?.at);
+    match sign {
+        Sign::Redelivered => {
+            let (first, second) = first_two(finding)?;
             let (delivered, message) = trace.delivery(second.made?)?;
             // A receiver that was paused finishes after the one that got the message later.
-            let last = trace
-                .delivery(first.made?)
-                .map_or(delivered, |(first, _)| first.max(delivered));
-            let times = trace.deliveries(message, last);
-            Some(Symptom::Redelivered(message_id(trace, message)?, times))
-        }
-        Reason::Repetition(Repetition::RecordDeleted(_, relation)) => {
-            let relation = *relation;
-            let (first, second) = first_two(effects(finding))?;
-            let deleted = *point.events.first()?;
-            let row = deleted_by(trace, relation, deleted, &trace.pass(first.made?))?;
-            let (deleted_at, again) = (trace.event(deleted)?.at, trace.event(second.made?)?.at);
-            Some(Symptom::Deleted(
-                relation,
-                subject::shown_key(trace.program, relation, &row),
-                deleted_at,
-                again - deleted_at,
+            let last = trace.delivery(first.made?);
+            let last = last.map_or(delivered, |(first, _)| first.max(delivered));
+            Some(Symptom::Redelivered(
+                message_id(trace, message)?,
+                trace.deliveries(message, last),
             ))
         }
-        Reason::Loss(Loss::AckedBefore(_)) => {
-            let ack = point.events.last();
-            let (_, message) = trace.delivery(*ack?)?;
-            Some(Symptom::Acknowledged(message_id(trace, message)?, at(ack)?))
+        Sign::RecordDeleted { by, row } => {
+            let key = subject::shown_key(trace.program, row.relation, &trace.versions(row).last()?.row);
+            let again = time(first_two(finding)?.1.made?)?;
+            Some(Symptom::Deleted(row.relation, key, time(by)?, again - time(by)?))
         }
-        Reason::Obstacle(Obstacle::OwnerStopped(interruption, ..)) => {
-            Some(Symptom::OwnerStopped(interruption.who(), at(point.events.first())?))
-        }
-        _ => None,
-    }
-}
-
-fn effects(finding: &Finding) -> &[Subject] {
-    match &finding.details {
-        FindingDetails::Pairing { effects, .. } => effects,
-        _ => &[],
+        Sign::AcknowledgedBeforeWork { ack } => Some(Symptom::Acknowledged(
+            message_id(trace, trace.handled(ack)?)?,
+            time(ack)?,
+        )),
+        Sign::OwnerStopped { at } => Some(Symptom::OwnerStopped(trace.who(at)?, time(at)?)),
+        Sign::Fails => None,
     }
 }
 
@@ -149,73 +110,27 @@ fn message_id(trace: &TraceQuery<'_>, message: (u16, u64)) -> Option<Value> {
     Some(subject::message_key(trace.message(message)?.1))
 }
 
-/// Rows at the end that contain a name of the cause, in tables other than those of the cause and the effect.
-fn rows_about(trace: &TraceQuery<'_>, cause: &Subject, promise: Option<&PromiseKind>) -> Vec<Symptom> {
-    let Some(PromiseKind::Each {
-        effect,
-        matching,
-        waiting,
-        ..
-    }) = promise
-    else {
-        return Vec::new();
-    };
-    let names = names_of(cause, matching, waiting);
-    let mut symptoms = Vec::new();
-    for relation in trace.tables() {
-        let Relation::Table { database, table } = relation else {
-            continue;
-        };
-        if relation == cause.relation || relation == effect.relation {
-            continue;
-        }
-        for (identity, row) in trace.evidence.rows(database, table) {
-            if contains_name(trace, relation, &row, &names) {
-                symptoms.push(row_symptom(trace, relation, identity, &row));
-            }
-        }
-    }
-    symptoms
+/// The rows of the item that are left in tables other than those of the cause and the effect.
+fn rows_about(case: &Case<'_, '_>) -> Vec<Symptom> {
+    let promised = [case.finding.subject.relation.source(), case.effect().source()];
+    let rows = case.way.rows().filter(|row| !promised.contains(&row.relation));
+    rows.filter_map(|row| row_symptom(case.trace, row)).collect()
 }
 
-/// Texts count anywhere in the row, numbers only in keys that are no serial numbers.
-fn contains_name(trace: &TraceQuery<'_>, relation: Relation, row: &Row, names: &BTreeSet<Value>) -> bool {
-    let Some(schema) = trace.program.table_schema(relation) else {
-        return false;
-    };
-    let keys: BTreeSet<u16> = schema
-        .uniques
-        .iter()
-        .flat_map(|unique| unique.columns.iter().copied())
-        .inserted();
-    (0u16..).zip(row.values()).any(|(column, value)| {
-        let serial = schema
-            .columns
-            .get(usize::from(column))
-            .is_some_and(|column| column.default == ColumnDefault::Serial);
-        let counts = matches!(value, Value::Text(_)) || keys.contains(&column) && !serial;
-        counts && names.contains(value)
-    })
-}
-
-fn row_symptom(trace: &TraceQuery<'_>, relation: Relation, identity: u64, row: &Row) -> Symptom {
-    let versions: Vec<&Fact> = trace
-        .evidence
-        .facts(relation)
-        .iter()
-        .filter(|fact| fact.identity == identity)
-        .collect();
-    let changed = row.fields().filter(|(name, value)| {
-        let was = |fact: &&Fact| fact.row.get(name) != Some(*value);
-        matches!(value, Value::Text(_) | Value::Bool(_)) && versions.iter().any(was)
+fn row_symptom(trace: &TraceQuery<'_>, entry: Entry) -> Option<Symptom> {
+    let last = trace.versions(entry).last()?;
+    let changed = last.row.fields().filter(|(name, value)| {
+        let was = |fact: &Fact| fact.row.get(name) != Some(*value);
+        matches!(value, Value::Text(_) | Value::Bool(_)) && trace.versions(entry).any(was)
     });
     let changed = changed.map(|(name, value)| (name.clone(), value.clone())).collect();
-    Symptom::Row(relation, subject::shown_key(trace.program, relation, row), changed)
+    let key = subject::shown_key(trace.program, entry.relation, &last.row);
+    (last.change != Change::Delete).then_some(Symptom::Row(entry.relation, key, changed))
 }
 
 /// Two effects that come from two messages with equal content.
-fn copies(trace: &TraceQuery<'_>, effects: &[Subject]) -> Option<Symptom> {
-    let (first, second) = first_two(effects)?;
+fn copies(trace: &TraceQuery<'_>, finding: &Finding) -> Option<Symptom> {
+    let (first, second) = first_two(finding)?;
     let (one, other) = (trace.delivery(first.made?)?.1, trace.delivery(second.made?)?.1);
     let (one_row, other_row) = (trace.message(one)?.1, trace.message(other)?.1);
     let ids = (one_row.get("id")?.clone(), other_row.get("id")?.clone());
@@ -225,28 +140,19 @@ fn copies(trace: &TraceQuery<'_>, effects: &[Subject]) -> Option<Symptom> {
 
 fn about_held(trace: &TraceQuery<'_>, finding: &Finding, held: &Leftover) -> Option<Symptom> {
     match held.subject.relation {
-        Relation::Table { database, table } => {
-            let rows = trace.evidence.rows(database, table);
-            let row = held.subject.row.as_ref()?;
-            let (identity, row) = rows.iter().find(|(_, other)| other == row)?;
-            match row_symptom(trace, held.subject.relation, *identity, row) {
-                Symptom::Row(_, _, changed) if changed.is_empty() => None,
-                symptom => Some(symptom),
-            }
+        Relation::Table { .. } => {
+            let symptom = row_symptom(trace, trace.journeys.entry_of(&held.subject, trace.trace)?);
+            symptom.filter(|symptom| !matches!(symptom, Symptom::Row(.., changed) if changed.is_empty()))
         }
         Relation::Queue(queue) if held.deliveries > 0 => {
             let queued = trace.evidence.messages(queue);
-            let head = queued
-                .iter()
-                .find(|message| finding.messages.contains(&(queue, message.identity)))?;
+            let head = own_message(&queued, finding, queue)?;
             // If the queue holds messages back, only those wait for this one.
             let kept_back = queued.iter().any(|message| message.held_back);
-            let behind: Vec<&Row> = queued
-                .iter()
-                .filter(|message| message.identity > head.identity && message.deliveries == 0)
-                .filter(|message| message.held_back || !kept_back)
-                .map(|message| &message.row)
-                .collect();
+            let behind = queued.iter().filter(|message| {
+                message.identity > head.identity && message.deliveries == 0 && (message.held_back || !kept_back)
+            });
+            let behind: Vec<&Row> = behind.map(|message| &message.row).collect();
             let key = head.row.get("key").filter(|key| **key != Value::Null);
             let same = key.filter(|key| behind.iter().all(|row| row.get("key") == Some(*key)));
             (!behind.is_empty()).then(|| Symptom::Blocks(behind.len(), same.cloned()))
@@ -256,12 +162,15 @@ fn about_held(trace: &TraceQuery<'_>, finding: &Finding, held: &Leftover) -> Opt
     }
 }
 
+fn own_message<'a>(queued: &'a [QueuedMessage], finding: &Finding, queue: u16) -> Option<&'a QueuedMessage> {
+    let is_own = |message: &&QueuedMessage| finding.messages.contains(&(queue, message.identity));
+    queued.iter().find(is_own)
+}
+
 /// A redelivered message in front of one that was never delivered.
 fn blocked_by(trace: &TraceQuery<'_>, finding: &Finding, queue: u16) -> Option<Symptom> {
     let queued = trace.evidence.messages(queue);
-    let itself = queued
-        .iter()
-        .find(|message| finding.messages.contains(&(queue, message.identity)))?;
+    let itself = own_message(&queued, finding, queue)?;
     let mut before = queued.iter().filter(|message| message.identity < itself.identity);
     let head = before.rfind(|message| message.deliveries > 1)?;
     Some(Symptom::BehindHead(subject::message_key(&head.row), head.deliveries))

@@ -1,50 +1,59 @@
-//! Queries on the trace of a run: passes, deliveries, requests, and the facts that each event committed.
+//! Queries on the trace of a run: events, passes, deliveries and requests. Must not depend on promises and findings.
 //!
 //! A *pass* is one run of a handler or of another trigger's block: the steps of an instance, linked by their causes, from the
-//! delivery that began it to its end. Must not depend on promises and findings.
+//! delivery that began it to its end.
 
-use crate::fact::{Change, EventId, Fact, INITIAL};
-use crate::program::{Instruction, Program, Relation, Request, Service};
+use crate::expression::ErrorClass;
+use crate::fact::{EventId, INITIAL};
+use crate::journey::{ItemId, Journeys};
+use crate::program::routes::Block;
+use crate::program::{Program, Relation, Request, Service};
 use crate::simulation::trace::{Event, EventKind, InstanceId, StepOutcome};
-use crate::simulation::{Pass, RunHistory, Trace};
+use crate::simulation::{Pass, RunHistory, Source, Trace};
 use crate::sorting::Sorting;
 use crate::sql::{NO_TABLE, Statement};
 use crate::value::Row;
 use crate::verdict::Evidence;
 
 /// A queue and the number of a message in it.
-pub(in crate::verdict) type MessageRef = (u16, u64);
+pub(super) type MessageRef = (u16, u64);
 
-/// The trace of a run, its passes and its last state.
+/// The trace of a run, its passes, its journeys and its last state.
 #[derive(Clone, Copy)]
-pub(in crate::verdict) struct TraceQuery<'a> {
+pub(super) struct TraceQuery<'a> {
     pub program: &'a Program,
     pub events: &'a [Event],
     pub evidence: &'a dyn Evidence,
     pub trace: &'a Trace,
     pub history: &'a RunHistory,
+    pub journeys: &'a Journeys,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(in crate::verdict) enum TableAccess {
+pub(super) enum TableAccess {
     Reads,
     Inserts,
     Changes,
 }
 
 impl<'a> TraceQuery<'a> {
-    pub fn new(trace: &'a Trace) -> TraceQuery<'a> {
+    pub fn new(trace: &'a Trace, journeys: &'a Journeys) -> TraceQuery<'a> {
         TraceQuery {
             program: &trace.program,
             events: &trace.events,
             evidence: &trace.last,
             trace,
             history: trace.history(),
+            journeys,
         }
     }
 
     pub fn event(&self, id: EventId) -> Option<&'a Event> {
         self.events.get(usize::try_from(id).ok()?)
+    }
+
+    pub fn kind(&self, id: EventId) -> Option<&'a EventKind> {
+        Some(&self.event(id)?.kind)
     }
 
     /// The instance of an event.
@@ -56,16 +65,36 @@ impl<'a> TraceQuery<'a> {
         self.program.service_of(instance)
     }
 
+    pub fn is_same_service(&self, one: InstanceId, other: InstanceId) -> bool {
+        self.service(one).map(std::ptr::from_ref) == self.service(other).map(std::ptr::from_ref)
+    }
+
+    /// True if two events are the same step of one service.
+    pub fn is_same_step(&self, one: EventId, other: EventId) -> bool {
+        let instances = self.who(one).zip(self.who(other));
+        self.step_of(one) == self.step_of(other) && instances.is_some_and(|(a, b)| self.is_same_service(a, b))
+    }
+
     /// Events from `from` on, with their numbers.
     pub fn since(&self, from: EventId) -> impl Iterator<Item = (EventId, &'a Event)> + use<'a> {
         let start = usize::try_from(from).unwrap_or(usize::MAX).min(self.events.len());
         (from..).zip(self.events.get(start..).unwrap_or_default())
     }
 
-    /// Events after `after` and before `before`.
-    pub fn between(&self, after: EventId, before: EventId) -> impl Iterator<Item = (EventId, &'a Event)> + use<'a> {
-        self.since(after.saturating_add(1))
-            .take_while(move |(id, _)| *id < before)
+    /// The events from one on, as far as they have passes: a long run has them only for its beginning.
+    pub fn ids_from(&self, from: EventId) -> std::ops::Range<EventId> {
+        from..RunHistory::EVENTS_MAX.min(self.events.len() as EventId)
+    }
+
+    /// The first event of a kind after `after` and before `before`.
+    pub fn first_between(&self, after: EventId, before: EventId, is_it: impl Fn(&Event) -> bool) -> Option<EventId> {
+        let mut between = self.since(after.saturating_add(1)).take_while(|(id, _)| *id < before);
+        Some(between.find(|(_, event)| is_it(event))?.0)
+    }
+
+    pub fn last_before(&self, before: EventId, is_it: impl Fn(&Event) -> bool) -> Option<EventId> {
+        let earlier = &self.events[..self.events.len().min(before as usize)];
+        earlier.iter().rposition(is_it).map(|id| id as EventId)
     }
 
     /// The request behind a step.
@@ -77,22 +106,69 @@ impl<'a> TraceQuery<'a> {
         self.service(event.instance?)?.request(step, line)
     }
 
+    pub fn statement(&self, id: EventId) -> Option<&'a Statement> {
+        match self.request(id)? {
+            Request::Sql { statement, .. } => Some(statement),
+            _ => None,
+        }
+    }
+
+    /// The name of a step's event.
+    pub fn step_of(&self, id: EventId) -> Option<u16> {
+        match *self.kind(id)? {
+            EventKind::Step { step, .. } | EventKind::Buffered { step, .. } | EventKind::GaveUp { step, .. } => {
+                Some(step)
+            }
+            _ => None,
+        }
+    }
+
     pub fn outcome(&self, id: EventId) -> Option<&'a StepOutcome> {
-        match &self.event(id)?.kind {
+        match self.kind(id)? {
             EventKind::Step { outcome, .. } => Some(outcome),
             _ => None,
         }
     }
 
-    /// The message that a step published, acknowledged, gave back or extended.
-    pub fn handled(&self, id: EventId) -> Option<MessageRef> {
-        match self.event(id)?.kind {
-            EventKind::Step {
-                message: Some((queue, message)),
-                ..
-            } => Some((queue, u64::from(message))),
+    pub fn error_class(&self, id: EventId) -> Option<ErrorClass> {
+        match self.outcome(id)? {
+            StepOutcome::Failed(failure) => Some(failure.class),
             _ => None,
         }
+    }
+
+    /// The number of rows that a statement returned or changed.
+    pub fn rows(&self, id: EventId) -> Option<u32> {
+        match self.outcome(id)? {
+            StepOutcome::Rows(rows) => Some(*rows),
+            _ => None,
+        }
+    }
+
+    /// The message that an event is about.
+    pub fn handled(&self, id: EventId) -> Option<MessageRef> {
+        let (queue, number) = self.kind(id)?.message()?;
+        Some((queue, u64::from(number)))
+    }
+
+    /// The events of a message, in their order.
+    pub fn events_of(&self, message: MessageRef) -> impl Iterator<Item = (EventId, &'a EventKind)> {
+        let events = self.since(0).filter(move |(id, _)| self.handled(*id) == Some(message));
+        events.map(|(id, event)| (id, &event.kind))
+    }
+
+    pub fn is_given_up(&self, message: MessageRef) -> bool {
+        let mut events = self.events_of(message);
+        events.any(|(_, kind)| matches!(kind, EventKind::Exhausted { .. }))
+    }
+
+    /// The change that began a follower's pass.
+    pub fn followed(&self, pass: &Pass) -> Option<Source> {
+        self.trace.followed(pass.began_by?)
+    }
+
+    pub fn is_nack(&self, id: EventId) -> bool {
+        matches!(self.request(id), Some(Request::Nack { .. }))
     }
 
     pub fn is_ack(&self, id: EventId) -> bool {
@@ -121,14 +197,16 @@ impl<'a> TraceQuery<'a> {
         Some((Relation::Table { database, table }, touch))
     }
 
+    pub fn reads(&self, id: EventId, table: Relation) -> bool {
+        self.touches(id) == Some((table, TableAccess::Reads))
+    }
+
     /// The pass of a step: its delivery (or followed change), if it has one, and all its steps.
     pub fn pass(&self, id: EventId) -> Vec<EventId> {
         let Some(pass) = self.pass_at(id) else {
             return vec![id];
         };
-        let began = pass
-            .began_by
-            .filter(|began| self.history.pass_of(*began) == self.history.pass_of(id));
+        let began = pass.began_by.filter(|began| self.is_same_pass(*began, id));
         let mut steps: Vec<EventId> = began.into_iter().chain(pass.steps.iter().copied()).collect();
         steps.arrange();
         steps.dedup();
@@ -136,153 +214,105 @@ impl<'a> TraceQuery<'a> {
     }
 
     /// The pass of a step up to and including it.
-    pub fn up_to(&self, id: EventId) -> Vec<EventId> {
-        let mut pass = self.pass(id);
-        pass.retain(|step| *step <= id);
-        pass
+    pub fn up_to(&self, id: EventId) -> impl DoubleEndedIterator<Item = EventId> + Clone + use<> {
+        self.pass(id).into_iter().filter(move |step| *step <= id)
+    }
+
+    pub fn before(&self, id: EventId) -> impl DoubleEndedIterator<Item = EventId> + Clone + use<> {
+        self.up_to(id).filter(move |step| *step < id)
+    }
+
+    pub fn passes(&self) -> std::slice::Iter<'a, Pass> {
+        self.history.passes.iter()
+    }
+
+    /// True for a step of a pass that handles a message or a call.
+    pub fn is_in_handler(&self, id: EventId) -> bool {
+        let pass = self.pass_at(id);
+        pass.is_some_and(|pass| pass.message.is_some() || pass.caller.is_some())
     }
 
     pub fn pass_at(&self, id: EventId) -> Option<&'a Pass> {
         self.history.passes.get(self.history.pass_of(id)?)
     }
 
+    pub fn is_same_pass(&self, one: EventId, other: EventId) -> bool {
+        self.history.pass_of(one) == self.history.pass_of(other)
+    }
+
+    /// The block that a pass executes. `None` for a pass without a step.
+    pub fn block(&self, pass: &Pass) -> Option<Block> {
+        let step = pass.steps.iter().find_map(|id| self.history.step(*id))?;
+        Block::at(self.program, self.program.process(pass.instance)?.0, step.pc)
+    }
+
+    /// The passes that got a message, in their order.
+    pub fn attempts(&self, message: MessageRef) -> impl DoubleEndedIterator<Item = &'a Pass> + use<'a> {
+        let passes = self.passes();
+        passes.filter(move |pass| pass.message == Some(message))
+    }
+
     /// The delivery at the beginning of an event's chain of causes, also over several services.
     pub fn delivery(&self, id: EventId) -> Option<(EventId, MessageRef)> {
-        let mut next = Some(id);
-        while let Some(id) = next {
-            let event = self.event(id)?;
-            if let EventKind::Delivery { queue, message, .. } = event.kind {
-                return Some((id, (queue, u64::from(message))));
-            }
-            next = event.cause.filter(|cause| *cause < id);
-        }
-        None
+        let cause = |id: &EventId| self.event(*id)?.cause.filter(|cause| cause < id);
+        let mut chain = std::iter::successors(Some(id), cause);
+        let delivery = chain.find(|id| matches!(self.kind(*id), Some(EventKind::Delivery { .. })))?;
+        Some((delivery, self.handled(delivery)?))
     }
 
-    /// The crash or exit of a process after `after` and before `before`.
-    pub fn process_end(&self, who: InstanceId, after: EventId, before: EventId) -> Option<EventId> {
-        self.between(after, before)
-            .find(|(_, event)| {
-                event.instance == Some(who) && matches!(event.kind, EventKind::Crash { .. } | EventKind::Exit { .. })
-            })
-            .map(|(id, _)| id)
-    }
-
-    /// True if a process does something after an event at which it ended.
-    pub fn restarts_after(&self, who: InstanceId, end: EventId) -> bool {
-        self.between(end, EventId::MAX)
-            .any(|(_, event)| event.instance == Some(who))
-    }
-
-    /// The facts that an event committed.
-    pub fn facts_of(&self, id: EventId) -> Vec<(Relation, &'a Fact)> {
-        let mut found = Vec::new();
-        for relation in self.program.relations() {
-            let log = self.evidence.facts(relation);
-            let mut at = first_not_before(log, id);
-            while let Some(fact) = log.get(at).filter(|fact| fact.stamp.event == id) {
-                found.push((relation, fact));
-                at += 1;
-            }
-        }
-        found
-    }
-
-    /// The number of deliveries of a message up to and including one of them.
+    /// The number of deliveries of a message up to and including an event.
     pub fn deliveries(&self, message: MessageRef, until: EventId) -> usize {
-        let all = self.since(0).take_while(|(id, _)| *id <= until);
-        all.filter(|(_, event)| {
-            matches!(event.kind, EventKind::Delivery { queue, message: number, .. } if (queue, u64::from(number)) == message)
-        })
-        .count()
-    }
-
-    /// All tables of all databases.
-    pub fn tables(&self) -> Vec<Relation> {
-        let relations = self.program.relations();
-        relations
-            .filter(|relation| matches!(relation, Relation::Table { .. }))
-            .collect()
+        let events = self.events_of(message).take_while(|(id, _)| *id <= until);
+        events
+            .filter(|(_, kind)| matches!(kind, EventKind::Delivery { .. }))
+            .count()
     }
 
     /// The event that published a message, none for initial ones; and its fields.
     pub fn message(&self, message: MessageRef) -> Option<(Option<EventId>, &'a Row)> {
-        let mut facts = self.evidence.facts(Relation::Queue(message.0)).iter();
-        let fact = facts.find(|fact| fact.identity == message.1)?;
+        let fact = self.versions(super::way::entry(message)).next()?;
         Some(((fact.stamp != INITIAL).then_some(fact.stamp.event), &fact.row))
     }
 
-    /// True for a request that would make an entry in a relation.
-    pub fn sends_to(&self, id: EventId, relation: Relation) -> bool {
-        self.request(id)
-            .is_some_and(|request| makes(self.program, request, relation))
+    pub fn is_partitioned(&self, queue: u16) -> bool {
+        self.program.queues[usize::from(queue)].rules.partitions.is_some()
+    }
+
+    /// The crash or exit of a process after `after` and before `before`.
+    pub fn process_end(&self, who: InstanceId, after: EventId, before: EventId) -> Option<EventId> {
+        self.first_between(after, before, |event| is_end_of(event, who))
+    }
+
+    /// The crash or exit of a process that is not running at the end.
+    pub fn final_end(&self, who: InstanceId) -> Option<EventId> {
+        let end = self.last_before(EventId::MAX, |event| is_end_of(event, who))?;
+        let is_final = matches!(
+            self.kind(end)?,
+            EventKind::Crash { restart_at: None, .. } | EventKind::Exit { restart_at: None, .. }
+        );
+        is_final.then_some(end)
+    }
+
+    pub fn pause_between(&self, who: InstanceId, after: EventId, before: EventId) -> Option<EventId> {
+        self.first_between(after, before, |event| {
+            event.instance == Some(who) && matches!(event.kind, EventKind::Pause { .. })
+        })
     }
 
     /// True if the service has code that writes to a relation.
     pub fn makes(&self, service: &Service, relation: Relation) -> bool {
-        service.code.iter().any(|instruction| match instruction {
-            Instruction::Step { request, .. } => makes(self.program, request, relation),
-            _ => false,
-        })
+        let mut requests = service.requests();
+        requests.any(|(.., request)| self.program.written_by(request).contains(&relation.source()))
+    }
+
+    pub fn items_of(&self, events: impl Iterator<Item = EventId>) -> Vec<ItemId> {
+        let mut items: Vec<ItemId> = events.flat_map(|id| self.journeys.of_event(id)).copied().collect();
+        items.arrange();
+        items.dedup();
+        items
     }
 }
 
-/// The position of the first fact that is not older than an event; initial rows come first.
-fn first_not_before(log: &crate::fact::Log<Fact>, id: EventId) -> usize {
-    let (mut low, mut high) = (0, log.len());
-    while low < high {
-        let middle = low + (high - low) / 2;
-        let before = log
-            .get(middle)
-            .is_some_and(|fact| fact.stamp == INITIAL || fact.stamp.event < id);
-        if before {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    low
-}
-
-fn makes(program: &Program, request: &Request, relation: Relation) -> bool {
-    use crate::program::Destination;
-    match (request, relation) {
-        (
-            Request::Sql {
-                database, statement, ..
-            },
-            Relation::Table { database: d, table: t } | Relation::Changes { database: d, table: t },
-        ) => {
-            let changes = |statement: &&Statement| match statement {
-                Statement::Insert(insert) => insert.table == t,
-                Statement::Update(update) => update.table == t,
-                Statement::Delete(delete) => delete.table == t,
-                _ => false,
-            };
-            *database == d && statement.steps().iter().any(changes)
-        }
-        (Request::CallOutside { outside, .. }, Relation::Outside(o)) => *outside == o,
-        (Request::Publish { destination, .. }, Relation::Queue(queue) | Relation::Dead(queue)) => match destination {
-            Destination::Queue(q) => *q == queue,
-            Destination::Topic(topic) => program
-                .topics
-                .get(usize::from(*topic))
-                .is_some_and(|topic| topic.queues.contains(&queue)),
-        },
-        _ => false,
-    }
-}
-
-/// The rows of a table just before an event, by their latest facts.
-pub(super) fn rows_before<'a>(trace: &TraceQuery<'a>, relation: Relation, before: EventId) -> Vec<&'a Fact> {
-    let mut latest = std::collections::BTreeMap::new();
-    for fact in trace.evidence.facts(relation).iter() {
-        if fact.stamp == INITIAL || fact.stamp.event < before {
-            latest.insert(fact.identity, fact);
-        }
-    }
-    latest
-        .into_values()
-        .filter(|fact| fact.change != Change::Delete)
-        .collect()
+fn is_end_of(event: &Event, who: InstanceId) -> bool {
+    event.instance == Some(who) && matches!(event.kind, EventKind::Crash { .. } | EventKind::Exit { .. })
 }

@@ -1,254 +1,278 @@
-//! Reasons for wrong values: lost updates, values from old reads, changes beside the work of others, work that was repeated or never
-//! finished.
+//! Reasons for wrong values: work that was repeated or never finished, races, old reads, changes beside the work of others.
 
-use super::duplicate;
-use super::order::{changed_at_work, out_of_order};
-use super::race::{double_insert, lost_update};
-use super::reason::{Disorder, Loss, Obstacle, ReasonWithEvents, point};
-use super::trace_query::{TableAccess, TraceQuery};
-use crate::fact::{Change, EventId, Fact, INITIAL};
-use crate::program::Relation;
-use crate::simulation::trace::StepOutcome;
-use crate::simulation::{Pass, PassOutcome};
-use crate::value::{Name, Row, Value};
-use crate::verdict::Subject;
-use std::collections::BTreeMap;
+use super::changes::entry_of;
+use super::duplicate::Fork;
+use super::lost::LostItem;
+use super::order::out_of_order;
+use super::reason::Reason;
+use super::table::Case;
+use super::trace_query::TraceQuery;
+use super::way::Way;
+use crate::fact::{Change, EventId, Fact};
+use crate::journey::{Entry, ItemId};
+use crate::program::PromiseKind;
+use crate::program::routes::Routes;
+use crate::sql::Statement;
+use crate::value::Value;
+use crate::verdict::FindingDetails;
 
-pub(super) fn explain(
-    trace: &TraceQuery<'_>,
-    relation: Relation,
-    found: &Value,
-    promised: &Value,
-) -> Vec<ReasonWithEvents> {
-    if found > promised
-        && let Some(effects) = repeated_inserts(trace, relation)
-    {
-        return duplicate::points(trace, &effects);
-    }
-    if lost_update(trace, relation).is_none()
-        && let Some(effects) = repeated_changes(trace, relation)
-    {
-        return duplicate::points(trace, &effects);
-    }
-    lost_update(trace, relation)
-        .or_else(|| double_insert(trace, relation))
-        .or_else(|| old_value(trace, relation))
-        .or_else(|| changed_nothing(trace, relation))
-        .or_else(|| changed_at_work(trace))
-        .or_else(|| overtaken(trace, relation))
-        .or_else(|| unfinished(trace, relation))
-        .or_else(|| last_change(trace, relation))
-        .into_iter()
-        .collect()
+/// Changes that are compared with each other, and items that are followed: the last ones.
+const COMPARED_MAX: usize = 64;
+
+/// A committed change of the relation that the promise is about.
+#[derive(Clone, Copy)]
+struct Write<'s> {
+    step: EventId,
+    row: Entry,
+    fact: &'s Fact,
 }
 
-/// Two rows that events of the run have inserted and that differ in their unique keys only.
-pub(super) fn repeated_inserts(trace: &TraceQuery<'_>, relation: Relation) -> Option<Vec<Subject>> {
-    let schema = trace.program.table_schema(relation)?;
-    let is_key = |column: usize| {
-        let mut uniques = schema.uniques.iter();
-        uniques.any(|unique| unique.columns.iter().any(|own| usize::from(*own) == column))
+fn writes<'s>(case: &Case<'_, 's>) -> Vec<Write<'s>> {
+    let (trace, relation) = (case.trace, case.effect());
+    let wrong = wrong_rows(case).unwrap_or_default();
+    let own = trace.written(relation);
+    let own = own.filter(|fact| wrong.is_empty() || wrong.contains(&fact.identity));
+    let own: Vec<&Fact> = own.collect();
+    let last = own[own.len().saturating_sub(COMPARED_MAX)..].iter();
+    let write = |fact: &&'s Fact| {
+        let (step, row) = (trace.writer(relation, fact)?, entry_of(relation, fact));
+        Some(Write { step, row, fact })
     };
-    let values = |row: &Row| {
-        let values = row.values().iter().cloned().enumerate();
-        let values: Vec<Value> = values
-            .filter(|(column, _)| !is_key(*column))
-            .map(|(_, value)| value)
-            .collect();
-        (!values.is_empty()).then_some(values)
+    last.filter_map(write).collect()
+}
+
+/// The rows that give the value. A sum or count that is too low says nothing of the rows that it lacks.
+fn wrong_rows(case: &Case<'_, '_>) -> Option<Vec<u64>> {
+    if let FindingDetails::Disagreement { effect, .. } = &case.finding.details {
+        let copy = case.trace.journeys.entry_of(effect.as_ref()?, case.trace.trace)?;
+        return Some(vec![copy.identity]);
+    }
+    let (PromiseKind::Value { database, select, .. }, FindingDetails::Values { found, promised }) =
+        (case.promise?, &case.finding.details)
+    else {
+        return None;
     };
-    let facts = trace.evidence.facts(relation).iter();
-    let inserts: Vec<&Fact> = facts
-        .filter(|fact| fact.change == Change::Insert && fact.stamp != INITIAL)
-        .collect();
-    let (one, other) = inserts.iter().enumerate().find_map(|(position, one)| {
-        let own = values(&one.row)?;
-        let later = inserts.get(position + 1..)?;
-        Some((
-            *one,
-            *later.iter().find(|other| values(&other.row).as_ref() == Some(&own))?,
-        ))
-    })?;
-    Some(vec![subject(relation, one), subject(relation, other)])
+    (!select.items.aggregates || found > promised).then_some(())?;
+    let (trace, statement) = (case.trace, Statement::Select(select.clone()));
+    let schema = &trace.program.databases[usize::from(*database)].tables;
+    let last = trace.trace.last.database(*database);
+    let rows = last.found_rows(schema, !0, &statement, &[], trace.evidence.now());
+    let own = rows.into_iter().filter(|(table, _)| *table == select.table);
+    Some(own.map(|(_, row)| row).collect())
+}
+
+/// Each write with each earlier one, the nearest first.
+fn pairs<'s>(case: &Case<'_, 's>) -> Vec<(Write<'s>, Write<'s>)> {
+    let writes = writes(case);
+    let pairs = writes.iter().enumerate().flat_map(|(index, second)| {
+        let earlier = writes[..index].iter().rev();
+        earlier.map(|first| (*first, *second))
+    });
+    pairs.collect()
+}
+
+fn fork<'a, 's>(case: &Case<'a, 's>, (first, second): (Write<'s>, Write<'s>)) -> Fork<'a, 's> {
+    Fork {
+        trace: case.trace,
+        relation: case.effect(),
+        first: first.step,
+        second: second.step,
+        rows: Some((&first.fact.row, &second.fact.row)),
+    }
+}
+
+/// For each row that repeats an earlier one: the two differ in their unique keys only, or one request led to both.
+pub(super) fn repeated_inserts<'a, 's>(case: &Case<'a, 's>) -> Vec<Fork<'a, 's>> {
+    let trace = case.trace;
+    let Some(schema) = trace.program.table_schema(case.effect()) else {
+        return Vec::new();
+    };
+    let is_key = |column: &u16| schema.uniques.iter().any(|unique| unique.columns.contains(column));
+    let values = |write: Write<'s>| -> Vec<(u16, &Value)> {
+        let values = (0..).zip(write.fact.row.values());
+        values.filter(|(column, _)| !is_key(column)).collect()
+    };
+    let mut copies = pairs(case);
+    copies.retain(|&(first, second)| {
+        let is_equal = !values(first).is_empty() && values(first) == values(second);
+        let are_inserts = first.fact.change == Change::Insert && second.fact.change == Change::Insert;
+        are_inserts && (is_equal || fork(case, (first, second)).is_repetition())
+    });
+    copies.dedup_by_key(|(_, second)| second.row);
+    copies.into_iter().map(|pair| fork(case, pair)).collect()
+}
+
+pub(super) fn repeated_insert(case: &Case<'_, '_>) -> Option<Reason> {
+    matches!(&case.finding.details, FindingDetails::Values { found, promised } if found > promised).then_some(())?;
+    let forks = repeated_inserts(case);
+    let fork = forks.iter().find(|fork| fork.is_repetition())?;
+    fork.whole().or_else(|| fork.repetition())
 }
 
 /// Two changes of one row by the same step, the second one because of a redelivery or a retry: a balance that was raised twice.
-fn repeated_changes(trace: &TraceQuery<'_>, relation: Relation) -> Option<Vec<Subject>> {
-    let changes = trace.evidence.facts(relation).iter();
-    let mut changes = changes.filter(|fact| fact.change == Change::Update && fact.stamp != INITIAL);
-    let mut last: BTreeMap<(u64, Name, u16), (EventId, &Fact)> = BTreeMap::new();
-    changes.find_map(|fact| {
-        let step = trace.changer(fact.stamp.event, relation, fact.identity)?;
-        let service = trace.service(trace.who(step)?)?.name.clone();
-        let before = last.insert((fact.identity, service, trace.step_of(step)?), (step, fact));
-        let is_repeated = |(first, changed): &(EventId, &Fact)| {
-            // Setting the same value twice does no harm.
-            changed.row != fact.row && is_repetition(trace, *first, step)
-        };
-        let (_, changed) = before.filter(is_repeated)?;
-        Some(vec![subject(relation, changed), subject(relation, fact)])
+pub(super) fn repeated_change(case: &Case<'_, '_>) -> Option<Reason> {
+    let trace = case.trace;
+    let mut again = pairs(case).into_iter().filter(|(first, second)| {
+        // Setting the same value again is a matter of order.
+        first.row == second.row && first.fact.row != second.fact.row && trace.is_same_step(first.step, second.step)
+    });
+    let fork = again.find_map(|pair| Some(fork(case, pair)).filter(Fork::is_repetition))?;
+    fork.whole().or_else(|| fork.repetition())
+}
+
+/// The step by which the pass of the second write read the table before the first write was committed.
+fn read_before(trace: &TraceQuery<'_>, first: Write<'_>, second: Write<'_>) -> Option<EventId> {
+    let commit = first.fact.stamp.event;
+    let mut reads = trace
+        .up_to(second.step)
+        .filter(|id| trace.reads(*id, second.row.relation));
+    reads
+        .next_back()
+        .filter(|read| *read < commit && !trace.is_same_pass(commit, second.step))
+}
+
+fn race(trace: &TraceQuery<'_>, first: Write<'_>, second: Write<'_>, read: EventId) -> Option<Reason> {
+    let table = first.row.relation;
+    let events = [read, first.fact.stamp.event, second.fact.stamp.event];
+    // "Both" needs a read of the first pass, too.
+    trace.up_to(first.step).find(|id| trace.reads(*id, table))?;
+    say!(trace, events => why_race(who(second.step), place(table), who(first.step)))
+}
+
+/// Two passes read a row before either had changed it.
+pub(super) fn lost_update(case: &Case<'_, '_>) -> Option<Reason> {
+    let trace = case.trace;
+    pairs(case).into_iter().find_map(|(first, second)| {
+        (second.fact.change == Change::Update && first.row == second.row).then_some(())?;
+        let read = read_before(trace, first, second)?;
+        race(trace, first, second, read).filter(|_| trace.finds(read, first.row))
     })
 }
 
-/// True if the second step was executed because the first one, or the request or message that led to it, was repeated.
-fn is_repetition(trace: &TraceQuery<'_>, first: EventId, second: EventId) -> bool {
-    let (Some(one), Some(other)) = (trace.pass_at(first), trace.pass_at(second)) else {
-        return false;
-    };
-    if std::ptr::eq(one, other) {
-        return trace.failure(first).is_some();
-    }
-    match (one.message, other.message, trace.call_of(one), trace.call_of(other)) {
-        (Some(message), Some(again), ..) => message == again,
-        (_, _, Some(call), Some(again)) => call != again && is_repetition(trace, call, again),
-        _ => false,
-    }
-}
-
-fn subject(relation: Relation, fact: &Fact) -> Subject {
-    Subject {
-        relation,
-        key: Value::Null,
-        keys: Vec::new(),
-        name: None,
-        row: Some(fact.row.clone()),
-        made: Some(fact.stamp.event),
-    }
+/// Two passes looked at the table before either had written its own row: a double booking, or write skew.
+pub(super) fn write_skew(case: &Case<'_, '_>) -> Option<Reason> {
+    let trace = case.trace;
+    pairs(case).into_iter().find_map(|(first, second)| {
+        (first.row != second.row && first.fact.change == second.fact.change).then_some(())?;
+        let read = read_before(trace, first, second)?;
+        let reader = trace.who(read).zip(trace.step_of(read))?;
+        let asked = trace.statements_on(first.row);
+        let mut own = asked
+            .iter()
+            .filter(|used| (used.instance, used.step) == reader)
+            .peekable();
+        // An aggregate has no conditions that could be asked.
+        let would_find = own.peek().is_none() || own.any(|used| used.unmet.is_empty());
+        race(trace, first, second, read).filter(|_| would_find || trace.finds(read, first.row))
+    })
 }
 
 /// A pass read a row, another one changed that row, and then the first one wrote what it had read before.
-fn old_value(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
-    let written = trace.evidence.facts(relation).iter();
-    let written = written.filter(|fact| fact.change != Change::Delete && fact.stamp != INITIAL);
-    written
-        .filter_map(|fact| {
-            let write = trace.changer(fact.stamp.event, relation, fact.identity)?;
-            let pass = trace.pass_at(write)?;
-            let read = pass.steps.iter().copied().filter(|id| *id < write).flat_map(|id| {
-                let found = trace.history.step(id).into_iter().flat_map(|step| &step.found);
-                found.map(move |(place, identity)| (id, *place, *identity))
-            });
-            let mut read = read.filter(|(id, ..)| matches!(trace.touches(*id), Some((_, TableAccess::Reads))));
-            read.find_map(|(read, place, identity)| {
-                let mut facts = trace.evidence.facts(place).iter();
-                let changed = facts.find(|fact| {
-                    let at = fact.stamp.event;
-                    let by_other = trace.history.pass_of(at) != trace.history.pass_of(write);
-                    fact.identity == identity && fact.stamp != INITIAL && read < at && at < write && by_other
-                })?;
-                let change = trace.changer(changed.stamp.event, place, identity)?;
-                let by = (trace.who(change)?, trace.step_of(change)?);
-                let reason = Disorder::OldValue((pass.instance, trace.step_of(write)?), by, place);
-                point(reason, vec![write, read, change])
-            })
+pub(super) fn old_value(case: &Case<'_, '_>) -> Option<Reason> {
+    let trace = case.trace;
+    let mut written = writes(case)
+        .into_iter()
+        .rev()
+        .filter(|write| write.fact.change != Change::Delete);
+    written.find_map(|Write { step: write, .. }| {
+        let reads = trace.before(write).filter(|id| trace.changed(*id).next().is_none());
+        let mut rows = reads.flat_map(|read| trace.found(read).map(move |row| (read, row)));
+        rows.find_map(|(read, row)| {
+            trace.journeys.sources_of(write).contains(&row).then_some(())?;
+            let commit = trace
+                .commits(row)
+                .find(|at| (read..write).contains(at) && !trace.is_same_pass(*at, write))?;
+            let by = trace.changer(commit, row)?;
+            say!(trace, [write, read, by] =>
+                why_old_value(label(by), who(by), place(row.relation), label(write), who(write)))
         })
-        .last()
-}
-
-/// An update that came before its row was committed.
-fn changed_nothing(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
-    let mut steps = trace.history.steps();
-    steps.find_map(|(id, _)| trace.changed_too_early(id, relation, None))
-}
-
-/// The last change came from an older pass or message than the change before it.
-fn overtaken(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
-    let changes: Vec<&Fact> = trace
-        .evidence
-        .facts(relation)
-        .iter()
-        .filter(|fact| fact.stamp != INITIAL)
-        .collect();
-    let last = changes.last()?;
-    let same = |fact: &&&Fact| fact.identity == last.identity && fact.stamp != last.stamp;
-    let before = changes.iter().rev().find(same)?;
-    let (late, early) = (trace.pass_at(last.stamp.event)?, trace.pass_at(before.stamp.event)?);
-    let is_older_message = late
-        .message
-        .zip(early.message)
-        .is_some_and(|(late, early)| late.0 == early.0 && late.1 < early.1);
-    (late.began_at() < early.began_at() || is_older_message)
-        .then(|| out_of_order(trace, last.stamp.event, before.stamp.event))
-        .flatten()
-}
-
-/// A pass of a service that writes the value, and that did not come to its end.
-pub(super) fn unfinished(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
-    let writes = |who| trace.service(who).is_some_and(|service| trace.makes(service, relation));
-    let is_repeated = |pass: &Pass| {
-        let mut later = trace
-            .history
-            .passes
-            .iter()
-            .filter(|later| later.began_by > pass.began_by);
-        pass.message.is_some() && later.any(|later| later.message == pass.message && later.end == PassOutcome::Done)
-    };
-    let mut passes = trace.history.passes.iter().rev().filter(|pass| !is_repeated(pass));
-    passes.find_map(|pass| {
-        let last = pass.steps.last().copied().or(pass.began_by)?;
-        let is_cut_off = matches!(pass.end, PassOutcome::ProcessEnded(_) | PassOutcome::Failed(_));
-        let (interruption, at) = trace
-            .interruption(last)
-            .filter(|_| is_cut_off && writes(pass.instance))?;
-        point(Loss::Unfinished(interruption), vec![at, last])
     })
 }
 
-fn last_change(trace: &TraceQuery<'_>, relation: Relation) -> Option<ReasonWithEvents> {
-    let last = trace
-        .evidence
-        .facts(relation)
-        .iter()
-        .filter(|fact| fact.stamp != INITIAL)
-        .last();
-    let Some(last) = last else {
-        return point(Obstacle::NeverChanged(relation), Vec::new());
+/// An update that came before its row was ready.
+pub(super) fn changed_nothing(case: &Case<'_, '_>) -> Option<Reason> {
+    let mut steps = case.trace.history.steps();
+    steps.find_map(|(id, _)| case.trace.changed_too_early(id, case.effect(), None))
+}
+
+/// An instance changed a row that another one had changed and was still working with.
+pub(super) fn changed_at_work(case: &Case<'_, '_>) -> Option<Reason> {
+    let trace = case.trace;
+    let steps = writes(case).into_iter().flat_map(|write| trace.pass(write.step));
+    let mut changes = steps.flat_map(|by| trace.changed(by).map(move |row| (by, row)));
+    let (by, holder, table) = changes.find_map(|(by, row)| {
+        let claim = trace.commit_before(row, by)?;
+        let holder = trace.pass_at(claim).filter(|pass| pass.outlasts(by))?;
+        (!trace.is_same_service(holder.instance, trace.who(by)?)).then_some((by, claim, row.relation))
+    })?;
+    say!(trace, [by, holder] => why_changed_at_work(who(holder), place(table), who(by)))
+}
+
+/// The last change of a row began its journey before the change that it overwrote.
+pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
+    let trace = case.trace;
+    let is_last = |write: &Write<'_>| trace.last_change(write.row) == Some(write.step);
+    let began = |write: &Write<'_>| {
+        let origin = trace.origin(write.step);
+        let began = trace.pass_at(origin).map(|pass| pass.began_at());
+        (began, origin)
     };
-    let event = trace.changer(last.stamp.event, relation, last.identity)?;
-    if let Some(before) = changed_before(trace, relation, last, event) {
-        let made = |step| Some((trace.who(step)?, trace.step_of(step)?));
-        return point(
-            Obstacle::ChangedByBoth(made(before)?, made(event)?, relation),
-            vec![event, before],
-        );
-    }
-    point(
-        Obstacle::LastChange((trace.who(event)?, trace.step_of(event)?), relation),
-        vec![event],
-    )
+    let mut crossed = pairs(case)
+        .into_iter()
+        .filter(|(first, second)| first.row == second.row && is_last(second) && began(second) < began(first));
+    crossed.find_map(|(first, second)| out_of_order(trace, second.step, first.step))
 }
 
-/// The step before the last one that changed a row, if another service made it.
-fn changed_before(trace: &TraceQuery<'_>, relation: Relation, last: &Fact, event: EventId) -> Option<EventId> {
-    let facts = trace.evidence.facts(relation).iter();
-    let before = facts
-        .filter(|fact| fact.identity == last.identity && fact.stamp != INITIAL && fact.stamp.event < last.stamp.event)
-        .last()?;
-    let step = trace.changer(before.stamp.event, relation, before.identity)?;
-    let service = |step| Some(&trace.service(trace.who(step)?)?.name);
-    (service(step) != service(event)).then_some(step)
+/// A pass that would have changed the value failed or did not come to its end, and no later one did its work.
+pub(super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, routes) = (case.trace, Routes::to(case.trace.program, case.effect()));
+    trace.passes().rev().find_map(|pass| {
+        let last = pass.last_event()?;
+        let is_needed = |id: EventId| trace.request(id).is_some_and(|request| routes.leads_on(request));
+        let handled = trace
+            .failures(pass)
+            .rfind(|failure| is_needed(failure.event) && !trace.is_unanswered(failure.event));
+        let end = trace.interruption(last).or(handled)?;
+        routes.has_block(trace.block(pass)?).then_some(())?;
+        let items = trace.items_of(pass.steps.iter().copied());
+        let is_done_later = |later: &EventId| {
+            let is_own =
+                trace.is_same_pass(*later, last) || !items.is_empty() && trace.journeys.of_event(*later) == items;
+            let is_same_message =
+                pass.message.is_some() && trace.pass_at(*later).is_some_and(|own| own.message == pass.message);
+            (is_own || is_same_message)
+                && trace.is_same_step(*later, end.event.min(last))
+                && trace.failure(*later).is_none()
+        };
+        let is_open = !trace.ids_from(end.event.max(last) + 1).any(|id| is_done_later(&id));
+        say!(trace, [end.event, last] => why_unfinished(clause(end))).filter(|_| is_open)
+    })
 }
 
-impl TraceQuery<'_> {
-    /// An update or delete without a row, because the row that it asks for was committed later: any row, or this one.
-    pub fn changed_too_early(&self, id: EventId, relation: Relation, row: Option<u64>) -> Option<ReasonWithEvents> {
-        let changes = self.touches(id) == Some((relation, TableAccess::Changes));
-        (changes && matches!(self.outcome(id), Some(StepOutcome::Rows(0)))).then_some(())?;
-        let (who, step) = (self.who(id)?, self.step_of(id)?);
-        let mut later = self.evidence.facts(relation).iter().filter(|fact| {
-            let at = fact.stamp.event;
-            let is_asked = row.is_none_or(|row| row == fact.identity);
-            is_asked && fact.change == Change::Insert && fact.stamp != INITIAL && at > id
-        });
-        let inserted = later.find(|fact| {
-            let asked = self.statements_on(relation, fact.identity);
-            let mut own = asked.iter().filter(|used| (used.instance, used.step) == (who, step));
-            // A poller asks again.
-            own.any(|used| used.unmet.is_empty() && used.at < fact.stamp.at)
-        })?;
-        point(
-            Disorder::ChangedTooEarly((who, step), relation),
-            vec![id, inserted.stamp.event],
-        )
-    }
+/// An item on the route to the value never got there.
+pub(super) fn item_lost(case: &Case<'_, '_>) -> Option<Reason> {
+    let trace = case.trace;
+    let arrived = trace.items_of(case.finding.facts.iter().copied());
+    let items = (0..trace.journeys.items().len()).rev().take(COMPARED_MAX).map(ItemId);
+    items.filter(|item| !arrived.contains(item)).find_map(|item| {
+        let way = Way::new(trace, vec![item], Vec::new(), &[]);
+        let lost = LostItem::on_its_way_to(trace, &way, case.effect());
+        let reason = lost.attempted().or_else(|| lost.message_gone());
+        reason.or_else(|| lost.buffered()).or_else(|| lost.wrote_nothing())
+    })
+}
+
+/// The last change of a row replaced a value that another service, or another item, had set.
+pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, table) = (case.trace, case.effect());
+    let FindingDetails::Values { found, promised } = &case.finding.details else {
+        return None;
+    };
+    let (first, second) = pairs(case).into_iter().rfind(|(first, second)| {
+        let mut values = first.fact.row.values().iter().zip(second.fact.row.values());
+        first.row == second.row && values.any(|values| values == (promised, found))
+    })?;
+    let (one, other) = (first.step, second.step);
+    say!(trace, [other, one] =>
+        why_overwritten(label(other), value(found), who(other), place(table), value(promised), label(one), who(one)))
 }

@@ -1,202 +1,154 @@
 //! Reasons why two passes found the same row, or followed the same change.
 
-use super::super::reason::{ReasonWithEvents, Repetition, point};
-use super::super::trace_query::TraceQuery;
-use super::DuplicateCause;
+use super::super::reason::Reason;
+use super::Fork;
 use crate::fact::EventId;
-use crate::program::{Relation, Request};
-use crate::simulation::trace::{EventKind, InstanceId, StepOutcome};
+use crate::journey::Entry;
+use crate::program::Relation;
 use crate::simulation::{Pass, PassOutcome};
-use crate::sorting::Sorting;
 use crate::sql::Statement;
 
-impl DuplicateCause<'_, '_> {
+impl Fork<'_, '_> {
     /// `first` began before `second`; `one` and `other` are the steps with their effects.
-    pub(super) fn found_again(
-        &self,
-        first: &Pass,
-        second: &Pass,
-        one: EventId,
-        other: EventId,
-    ) -> Option<ReasonWithEvents> {
+    pub(super) fn found_again(&self, first: &Pass, second: &Pass, one: EventId, other: EventId) -> Option<Reason> {
         let trace = self.trace;
-        let shared = trace.shared_row(first, second, one, other);
-        let followed = |pass: &Pass| match trace.event(pass.began_by?)?.kind {
-            EventKind::Followed { position, .. } => Some(position),
-            _ => None,
-        };
-        let again = followed(first).is_some() && followed(first) == followed(second);
-        if shared.is_none() && !again {
-            return None;
-        }
-        let looked = shared.map_or_else(|| second.began_by, |(.., looked)| Some(looked))?;
+        let shared = self.shared_row(first, second, one, other);
+        let is_same_change = trace.followed(first).is_some() && trace.followed(first) == trace.followed(second);
+        let looked = shared
+            .map(|(looked, _)| looked)
+            .or(second.began_by.filter(|_| is_same_change))?;
         let last = first.steps.last().copied().unwrap_or(one);
         let is_at_work = last > looked || matches!(first.end, PassOutcome::Running(_));
-        if let Some((place @ Relation::Table { .. }, identity, _)) = shared.filter(|_| is_at_work) {
-            return self.found_at_work(first, second, (place, identity), looked, one);
+        if let Some((_, row)) = shared.filter(|_| is_at_work) {
+            return self.found_at_work(first, second, row, looked, one);
         }
-        let again = (second.instance, trace.step_of(other)?);
-        if let Some((interruption, at)) = trace.interruption(one) {
-            let mark = shared.and_then(|(place, identity, _)| self.rolled_back_mark(first, one, place, identity));
-            let reason = match (trace.position_of(second), mark) {
+        if let Some(end) = trace.interruption(one) {
+            let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
+            return match (trace.position_of(second), mark) {
                 // A follower goes on after the position that it has stored.
-                (Some(position), _) => Repetition::PositionNotStored(interruption, again, position),
-                (None, Some(mark)) => Repetition::MarkRolledBack(interruption, again, mark),
-                (None, None) => Repetition::Repeated(interruption, again),
+                (Some(position), _) => {
+                    say!(trace, [end.event] =>
+                        why_position_not_stored(clause(end), place(position), step(other), who(other)))
+                }
+                (None, Some(mark)) => {
+                    say!(trace, [end.event] => why_mark_rolled_back(clause(end), step(mark), step(other), who(other)))
+                }
+                (None, None) => self.again_after(end, other),
             };
-            return point(reason, vec![at]);
         }
-        let mut later = first.steps.iter().copied().filter(|id| *id > one);
-        if let Some(failed) = later.find(|id| trace.failure(*id).is_some()) {
-            return point(Repetition::Repeated(trace.failure(failed)?, again), vec![failed]);
+        if let Some(failure) = trace.failures(first).find(|failure| failure.event >= one) {
+            return self.again_after(failure, other);
         }
         // The process ended after the pass, before the position was stored.
-        if let Some(position) = trace.position_of(second)
-            && let Some(end) = trace.process_end(first.instance, one, other)
-        {
-            return point(Repetition::PositionTooOld(again, position), vec![end]);
+        let end = trace.process_end(first.instance, one, other);
+        match (end, trace.position_of(second), shared) {
+            (Some(end), Some(position), _) => {
+                Some(say!(trace, [end] => why_position_too_old(place(position), step(other), who(other)))?.naming(end))
+            }
+            (Some(end), None, _) if !trace.service(first.instance)?.memory.is_empty() || is_same_change => {
+                say!(trace, [end] => why_position_forgotten(clause(trace.incident(end)), step(other)))
+            }
+            (.., Some((_, row))) => self.still_open(first, row, looked, other),
+            _ => None,
         }
-        shared.and_then(|(place, ..)| point(Repetition::NeverMarked(again, place), vec![looked]))
+    }
+
+    /// The first pass had ended without an incident, and the second one found the row all the same.
+    fn still_open(&self, first: &Pass, row: Entry, looked: EventId, again: EventId) -> Option<Reason> {
+        let (trace, table) = (self.trace, row.relation);
+        let last = trace.commit_before(row, looked);
+        let change = last.filter(|commit| *commit > first.began_at());
+        let change = change.and_then(|commit| trace.changer(commit, row));
+        match change {
+            Some(by) if !first.steps.contains(&by) => {
+                say!(trace, [by, looked] => why_opened_again(who(again), place(table), label(by), who(by)))
+            }
+            Some(mark) => say!(trace, [looked, mark] =>
+                why_found_despite_mark(label(mark), place(table), step(again), who(again))),
+            None => say!(trace, [looked] => why_never_marked(place(table), step(again), who(again))),
+        }
     }
 
     /// The second pass found the row at `looked`, while the first one was still at work.
-    fn found_at_work(
-        &self,
-        first: &Pass,
-        second: &Pass,
-        (place, identity): (Relation, u64),
-        looked: EventId,
-        one: EventId,
-    ) -> Option<ReasonWithEvents> {
-        let trace = self.trace;
-        let (who, by) = (first.instance, second.instance);
+    fn found_at_work(&self, first: &Pass, second: &Pass, row: Entry, looked: EventId, one: EventId) -> Option<Reason> {
+        let (trace, table) = (self.trace, row.relation);
+        let (holder, by) = (first.instance, second.instance);
         // Somebody else made the row available again, such as a job that rescues orphaned rows.
-        let mut facts = trace.evidence.facts(place).iter();
-        let released = facts.find(|fact| {
-            let at = fact.stamp.event;
-            let by_other = |pass: &Pass| !std::ptr::eq(pass, first) && !std::ptr::eq(pass, second);
-            fact.identity == identity && at > first.began_at() && at < looked && trace.pass_at(at).is_some_and(by_other)
-        });
-        if let Some(released) = released {
-            let at = released.stamp.event;
-            return point(Repetition::ReleasedAtWork(trace.who(at)?, who, place), vec![at, looked]);
+        let is_third = |at: &EventId| !first.steps.contains(at) && !second.steps.contains(at);
+        if let Some(at) = trace
+            .commits(row)
+            .find(|at| (first.began_at() + 1..looked).contains(at) && is_third(at))
+        {
+            return say!(trace, [at, looked] => why_released_at_work(who(holder), place(table), who(at)));
         }
-        if let Some(lock) = self.lock_outside_transaction(first, place) {
-            return point(
-                Repetition::LockNotHeld((who, trace.step_of(lock)?), by, place),
-                vec![looked, lock],
-            );
+        if let Some(lock) = self.lock_outside_transaction(first, table) {
+            return say!(trace, [looked, lock] => why_lock_not_held(who(by), place(table), label(lock), who(holder)));
         }
-        let paused = trace.pause_between(who, first.began_at(), looked);
-        if let Some((taken, place)) = self.taken_over(first, second) {
-            let reason = Repetition::TakenOver(by, who, place, paused.is_some());
-            return point(reason, paused.into_iter().chain([taken, one]).collect());
+        let mark = first.first_step(|id| *id > looked && trace.changes_row(*id, row));
+        let events = [looked, one];
+        match (self.taken_over(first, second), mark) {
+            (Some((at, table)), _) => say!(trace, [at, one] => why_taken_over(who(holder), place(table), who(by))),
+            (_, None) => say!(trace, events => why_found_at_work(who(holder), place(table), who(by))),
+            (_, Some(mark)) if by == holder => {
+                say!(trace, events => why_found_before_own_mark(place(table), noun(mark), who(by)))
+            }
+            (_, Some(mark)) => {
+                say!(trace, events => why_found_before_mark(who(holder), place(table), label(mark), who(by)))
+            }
         }
-        if let Some(pause) = paused {
-            return point(Repetition::FoundInPause(by, who, place), vec![pause, looked]);
-        }
-        let marks = |id: &EventId| *id > looked && trace.changes_row(*id, place, identity);
-        let marked = first.steps.iter().copied().find(marks).and_then(|id| trace.step_of(id));
-        let reason = match marked {
-            Some(mark) if by == who => Repetition::FoundBeforeOwnMark((who, mark), place),
-            Some(mark) => Repetition::FoundBeforeMark(by, (who, mark), place),
-            None => Repetition::FoundAtWork(by, who, place),
-        };
-        point(reason, vec![looked, one])
     }
 
-    /// A `select … for update` of a table before any `begin` of the pass.
+    /// A `select … for update` of a table outside a transaction.
     fn lock_outside_transaction(&self, pass: &Pass, table: Relation) -> Option<EventId> {
-        pass.steps
-            .iter()
-            .copied()
-            .take_while(|id| !self.is_begin(*id))
-            .find(|id| {
-                let Some(Request::Sql {
-                    statement: Statement::Select(select),
-                    ..
-                }) = self.trace.request(*id)
-                else {
-                    return false;
-                };
-                select.lock.is_some() && self.trace.touches(*id).is_some_and(|(own, _)| own == table)
-            })
+        let trace = self.trace;
+        pass.first_step(|id| {
+            let locks = matches!(trace.statement(*id), Some(Statement::Select(select)) if select.lock.is_some());
+            locks && trace.reads(*id, table) && !trace.is_in_transaction(*id)
+        })
     }
 
     /// A row that the first pass had written, such as a lock, and that the second one changed before its own effect.
     fn taken_over(&self, first: &Pass, second: &Pass) -> Option<(EventId, Relation)> {
-        let trace = self.trace;
-        let effect = self.first.max(self.second);
-        let mut taken = second.steps.iter().copied().filter(|id| *id < effect).flat_map(|id| {
-            let changed = trace.history.step(id).into_iter().flat_map(|step| &step.changed);
-            changed.map(move |row| (id, row.relation, row.identity))
-        });
-        let (at, relation, _) = taken.find(|(at, relation, identity)| {
-            let mut before = first.steps.iter().filter(|id| *id < at);
-            before.any(|id| trace.changes_row(*id, *relation, *identity))
-        })?;
-        first
-            .steps
-            .last()
-            .is_some_and(|last| *last > at)
-            .then_some((at, relation))
+        let (trace, effect) = (self.trace, self.first.max(self.second));
+        let steps = second.steps.iter().copied().filter(|id| *id < effect);
+        let mut taken = steps.flat_map(|id| trace.changed(id).map(move |row| (id, row)));
+        let (at, row) = taken.find(|(at, row)| first.steps.iter().any(|id| id < at && trace.changes_row(*id, *row)))?;
+        (*first.steps.last()? > at).then_some((at, row.relation))
     }
 
     /// The step that marked the row as done after the effect, if that was rolled back.
-    fn rolled_back_mark(&self, pass: &Pass, one: EventId, place: Relation, identity: u64) -> Option<u16> {
+    fn rolled_back_mark(&self, pass: &Pass, one: EventId, row: Entry) -> Option<EventId> {
         let trace = self.trace;
-        let marks = |id: &EventId| *id > one && trace.changes_row(*id, place, identity);
-        let mark = pass.steps.iter().copied().find(marks)?;
-        let is_committed = pass.steps.last().is_some_and(|last| {
-            let committed = trace.committed_at(mark, place, identity);
-            committed.is_some_and(|committed| committed <= *last)
-        });
-        (!is_committed).then(|| trace.step_of(mark))?
-    }
-}
-
-impl TraceQuery<'_> {
-    /// The pause of an instance between two events.
-    pub fn pause_between(&self, who: InstanceId, after: EventId, before: EventId) -> Option<EventId> {
-        let mut between = self.between(after, before);
-        let pause =
-            between.find(|(_, event)| event.instance == Some(who) && matches!(event.kind, EventKind::Pause { .. }));
-        pause.map(|(id, _)| id)
+        let mark = pass.first_step(|id| *id > one && trace.changes_row(*id, row))?;
+        let committed = trace.committed_at(mark, row);
+        committed
+            .is_none_or(|committed| !pass.steps.contains(&committed))
+            .then_some(mark)
     }
 
-    /// A row that the first pass had before its effect and the second one found, and the event at which it found it.
-    fn shared_row(
-        &self,
-        first: &Pass,
-        second: &Pass,
-        one: EventId,
-        other: EventId,
-    ) -> Option<(Relation, u64, EventId)> {
-        let details = |pass: &Pass, until: EventId| {
-            let steps = pass.steps.iter().copied().filter(move |id| *id < until);
-            let steps = steps.filter(|id| !matches!(self.outcome(*id), Some(StepOutcome::Failed(_))));
-            let steps: Vec<_> = steps.filter_map(|id| Some((id, self.history.step(id)?))).collect();
+    /// The event at which the second pass found a row that the first one had before its effect, and that row.
+    fn shared_row(&self, first: &Pass, second: &Pass, one: EventId, other: EventId) -> Option<(EventId, Entry)> {
+        let trace = self.trace;
+        let before = |pass: &Pass, until: EventId| -> Vec<EventId> {
+            let steps = pass.steps.iter().copied();
             steps
+                .filter(|id| *id < until && trace.error_class(*id).is_none())
+                .collect()
         };
-        let earlier = details(first, one).into_iter().flat_map(|(_, step)| {
-            let changed = step.changed.iter().map(|row| (row.relation, row.identity));
-            step.found.iter().copied().chain(changed)
-        });
-        let earlier: Vec<(Relation, u64)> = earlier.collect();
-        let later = details(second, other).into_iter().flat_map(|(id, step)| {
-            let found = step.found.iter();
-            found.map(move |(relation, identity)| (id, *relation, *identity))
-        });
-        let mut shared: Vec<(EventId, Relation, u64)> = later
-            .filter(|(_, relation, identity)| earlier.contains(&(*relation, *identity)))
+        let earlier = before(first, one).into_iter();
+        let earlier: Vec<Entry> = earlier
+            .flat_map(|id| trace.found(id).chain(trace.changed(id)))
             .collect();
-        // Rows that the first pass changes say more than those of a setting.
-        let changes = |(_, relation, identity): &(EventId, Relation, u64)| {
-            let mut steps = first.steps.iter();
-            steps.any(|id| self.changes_row(*id, *relation, *identity))
+        let later = before(second, other).into_iter();
+        let later = later.flat_map(|id| trace.found(id).map(move |row| (id, row)));
+        // The item's own row says more than one that the first pass changes, and that more than a setting.
+        let own = trace.row_taken(other).map(|(_, row)| row);
+        let rank = |(_, row): &(EventId, Entry)| {
+            (
+                !first.steps.iter().any(|id| trace.changes_row(*id, *row)),
+                Some(*row) != own,
+            )
         };
-        shared.arrange_by_key(|row| !changes(row));
-        let (id, relation, identity) = shared.first()?;
-        Some((*relation, *identity, *id))
+        later.filter(|(_, row)| earlier.contains(row)).min_by_key(rank)
     }
 }

@@ -1,183 +1,174 @@
 //! Reasons for redeliveries: the end of the delivery before.
 
-use super::super::reason::{ReasonWithEvents, Repetition, point};
+use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{MessageRef, TraceQuery};
 use crate::fact::EventId;
-use crate::program::{Program, Relation, Request};
-use crate::simulation::PassOutcome;
-use crate::simulation::trace::{EventKind, InstanceId, Party, StepOutcome};
+use crate::program::Relation;
+use crate::simulation::Pass;
+use crate::simulation::trace::{EventKind, Party};
+use crate::value::Millis;
 
-/// Why a message was redelivered after its delivery `one`, at the latest as `other`.
+type Rule = fn(&EndedDelivery<'_, '_>) -> Option<Reason>;
+
+/// What ends a delivery at once ranks above what only lets its lease run out, and the lease itself comes last.
+const RULES: [Rule; 10] = [
+    |delivery| delivery.process_ended(),
+    |delivery| delivery.acknowledgement_lost(),
+    |delivery| delivery.failed(),
+    |delivery| delivery.returned(),
+    |delivery| delivery.party_down(),
+    |delivery| delivery.frozen(),
+    |delivery| delivery.disconnected(),
+    |delivery| delivery.renewal_failed(),
+    |delivery| delivery.lease_expired(),
+    |delivery| delivery.other_group(),
+];
+
+/// A message that waits longer than this for its first step was fetched in advance.
+const PREFETCHED: Millis = 100;
+
+/// Why a message was redelivered after its delivery `one`, at the latest as `again`.
 pub(in super::super) fn redelivered(
     trace: &TraceQuery<'_>,
     message: MessageRef,
     one: EventId,
-    other: EventId,
-) -> Option<ReasonWithEvents> {
+    again: EventId,
+) -> Option<Reason> {
+    let mut between = trace.events_of(message).filter(|(id, _)| (one..again).contains(id));
+    let released = between.find(|(_, kind)| matches!(kind, EventKind::LeaseEnded { .. } | EventKind::Returned { .. }));
+    let released = released.map(|(id, _)| id);
     let delivery = EndedDelivery {
         trace,
-        message,
+        queue: message.0,
         one,
-        who: trace.who(one)?,
-        pass: trace.pass(one),
-        released: released(trace, message, one, other),
-        until: released(trace, message, one, other).unwrap_or(other),
+        again,
+        pass: trace.pass_at(one)?,
+        released,
+        until: released.unwrap_or(again),
     };
-    let (reason, decisive) = delivery
-        .process_ended()
-        .or_else(|| delivery.acknowledgement_lost())
-        .or_else(|| delivery.failed())
-        .or_else(|| delivery.returned())
-        .or_else(|| delivery.party_down())
-        .or_else(|| delivery.frozen())
-        .or_else(|| delivery.disconnected())
-        .or_else(|| delivery.renewal_failed())
-        .or_else(|| delivery.lease_expired())
-        .or_else(|| delivery.other_group(other))?;
-    let events = [decisive].into_iter().chain(delivery.released).collect();
-    point(reason, events)
-}
-
-/// The event after which the message was ready again.
-fn released(trace: &TraceQuery<'_>, message: MessageRef, one: EventId, other: EventId) -> Option<EventId> {
-    let mut between = trace.between(one, other);
-    let released = between.find(|(_, event)| match event.kind {
-        EventKind::LeaseEnded { queue, message: m } | EventKind::Returned { queue, message: m } => {
-            (queue, u64::from(m)) == message
-        }
-        _ => false,
-    });
-    released.map(|(id, _)| id)
+    let mut reason = RULES.iter().find_map(|rule| rule(&delivery))?;
+    reason.events.extend(released);
+    Some(reason)
 }
 
 struct EndedDelivery<'a, 's> {
     trace: &'a TraceQuery<'s>,
-    message: MessageRef,
+    queue: u16,
     one: EventId,
-    who: InstanceId,
-    pass: Vec<EventId>,
+    again: EventId,
+    pass: &'s Pass,
+    /// The event after which the message was ready again.
     released: Option<EventId>,
     /// The message was ready again, or delivered again, at this event.
     until: EventId,
 }
 
-type RedeliveryCause = Option<(Repetition, EventId)>;
-
 impl EndedDelivery<'_, '_> {
-    fn is_acked(&self) -> bool {
-        self.pass.iter().any(|id| self.trace.is_ack(*id))
-    }
-
     /// The process crashed or stopped before the acknowledgement, which can be in a later pass.
-    fn process_ended(&self) -> RedeliveryCause {
-        let end = self
-            .trace
-            .process_end(self.who, self.one, self.until.saturating_add(1))?;
-        match self.trace.interruption(self.one).filter(|(_, at)| *at == end) {
-            Some((crash, _)) => Some((Repetition::Redelivered(crash), end)),
-            None if !self.is_acked() => Some((Repetition::StoppedBeforeAck(self.who), end)),
-            None => None,
+    fn process_ended(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let end = trace.process_end(self.pass.instance, self.one, self.until + 1)?;
+        let is_acked = self.pass.has_step(|id| trace.is_ack(id));
+        match trace.interruption(self.one).filter(|own| own.event == end) {
+            Some(crash) => say!(trace, [end] => why_redelivered(clause(crash))),
+            None if is_acked => None,
+            None => Some(say!(trace, [end] => why_stopped_before_ack(who(end)))?.naming(end)),
         }
     }
 
-    fn acknowledgement_lost(&self) -> RedeliveryCause {
-        let lost = |id: &&EventId| {
-            self.trace.is_ack(**id)
-                && matches!(
-                    self.trace.outcome(**id),
-                    Some(StepOutcome::RequestLost { .. } | StepOutcome::ReplyLost { .. })
-                )
-        };
-        let ack = self.pass.iter().filter(|id| **id <= self.until).find(lost)?;
-        Some((Repetition::AckLost(self.who), *ack))
-    }
-
-    fn failed(&self) -> RedeliveryCause {
-        let (failure, at) = self.trace.interruption(self.one).filter(|(_, at)| *at <= self.until)?;
-        Some((Repetition::Redelivered(failure), at))
-    }
-
-    /// `nack`, and the failure or look-up before it.
-    fn returned(&self) -> RedeliveryCause {
-        let nack = *self
+    fn acknowledgement_lost(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let is_lost = |id| trace.failure(id).is_some() && trace.error_class(id).is_none();
+        let ack = self
             .pass
-            .iter()
-            .find(|id| matches!(self.trace.request(**id), Some(Request::Nack { .. })))?;
-        let before = self.pass.iter().copied().filter(|id| *id < nack);
-        let failed = before.rev().find_map(|id| Some((self.trace.failure(id)?, id)));
-        match failed {
-            Some((failure, at)) => Some((Repetition::ReturnedAfterFailure(failure), at)),
-            None => Some((Repetition::Returned(self.who), nack)),
+            .first_step(|&id| id <= self.until && trace.is_ack(id) && is_lost(id))?;
+        Some(say!(trace, [ack] => why_ack_lost(who(ack)))?.naming(ack))
+    }
+
+    fn failed(&self) -> Option<Reason> {
+        let failure = self.trace.interruption(self.one);
+        let failure = failure.filter(|end| end.event <= self.until)?;
+        say!(self.trace, [failure.event] => why_redelivered(clause(failure)))
+    }
+
+    /// `nack`, and the failure before it.
+    fn returned(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let nack = self.pass.first_step(|id| trace.is_nack(*id))?;
+        match trace.failures(self.pass).rfind(|failure| failure.event < nack) {
+            Some(failure) => say!(trace, [failure.event] => why_returned_after_failure(clause(failure))),
+            None => say!(trace, [nack] => why_returned(who(nack))),
         }
     }
 
     /// An outage of the broker ends connections, and so deliveries without a lease.
-    fn party_down(&self) -> RedeliveryCause {
-        let broker = Party::Broker(self.trace.program.queues.get(usize::from(self.message.0))?.broker);
-        let until = self.until.saturating_add(1);
-        let mut between = self.trace.between(self.one, until);
-        let down = between.find(|(_, event)| matches!(event.kind, EventKind::Down { party, .. } if party == broker))?;
-        Some((Repetition::BrokerDown(self.who, broker), down.0))
+    fn party_down(&self) -> Option<Reason> {
+        let trace = self.trace;
+        let broker = Party::Broker(trace.program.queues[usize::from(self.queue)].broker);
+        let down = trace.first_between(
+            self.one,
+            self.until + 1,
+            |event| matches!(event.kind, EventKind::Down { party, .. } if party == broker),
+        )?;
+        Some(say!(trace, [down] => why_broker_down(party(broker), who(self.one)))?.naming(down))
     }
 
     /// A frozen process keeps its lease or its partitions only for a time.
-    fn frozen(&self) -> RedeliveryCause {
-        let mut between = self.trace.between(self.one, self.until);
-        let pause = between
-            .find(|(_, event)| event.instance == Some(self.who) && matches!(event.kind, EventKind::Pause { .. }))?;
-        let reason = match is_partitioned(self.trace.program, self.message.0) {
-            true => Repetition::PartitionLostInPause(self.who, Relation::Queue(self.message.0)),
-            false => Repetition::LeaseExpiredInPause(self.who),
+    fn frozen(&self) -> Option<Reason> {
+        let (trace, queue) = (self.trace, Relation::Queue(self.queue));
+        let pause = trace.pause_between(self.pass.instance, self.one, self.until)?;
+        let ended_at = trace.event(self.until)?.at;
+        let reason = match *trace.kind(pause)? {
+            EventKind::Pause { until, .. } if until < ended_at => None,
+            _ if trace.is_partitioned(self.queue) => {
+                say!(trace, [pause] => why_partition_lost_in_pause(place(queue), who(pause)))
+            }
+            _ => say!(trace, [pause] => why_lease_expired_in_pause(who(pause))),
         };
-        Some((reason, pause.0))
+        Some(reason?.naming(pause).showing(Sign::Redelivered))
     }
 
-    fn disconnected(&self) -> RedeliveryCause {
-        let mut between = self.trace.between(self.one, self.until.saturating_add(1));
-        let (id, _) = between.find(|(_, event)| {
-            event.instance == Some(self.who) && matches!(event.kind, EventKind::Disconnected { .. })
+    fn disconnected(&self) -> Option<Reason> {
+        let id = self.trace.first_between(self.one, self.until + 1, |event| {
+            event.instance == Some(self.pass.instance) && matches!(event.kind, EventKind::Disconnected { .. })
         })?;
-        Some((Repetition::Disconnected(self.who), id))
+        Some(say!(self.trace, [id] => why_disconnected(who(id)))?.showing(Sign::Redelivered))
     }
 
     /// A renewal by `keep` is a step without a request in the program.
-    fn renewal_failed(&self) -> RedeliveryCause {
+    fn renewal_failed(&self) -> Option<Reason> {
         let trace = self.trace;
-        let renewals = trace.between(self.one, self.released?).filter(|(id, event)| {
-            event.instance == Some(self.who) && trace.outcome(*id).is_some() && trace.request(*id).is_none()
-        });
-        let (last, _) = renewals.last()?;
-        trace.failure(last).map(|_| (Repetition::RenewalFailed(self.who), last))
+        let is_renewal = |id: &EventId| {
+            trace.who(*id) == Some(self.pass.instance) && trace.outcome(*id).is_some() && trace.request(*id).is_none()
+        };
+        let failed = trace.failure((self.one..self.released?).rfind(is_renewal)?)?.event;
+        Some(say!(trace, [failed] => why_renewal_failed(who(failed)))?.naming(failed))
+    }
+
+    fn lease_expired(&self) -> Option<Reason> {
+        let (trace, expired, who) = (self.trace, self.released?, self.one);
+        let (delivered, ended_at) = (trace.event(self.one)?.at, trace.event(expired)?.at);
+        let begun = self.pass.steps.first().and_then(|id| trace.event(*id));
+        let begun = begun.map(|event| event.sent_at);
+        let reason = match begun {
+            _ if !self.pass.outlasts(expired) => return say!(trace, [expired] => why_not_acknowledged(who(who))),
+            Some(begun) if begun > ended_at => say!(trace, [expired] => why_lease_expired_prefetched(who(who))),
+            Some(begun) if begun - delivered > PREFETCHED && self.pass.steps.len() > 1 => {
+                say!(trace, [expired] => why_lease_expired_after_waiting(duration(begun - delivered), who(who)))
+            }
+            _ => say!(trace, [expired] => why_lease_expired_at_work(who(who))),
+        };
+        Some(reason?.showing(Sign::Redelivered))
     }
 
     /// Deliveries are counted by consumer group, so a second first delivery is that of another group.
-    fn other_group(&self, other: EventId) -> RedeliveryCause {
-        let is_first = matches!(self.trace.event(other)?.kind, EventKind::Delivery { deliveries: 1, .. });
-        let reason = Repetition::OtherGroup(self.trace.who(other)?, self.who, Relation::Queue(self.message.0));
-        (is_first && is_partitioned(self.trace.program, self.message.0)).then_some((reason, other))
+    fn other_group(&self) -> Option<Reason> {
+        let (trace, again, queue) = (self.trace, self.again, Relation::Queue(self.queue));
+        trace.is_partitioned(self.queue).then_some(())?;
+        if matches!(trace.kind(again)?, EventKind::Delivery { deliveries: 1, .. }) {
+            return say!(trace, [again] => why_other_group(who(self.one), place(queue), who(again)));
+        }
+        let rebalance = trace.last_before(again, |event| matches!(event.kind, EventKind::Rebalanced { .. }))?;
+        say!(trace, [rebalance] => why_rebalanced(place(queue), who(self.one))).filter(|_| rebalance > self.one)
     }
-
-    fn lease_expired(&self) -> RedeliveryCause {
-        let expired = self.released?;
-        let at = self.trace.event(expired)?.at;
-        let next = self.pass.iter().copied().find(|id| *id > expired);
-        let steps = self.pass.iter().skip(1);
-        let begun = steps
-            .clone()
-            .any(|id| self.trace.event(*id).is_some_and(|event| event.sent_at <= at));
-        let reason = match (next, begun) {
-            (Some(_), true) => Repetition::LeaseExpiredAtWork(self.who),
-            (Some(_), false) => Repetition::LeaseExpiredPrefetched(self.who),
-            (None, _) if matches!(self.trace.pass_at(self.one)?.end, PassOutcome::Running(_)) => {
-                Repetition::LeaseExpiredAtWork(self.who)
-            }
-            (None, _) => Repetition::NotAcknowledged(self.who),
-        };
-        Some((reason, expired))
-    }
-}
-
-pub(in super::super) fn is_partitioned(program: &Program, queue: u16) -> bool {
-    let queue = program.queues.get(usize::from(queue));
-    queue.is_some_and(|queue| queue.rules.partitions.is_some())
 }

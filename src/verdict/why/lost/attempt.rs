@@ -1,252 +1,254 @@
 //! Attempts without an effect: a send that failed, was discarded or was rolled back, and a row that was rolled back.
 
-use super::super::reason::{Loss, Made, ReasonWithEvents, point};
-use super::super::trace_query::{TableAccess, TraceQuery};
-use super::{LostCause, sends};
-use crate::expression::is_true;
-use crate::fact::{Change, EventId, Fact, INITIAL};
-use crate::program::{CAUSE, Destination, EFFECT, Relation, Request};
+use super::super::changes::entry_of;
+use super::super::incident::Incident;
+use super::super::reason::Reason;
+use super::super::trace_query::TableAccess;
+use super::LostItem;
+use crate::fact::{Change, EventId};
+use crate::journey::Entry;
+use crate::program::{Destination, Instruction, Pc, Relation, Request};
 use crate::simulation::trace::{EventKind, StepOutcome};
 use crate::simulation::{Pass, PassOutcome};
 use crate::sql::Statement;
 use crate::value::{Row, Value};
-use crate::verdict::evidence::PromiseRows;
 
-impl TraceQuery<'_> {
+impl LostItem<'_, '_> {
+    /// The last attempt to make the effect, or to send something on the way to it.
+    pub fn attempted(&self) -> Option<Reason> {
+        let mut steps = self.way.steps_backwards();
+        steps.find_map(|(pass, step)| match self.trace.request(step)? {
+            Request::Sql { .. } => self
+                .rolled_back(pass, step)
+                .or_else(|| self.deleted_at_work(pass, step))
+                .or_else(|| self.trace.changed_too_early(step, self.effect, None)),
+            request if self.routes.leads_on(request) || self.is_unroutable(step) => self.sent_in_vain(pass, step),
+            _ => None,
+        })
+    }
+
+    fn is_unroutable(&self, step: EventId) -> bool {
+        let request = self
+            .trace
+            .request(step)
+            .filter(|request| matches!(request, Request::Publish { .. }));
+        request.is_some_and(|request| self.trace.program.written_by(request).is_empty())
+    }
+
     /// The message or call of a step. That of an asynchronous publish is noted when it is buffered.
     fn sent(&self, id: EventId) -> Option<&Row> {
-        let noted = |id| self.history.step(id)?.sent.as_ref();
-        let cause = self
-            .event(id)?
-            .cause
-            .filter(|cause| self.step_of(*cause) == self.step_of(id));
-        noted(id).or_else(|| noted(cause?))
-    }
-
-    /// The pass of a step came to its end with the transaction still open.
-    pub fn never_committed(&self, step: EventId) -> Option<Loss> {
-        let pass = self.pass_at(step).filter(|pass| pass.end == PassOutcome::Done)?;
-        let ends = |id: &EventId| {
-            matches!(self.request(*id), Some(Request::Transaction { .. }))
-                || matches!(self.request(*id), Some(Request::Sql { .. })) && self.touches(*id).is_none()
-        };
-        let is_open = !pass.steps.iter().filter(|id| **id > step).any(ends);
-        is_open.then_some(Loss::NeverCommitted((pass.instance, self.step_of(step)?)))
-    }
-}
-
-impl LostCause<'_, '_> {
-    /// The last attempt to make the effect, or to send something on the way to it.
-    pub(super) fn attempted(&self) -> Option<ReasonWithEvents> {
-        let attempts = self.passes.iter().rev().flat_map(|pass| {
-            let steps = pass.steps.iter().rev().copied();
-            steps.map(move |step| (*pass, step))
-        });
-        for (pass, step) in attempts {
-            let found = match self.trace.request(step) {
-                Some(request) if sends(request) => self.sent_in_vain(pass, step),
-                Some(Request::Sql { .. }) => self
-                    .rolled_back(pass, step)
-                    .or_else(|| self.deleted_at_work(pass, step))
-                    .or_else(|| self.trace.changed_too_early(step, self.effect.relation, None)),
-                _ => None,
-            };
-            if found.is_some() {
-                return found;
-            }
-        }
-        None
-    }
-
-    fn sent_in_vain(&self, pass: &Pass, step: EventId) -> Option<ReasonWithEvents> {
         let trace = self.trace;
-        let sent = trace.sent(step);
-        let is_about_cause = |step| trace.sent(step).is_none_or(|sent| self.is_named(sent));
-        if !is_about_cause(step) {
-            return None;
-        }
-        let made = (pass.instance, trace.step_of(step)?);
-        if let Some((event, reason)) = self.discarded(made, step) {
-            return point(reason, vec![step, event]);
-        }
-        match trace.outcome(step)? {
-            StepOutcome::Held => {
-                let (reason, events) = self.transaction_lost(pass, step)?;
-                return point(reason, events);
+        let noted = |id| trace.history.step(id)?.sent.as_ref();
+        let buffered = trace.event(id)?.cause.filter(|cause| trace.is_same_step(*cause, id));
+        noted(id).or_else(|| noted(buffered?))
+    }
+
+    fn sent_in_vain(&self, pass: &Pass, step: EventId) -> Option<Reason> {
+        match self.trace.outcome(step)? {
+            _ if let Some(reason) = self.discarded(step) => Some(reason),
+            StepOutcome::Held if !self.is_made_up(step) && !self.is_stored(step) => self.transaction_lost(pass, step),
+            StepOutcome::Ok | StepOutcome::Rows(_) => self.taken_for_repetition(step),
+            StepOutcome::Failed(_) | StepOutcome::RequestLost { .. } if !self.is_made_up(step) => {
+                self.not_sent(pass, self.trace.failure(step)?)
             }
-            StepOutcome::Ok | StepOutcome::Rows(_) => return self.taken_for_repetition(made, step, sent?),
-            StepOutcome::ReplyLost { .. } => return None,
-            StepOutcome::Failed(_) | StepOutcome::RequestLost { .. } => {}
+            _ => None,
         }
-        let failure = trace.failure(step)?;
-        let again = pass
-            .steps
-            .iter()
-            .filter(|other| **other > step && trace.step_of(**other) == Some(made.1) && is_about_cause(**other));
-        if again.clone().any(|other| trace.failure(*other).is_none()) {
-            return None;
+    }
+
+    /// True if the transaction of a publish has stored its message.
+    fn is_stored(&self, step: EventId) -> bool {
+        let mut later = self.trace.pass(step).into_iter().filter(|id| *id > step);
+        later.any(|id| {
+            let mut facts = self.trace.facts_of(id).into_iter();
+            facts
+                .any(|(entry, fact)| matches!(entry.relation, Relation::Queue(_)) && Some(&fact.row) == self.sent(step))
+        })
+    }
+
+    /// What became of the item after its send had failed.
+    fn not_sent(&self, pass: &Pass, failure: Incident) -> Option<Reason> {
+        let (trace, step) = (self.trace, failure.event);
+        if let Some(done) = self.done_without_waiting(pass, step) {
+            return match trace.is_ack(done) {
+                true => say!(trace, [step, done] => why_not_awaited_ack(clause(failure), step(step), who(step))),
+                false => {
+                    say!(trace, [step, done] => why_not_awaited(clause(failure), step(done), step(step), who(step)))
+                }
+            };
         }
-        let is_asynchronous = matches!(trace.request(step), Some(Request::Publish { asynchronous: true, .. }));
-        if is_asynchronous && let Some(done) = self.done_without_waiting(pass, step) {
-            let done_by = (!trace.is_ack(done)).then_some((pass.instance, trace.step_of(done)?));
-            return point(Loss::NotAwaited(done_by, made, failure), vec![step, done]);
+        if let Some(ack) = pass.first_step(|id| *id > step && trace.is_ack(*id)) {
+            return say!(trace, [step, ack] => why_acked_after_failure(clause(failure)));
         }
-        if let Some(ack) = pass.steps.iter().copied().find(|id| *id > step && trace.is_ack(*id)) {
-            return point(Loss::AckedAfterFailure(failure), vec![step, ack]);
-        }
-        if let Some((by, table, _)) = self.taken().filter(|(by, ..)| *by > step && pass.steps.contains(by)) {
-            return point(
-                Loss::ClosedAfterFailure(failure, (pass.instance, trace.step_of(by)?), table),
-                vec![step, by],
-            );
-        }
-        // The queue delivers the message again, or gives it up.
-        if pass.message.is_some() && matches!(pass.end, PassOutcome::Failed(_)) {
-            return None;
+        if let Some((by, row)) = self.closed().filter(|(by, _)| *by > step && pass.steps.contains(by)) {
+            return say!(trace, [step, by] => why_closed_after_failure(clause(failure), place(row.relation), noun(by)));
         }
         // In a partition, the next acknowledgement counts for this message, too.
-        if let Some(passed) = pass.message.and_then(|message| self.offset_passed(message)) {
+        let is_failed = matches!(pass.end, PassOutcome::Failed(_));
+        if let Some(passed) = pass
+            .message
+            .filter(|_| !is_failed)
+            .and_then(|message| self.offset_passed(message))
+        {
             return Some(passed);
         }
-        // A retry from memory ends with the process.
-        if let Some(end) = trace.process_end(made.0, step, EventId::MAX) {
-            if trace.is_retried(step) {
-                return point(Loss::RetryForgotten(failure), vec![end, step]);
-            }
-            let (crash, at) = trace.interruption(step)?;
-            return point(Loss::Forgotten(crash), vec![at, step]);
+        // The queue delivers the message again, or gives it up. A row is there for the next poll.
+        let is_returned = |id: &EventId| trace.is_nack(*id);
+        if pass.message.is_some() && (is_failed || pass.steps.iter().any(is_returned)) || self.is_taken_again(step) {
+            return None;
         }
-        point(Loss::NotRetried(failure), vec![step])
+        // A retry from memory ends with the process.
+        match trace.process_end(pass.instance, step, EventId::MAX) {
+            Some(end) if self.is_retried(step) => {
+                Some(say!(trace, [end, step] => why_retry_forgotten(clause(failure), who(step)))?.naming(end))
+            }
+            Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end) => {
+                say!(trace, [end, step] => why_forgotten(clause(crash)))
+            }
+            _ => say!(trace, [step] => why_not_retried(clause(failure))),
+        }
+    }
+
+    /// True if the same step was executed for the item again, in another pass.
+    fn is_taken_again(&self, step: EventId) -> bool {
+        let trace = self.trace;
+        let mut steps = self.way.steps_backwards();
+        trace.row_taken(step).is_some()
+            && steps.any(|(_, id)| !trace.is_same_pass(id, step) && trace.is_same_step(id, step))
+    }
+
+    /// True if its service can repeat a step in the same life: the step is in a loop, or its process remembers what to do again.
+    fn is_retried(&self, step: EventId) -> bool {
+        let trace = self.trace;
+        let Some((service, detail)) = trace
+            .who(step)
+            .and_then(|who| trace.service(who))
+            .zip(trace.history.step(step))
+        else {
+            return false;
+        };
+        // A `for` goes on with the next item.
+        let is_for = |start: &Pc| matches!(service.code.get(*start as usize), Some(Instruction::ForNext { .. }));
+        let is_around = |(end, instruction): (Pc, &Instruction)| match instruction {
+            Instruction::Jump(start) => (*start..end).contains(&detail.pc) && !is_for(start),
+            _ => false,
+        };
+        !service.memory.is_empty() || (0..).zip(&service.code).any(is_around)
     }
 
     /// The broker confirmed the message and did not store it.
-    fn discarded(&self, made: Made, step: EventId) -> Option<(EventId, Loss)> {
+    fn discarded(&self, step: EventId) -> Option<Reason> {
         let trace = self.trace;
-        let (id, event) = trace
-            .since(step)
-            .find(|(_, event)| matches!(event.kind, EventKind::Discarded { .. }) && event.cause == Some(step))?;
-        let reason = match event.kind {
-            EventKind::Discarded {
-                destination: Destination::Queue(queue),
-                copy_of: Some(_),
-            } => {
-                let sent = trace.history.step(step)?.sent.as_ref()?;
-                let key = sent.get("id").cloned().unwrap_or(Value::Null);
-                Loss::Deduplicated(made, Relation::Queue(queue), key)
-            }
-            _ => Loss::Unroutable(made),
+        let id = trace.first_between(step, EventId::MAX, |event| {
+            matches!(event.kind, EventKind::Discarded { .. }) && event.cause == Some(step)
+        })?;
+        let EventKind::Discarded {
+            destination: Destination::Queue(queue),
+            copy_of: Some(first),
+        } = *trace.kind(id)?
+        else {
+            return say!(trace, [step, id] => why_unroutable(label(step), who(step)));
         };
-        Some((id, reason))
+        // A second copy of the item's own message is no loss.
+        let accepted = trace.message((queue, u64::from(first)))?.0?;
+        (!self.way.events.contains(&accepted) || trace.deliveries((queue, u64::from(first)), id) > 0).then_some(())?;
+        let (key, queue) = (
+            self.sent(step)?.get("id").unwrap_or(&Value::Null),
+            Relation::Queue(queue),
+        );
+        say!(trace, [step, id] => why_deduplicated(value(key), place(queue), label(step), who(step)))
     }
 
     /// An outside party answered without an effect, because an earlier call had the same idempotency key.
-    fn taken_for_repetition(&self, made: Made, step: EventId, sent: &Row) -> Option<ReasonWithEvents> {
-        let Some(Request::CallOutside { outside, .. }) = self.trace.request(step) else {
-            return None;
-        };
-        let place = Relation::Outside(*outside);
-        (place == self.effect.relation && self.trace.facts_of(step).is_empty() && self.matches(sent))
-            .then(|| ReasonWithEvents::new(Loss::KeyUsed(made, place), vec![step]))
+    fn taken_for_repetition(&self, step: EventId) -> Option<Reason> {
+        let trace = self.trace;
+        let is_effect = matches!(self.effect, Relation::Outside(_)) && self.routes.reaches(trace.request(step)?);
+        (is_effect && trace.facts_of(step).is_empty() && self.matches(self.sent(step)?)).then_some(())?;
+        say!(trace, [step] => why_key_used(place(self.effect), label(step), who(step)))
     }
 
-    /// The effect's row was written, and its transaction did not commit.
-    fn rolled_back(&self, pass: &Pass, step: EventId) -> Option<ReasonWithEvents> {
-        let detail = self.trace.history.step(step)?;
-        let written = detail.changed.iter().find(|changed| {
-            let is_effect = changed.relation == self.effect.relation.source();
-            is_effect && changed.row.as_ref().is_some_and(|row| self.matches(row))
+    /// The row of the effect, or one on the way to it, was written, and its transaction did not commit.
+    fn rolled_back(&self, pass: &Pass, step: EventId) -> Option<Reason> {
+        let trace = self.trace;
+        let is_insert = matches!(trace.touches(step), Some((_, TableAccess::Inserts)));
+        let written = trace.history.step(step)?.changed.iter().find(|changed| {
+            match changed.relation == self.effect.source() {
+                true => changed.row.as_ref().is_some_and(|row| self.matches(row)),
+                false => is_insert && self.is_cause_committed(pass, step) && self.routes.has(changed.relation),
+            }
         })?;
-        if self
-            .trace
-            .committed_at(step, written.relation, written.identity)
-            .is_some()
-        {
-            return None;
-        }
-        let (reason, events) = self.transaction_lost(pass, step)?;
-        point(reason, events)
+        let (relation, identity) = (written.relation, written.identity);
+        let is_lost = trace.committed_at(step, Entry { relation, identity }).is_none() && !self.is_made_up(step);
+        // What the next attempt did says why this one was the last.
+        let is_last = pass.message.is_none_or(|message| {
+            let last = trace.attempts(message).next_back();
+            last.is_some_and(|last| std::ptr::eq(last, pass)) && pass.steps.iter().any(|id| trace.is_ack(*id))
+        });
+        self.transaction_lost(pass, step).filter(|_| is_lost && is_last)
     }
 
     /// A step finds nothing any more, because another pass has deleted the row that its own pass had written.
-    fn deleted_at_work(&self, pass: &Pass, step: EventId) -> Option<ReasonWithEvents> {
-        let trace = self.trace;
-        let place = self.effect.relation.source();
-        let changes = trace.touches(step) == Some((place, TableAccess::Changes));
-        (changes && matches!(trace.outcome(step), Some(StepOutcome::Rows(0)))).then_some(())?;
-        let mut deleted = trace.evidence.facts(place).iter().filter(|fact| {
-            fact.change == Change::Delete
-                && fact.stamp != INITIAL
-                && (pass.began_at()..step).contains(&fact.stamp.event)
-        });
-        let own = |fact: &&Fact| pass.steps.iter().any(|id| trace.changes_row(*id, place, fact.identity));
-        let deleted = deleted.find(own)?;
-        let by = trace.changer(deleted.stamp.event, place, deleted.identity)?;
-        (trace.history.pass_of(by) != trace.history.pass_of(step)).then_some(())?;
-        point(
-            Loss::DeletedAtWork((trace.who(by)?, trace.step_of(by)?), pass.instance, place),
-            vec![by, step],
-        )
+    fn deleted_at_work(&self, pass: &Pass, step: EventId) -> Option<Reason> {
+        let (trace, table) = (self.trace, self.effect.source());
+        (trace.touches(step) == Some((table, TableAccess::Changes)) && trace.rows(step) == Some(0)).then_some(())?;
+        let deleted = trace.written(table).find(|fact| {
+            let is_own = pass
+                .steps
+                .iter()
+                .any(|id| trace.changes_row(*id, entry_of(table, fact)));
+            fact.change == Change::Delete && (pass.began_at()..step).contains(&fact.stamp.event) && is_own
+        })?;
+        let by = trace
+            .writer(table, deleted)
+            .filter(|by| !trace.is_same_pass(*by, step))?;
+        say!(trace, [by, step] => why_deleted_at_work(who(step), place(table), label(by), who(by)))
     }
 
     /// Why the transaction of a step was rolled back.
-    fn transaction_lost(&self, pass: &Pass, step: EventId) -> Option<(Loss, Vec<EventId>)> {
-        let name = self.trace.step_of(step)?;
-        let Some((event, cause)) = self.trace.rollback_after(step) else {
-            return self.trace.never_committed(step).map(|reason| (reason, vec![step]));
+    fn transaction_lost(&self, pass: &Pass, step: EventId) -> Option<Reason> {
+        let trace = self.trace;
+        let Some((end, incident)) = trace.rollback_after(step) else {
+            return trace.never_committed(step);
         };
-        let reason = match cause {
-            Some(interruption) if self.is_cause_committed(pass, event) => {
-                Loss::RolledBackAfterCommit(interruption, (pass.instance, name), self.cause.relation)
+        match incident {
+            Some(incident) if self.is_cause_committed(pass, end) => {
+                let table = self.cause()?.relation;
+                say!(trace, [end, step] => why_rolled_back_after_commit(clause(incident), place(table), step(step)))
             }
-            Some(interruption) => Loss::RolledBack(interruption, (pass.instance, name)),
-            None => Loss::RolledBackBy((pass.instance, self.trace.step_of(event)?), name),
-        };
-        Some((reason, vec![event, step]))
+            Some(incident) => say!(trace, [end, step] => why_rolled_back(clause(incident), step(step))),
+            None => say!(trace, [end, step] => why_rolled_back_by(label(end), step(step), who(end))),
+        }
     }
 
     /// True if the pass committed the cause before an event, in a transaction of its own.
     fn is_cause_committed(&self, pass: &Pass, before: EventId) -> bool {
-        let committed = self
-            .cause
-            .made
-            .filter(|made| *made < before && pass.steps.contains(made));
-        committed.is_some() && matches!(self.cause.relation, Relation::Table { .. })
+        let is_row = self
+            .cause()
+            .is_some_and(|cause| matches!(cause.relation, Relation::Table { .. }));
+        is_row
+            && self
+                .made()
+                .is_some_and(|made| made < before && pass.steps.contains(&made))
     }
 
     /// A later step that ended the responsibility for an asynchronous message: an acknowledgement, a deletion, a mark, a position.
     fn done_without_waiting(&self, pass: &Pass, step: EventId) -> Option<EventId> {
         let trace = self.trace;
-        let ends = |id: EventId| match trace.request(id) {
-            Some(Request::Ack(_)) => true,
-            Some(Request::Sql { statement, .. }) => matches!(statement, Statement::Update(_) | Statement::Delete(_)),
-            _ => false,
+        matches!(trace.request(step), Some(Request::Publish { asynchronous: true, .. })).then_some(())?;
+        let ends = |id: &EventId| {
+            trace.is_ack(*id) || matches!(trace.statement(*id), Some(Statement::Update(_) | Statement::Delete(_)))
         };
-        let buffered = pass.steps.iter().copied().find(|id| {
-            trace.step_of(*id) == trace.step_of(step)
-                && trace
-                    .event(*id)
-                    .is_some_and(|event| matches!(event.kind, EventKind::Buffered { .. }))
-        });
-        let from = buffered.unwrap_or(step);
-        let own = pass.steps.iter().copied().find(|id| *id > from && ends(*id));
-        own.or_else(|| {
+        let is_buffered = |id: &EventId| matches!(trace.kind(*id), Some(EventKind::Buffered { .. }));
+        let mut steps = pass.steps.iter().copied();
+        let from = steps
+            .find(|id| is_buffered(id) && trace.is_same_step(*id, step))
+            .unwrap_or(step);
+        pass.first_step(|id| *id > from && ends(id)).or_else(|| {
             // A follower stores its position for several changes at once.
             let position = trace.position_of(pass)?;
-            let mut later = trace.since(from).map(|(id, _)| id);
+            let mut later = trace.since(from).map(|(id, _)| id).filter(ends);
             later.find(|id| {
-                trace.who(*id) == Some(pass.instance)
-                    && ends(*id)
-                    && trace.touches(*id).is_some_and(|(place, _)| place == position)
+                trace.who(*id) == Some(pass.instance) && trace.touches(*id).is_some_and(|(own, _)| own == position)
             })
         })
-    }
-
-    /// True if a row would be an effect of the cause.
-    fn matches(&self, row: &Row) -> bool {
-        let Some(cause) = &self.cause.row else { return false };
-        let scope = PromiseRows::at(self.trace.evidence.now())
-            .with(CAUSE, cause)
-            .with(EFFECT, row);
-        is_true(self.matching, &scope) == Ok(true)
     }
 }

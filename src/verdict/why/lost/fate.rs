@@ -1,265 +1,236 @@
 //! The end of a message that should have led to an effect: acknowledged too early or by the wrong receiver, expired, lost.
 
-use super::super::duplicate::is_partitioned;
-use super::super::reason::{Loss, ReasonWithEvents, point};
-use super::super::trace_query::{MessageRef, TableAccess, rows_before};
-use super::LostCause;
+use super::super::leftover;
+use super::super::reason::{Reason, Sign};
+use super::super::trace_query::{MessageRef, TableAccess};
+use super::LostItem;
 use crate::expression::ErrorClass;
-use crate::fact::{EventId, Fact, INITIAL};
-use crate::program::{Party, Relation, Trigger, TriggerKind};
-use crate::simulation::trace::{EventKind, InstanceId, StepOutcome};
-use crate::value::Value;
-use std::collections::BTreeSet;
+use crate::fact::{EventId, INITIAL};
+use crate::journey::Entry;
+use crate::program::{Party, Relation, Request};
+use crate::simulation::trace::{EventKind, StepOutcome};
+use crate::sql::Statement;
 
-impl LostCause<'_, '_> {
-    /// The end of the last message on the way to the effect.
-    pub(super) fn message_gone(&self) -> Option<ReasonWithEvents> {
-        let received = self.passes.iter().rev().filter_map(|pass| pass.message);
-        let own = self.finding.messages.iter().copied();
-        let sent = self.passes.iter().flat_map(|pass| &pass.steps).flat_map(|step| {
-            let facts = self.trace.facts_of(*step).into_iter();
-            facts.filter_map(|(relation, fact)| match relation {
-                Relation::Queue(queue) if self.is_named(&fact.row) => Some((queue, fact.identity)),
-                _ => None,
-            })
-        });
-        let mut known = BTreeSet::new();
-        let mut messages = received.chain(own).chain(sent).filter(|message| known.insert(*message));
-        messages.find_map(|message| self.fate(message))
+impl LostItem<'_, '_> {
+    /// The end of the last message on the way to the effect that led no further.
+    pub fn message_gone(&self) -> Option<Reason> {
+        let is_open = |message: &MessageRef| self.routes.has(Relation::Queue(message.0)) && !self.led_on(*message);
+        let open = self.way.messages().filter(is_open);
+        let fates = open.filter_map(|message| self.fate(message));
+        fates.max_by_key(|fate| fate.events.iter().copied().max())
     }
 
-    fn fate(&self, message: MessageRef) -> Option<ReasonWithEvents> {
-        let trace = self.trace;
-        let mut last = None;
-        for (id, event) in trace.since(0) {
-            let gone = match &event.kind {
-                EventKind::Step { outcome, .. } => {
-                    matches!(
+    /// True if a receiver of the message sent the item on.
+    fn led_on(&self, message: MessageRef) -> bool {
+        let mut steps = self.trace.attempts(message).flat_map(|pass| &pass.steps);
+        steps.any(|step| self.sends_on(*step))
+    }
+
+    /// True for a step by which a queue on the route to the effect accepted the item.
+    pub(super) fn sends_on(&self, step: EventId) -> bool {
+        let mut facts = self.trace.facts_of(step).into_iter();
+        facts.any(|(entry, _)| {
+            matches!(entry.relation, Relation::Queue(_))
+                && self.routes.has(entry.relation)
+                && self.way.entries.contains(&entry)
+        })
+    }
+
+    fn fate(&self, message: MessageRef) -> Option<Reason> {
+        let (trace, queue) = (self.trace, Relation::Queue(message.0));
+        let ends = trace.events_of(message).filter(|(id, kind)| match kind {
+            EventKind::Step { outcome, .. } => {
+                trace.is_ack(*id)
+                    && matches!(
                         outcome,
                         StepOutcome::Ok | StepOutcome::ReplyLost { .. } | StepOutcome::Held
-                    ) && trace.handled(id) == Some(message)
-                        && trace.is_ack(id)
-                }
-                EventKind::Exhausted {
-                    queue,
-                    message: number,
-                    dead: None,
-                }
-                | EventKind::Expired {
-                    queue,
-                    message: number,
-                    dead: None,
-                }
-                | EventKind::Dropped {
-                    queue, message: number, ..
-                } => (*queue, u64::from(*number)) == message,
-                _ => false,
-            };
-            if gone {
-                last = Some(id);
+                    )
             }
-        }
-        let place = Relation::Queue(message.0);
-        let Some(gone) = last else {
+            EventKind::Exhausted { dead, .. } | EventKind::Expired { dead, .. } => dead.is_none(),
+            kind => matches!(kind, EventKind::Dropped { .. }),
+        });
+        let Some((gone, kind)) = ends.last() else {
             return self.lost_by_broker(message).or_else(|| self.offset_passed(message));
         };
-        match trace.event(gone)?.kind {
+        let last_end = || trace.interruption(trace.attempts(message).next_back()?.began_by?);
+        match kind {
             EventKind::Expired { .. } if trace.deliveries(message, gone) == 0 => {
-                point(Loss::ExpiredUnread(place), vec![gone])
+                say!(trace, [gone] => why_expired_unread(place(queue)))
             }
-            EventKind::Expired { .. } => point(Loss::Expired(place), vec![gone]),
-            EventKind::Dropped { delivered: false, .. } => point(Loss::NobodyListened(place), vec![gone]),
-            EventKind::Dropped { delivered: true, .. } => self.only_copy_lost(message),
-            EventKind::Exhausted { .. } => match self.attempts_failed(message) {
+            EventKind::Expired { .. } => say!(trace, [gone] => why_expired(place(queue))),
+            EventKind::Dropped { delivered: false, .. } => say!(trace, [gone] => why_nobody_listened(place(queue))),
+            EventKind::Dropped { .. } => {
+                let end = last_end()?;
+                say!(trace, [end.event] => why_only_copy_lost(clause(end), place(queue)))
+            }
+            EventKind::Exhausted { .. } => match leftover::attempts_in_vain(trace, message) {
                 Some(failed) => {
-                    let events = [failed.events, vec![gone]].concat();
-                    point(Loss::GivenUp(Box::new(failed.reason), place), events)
+                    let events = failed.events.iter().copied().chain([gone]);
+                    say!(trace, events => why_given_up(place(queue), reason(&failed)))
                 }
-                None => point(Loss::Exhausted(place), vec![gone]),
+                None => Some(say!(trace, [gone] => why_exhausted(place(queue)))?.after(trace.state(last_end()))),
             },
             _ => self.acknowledged(gone, message),
         }
     }
 
-    /// The failures that used up the attempts.
-    fn attempts_failed(&self, message: MessageRef) -> Option<ReasonWithEvents> {
-        super::super::leftover::attempts(self.trace, message)
-    }
-
-    /// The queue does not store messages, and their only receiver did not finish.
-    fn only_copy_lost(&self, message: MessageRef) -> Option<ReasonWithEvents> {
-        let mut passes = self.passes.iter().filter(|pass| pass.message == Some(message));
-        let (interruption, at) = self.trace.interruption(passes.next_back()?.began_by?)?;
-        point(Loss::OnlyCopyLost(interruption, Relation::Queue(message.0)), vec![at])
-    }
-
     /// A volatile queue lost the message in an outage of its broker.
-    fn lost_by_broker(&self, message: MessageRef) -> Option<ReasonWithEvents> {
-        let queue = self
-            .trace
-            .program
-            .queues
-            .get(usize::from(message.0))
-            .filter(|queue| queue.rules.volatile)?;
-        let accepted = self.trace.message(message)?.0?;
-        let down = self.trace.since(accepted).find(|(_, event)| {
-            matches!(event.kind, EventKind::Down { party: Party::Broker(broker), .. } if broker == queue.broker)
-        })?;
-        point(Loss::VolatileQueue(Relation::Queue(message.0)), vec![down.0])
+    fn lost_by_broker(&self, message: MessageRef) -> Option<Reason> {
+        let (trace, queue) = (self.trace, &self.trace.program.queues[usize::from(message.0)]);
+        let accepted = trace.message(message)?.0.filter(|_| queue.rules.volatile)?;
+        let down = trace.first_between(
+            accepted,
+            EventId::MAX,
+            |event| matches!(event.kind, EventKind::Down { party, .. } if party == Party::Broker(queue.broker)),
+        )?;
+        Some(say!(trace, [down] => why_volatile_queue(place(Relation::Queue(message.0))))?.naming(down))
     }
 
     /// The acknowledgement of a later message moved the offset of its partition past this one.
-    pub(super) fn offset_passed(&self, message: MessageRef) -> Option<ReasonWithEvents> {
+    pub(super) fn offset_passed(&self, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
-        if !is_partitioned(trace.program, message.0) {
-            return None;
-        }
-        let mut attempts = trace.history.passes.iter().filter(|pass| pass.message == Some(message));
-        let attempt = attempts.next_back()?;
+        let attempt = trace.attempts(message).next_back();
+        let attempt = attempt.filter(|_| trace.is_partitioned(message.0))?;
         let began = attempt.began_by?;
         let (ack, _) = trace.since(began).find(|(id, _)| {
-            let later = trace
+            let is_later = trace
                 .handled(*id)
                 .is_some_and(|(queue, number)| queue == message.0 && number > message.1);
-            later && trace.is_ack(*id) && trace.failure(*id).is_none()
+            is_later && trace.is_ack(*id) && trace.failure(*id).is_none()
         })?;
-        let failed = attempt
-            .steps
-            .iter()
-            .rev()
-            .find_map(|id| Some((trace.failure(*id)?, *id)));
-        let (interruption, at) = failed.or_else(|| trace.interruption(began)).unzip();
-        point(
-            Loss::OffsetPassed(trace.who(ack)?, interruption),
-            [ack].into_iter().chain(at).collect(),
-        )
+        let incident = trace.failures(attempt).next_back();
+        let incident = incident.or_else(|| trace.interruption(began))?;
+        Some(say!(trace, [ack] => why_offset_passed(who(ack)))?.after(trace.state(Some(incident))))
     }
 
-    /// The acknowledgement came after its delivery had ended, when another instance had the message.
-    fn stale_ack(&self, ack: EventId, message: MessageRef, who: InstanceId) -> Option<ReasonWithEvents> {
+    fn acknowledged(&self, ack: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
-        let (delivered, _) = trace.delivery(ack)?;
-        let again = trace.between(delivered, ack).find(|(_, event)| {
-            matches!(event.kind, EventKind::Delivery { queue, message: number, .. } if (queue, u64::from(number)) == message)
-        })?;
-        let other = again.1.instance?;
-        let (then, at) = trace.interruption(again.0).unzip();
-        point(
-            Loss::StaleAck(who, other, then),
-            [ack, again.0].into_iter().chain(at).collect(),
-        )
-    }
-
-    fn acknowledged(&self, ack: EventId, message: MessageRef) -> Option<ReasonWithEvents> {
-        let trace = self.trace;
-        let who = trace.who(ack)?;
-        if let Some(point) = self.stale_ack(ack, message, who) {
-            return Some(point);
-        }
-        let pass = trace.pass(ack);
-        let before = || pass.iter().copied().filter(|id| *id < ack).rev();
-        if let Some(point) = before().find_map(|id| self.mistaken_for_duplicate(id, message, who)) {
-            return Some(point);
-        }
-        // A step that succeeded at a later try is no reason.
-        let succeeded = |id: EventId| {
-            let mut later = pass
-                .iter()
-                .filter(|other| **other > id && trace.step_of(**other) == trace.step_of(id));
-            later.any(|other| trace.failure(*other).is_none())
-        };
-        let failed = before().find(|id| {
+        let before = || trace.before(ack).rev();
+        let has_failed = |id: &EventId| {
             matches!(
                 trace.outcome(*id),
                 Some(StepOutcome::Failed(_) | StepOutcome::RequestLost { .. })
-            ) && !succeeded(*id)
-        });
-        if let Some(failed) = failed {
-            return point(Loss::AckedAfterFailure(trace.failure(failed)?), vec![failed, ack]);
+            ) && !self.is_made_up(*id)
+        };
+        if let Some(reason) = self.stale_ack(ack, message) {
+            return Some(reason);
         }
-        if let Some((interruption, at)) = trace.interruption(ack).filter(|(_, at)| *at > ack) {
-            return point(Loss::AckedBefore(interruption), vec![at, ack]);
+        if let Some(reason) = before().find_map(|id| self.mistaken_for_duplicate(id, message)) {
+            return Some(reason);
         }
-        if !trace.makes(trace.service(who)?, self.effect.relation) && self.has_receiver_with_effect(message.0) {
-            return point(
-                Loss::OtherReceiver(who, Relation::Queue(message.0)),
-                vec![trace.delivery(ack)?.0, ack],
-            );
+        if let Some(failure) = before().find(has_failed).and_then(|id| trace.failure(id)) {
+            return say!(trace, [failure.event, ack] => why_acked_after_failure(clause(failure)));
+        }
+        if let Some(end) = trace
+            .interruption_after(ack)
+            .filter(|end| self.had_work_left(ack, end.event))
+        {
+            let reason = say!(trace, [end.event, ack] => why_acked_before(clause(end)))?;
+            return Some(reason.showing(Sign::AcknowledgedBeforeWork { ack }));
+        }
+        let (queue, block) = (Relation::Queue(message.0), trace.block(trace.pass_at(ack)?)?);
+        if !trace.is_partitioned(message.0)
+            && self.routes.takers(queue).all(|taker| taker != block)
+            && queue != self.effect
+        {
+            return say!(trace, [trace.delivery(ack)?.0, ack] => why_other_receiver(place(queue), who(ack)));
         }
         // An earlier attempt was interrupted after the process had noted the message in its memory.
-        let mut attempts = trace
-            .history
-            .passes
-            .iter()
-            .filter(|attempt| attempt.message == Some(message));
-        let first = attempts.next()?.began_by?;
-        let (interruption, at) = trace.interruption(first).filter(|(_, at)| *at < ack)?;
-        point(Loss::NotedBeforeWork(interruption), vec![at, ack])
+        let first = trace.attempts(message).next()?;
+        let end = trace.interruption(first.began_by?).filter(|end| end.event < ack)?;
+        let has_memory = !block.service(trace.program).memory.is_empty() && trace.who(ack) == Some(first.instance);
+        let is_same_life = trace.process_end(first.instance, first.began_by?, ack).is_none();
+        say!(trace, [end.event, ack] => why_noted_before_work(clause(end))).filter(|_| has_memory && is_same_life)
     }
 
-    /// True if a service that makes the effect receives from the queue.
-    fn has_receiver_with_effect(&self, queue: u16) -> bool {
-        let receives =
-            |trigger: &Trigger| matches!(trigger.kind, TriggerKind::Receive { queue: from, .. } if from == queue);
-        let mut services = self.trace.program.services.iter();
-        services.any(|service| service.triggers.iter().any(receives) && self.trace.makes(service, self.effect.relation))
+    /// False if the process ended when the pass of a step had done all its work.
+    fn had_work_left(&self, step: EventId, end: EventId) -> bool {
+        let last = self.trace.pass(step).into_iter().rfind(|id| *id < end);
+        !matches!(
+            self.trace.kind(end),
+            Some(EventKind::Crash { .. } | EventKind::Exit { .. })
+        ) || last.is_some_and(|last| self.trace.trace.next_step(last).is_some())
+    }
+
+    /// The acknowledgement came after its delivery had ended, when another instance had the message.
+    fn stale_ack(&self, ack: EventId, message: MessageRef) -> Option<Reason> {
+        let trace = self.trace;
+        let (delivered, _) = trace.delivery(ack)?;
+        let mut later = trace.attempts(message).filter_map(|pass| pass.began_by);
+        let again = later.find(|began| (delivered + 1..ack).contains(began))?;
+        let end = trace.interruption(again)?;
+        Some(say!(trace, [ack, again] => why_stale_ack(who(again), who(ack)))?.and(trace.state(Some(end))))
     }
 
     /// A statement found a row from which its handler concluded that the message was a duplicate.
-    fn mistaken_for_duplicate(&self, id: EventId, message: MessageRef, who: InstanceId) -> Option<ReasonWithEvents> {
+    fn mistaken_for_duplicate(&self, id: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
-        let (relation, touch) = trace.touches(id)?;
-        let found = match (touch, trace.outcome(id)?) {
-            (TableAccess::Inserts, StepOutcome::Failed(failure)) => failure.class == ErrorClass::Duplicate,
-            (TableAccess::Inserts, StepOutcome::Rows(n)) => *n == 0,
-            (TableAccess::Reads, StepOutcome::Rows(n)) => *n > 0 && trace.makes(trace.service(who)?, relation),
-            _ => false,
+        let (table, access) = trace.touches(id)?;
+        let is_found = match access {
+            TableAccess::Inserts => trace.error_class(id) == Some(ErrorClass::Duplicate) || trace.rows(id) == Some(0),
+            TableAccess::Reads => trace.rows(id) > Some(0) && self.is_record(id, table),
+            TableAccess::Changes => false,
         };
-        if !found {
-            return None;
-        }
-        let row = self.conflicting_row(relation, id, message)?;
-        let written = row.stamp.event;
-        let by = trace.who(written).filter(|_| row.stamp != INITIAL)?;
-        let same = trace
+        // A handler that went on to its work has not taken the message for a duplicate.
+        let works = |step: &EventId| *step > id && trace.request(*step).is_some_and(|own| self.routes.reaches(own));
+        (is_found && !trace.pass(id).iter().any(works)).then_some(())?;
+        let row = self.conflicting_row(id, table)?;
+        let written = trace
+            .commits(row)
+            .filter(|commit| *commit < id && !trace.is_same_pass(*commit, id))
+            .last()?;
+        if !trace
             .delivery(written)
-            .is_some_and(|(_, other)| self.is_duplicate(other, message));
-        if !same {
-            let insert = trace.changer(written, relation, row.identity).unwrap_or(written);
-            return point(Loss::KeyTaken(by, who, relation), vec![insert, written, id]);
+            .is_some_and(|(_, other)| self.is_copy(other, message))
+        {
+            let insert = trace.changer(written, row).unwrap_or(written);
+            return match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
+                true => say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id))),
+                false => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
+            };
         }
-        let then = trace.interruption(written);
+        let end = trace.interruption(written);
         if trace.pass(written).iter().any(|later| *later > id) {
-            let (then, at) = then.unzip();
-            let events = [id, written].into_iter().chain(at).collect();
-            return point(Loss::AckOfDuplicate(who, by, then), events);
+            return Some(
+                say!(trace, [id, written] => why_ack_of_duplicate(who(written), who(id)))?.and(trace.state(end)),
+            );
         }
-        match then {
-            Some((interruption, at)) => point(Loss::RecordedAlone(interruption, relation), vec![at, written, id]),
-            None => point(Loss::FoundRecord(who, relation), vec![id, written]),
-        }
-    }
-
-    /// The same message, or one with the same id from the same queue.
-    fn is_duplicate(&self, one: MessageRef, other: MessageRef) -> bool {
-        let id = |message| self.trace.message(message).and_then(|(_, row)| row.get("id").cloned());
-        one == other || one.0 == other.0 && id(one).is_some_and(|id_of_one| Some(id_of_one) == id(other))
-    }
-
-    /// The row that a statement found: the one that has most values in common with the message.
-    fn conflicting_row(&self, relation: Relation, before: EventId, message: MessageRef) -> Option<&Fact> {
-        let trace = self.trace;
-        let found = trace.history.step(before).map(|step| &step.found);
-        let is_found =
-            |fact: &&Fact| found.is_none_or(|found| found.is_empty() || found.contains(&(relation, fact.identity)));
-        let (_, fields) = trace.message(message)?;
-        let common = |fact: &&Fact| {
-            let values = fact.row.values().iter();
-            values
-                .filter(|value| **value != Value::Null && fields.values().contains(value))
-                .count()
+        let failure = || {
+            trace
+                .failures(trace.pass_at(written)?)
+                .rfind(|failure| failure.event > written)
         };
-        let rows = rows_before(trace, relation, before).into_iter();
-        rows.filter(is_found).max_by_key(common)
+        match end.or_else(failure) {
+            Some(end) => say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table))),
+            None => say!(trace, [id, written] => why_found_record(place(table), who(id))),
+        }
+    }
+
+    /// True if the block of a select inserts into its table, too: it keeps a record of its work there.
+    fn is_record(&self, select: EventId, table: Relation) -> bool {
+        let (trace, program) = (self.trace, self.trace.program);
+        let block = trace.pass_at(select).and_then(|pass| trace.block(pass));
+        let mut steps = block.into_iter().flat_map(|block| block.steps(program));
+        steps.any(|(.., request)| {
+            let is_insert =
+                matches!(request, Request::Sql { statement, .. } if matches!(statement.main(), Statement::Insert(_)));
+            is_insert && program.written_by(request).contains(&table)
+        })
+    }
+
+    /// The same message, or one with the same id and content from the same queue.
+    fn is_copy(&self, one: MessageRef, other: MessageRef) -> bool {
+        let id = |message| self.trace.message(message).and_then(|(_, row)| row.get("id"));
+        one == other || one.0 == other.0 && id(one).is_some() && id(one) == id(other)
+    }
+
+    /// The row that a statement ran into. An insert that waited for another transaction has found none: then the last one committed.
+    fn conflicting_row(&self, id: EventId, relation: Relation) -> Option<Entry> {
+        self.trace.found(id).find(|row| row.relation == relation).or_else(|| {
+            let earlier = self.trace.facts(relation);
+            let earlier = earlier.filter(|fact| fact.stamp != INITIAL && fact.stamp.event < id);
+            let identity = earlier.last()?.identity;
+            Some(Entry { relation, identity })
+        })
     }
 }

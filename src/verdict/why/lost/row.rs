@@ -1,154 +1,109 @@
-//! The end of a row that held the cause: marked or deleted without the effect.
+//! The end of a row that held the item: marked or deleted without the effect.
 
-use super::super::reason::{Loss, Obstacle, ReasonWithEvents, point};
-use super::super::trace_query::TableAccess;
-use super::LostCause;
+use super::super::changes::unmet_columns;
+use super::super::reason::Reason;
+use super::LostItem;
 use crate::fact::{Change, EventId, Fact};
-use crate::program::Relation;
-use crate::simulation::UnmetCondition;
+use crate::journey::Entry;
+use crate::program::Request;
 
-impl LostCause<'_, '_> {
-    pub(super) fn row_closed(&self) -> Option<ReasonWithEvents> {
-        let (by, relation, identity) = self.taken()?;
-        let trace = self.trace;
-        let who = trace.who(by)?;
-        let step = trace.step_of(by)?;
-        let deleted = self.deletes(by, relation, identity);
+impl LostItem<'_, '_> {
+    pub fn row_closed(&self) -> Option<Reason> {
+        let (trace, (by, row)) = (self.trace, self.closed()?);
+        let (table, mark) = (row.relation, trace.changer(by, row).unwrap_or(by));
+        let is_deleted = trace.versions(row).last()?.change == Change::Delete;
         // The acknowledgement of the message explains more than the deleted row.
-        if deleted && let Some(point) = self.message_gone() {
-            return Some(point);
+        if is_deleted && let Some(reason) = self.message_gone() {
+            return Some(reason);
         }
-        if let Some((interruption, at)) = trace.interruption(by).filter(|(_, at)| *at > by) {
-            let mark = trace
-                .changer(by, relation, identity)
-                .and_then(|id| trace.step_of(id))
-                .unwrap_or(step);
-            let reason = match deleted {
-                true => Loss::DeletedBefore(interruption, relation),
-                false => Loss::MarkedBefore(interruption, (who, mark), relation),
+        let is_taker = self.is_taker(mark, row);
+        if let Some(end) = trace.interruption_after(by).filter(|_| is_taker) {
+            return match is_deleted {
+                true => say!(trace, [end.event, by] => why_deleted_before(clause(end), place(table))),
+                false => say!(trace, [end.event, by] => why_marked_before(clause(end), place(table), label(mark))),
             };
-            return point(reason, vec![at, by]);
         }
-        let facts = trace.evidence.facts(relation).iter();
-        let earlier: Vec<&Fact> = facts
-            .filter(|fact| fact.identity == identity && fact.change == Change::Update && fact.stamp.event < by)
-            .collect();
-        if let Some(taken) = earlier.last().map(|fact| fact.stamp.event)
-            && let Some(holder) = trace.who(taken)
-            && trace.history.pass_of(taken) != trace.history.pass_of(by)
-        {
-            if holder != who {
-                let (then, at) = trace.interruption(taken).unzip();
-                let events = [by, taken].into_iter().chain(at).collect();
-                return point(Loss::ClosedForOther(who, holder, relation, then), events);
+        let updates = trace.versions(row).filter(|fact| fact.change == Change::Update);
+        let claim = updates.map(|fact| fact.stamp.event).filter(|at| *at < by).last();
+        if let Some(claim) = claim.filter(|claim| !trace.is_same_pass(*claim, by)) {
+            if trace.who(claim) != trace.who(by) && trace.pass_at(claim)?.outlasts(by) {
+                let reason = say!(trace, [by, claim] => why_closed_for_other(who(claim), place(table), who(by)))?;
+                return Some(reason.and(trace.state(trace.interruption(claim))));
             }
-            if let Some(reason) = self.nobody_asks(by, relation, identity) {
-                return point(reason, vec![by, taken]);
+            if let Some((column, value)) = trace.excluding_cell(row, &trace.statements_on(row)) {
+                let column = &column;
+                return say!(trace, [by, claim] =>
+                    why_nobody_asks_since(plain(column), place(table), label(by), value(&value), who(by)));
             }
         }
-        if let Some(read) = self.read_before_insert(by, relation, identity) {
-            let step = trace.step_of(trace.changer(by, relation, identity)?)?;
-            return point(Loss::ClosedUnread((who, step), relation), vec![by, read]);
+        match self.read_before_insert(by, row) {
+            Some(read) => say!(trace, [by, read] => why_closed_unread(place(table), label(mark), who(by))),
+            None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by))),
+            // A failure, or a step that the pass left out, says more.
+            None if self.failed_on_the_way().is_some() => None,
+            None if is_taker => {
+                Some(say!(trace, [by] => why_closed_without_effect(place(table), who(by)))?.and(self.left_out()))
+            }
+            None => None,
         }
-        point(
-            match deleted {
-                true => Loss::DeletedUnsent(who, relation),
-                false => Loss::ClosedWithoutEffect(who, relation),
-            },
-            vec![by],
-        )
     }
 
-    /// The last change or deletion of a row that once held the cause, unless it was sent before.
-    pub(super) fn taken(&self) -> Option<(EventId, Relation, u64)> {
-        let changes = self.finding.facts.iter().flat_map(|id| {
-            let facts = self.trace.facts_of(*id).into_iter();
-            facts.map(move |(relation, fact)| (*id, relation, fact))
-        });
-        let changes = changes.filter(|(_, relation, fact)| {
-            let held = self.places.contains(relation) || *relation == self.cause.relation;
-            held && fact.change != Change::Insert && !matches!(relation, Relation::Queue(_))
-        });
-        let changed = changes.max_by_key(|(id, ..)| *id);
-        let (id, relation, identity) = changed
-            .map(|(id, relation, fact)| (id, relation, fact.identity))
-            .or_else(|| self.marked_cause())?;
-        let pass = self.trace.up_to(id);
-        let sent = pass.iter().any(|step| {
-            let facts = self.trace.facts_of(*step);
-            facts
-                .iter()
-                .any(|(place, fact)| matches!(place, Relation::Queue(_)) && self.is_named(&fact.row))
-        });
-        (!sent).then_some((id, relation, identity))
+    /// True for a step of a block that takes items from the row's table towards the effect, or that made the row.
+    fn is_taker(&self, step: EventId, row: Entry) -> bool {
+        let block = self.trace.pass_at(step).and_then(|pass| self.trace.block(pass));
+        self.routes.takers(row.relation).any(|taker| Some(taker) == block)
     }
 
-    /// The last change of the cause's own row, if it keeps the row from a statement that asks for such rows.
-    fn marked_cause(&self) -> Option<(EventId, Relation, u64)> {
-        let trace = self.trace;
-        let (relation, identity) = self.cause_row()?;
-        let versions: Vec<&Fact> = trace
-            .evidence
-            .facts(relation)
+    /// The last commit that deleted a row of the item or took it out of the reach of its readers, unless the item was sent on before.
+    pub(super) fn closed(&self) -> Option<(EventId, Entry)> {
+        let rows = self
+            .way
+            .rows()
+            .filter(|row| self.routes.has(row.relation) || self.waiting.contains(&row.relation));
+        let closed = rows.filter(|row| !self.was_sent_on(*row)).filter_map(|row| {
+            let versions: Vec<&Fact> = self.trace.versions(row).collect();
+            let [.., before, last] = versions.as_slice() else {
+                return None;
+            };
+            // A deleted effect, or a deleted record of the inbox, closes nothing.
+            let is_source = row.relation != self.effect.source() || self.cause()?.relation.source() == row.relation;
+            let is_closed = match last.change {
+                Change::Delete => is_source,
+                _ if self.waiting.contains(&row.relation) => true,
+                // The message of a handler comes again, whatever its rows say.
+                _ => self.is_excluded_by(row, before, last) && self.trace.pass_at(last.stamp.event)?.message.is_none(),
+            };
+            is_closed.then_some((last.stamp.event, row))
+        });
+        closed.max()
+    }
+
+    fn is_excluded_by(&self, row: Entry, before: &Fact, last: &Fact) -> bool {
+        let differs =
+            |column: u16| before.row.values().get(usize::from(column)) != last.row.values().get(usize::from(column));
+        self.trace
+            .statements_on(row)
             .iter()
-            .filter(|fact| fact.identity == identity)
-            .collect();
-        let [.., before, last] = versions.as_slice() else {
-            return None;
-        };
-        let differs = |column: &u16| {
-            let value = |fact: &Fact| fact.row.values().get(usize::from(*column)).cloned();
-            value(before) != value(last)
-        };
-        let statements = trace.statements_on(relation, identity);
-        let mut unmet = statements.iter().flat_map(|used| &used.unmet);
-        let is_excluded = unmet.any(|condition| match condition {
-            UnmetCondition::Columns(columns) => columns.iter().any(differs),
-            _ => false,
-        });
-        (is_excluded && last.change == Change::Update).then_some((last.stamp.event, relation, identity))
+            .flat_map(unmet_columns)
+            .any(differs)
+    }
+
+    /// True if a pass that had the row sent the item to a queue or a service.
+    pub(super) fn was_sent_on(&self, row: Entry) -> bool {
+        let trace = self.trace;
+        self.way.steps_backwards().any(|(pass, step)| {
+            let is_call = matches!(trace.request(step), Some(request @ Request::CallService { .. }) if self.routes.leads_on(request));
+            let is_followed = trace.followed(pass).is_some_and(|own| own.entry == row);
+            (self.sends_on(step) || is_call && trace.failure(step).is_none()) && (is_followed || trace.had_row(pass, row))
+        })
     }
 
     /// The last read of the table in the pass of `by`, if the row was committed after it.
-    fn read_before_insert(&self, by: EventId, table: Relation, identity: u64) -> Option<EventId> {
+    fn read_before_insert(&self, by: EventId, row: Entry) -> Option<EventId> {
         let trace = self.trace;
-        let read = trace
-            .up_to(by)
-            .into_iter()
-            .rfind(|id| trace.touches(*id) == Some((table, TableAccess::Reads)))?;
-        let inserted = trace
-            .evidence
-            .facts(table)
-            .iter()
-            .find(|fact| fact.identity == identity)?
-            .stamp
-            .event;
-        (read..by).contains(&inserted).then_some(read)
-    }
-
-    fn deletes(&self, by: EventId, relation: Relation, identity: u64) -> bool {
-        let facts = self.trace.facts_of(by);
-        facts
-            .iter()
-            .any(|(table, fact)| (*table, fact.identity, fact.change) == (relation, identity, Change::Delete))
-    }
-
-    /// A value that the step gave the row and that every statement excludes.
-    fn nobody_asks(&self, by: EventId, relation: Relation, identity: u64) -> Option<Obstacle> {
-        let trace = self.trace;
-        let statements = trace.statements_on(relation, identity);
-        let mut unmet = statements.iter().flat_map(|used| &used.unmet);
-        let column = unmet.find_map(|condition| match condition {
-            UnmetCondition::Columns(columns) => columns.first().copied(),
-            _ => None,
-        })?;
-        let (name, value) = trace.cell(relation, identity, column)?;
-        let step = trace.step_of(by)?;
-        Some(Obstacle::NobodyAsks(
-            relation,
-            name,
-            value,
-            Some((trace.who(by)?, step)),
-        ))
+        let read = trace.up_to(by).rfind(|id| trace.reads(*id, row.relation))?;
+        (read..by)
+            .contains(&trace.versions(row).next()?.stamp.event)
+            .then_some(read)
     }
 }
