@@ -9,6 +9,7 @@
 #   archive        address of the makers' archive for this machine, or nothing
 #   checksum       suffix of the file with the archive's SHA-256
 #   duration       time of a build on two cores
+#   option         a further option of that build, if any
 # shellcheck disable=SC2154
 
 # A mirror has the paths of GitHub: OWNER/REPOSITORY/releases/download/….
@@ -81,26 +82,20 @@ from_conda() {
     local program command folder=$root/conda package=$name${version:+=$version}
     program=$(conda_program)
     if [ "$program" = pixi ]; then
-        from_host "$CONDA_FORGE" env PIXI_HOME="$folder" pixi global install --quiet --channel conda-forge "$package" || return
+        from_host "$CONDA_FORGE" env PIXI_HOME="$folder" pixi global install --channel conda-forge "$package" || return
     else
-        from_host "$CONDA_FORGE" "$program" create --quiet --yes --prefix "$folder" --override-channels --channel conda-forge "$package" || return
+        from_host "$CONDA_FORGE" "$program" create --yes --prefix "$folder" --override-channels --channel conda-forge "$package" || return
     fi
     mkdir -p "$root/bin"
     for command in $commands; do ln -s "$folder/bin/$command" "$root/bin/$command"; done
 }
 
-# Writes to the terminal, which is descriptor 3. Builds without optimisation, except for the crates that read and write the page's module.
-# The default features only add TLS and a check for updates.
+# Writes to the terminal, which is descriptor 3. With little optimisation the build takes a third of the time.
 from_source() {
-    local option options=()
     say "building $name $version from source: about $duration on two cores, once" 2>&3
-    for option in $commands; do options+=(--bin "$option"); done
-    for option in walrus wasmparser wasm-encoder wasm-bindgen-cli-support; do
-        options+=(--config "profile.release.package.$option.opt-level=1")
-    done
     env -u CARGO_TARGET_DIR -u CARGO_BUILD_TARGET -u RUSTFLAGS \
-        CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_OPT_LEVEL=0 CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 \
-        cargo install -q "$crate" --version "$version" --locked --no-default-features --root "$root" "${options[@]}" 2>&3 ||
+        CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_OPT_LEVEL=1 CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 \
+        cargo install -q "$crate" --version "$version" --locked --root "$root" ${option:+"$option"} 2>&3 ||
         { echo 'the build failed; its messages are above' && return 1; }
 }
 
