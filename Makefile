@@ -119,12 +119,13 @@ set-up: tools-lint
 loading: tools-release $(BUILD_PAGE)
 	CRASHPOINT_DIST=$(PAGE) $(WITH) node --test tests/loading.mjs
 
+# The steps of `make dist`. Its first part is made for the front page only: to visit every preset takes minutes.
 site: $(SHIPPED)/index.html
 
 $(SHIPPED)/index.html: $(PLAIN)/index.html
 	rm -rf $(SHIPPED) $(SHIPPED).new
 	cp -R $(PLAIN) $(SHIPPED).new
-	$(call finish,$(SHIPPED).new,$(FEATURES))
+	$(call finish,$(SHIPPED).new,tests/loading/split.mjs,$(FEATURES))
 	mv $(SHIPPED).new $(SHIPPED)
 
 # The page as `make dist` ships it, in Chromium and Firefox.
@@ -139,14 +140,14 @@ conformance: tools-conformance
 # Former name of `make conformance`.
 reality: conformance
 
-# $(call finish,FOLDER,CARGO OPTIONS) turns Trunk's output into the page that is shipped.
+# $(call finish,FOLDER,SPLITTER,CARGO OPTIONS) turns Trunk's output into the page that is shipped.
 define finish
 $(WITH) node tools/publish.mjs $(1) $(URL)
-$(WITH) node tools/split.mjs $(1)
+$(WITH) node $(2) $(1)
 $(WITH) node tools/screenshot.mjs $(1) $(1)/screenshot.png
 $(WITH) node tools/first-content.mjs $(1)
 $(WITH) node tools/finish.mjs $(1)
-$(WITH) cargo run -q --locked $(2) -- pages $(1) $(if $(URL),--url $(URL))
+$(WITH) cargo run -q --locked $(3) -- pages $(1) $(if $(URL),--url $(URL))
 $(WITH) node tools/previews.mjs $(1)
 endef
 
@@ -155,7 +156,7 @@ dist: export CRASHPOINT_URL := $(URL)
 dist: tools-release
 	mkdir -p $(DIST)
 	$(TRUNK_RELEASE) --dist $(DIST)
-	$(call finish,$(DIST))
+	$(call finish,$(DIST),tools/split.mjs)
 
 # On loopback the page needs neither two parts nor a first view, so the package has it as Trunk writes it.
 package: release-page

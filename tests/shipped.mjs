@@ -40,9 +40,13 @@ const BROWSERS = {
   Chromium: () => ({
     executablePath: program('CHROME', ['chromium', 'chromium-browser', 'google-chrome']),
     // The sandbox does not start for root, nor on many build servers.
-    args: ['--disable-gpu', '--disable-component-update', ...(process.getuid?.() === 0 || process.env.CI ? ['--no-sandbox'] : [])],
+    args: ['--lang=en-US', '--accept-lang=en-US', '--disable-gpu', '--disable-component-update', ...(process.getuid?.() === 0 || process.env.CI ? ['--no-sandbox'] : [])],
   }),
-  Firefox: () => ({ browser: 'firefox', executablePath: program('FIREFOX', ['firefox-esr', 'firefox']) }),
+  Firefox: () => ({
+    browser: 'firefox',
+    executablePath: program('FIREFOX', ['firefox-esr', 'firefox']),
+    extraPrefsFirefox: { 'intl.accept_languages': 'en-US' },
+  }),
 };
 
 /**
@@ -113,7 +117,7 @@ for (const [name, options] of Object.entries(BROWSERS)) {
     after(() => browser?.close());
 
     test('a crash is dragged with the first part alone, and the search waits for the second', () => visit(browser, async ({ page, origin, deliver }) => {
-      await page.goto(`${origin}/?lang=en`);
+      await page.goto(origin);
       await started(page, 'O1');
       await verdictBecomes(page, 'Lost');
       await dragToFirstPoint(page);

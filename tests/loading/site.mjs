@@ -4,8 +4,6 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { withChromium } from '../../tools/chromium.mjs';
-import { click, drag, open, rest } from '../../tools/gestures.mjs';
-import { calledFunctions, writeParts } from '../../tools/two-parts.mjs';
 
 /** @typedef {(response: import('node:http').ServerResponse, sendFile: () => void) => void} Network */
 
@@ -24,34 +22,10 @@ process.on('exit', () => rmSync(folder, { recursive: true }));
 
 export const go = (tab, fragment) => tab.run((value) => { location.hash = value; }, fragment);
 
-/** What the first part can do from the front page, on a first visit and on a later one. */
-const FIRST_STEPS = [
-  (tab) => drag(tab, (cells) => [...cells, cells[0]]),
-  (tab) => drag(tab, (cells) => cells.slice(0, 1)),
-  (tab) => go(tab, 'O5'),
-  async (tab) => {
-    await click(tab, '.tab-program');
-    await rest(tab, 1000);
-    await click(tab, '.program-field');
-    await drag(tab, (cells) => cells.slice(0, 1));
-  },
-];
-
 /** Publishes and splits a copy of the page that Trunk has built. */
-export async function build() {
+export function build() {
   cpSync(process.env.CRASHPOINT_DIST ?? 'dist', folder, { recursive: true });
-  execFileSync(process.execPath, ['tools/publish.mjs', folder]);
-  writeParts(folder, await calledFunctions(folder, async (openTab) => {
-    for (const step of FIRST_STEPS) {
-      const tab = await openTab(1280, 860);
-      for (let visit = 0; visit < 2; visit++) {
-        await open(tab, '');
-        await step(tab);
-        await rest(tab, 500);
-      }
-      await tab.close();
-    }
-  }));
+  for (const script of ['tools/publish.mjs', 'tests/loading/split.mjs']) execFileSync(process.execPath, [script, folder]);
 }
 
 /**
