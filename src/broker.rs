@@ -6,6 +6,8 @@
 //! nothing: later events (a lease ends, a delayed message is due) are returned, and the kernel puts them on its agenda.
 //! Must not depend on databases, services or faults.
 
+pub use crate::former_names::broker::*;
+
 mod accept;
 mod at_most_once;
 mod expiry;

@@ -1,5 +1,7 @@
 //! Counts the costs of a run: writes, messages, deliveries, rows, delay from cause to effect.
 
+pub use crate::former_names::costs::*;
+
 use crate::fact::{Change, INITIAL};
 use crate::program::{Relation, Scenario};
 use crate::simulation::Trace;

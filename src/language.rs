@@ -12,6 +12,8 @@
 //!
 //! Must not depend on the simulation or the verdict. There is no pretty-printer: a text stays as it was typed.
 
+pub use crate::former_names::language::*;
+
 mod ast;
 mod compile;
 mod completion;

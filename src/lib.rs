@@ -127,3 +127,7 @@ pub mod ui;
 pub mod value;
 pub mod verdict;
 pub mod xml;
+
+mod former_names;
+#[allow(deprecated)]
+pub use former_names::{reality, shared, words};

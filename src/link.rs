@@ -20,6 +20,8 @@
 //!
 //! Reading is bounded: in characters, and in the size of the decompressed text.
 
+pub use crate::former_names::link::*;
+
 mod error;
 pub mod fault_lines;
 mod page_address;

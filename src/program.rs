@@ -2,6 +2,8 @@
 //!
 //! `language` produces it, `simulation` runs it, `verdict` checks its promises. Of the source text it keeps line numbers only.
 
+pub use crate::former_names::program::*;
+
 mod design;
 mod fault;
 mod lookup;

@@ -3,6 +3,8 @@
 //! An answer covers every combination of the chosen kinds up to its size, at every place where such a fault can strike in a run with
 //! the others. A search can be paused and continued at any time.
 
+pub use crate::former_names::search::*;
+
 use crate::program::{Fault, FaultLocation, FindingKind, Promise, PromiseScope, Relation, Scenario};
 use crate::simulation::trace::Ended;
 use crate::simulation::{ExplorationControl, ExplorationPlan, ExploredSet, Explorer, World};

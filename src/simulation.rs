@@ -6,6 +6,8 @@
 //!
 //! Must not depend on scenario texts, verdicts or the browser.
 
+pub use crate::former_names::simulation::*;
+
 mod agenda;
 mod async_publish;
 mod attempts;

@@ -19,6 +19,8 @@
 //! - *dead-lettered*: a cause without effect, or a message of a `no` set, is in a dead-letter queue;
 //! - *growth*: an `at most` limit is exceeded at the end.
 
+pub use crate::former_names::verdict::*;
+
 use crate::fact::EventId;
 use crate::program::{FindingKind, Promise, PromiseKind, Relation, Scenario};
 use crate::simulation::Attempts;

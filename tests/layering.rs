@@ -411,6 +411,7 @@ fn may_import(from: &str, to: &str, sources: &Sources) -> bool {
     // A name that is no module is one of the crate itself.
     allowed(&to_layer).is_none()
         || from_layer == "lib"
+        || from_layer == "former_names"
         || from_layer == "main"
         || allowed(&from_layer).is_some_and(|allowed| allowed.contains(&&*to_layer))
 }
@@ -452,7 +453,10 @@ fn imports_point_down_only() {
         let module = module_of(path);
         let layer = module.split("::").next().expect("a name");
         let is_known = LAYERS.iter().any(|(name, _)| *name == layer);
-        assert!(is_known || layer == "lib" || layer == "main", "{path} has no layer");
+        assert!(
+            is_known || ["lib", "main", "former_names"].contains(&layer),
+            "{path} has no layer"
+        );
     }
     let found = violations(&sources);
     assert!(found.is_empty(), "wrong imports:\n{}", found.join("\n"));

@@ -2,6 +2,8 @@
 //!
 //! Fault lines are recognised by their first word, so that a text with errors can be split too.
 
+pub use crate::former_names::fault_lines::*;
+
 use crate::language::{FAULT_WORDS, edit};
 
 /// Whether a fault line starts with this line.

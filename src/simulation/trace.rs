@@ -1,5 +1,7 @@
 //! The trace: the events of a run, immutable.
 
+pub use crate::former_names::trace::*;
+
 use crate::expression::Failure;
 use crate::fact::EventId;
 use crate::program::{Destination, Point, Side, StepId, StepName};

@@ -11,6 +11,8 @@
 //! | `preset-links.txt` | the link of each preset opens without the notice that the preset has changed | `links` |
 //! | `storage.json`, `saved-all.crash` | own scenarios, an invalid edit and best results are found again | `storage` |
 //!
+//! `former_names` tests the deprecated names of the library before that.
+//!
 //! Only a browser reads the names of the storage keys: `tests/browser/released.rs`.
 #![forbid(unsafe_code)]
 
@@ -20,6 +22,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 mod command_line;
+mod former_names;
 mod library;
 mod links;
 mod storage;
