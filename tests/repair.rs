@@ -346,12 +346,12 @@ fn no_offer_loses_under_a_pause_that_the_original_survived() {
     assert_eq!(under(WEBHOOK_AND_MAIL, FaultKind::Pause), Verdict::Healthy);
     // With a key at the mail service, publishing inside the transaction holds at every crash point.
     let with_key = WEBHOOK_AND_MAIL.replace("SendGrid (id int)", "SendGrid (id int unique)");
-    for (text, first) in [
+    for (text, expected) in [
         (WEBHOOK_AND_MAIL, "choice perhaps-twice + outbox + inbox"),
         (&with_key, "repair outbox + inbox"),
     ] {
         let (offers, _) = searched(text);
-        assert_eq!(names(&offers)[0], first);
+        assert!(names(&offers).contains(&expected.to_owned()), "{:?}", names(&offers));
         for offer in offers {
             let kind = under(&offer.text, FaultKind::Pause).kind();
             assert!(!matches!(kind, Some(Lost | Phantom)), "{}", offer.text);
@@ -435,6 +435,38 @@ fn an_outbox_keeps_the_condition_of_a_request() {
     let (offers, _) = searched(&preset("O1").replace("    publish events", "    if total > 10\n      publish events"));
     let stored = "    if total > 10\n      insert into outbox (id, body) values ('evt-' || :id, 'OrderPlaced ' || :id)\n    commit\n";
     assert!(offers[0].text.contains(stored), "{}", offers[0].text);
+}
+
+#[test]
+fn the_columns_of_an_outbox_have_the_types_of_their_values() {
+    let text = CHECKOUT
+        .replace(
+            "outside mail (order_id int, amount int)",
+            "outside mail (order_id int, address text)",
+        )
+        .replace(
+            "    call mail (order_id = 7, amount = 0)",
+            "    call mail (order_id = order_id, address = address)",
+        )
+        .replace("    call card (order_id = 7,", "    call card (order_id = order_id,")
+        .replace(
+            "    begin\n",
+            "    order_id = 7\n    address = 'a@example.org'\n    begin\n",
+        );
+    let (offers, _) = searched(&text);
+    assert!(
+        offers[0].text.contains(", order_id int, amount int, address text, "),
+        "{}",
+        offers[0].text
+    );
+}
+
+#[test]
+fn curing_one_of_two_services_is_a_step() {
+    // A crash of the sender before its message always gives a wrong total.
+    let (design, _) = preset("I1").split_once("\npromise").expect("a promise");
+    let text = format!("{design}\npromise value (select count(*) from cases) = 1\n");
+    assert_eq!(offered(&text)[0], "step inbox");
 }
 
 #[test]

@@ -9,6 +9,7 @@ use crate::simulation::trace::Ended;
 use crate::simulation::{self, Trace};
 use crate::sorting::Inserting;
 use crate::text_error;
+use crate::value::Name;
 use crate::verdict::{self, Verdict};
 use std::collections::BTreeSet;
 use std::rc::Rc;
@@ -38,7 +39,7 @@ pub(super) struct Candidate {
     pub own: OwnRun,
     /// The verdict without any fault.
     pub undisturbed: Verdict,
-    /// For each promise the number of its causes without any fault, or 1 if the table of its query has rows.
+    /// For each promise the number of its causes without any fault, or 1 if its query or its sequence has rows.
     evidence: Vec<usize>,
 }
 
@@ -50,6 +51,8 @@ pub(super) struct Swept {
     pub without: Verdict,
     /// The verdict of each crash point that does not hold.
     pub failing: Vec<Verdict>,
+    /// The services that have such a crash point.
+    pub weak_services: BTreeSet<Name>,
     /// The promises of the worst findings.
     pub broken: BTreeSet<usize>,
 }
@@ -114,6 +117,8 @@ impl Candidate {
             PromiseScope::Query { database, select } => {
                 usize::from(!undisturbed.last.rows(database, select.table).is_empty())
             }
+            // Its items include duplicates, which an edit may remove.
+            PromiseScope::History(_) => causes(count).min(1),
             _ => causes(count),
         });
         Candidate {
@@ -133,11 +138,16 @@ impl Candidate {
     pub fn swept(self, check: &DesignCheck) -> Option<Swept> {
         let sweep = check.sweep()?;
         let verdicts = sweep.points.iter().filter_map(|swept| swept.verdict);
+        let weak = sweep
+            .points
+            .iter()
+            .filter(|swept| swept.verdict != Some(Verdict::Healthy));
         let findings = sweep.points.iter().filter_map(|swept| swept.worst.as_deref());
         let findings = findings.chain(&self.own.assessment.findings);
         Some(Swept {
             count: check.count()?,
             without: sweep.without,
+            weak_services: weak.map(|swept| swept.point.step.service.clone()).inserted(),
             failing: verdicts.filter(|verdict| !verdict.is_healthy()).collect(),
             broken: findings.map(|finding| finding.promise).inserted(),
             candidate: self,

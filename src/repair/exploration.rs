@@ -7,7 +7,7 @@ use crate::program::FindingKind;
 use std::collections::BTreeSet;
 
 /// Limit of texts that are proposed.
-const TEXTS_MAX: usize = 300;
+const TEXTS_MAX: usize = 500;
 
 /// Edits of one text, the same edit at several places counted each time.
 const EDITS_MAX: usize = 4;
@@ -23,6 +23,11 @@ impl Exploration {
         let sizes = self.open.iter().map(|proposal| proposal.size).enumerate();
         let (index, _) = sizes.min_by_key(|(_, size)| *size)?;
         Some(self.open.remove(index))
+    }
+
+    /// True if texts may have been left out.
+    pub fn is_full(&self) -> bool {
+        self.seen.len() >= TEXTS_MAX
     }
 
     /// Adds the texts that the edits against these kinds of failure make of a design.

@@ -2,15 +2,15 @@
 //!
 //! - A *repair* holds in its own run and at every crash point, also with other timings and a second item.
 //! - A *choice* does so under its weaker promise.
-//! - A *step* removes the worst kind of failure, or every failure that needs no crash, also in these variations. It may bring
-//!   duplicates in exchange for something worse or for items that stay behind, and no other new kind.
+//! - A *step* removes the worst kind of failure, every failure that needs no crash, or every failure of one service, also in these
+//!   variations. It may bring duplicates in exchange for something worse or for items that stay behind, and no other new kind.
 //! - No offer loses or invents an item under a kind of fault where the original did neither. Only a step may add a duplicate under
 //!   a kind of fault that the original survived. Waiting for a process that is gone for good does not count.
 
 use super::candidate::Swept;
 use super::offer::Caveat;
 use crate::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck};
-use crate::program::Relation;
+use crate::program::{Fault, Relation};
 use crate::search::{CheckState, Circumstance, DesignCheck, DesignFailure, FaultFilter};
 use crate::sorting::Inserting;
 use crate::verdict::Verdict;
@@ -27,7 +27,15 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
         _ => before.contains(verdict) || may_repeat && *verdict == Verdict::Broken(Duplicate),
     };
     after.iter().all(is_allowed)
-        && (design.worst() > original.worst() || original.fails_without_crash() && !design.fails_without_crash())
+        && (design.worst() > original.worst()
+            || cures_a_service(original, design)
+            || original.fails_without_crash() && !design.fails_without_crash())
+}
+
+/// True if several services had failing crash points, and one of them has none now.
+fn cures_a_service(original: &Swept, design: &Swept) -> bool {
+    let (before, after) = (&original.weak_services, &design.weak_services);
+    !design.fails_without_crash() && (1..before.len()).contains(&after.len()) && after.is_subset(before)
 }
 
 /// The rule of a step, for the variations.
@@ -37,8 +45,13 @@ pub(super) fn is_progress_in_variations(original: &Swept, design: &Swept, check:
         .fold(design.worst(), Verdict::min);
     let needs_crash = !design.fails_without_crash() && variations(check).all(|failure| failure.fault.is_some());
     let is_no_worse = worst >= original.worst().min(design.worst());
-    check.state() == CheckState::Done
-        && (worst > original.worst() || is_no_worse && original.fails_without_crash() && needs_crash)
+    let is_at_weak_service = |failure: &DesignFailure| {
+        let process = failure.fault.as_ref().and_then(Fault::process);
+        process.is_some_and(|process| design.weak_services.contains(&process.service))
+    };
+    let is_cured = original.fails_without_crash() && needs_crash
+        || cures_a_service(original, design) && variations(check).all(is_at_weak_service);
+    check.state() == CheckState::Done && (worst > original.worst() || is_no_worse && is_cured)
 }
 
 /// True if a kind of fault does harm that it did not do to the original.

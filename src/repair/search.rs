@@ -106,6 +106,7 @@ impl OfferSearch {
         let Some(findings) = &mut self.findings else { return };
         // Reading a text costs about one unit for each byte.
         self.work += findings.original.proposal().text.len() as u64;
+        self.is_cut |= findings.exploration.as_ref().is_some_and(Exploration::is_full);
         if !findings.finalists.is_empty() {
             let finalist = findings.finalists.remove(0);
             self.is_cut |= self.work > WORK_MAX;

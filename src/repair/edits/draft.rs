@@ -1,12 +1,18 @@
 //! A valid text as the edits see it: its outline and its compiled scenario.
 
 use crate::language::outline::{Block, Body, Outline, Splice, Word, Words};
-use crate::program::{QueueSchema, Scenario};
+use crate::program::{QueueSchema, Relation, Scenario};
+use crate::repair::candidate::EVENTS_MAX;
+use crate::simulation::{World, end_of};
+use crate::value::Value;
+use std::cell::OnceCell;
 use std::ops::Deref;
 
 pub struct Draft<'t> {
     outline: Outline<'t>,
     pub scenario: &'t Scenario,
+    /// The end of the run without faults.
+    end: OnceCell<World>,
 }
 
 impl<'t> Deref for Draft<'t> {
@@ -22,6 +28,7 @@ impl<'t> Draft<'t> {
         Draft {
             outline: Outline::new(text),
             scenario,
+            end: OnceCell::new(),
         }
     }
 
@@ -64,6 +71,34 @@ impl<'t> Draft<'t> {
     pub fn with_table(&self, database: &Block<'_>, table: &str) -> Option<Splice> {
         let last = self.lines(tables(database).next_back()?.1);
         Some(self.new_lines(last.end, last.start, table))
+    }
+
+    /// The type of a column for a field that is sent to a queue, topic or outside party. Variables have no declared types, so it is that
+    /// of the first value in the run without faults.
+    pub fn field_type(&self, target: &str, field: &str) -> &'static str {
+        let program = &self.scenario.program;
+        let end = self.end.get_or_init(|| end_of(program, &[], EVENTS_MAX).0);
+        let topics = program.topics.iter().filter(|topic| *topic.name == *target);
+        let subscribed = topics
+            .flat_map(|topic| &topic.queues)
+            .map(|queue| Relation::Queue(*queue));
+        let is_target = |own: &Relation| {
+            matches!(own, Relation::Queue(_) | Relation::Outside(_)) && program.short_relation_name(*own) == target
+        };
+        let relations = program.relations().filter(is_target).chain(subscribed);
+        let facts = relations.flat_map(|relation| end.facts(relation).iter());
+        match facts
+            .filter_map(|fact| fact.row.get(field))
+            .find(|value| **value != Value::Null)
+        {
+            Some(Value::Int(number)) if i32::try_from(*number).is_ok() => "int",
+            Some(Value::Int(_)) => "bigint",
+            Some(Value::Bool(_)) => "boolean",
+            Some(Value::Time(_)) => "timestamptz",
+            Some(Value::Interval(_)) => "interval",
+            Some(Value::Numeric(_)) => "numeric",
+            _ => "text",
+        }
     }
 
     /// The name, or the name with a number, so that nothing in the text has it.

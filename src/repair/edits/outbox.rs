@@ -1,10 +1,7 @@
 //! The outbox: the message is stored in the transaction of the work, and a relay sends it.
 
-use super::draft::{Draft, free, tables};
+use super::draft::{Draft, free, name_before_columns, tables};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
-
-/// Types for a column whose values do not show theirs. Each gives a text, and the wrong one fails its check.
-pub const GUESSED_TYPES: [&str; 2] = ["int", "text"];
 
 /// Columns that every outbox has.
 const OWN_COLUMNS: [&str; 2] = ["position", "sent"];
@@ -14,11 +11,7 @@ pub fn outbox(draft: &Draft<'_>) -> Vec<String> {
     // A relay reads its rows from such a table already.
     for body in draft.bodies().iter().filter(|body| !body.trigger.is("every")) {
         for (at, _) in body.of_kind(StatementKind::Send) {
-            changes.extend(
-                GUESSED_TYPES
-                    .iter()
-                    .filter_map(|guess| with_relay(draft, body, at, guess)),
-            );
+            changes.extend(with_relay(draft, body, at));
         }
     }
     draft.texts(changes)
@@ -27,10 +20,11 @@ pub fn outbox(draft: &Draft<'_>) -> Vec<String> {
 /// A column of the outbox.
 struct Column<'d> {
     name: String,
+    kind: &'static str,
     value: &'d [Word<'d>],
 }
 
-fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, guess: &str) -> Option<Vec<Splice>> {
+fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize) -> Option<Vec<Splice>> {
     let database = draft.database_of(body)?;
     // Requests that follow go with it, or they would overtake it.
     let count = body.statements[at..]
@@ -47,7 +41,7 @@ fn with_relay(draft: &Draft<'_>, body: &Body<'_>, at: usize, guess: &str) -> Opt
     let table = free("outbox", |name| tables(database).any(|(own, _)| own == name));
     let listed = |each: &dyn Fn(&Column<'_>) -> String| columns.iter().map(each).collect::<Vec<_>>().join(", ");
     let names = listed(&|column| column.name.clone());
-    let typed = listed(&|column| format!("{} {}", column.name, type_of(column.value, guess)));
+    let typed = listed(&|column| format!("{} {}", column.name, column.kind));
     let values = listed(&|column| in_sql(column.value));
     let create = format!("table {table} (position serial primary key, {typed}, sent boolean not null default false)");
     let relay = [
@@ -138,7 +132,12 @@ fn relayed<'d>(draft: &Draft<'_>, sends: &[Statement<'d>]) -> Option<(Vec<Column
             let column = free(name, is_taken);
             sent.push(format!("{name} = row.{column}"));
             if columns.iter().all(|own| own.name != column) {
-                columns.push(Column { name: column, value });
+                let kind = draft.field_type(name_before_columns(request)?, name);
+                columns.push(Column {
+                    name: column,
+                    kind,
+                    value,
+                });
             }
         }
         let delay = request
@@ -149,16 +148,6 @@ fn relayed<'d>(draft: &Draft<'_>, sends: &[Statement<'d>]) -> Option<(Vec<Column
         requests.push(format!("{} ({}){delay}", draft.code(&request[..open]), sent.join(", ")));
     }
     Some((columns, requests))
-}
-
-fn type_of<'t>(value: &[Word<'_>], guess: &'t str) -> &'t str {
-    match value {
-        [.., cast, name] if cast.is("::") && name.is("int") => "int",
-        [word] if matches!(word.kind, WordKind::Int(_)) => "int",
-        [word] if word.is("true") || word.is("false") => "boolean",
-        _ if value.iter().any(|word| word.kind == WordKind::Text) => "text",
-        _ => guess,
-    }
 }
 
 /// An expression as SQL has it: variables get a colon.

@@ -2,7 +2,6 @@
 
 use super::draft::Draft;
 use super::inbox::{INBOX_COLUMNS, identity, inbox_insert};
-use super::outbox::GUESSED_TYPES;
 use crate::language::outline::{Block, Splice, Word, Words};
 use crate::program::{EffectCount, FindingKind, Promise, PromiseKind, Relation, Scenario, TriggerKind};
 use crate::value::Name;
@@ -106,17 +105,13 @@ pub fn receiver_with_inbox(draft: &Draft<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for (block, promise) in draft.declared("promise").zip(&draft.scenario.promises) {
         if matches!(exactly_one(promise), Some(Relation::Queue(queue)) if !is_received(queue)) {
-            changes.extend(
-                GUESSED_TYPES
-                    .iter()
-                    .filter_map(|guess| with_receiver(draft, block, guess)),
-            );
+            changes.extend(with_receiver(draft, block));
         }
     }
     draft.texts(changes)
 }
 
-fn with_receiver(draft: &Draft<'_>, promise: &Block<'_>, guess: &str) -> Option<Vec<Splice>> {
+fn with_receiver(draft: &Draft<'_>, promise: &Block<'_>) -> Option<Vec<Splice>> {
     let set = &promise.words[2..promise.words.locate("for each")?.start];
     let [_, _, queue] = set else { return None };
     let matching = promise.words.behind("matching")?;
@@ -126,7 +121,7 @@ fn with_receiver(draft: &Draft<'_>, promise: &Block<'_>, guess: &str) -> Option<
     }
     let listed = |each: &dyn Fn(&str) -> String| fields.iter().map(|field| each(field)).collect::<Vec<_>>().join(", ");
     let (database, service) = (draft.unused("receiver"), draft.unused("Receiver"));
-    let columns = listed(&|field| format!("{field} {guess}"));
+    let columns = listed(&|field| format!("{field} {}", draft.field_type(queue.text, field)));
     let tables = format!("database {database}\n  table inbox {INBOX_COLUMNS}\n  table handled ({columns})");
     let key = format!("m.{}", identity(&draft.scenario.program, queue.text));
     let pass = [
