@@ -27,7 +27,6 @@ mod unknown_source;
 mod workers;
 
 use crate::program::{Fault, Scenario};
-use crate::repair::{Repair, RepairSearch};
 use crate::verdict::Verdict;
 use arguments::Command;
 use std::ffi::OsString;
@@ -105,15 +104,6 @@ fn execute(command: &Command, out: &mut impl Write) -> Result<u8, CliError> {
         Command::Pages(pages) => pages.execute(out),
         Command::Completions(completions) => completions.execute(out),
     }
-}
-
-/// Work of the search for a repair, in the units of [`RepairSearch::advance`]: mostly some milliseconds.
-const REPAIR_WORK_MAX: u64 = 1_000_000;
-
-fn repair(text: &str, scenario: &Scenario) -> Option<Repair> {
-    let mut search = RepairSearch::new(text, scenario);
-    search.advance(REPAIR_WORK_MAX);
-    search.found().cloned()
 }
 
 fn faults(scenario: &Scenario) -> Vec<Fault> {

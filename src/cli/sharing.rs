@@ -145,21 +145,32 @@ impl ShareCommand {
     fn task(&self, text: &str, scenario: Scenario) -> Result<AnswerTask, CliError> {
         let variants = scenario.variants.iter().filter_map(|id| scenarios::find(id));
         let variants = variants.filter_map(|preset| crate::language::parse(preset.text).ok());
-        let others = self.others.iter().map(|source| Ok(source.load()?.1));
-        let designs: Vec<Scenario> = variants.map(Ok).chain(others).collect::<Result<_, CliError>>()?;
-        let designs = designs.into_iter().map(Rc::new).collect();
-        Ok(progress::during("Checking", |_| {
+        let mut designs: Vec<Rc<Scenario>> = variants.map(Rc::new).collect();
+        let mut unread = None;
+        for source in &self.others {
+            match source.load() {
+                Ok((_, design)) => designs.push(Rc::new(design)),
+                Err(error) => unread = unread.or(Some(error)),
+            }
+        }
+        let task = progress::during("Checking", |_| {
             AnswerTask::finished(text, scenario, designs, self.limit.or_default(), self.language())
-        }))
+        });
+        let swept = task.answer.sweep.as_ref().map(|sweep| sweep.verdict());
+        let holds = task.answer.assessment.verdict.is_healthy() && swept == Some(Verdict::Healthy);
+        if holds && !self.others.is_empty() {
+            warn_no_effect("a further design", "the first one holds");
+        }
+        unread.filter(|_| !holds).map_or(Ok(task), Err)
     }
 
     fn comment(&self, text: &str, scenario: Scenario) -> Result<String, CliError> {
         let (events_max, language) = (self.limit.or_default(), self.language());
         let task = self.task(text, scenario)?;
         let notes = task.notes().clone();
-        let answer = task.answer.with_breaking_crash(events_max);
+        let answer = progress::during("Running", |_| task.answer.with_breaking_crash(events_max));
         let link = self.comment_link(&fragment(&answer.text)?);
-        let diagram = RunDiagram::of(&answer.scenario, events_max, language);
+        let diagram = progress::during("Drawing", |_| RunDiagram::of(&answer.scenario, events_max, language));
         let comment = Comment::new(&answer, task.holding.as_ref(), None, diagram, link, language);
         Ok(comment.with_assumptions(&notes).markdown_with(&notes.changes, language))
     }

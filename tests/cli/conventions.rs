@@ -98,6 +98,7 @@ fn a_usage_error_names_the_argument() {
         ("check a --format yaml", "text, markdown"),
         ("check a --baseline", "--baseline <FILE>"),
         ("share O1", "--as <FORMAT>"),
+        ("share O1 missing.crash --as json", "missing.crash: No such file"),
         ("link O1 --url example.org", "https://example.org/"),
     ] {
         let printed = error(&words(line));
@@ -125,6 +126,7 @@ fn an_argument_without_effect_gets_a_warning_and_changes_nothing() {
             "--keep-values",
             "--keep-values",
         ),
+        ("share O10 --as json", "missing.crash", "a further design"),
         ("help", "fly", "`fly`"),
     ] {
         let plain = parts(crashpoint(&words(line)));

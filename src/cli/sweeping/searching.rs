@@ -95,11 +95,9 @@ impl SharedSearch<'_> {
             });
             let show = |more| {
                 let count = HumanCount(tried.fetch_add(more, Ordering::Relaxed) + more);
-                workers.bar.set_message(format!(
-                    "{size} of {} faults, {count} combinations tried",
-                    self.faults_max
-                ));
+                workers.bar.set_message(format!("{count} tried, now {size} at a time"));
             };
+            show(0);
             let job = |scenario: &Rc<Scenario>, part: &Part<'_>| self.of_part(scenario, size, part, show);
             let parts = workers.in_parts(self.text, spans(points, PARTS), u64::MAX, job);
             parts.into_iter().flatten().for_each(|part| whole.append(part));
