@@ -76,10 +76,13 @@ impl JudgedRun {
             .get_or_init(|| Rc::new(Journeys::of(scenario, &self.trace)))
     }
 
+    pub fn explainer<'a>(&'a self, scenario: &'a Scenario) -> Explainer<'a> {
+        Explainer::new(scenario, &self.trace).with_journeys(self.journeys(scenario))
+    }
+
     /// The explanation of the worst finding, or of a healthy run. Computed at the first call.
     pub fn why(&self, scenario: &Scenario) -> Option<&Explanation> {
-        let explainer = || Explainer::new(scenario, &self.trace).with_journeys(self.journeys(scenario));
-        let explain = || Decisive::explanation(&explainer(), &self.assessment);
+        let explain = || Decisive::explanation(&self.explainer(scenario), &self.assessment);
         self.why.get_or_init(explain).as_ref()
     }
 

@@ -287,7 +287,7 @@ fn finding(context: &ViewContext<'_>, finding: &verdict::Finding, is_worst: bool
     let scenario = &context.loaded.scenario;
     let why = match is_worst {
         true => context.run.why(scenario).cloned(),
-        false => is_selected.then(|| verdict::why(finding, scenario, &context.run.trace)),
+        false => is_selected.then(|| context.run.explainer(scenario).why(finding)),
     };
     let signature = match &why {
         Some(why) => why.signature(finding, scenario, context.language),
