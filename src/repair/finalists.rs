@@ -12,8 +12,8 @@ use crate::verdict::Verdict;
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-/// Designs that are tried for one place.
-const TRIES_MAX: usize = 6;
+/// Designs that are tried for one place. Many look like a choice until the weaker promise shows what their worst finding hid.
+const TRIES_MAX: usize = 24;
 
 /// Variants of a text that are read.
 const SIBLINGS_MAX: usize = 12;
