@@ -1,8 +1,6 @@
 //! The five verdicts: broken, not hit, nothing promised, unknown, healthy. Each rule with a scenario of its own.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support;
 use crashpoint::program::{FindingKind, one_of_each_design};
 use crashpoint::scenarios;
 use crashpoint::search::{CrashSweep, FaultFilter, Search, SearchAnswer, SearchQuery};

@@ -2,14 +2,12 @@
 //!
 //! Each scenario runs with and without the rule, under the faults that show the difference. Rows, times and findings at
 //! the end are compared.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support;
+use crate::support::{read, run_text};
 use crashpoint::program::{Fault, FaultTime, Point, Side, StepName, StepVisits};
 use crashpoint::simulation::{EVENTS_MAX, Trace, run};
 use crashpoint::verdict;
-use support::{read, run_text};
 
 fn kinds(text: &str) -> Vec<&'static str> {
     let mut kinds = support::kinds(text);

@@ -1,12 +1,9 @@
 //! Broker clients: asynchronous publishes with publisher confirms, transactions, two-phase commit.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support::{kinds, traced};
 use crashpoint::simulation::trace::{EventKind, StepOutcome};
 use crashpoint::simulation::{EVENTS_MAX, FaultFilter, Trace, run, sweep};
 use crashpoint::{language, verdict};
-use support::{kinds, traced};
 
 /// Outcomes of a step's visits in canonical form: `confirm.1 Refused: unroutable`.
 fn outcomes(trace: &Trace, step: &str) -> Vec<String> {

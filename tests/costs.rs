@@ -1,5 +1,4 @@
 //! Costs of a run, compared with values counted by hand.
-#![forbid(unsafe_code)]
 
 use crashpoint::costs::{Costs, RowCounts};
 use crashpoint::language;

@@ -1,8 +1,6 @@
 //! The number of a design, "4 of 5 crash points hold", is the same in the command line, in the matrix and on the timeline.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support;
 use crashpoint::app;
 use crashpoint::app::comparison::crash_sweep::DesignSweep;
 use crashpoint::app::core::command::{Command, Opening};

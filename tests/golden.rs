@@ -1,10 +1,8 @@
 //! Golden files: traces, sweeps and explanations of all presets.
 //!
-//! `UPDATE_GOLDEN=1 cargo test --test golden --test determinism` writes them. Review the diff before committing it.
-#![forbid(unsafe_code)]
+//! `UPDATE_GOLDEN=1 cargo test --test main --test determinism -- golden:: committed_hash` writes them. Review the diff before committing it.
 
-mod support;
-
+use crate::support;
 use crashpoint::program::{Design, Fault, RESTART_DEFAULT, Scenario};
 use crashpoint::report::{RunReport, SweepReport};
 use crashpoint::search::CrashSweep;

@@ -1,8 +1,6 @@
 //! Isolation levels and two-phase commit in scenarios: write skew, retries after a serialization failure, transactions in doubt.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support;
 use crashpoint::expression::ErrorClass;
 use crashpoint::language;
 use crashpoint::program::{FindingKind, Scenario};

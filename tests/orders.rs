@@ -2,8 +2,7 @@
 //!
 //! Random services act at the same instants. The exploration of all orders without reduction is the model.
 
-mod support;
-
+use crate::support;
 use crashpoint::program::{Relation, Scenario};
 use crashpoint::simulation::{ExplorationControl, ExplorationPlan, ExploredSet, Explorer, FaultFilter, World};
 use crashpoint::value::Value;

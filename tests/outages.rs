@@ -1,15 +1,13 @@
 //! Outages and frozen processes: redelivery during an outage, memberships of frozen consumers, full dead-letter queues.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support;
+use crate::support::{kinds, read, run_text, traced};
 use crashpoint::program::Fault;
 use crashpoint::search::{FaultFilter, Search, SearchAnswer, SearchQuery};
 use crashpoint::simulation::run;
 use crashpoint::simulation::trace::EventKind;
 use crashpoint::{language, scenarios, verdict};
 use std::rc::Rc;
-use support::{kinds, read, run_text, traced};
 
 /// An inbox whose handler is `body`; the queue has `rules`.
 fn inbox(rules: &str, receive: &str, body: &str, faults: &str) -> String {

@@ -1,5 +1,4 @@
 //! Plain pages: complete, valid and linked, in every language.
-#![forbid(unsafe_code)]
 
 use crashpoint::pages::{self, SiteFile, questions};
 use crashpoint::texts::Language;

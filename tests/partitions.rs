@@ -1,12 +1,9 @@
 //! Partitions and consumer groups in complete runs: independent groups, order per key, committed offsets, rebalances.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support::{kinds, traced};
 use crashpoint::simulation::trace::EventKind;
 use crashpoint::simulation::{EVENTS_MAX, FaultFilter, Trace, sweep};
 use crashpoint::{language, verdict};
-use support::{kinds, traced};
 
 /// Start of each generation and its number of members.
 fn generations(trace: &Trace) -> Vec<(i64, u32, u32)> {

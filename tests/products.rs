@@ -1,17 +1,14 @@
 //! Broker products against their documentation, one row for each documented rule.
 //!
 //! The same small scenarios run with every product, and the tests compare traces, never the product files themselves.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support::{read, run_text};
 use crashpoint::describe;
 use crashpoint::language::{self, edit};
 use crashpoint::program::Relation;
 use crashpoint::program::product::{self, Clause};
 use crashpoint::simulation::Trace;
 use crashpoint::texts::Language;
-use support::{read, run_text};
 
 /// Times of the events whose canonical text contains the words: `delivery q:2 number 1`.
 fn times(trace: &Trace, words: &str) -> Vec<i64> {

@@ -1,8 +1,7 @@
 //! The search for combinations of faults has the same results as a separate run for each combination, although it shares prefixes and
 //! skips visited states.
 
-mod support;
-
+use crate::support;
 use crashpoint::program::FaultKind;
 use crashpoint::program::{Fault, FindingKind, Relation, Scenario};
 use crashpoint::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};

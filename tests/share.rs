@@ -1,5 +1,4 @@
 //! The command `share`: a comment and a picture that a stranger understands.
-#![forbid(unsafe_code)]
 
 use std::process::{Command, Output};
 

@@ -1,13 +1,11 @@
 //! Graceful shutdown (`stop`), services that start later (`from`), and `keep` blocks that last as long as their pass.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support;
+use crate::support::{kinds, run_text, traced};
 use crashpoint::program::{FaultKind, Relation};
 use crashpoint::simulation::trace::{Event, EventKind};
 use crashpoint::simulation::{EVENTS_MAX, FaultFilter, Trace, run, sweep};
 use crashpoint::value::Millis;
-use support::{kinds, run_text, traced};
 
 /// Times of the events that `is` accepts.
 fn times(trace: &Trace, is: impl Fn(&EventKind) -> bool) -> Vec<Millis> {

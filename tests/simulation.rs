@@ -1,14 +1,12 @@
 //! The simulation kernel. Time travel and sweeps must give the same result as a run from the beginning, for every
 //! preset, event and crash point.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support;
+use crate::support::run_text;
 use crashpoint::language;
 use crashpoint::program::{Fault, Point, RESTART_DEFAULT, Relation, Side};
 use crashpoint::simulation::trace::{Ended, EventKind, StepOutcome};
 use crashpoint::simulation::{EVENTS_MAX, FaultFilter, run, sweep};
-use support::run_text;
 
 fn crash(point: &Point) -> Fault {
     Fault::Crash(point.clone(), Some(RESTART_DEFAULT))

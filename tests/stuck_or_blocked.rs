@@ -1,9 +1,6 @@
 //! *Stuck* and *blocked*: does a service still try to process what is left?
-#![forbid(unsafe_code)]
 
-mod support;
-
-use support::kinds;
+use crate::support::kinds;
 
 /// Jobs 1 to 3 in a table, and a worker with this block, which runs every 10 s.
 fn worker(until: &str, tables: &str, block: &str) -> String {

@@ -1,8 +1,6 @@
 //! Suggested promises: without their promises, the presets get suggestions that give the same verdict at every crash point.
-#![forbid(unsafe_code)]
 
-mod support;
-
+use crate::support;
 use crashpoint::program::Scenario;
 use crashpoint::search::CrashSweep;
 use crashpoint::simulation::EVENTS_MAX;

@@ -1,6 +1,6 @@
 //! What people expect of any command line: help, version, completions, standard input, pipes, colours, warnings.
 
-use crate::{File, command, crashpoint, error, json, out, status};
+use super::{File, command, crashpoint, error, json, out, status};
 use std::io::Write;
 use std::process::{Command, Output, Stdio};
 

@@ -1,6 +1,6 @@
 //! Offers of repairs, and the assumptions of a design.
 
-use crate::{File, crashpoint, error, json, out, status};
+use super::{File, crashpoint, error, json, out, status};
 
 const DUAL_WRITE: &str = include_str!("../check/broken.crash");
 

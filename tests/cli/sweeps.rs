@@ -1,6 +1,6 @@
 //! Sweeps and searches: the strip of crash points, and the same result on any number of threads.
 
-use crate::{File, crashpoint, json, out};
+use super::{File, crashpoint, json, out};
 use crashpoint::report::SearchReport;
 use crashpoint::search::{CrashSweep, FaultFilter, Search, SearchQuery, TriedSet};
 use crashpoint::texts::Language;

@@ -1,6 +1,6 @@
 //! Which entries and steps belong to which item.
 
-use crate::{Run, support};
+use super::{Run, support};
 use crashpoint::journey::{Entry, HopKind, ItemId};
 use crashpoint::program::{Fault, FindingKind, RESTART_DEFAULT};
 use crashpoint::texts::Language;

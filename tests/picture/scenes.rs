@@ -1,6 +1,6 @@
 //! The boxes of the system picture, and what they hold at the play head.
 
-use crate::Run;
+use super::Run;
 use crashpoint::picture::{self, Frame, Layout, Look, Moment, Palette, Room, Scene, Wiring};
 use crashpoint::story::Decisive;
 use crashpoint::texts::Language;

@@ -1,6 +1,6 @@
 //! The sentence of each event, and the moment at which a run opens.
 
-use crate::Run;
+use super::Run;
 use crashpoint::journey::ItemId;
 use crashpoint::story::{Decisive, breaches};
 use crashpoint::texts::Language;

@@ -1,6 +1,6 @@
 //! Crashes other than those a preset states: one in each of its gaps, or those of another design.
 
-use crate::finished::{BUDGET, Finished, faults, run_under, scenario};
+use super::finished::{BUDGET, Finished, faults, run_under, scenario};
 use crashpoint::language;
 use crashpoint::program::{Fault, FindingKind, Point};
 use crashpoint::scenarios;

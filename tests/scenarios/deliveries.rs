@@ -1,6 +1,6 @@
 //! How often a message was delivered, who worked on it and when: what the end of a receiving story does not show.
 
-use crate::finished::{Finished, field, run};
+use super::finished::{Finished, field, run};
 use crashpoint::simulation::trace::{Event, EventKind, StepOutcome};
 use crashpoint::value::Millis;
 

@@ -1,6 +1,6 @@
 //! Rules for every file under `src/scenarios/`.
 
-use crate::finished::{run, scenario};
+use super::finished::{run, scenario};
 use crashpoint::program::{FindingKind, Scenario};
 use crashpoint::scenarios;
 

@@ -1,6 +1,6 @@
 //! Examples of the guide and the grammar run and end as they say; files that the documents name exist.
 
-use crate::finished::{Finished, faults, run_under};
+use super::finished::{Finished, faults, run_under};
 use crashpoint::language::{self, GRAMMAR, GUIDE};
 use crashpoint::simulation::trace::Ended;
 use std::path::Path;

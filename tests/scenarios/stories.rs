@@ -1,7 +1,7 @@
 //! Behaviour that a final state does not show: rounds, delays, crash points, the same crash in another design.
 
-use crate::crashes::{breaks_of, strip, under_faults_of};
-use crate::finished::{Finished, faults, field, position, run, run_under, scenario};
+use super::crashes::{breaks_of, strip, under_faults_of};
+use super::finished::{Finished, faults, field, position, run, run_under, scenario};
 use crashpoint::fact::{Change, Fact};
 use crashpoint::program::{Fault, FindingKind, Relation};
 use crashpoint::simulation::trace::EventKind;

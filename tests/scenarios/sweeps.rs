@@ -1,7 +1,7 @@
 //! Where a crash breaks an inbox or channel story and where it does not, worked out from the story: which effects have happened
 //! at that point, and who remembers them.
 
-use crate::crashes::{Breaks, check_breaks, check_unbroken, check_under_faults, with_fault};
+use super::crashes::{Breaks, check_breaks, check_unbroken, check_under_faults, with_fault};
 use crashpoint::program::FindingKind;
 
 #[test]

@@ -1,6 +1,6 @@
 //! Where a crash breaks what was reported, and what remains of the correct designs.
 
-use crate::crashes::{Breaks, breaks, check_breaks, check_unbroken};
+use super::crashes::{Breaks, breaks, check_breaks, check_unbroken};
 use crashpoint::program::FindingKind;
 use crashpoint::scenarios;
 

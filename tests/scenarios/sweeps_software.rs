@@ -1,6 +1,6 @@
 //! Where a crash breaks outbox and inbox software, by its default settings and by others.
 
-use crate::crashes::{Breaks, check_breaks, check_unbroken, check_under_faults};
+use super::crashes::{Breaks, check_breaks, check_unbroken, check_under_faults};
 use crashpoint::program::FindingKind;
 
 /// Those whose text says that every single crash is survived, and the last: within five minutes it knows the copy.

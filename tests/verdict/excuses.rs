@@ -1,6 +1,6 @@
 //! `unless SET`: causes that owe no effect, and rows that a promise does not count.
 
-use crate::judged;
+use super::judged;
 use crashpoint::language;
 use crashpoint::texts::Language;
 

@@ -1,6 +1,6 @@
 //! Gaps in promises: a run is not healthy if a fault can do damage there.
 
-use crate::judged;
+use super::judged;
 use crashpoint::program::Fault;
 use crashpoint::texts::Language;
 use crashpoint::verdict::{Verdict, assess, suggestions};

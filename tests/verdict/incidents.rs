@@ -1,6 +1,6 @@
 //! Explanations of common incidents, each with the sentence that names its cause.
 
-use crate::judged;
+use super::judged;
 use crashpoint::texts::Language;
 use crashpoint::verdict;
 

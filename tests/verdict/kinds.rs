@@ -1,6 +1,6 @@
 //! Kinds of findings about leftovers, values and growth, in small scenarios that differ in one line.
 
-use crate::judged;
+use super::judged;
 use crashpoint::value::Value;
 
 /// Returns kind and key of each finding.

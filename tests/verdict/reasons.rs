@@ -1,6 +1,6 @@
 //! Explanations of findings: the cause in the design and its signature, in small scenarios.
 
-use crate::judged;
+use super::judged;
 use crashpoint::simulation::Trace;
 use crashpoint::simulation::trace::EventKind;
 use crashpoint::texts::Language;

@@ -1,5 +1,4 @@
 //! Import of sequence diagrams: each file below `tests/import/diagrams` begins with comments that say what must come out.
-#![forbid(unsafe_code)]
 
 mod diagrams;
 mod logs_and_scripts;

@@ -1,7 +1,6 @@
 //! The journeys of items, the story of a run, and the system picture.
 
-#[path = "../support/mod.rs"]
-mod support;
+use crate::support;
 
 mod journeys;
 mod scenes;

@@ -1,5 +1,4 @@
 //! The command `check`: a folder with a broken and a repaired design, the baseline, and the formats.
-#![forbid(unsafe_code)]
 
 #[cfg(unix)]
 mod automation;

@@ -1,5 +1,4 @@
 //! Advice for errors in a text: an offered edit keeps what was meant, and things that are not simulated are called so.
-#![forbid(unsafe_code)]
 
 mod examples;
 mod respellings;

@@ -1,5 +1,4 @@
 //! Promises about the end of a run, selects in expressions, and the words that go with a verdict.
-#![forbid(unsafe_code)]
 
 mod agreement;
 mod batches;
@@ -9,8 +8,7 @@ mod names;
 mod outdated;
 mod selects;
 mod suggested;
-#[path = "../support/mod.rs"]
-mod support;
+use crate::support;
 
 use crashpoint::program::Scenario;
 use crashpoint::texts::Language;

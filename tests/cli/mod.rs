@@ -1,5 +1,4 @@
 //! The command line: exit status, standard output, standard error, the JSON.
-#![forbid(unsafe_code)]
 
 mod conventions;
 mod repairs;

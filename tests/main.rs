@@ -1,0 +1,57 @@
+//! The native tests, as one program: each further program would be linked, and compile the library's generic code, once more.
+//! `cargo test --test main search::` runs one module. Cargo.toml lists the other programs.
+#![forbid(unsafe_code)]
+
+mod support;
+
+mod advice;
+mod assessment;
+mod broker;
+mod challenges;
+mod check;
+mod cli;
+mod client;
+mod completion;
+mod costs;
+mod design_number;
+mod editors;
+mod golden;
+mod import;
+mod isolation;
+mod layering;
+mod links;
+mod links_v2;
+mod open;
+mod orders;
+mod outages;
+mod pages;
+mod partitions;
+mod picture;
+mod products;
+mod promises;
+mod repair;
+mod reply_timeouts;
+mod scenarios;
+mod search;
+mod share;
+mod shutdown;
+mod simulation;
+mod sql;
+mod stuck_or_blocked;
+mod suggestions;
+mod verdict;
+
+/// Cargo does not look for test files here, so one that nobody declares would never run.
+#[test]
+fn every_test_file_is_a_module_or_a_program() {
+    let (modules, manifest) = (include_str!("main.rs"), include_str!("../Cargo.toml"));
+    for entry in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests")).expect("the folder of the tests") {
+        let path = entry.expect("an entry").path();
+        let name = path.file_stem().expect("a name").to_string_lossy();
+        let is_code = path.extension().is_some_and(|extension| extension == "rs")
+            || ["mod.rs", "main.rs"].iter().any(|file| path.join(file).exists());
+        let is_declared =
+            modules.contains(&format!("mod {name};")) || manifest.contains(&format!("[[test]]\nname = \"{name}\""));
+        assert!(!is_code || is_declared, "add `mod {name};` to tests/main.rs");
+    }
+}
