@@ -35,6 +35,12 @@ fn every_template_of_the_guide_has_its_expected_verdict() {
     }
 }
 
+fn has_heading(document: &Path, anchor: &str) -> bool {
+    let text = std::fs::read_to_string(document).expect("a document");
+    let mut headings = text.lines().filter(|line| line.starts_with('#'));
+    headings.any(|line| line.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-") == anchor)
+}
+
 /// Paths in backticks, and the targets of links. `src/lib.rs` names files relative to `src`.
 #[test]
 fn files_named_in_the_documents_exist() {
@@ -55,7 +61,13 @@ fn files_named_in_the_documents_exist() {
         let folder = root.join(document).parent().map(Path::to_path_buf).expect("a folder");
         let links = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
         for link in links.filter(|link| !link.contains(':')) {
-            assert!(folder.join(link).exists(), "{document}: {link}");
+            let (file, heading) = link.split_once('#').unwrap_or((link, ""));
+            let path = match file {
+                "" => root.join(document),
+                file => folder.join(file),
+            };
+            assert!(path.exists(), "{document}: {link}");
+            assert!(heading.is_empty() || has_heading(&path, heading), "{document}: {link}");
         }
         let is_path = |span: &&str| {
             let plain = |c: char| c.is_ascii_lowercase() || c.is_ascii_digit() || "/._-".contains(c);
