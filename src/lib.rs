@@ -18,8 +18,8 @@
 //! journey              the rows, messages, variables and calls that carry each item
 //! columns              columns of a timeline, the same with and without a fault
 //! report               JSON of the command line
-//! repair               smallest known change of a program that holds at every crash point
-//! search               smallest combination of faults that breaks a promise
+//! repair               named edits of a text; repairs, steps and choices among them
+//! search               check of a design; smallest combination of faults that breaks a promise
 //! costs                costs of a run: writes, messages, rows, delays
 //! import               sequence diagram → scenario text, questions
 //! mermaid              design or run → sequence diagram

@@ -105,6 +105,7 @@ why-unroutable = Keine Queue nimmt die Nachricht von { $who } ({ $step }), und d
 why-key-used = { $place } hielt den Aufruf von { $who } ({ $step }) für eine Wiederholung: Ein früherer Aufruf hatte denselben Schlüssel.
 why-forgotten = { $cause }. Was noch zu tun war, stand nur im Arbeitsspeicher.
 why-unfinished = { $cause }, und nichts erledigt den Rest der Arbeit.
+why-went-on = { $cause }, und danach führte { $who } { $step } aus.
 why-acked-into-memory = { $who } bestätigte die Nachricht und merkte sich die Arbeit nur im Arbeitsspeicher. Der Prozess endete, bevor sie erledigt war.
 why-never-committed = { $who } führte { $step } in einer Transaktion aus und endete ohne Commit, deshalb wurde sie zurückgerollt.
 why-read-too-early = { $who } führte { $step } aus, bevor die Zeile in { $place } festgeschrieben war, fand nichts und sah nicht noch einmal nach.
@@ -209,7 +210,7 @@ why-moved-to-dead = { $who } gab die Nachricht in die Dead-Letter-Queue.
 why-never-deleted = Nichts löscht Zeilen aus { $place }.
 why-not-yet-deleted = { $who } löscht keine Zeilen von { $place } mit { $column } = { $value } ({ $step }).
 why-changed-at-work = { $who } änderte die Zeile in { $place }, während { $other } noch damit arbeitete.
-why-overwritten = { $who } hatte { $promised } in { $place } geschrieben ({ $step }), und dann änderte { $other } es auf { $found } ({ $again }).
+why-overwritten = { $who } hatte { $promised } in { $place } geschrieben, und dann änderte { $other } es auf { $found } ({ $again }).
 why-last-change = { $who } änderte { $place } zuletzt ({ $step }).
 why-never-changed = In diesem Lauf hat nichts { $place } geändert.
 
@@ -229,7 +230,6 @@ survived-waited-for-lock = { $who } wartete auf die Sperre von { $other } auf { 
 survived-rolled-back = Die ganze Transaktion wurde zurückgerollt, deshalb blieb nichts halb fertig.
 survived-finished = { $who } war mit seiner Arbeit schon fertig.
 survived-not-begun = { $cause }. Diese Arbeit hatte noch nicht begonnen, deshalb blieb nichts halb fertig.
-survived-between-passes = Der Absturz von { $who } hat keine laufende Arbeit unterbrochen.
 survived-no-request-lost = Dabei ging keine Anfrage verloren.
 survived-lease-ended = Die Zustellfrist einer Nachricht lief vor ihrer Bestätigung ab, ohne dass ein Versprechen brach.
 survived-row-released = { $who } gab die Zeile in { $place } wieder frei ({ $step }), und { $other } verarbeitete sie dann.

@@ -105,6 +105,7 @@ why-unroutable = No queue takes the message of { $who } ({ $step }), and the bro
 why-key-used = { $place } took the call of { $who } ({ $step }) for a repetition: an earlier call had the same key.
 why-forgotten = { $cause }. Only its memory knew what was still to do.
 why-unfinished = { $cause }, and nothing does the rest of the work.
+why-went-on = { $cause }, and { $who } executed { $step } after that.
 why-acked-into-memory = { $who } acknowledged the message and kept its work only in memory. The process ended before that work was done.
 why-never-committed = { $who } executed { $step } in a transaction and ended without a commit, so it was rolled back.
 why-read-too-early = { $who } executed { $step } before the row in { $place } was committed. It found nothing, and never looked again.
@@ -215,7 +216,7 @@ why-moved-to-dead = { $who } sent the message to the dead-letter queue.
 why-never-deleted = Nothing deletes rows from { $place }.
 why-not-yet-deleted = { $who } does not delete rows of { $place } with { $column } = { $value } ({ $step }).
 why-changed-at-work = { $who } changed the row in { $place } while { $other } was still working with it.
-why-overwritten = { $who } had written { $promised } to { $place } ({ $step }), and then { $other } changed it to { $found } ({ $again }).
+why-overwritten = { $who } had written { $promised } to { $place }, and then { $other } changed it to { $found } ({ $again }).
 why-last-change = { $who } changed { $place } last ({ $step }).
 why-never-changed = Nothing changed { $place } in this run.
 
@@ -235,7 +236,6 @@ survived-waited-for-lock = { $who } waited for the lock of { $other } on { $plac
 survived-rolled-back = The whole transaction was rolled back, so nothing was left half done.
 survived-finished = { $who } had already finished its work.
 survived-not-begun = { $cause }. It had not yet begun this work, so nothing was left half done.
-survived-between-passes = The crash of { $who } interrupted none of its work.
 survived-no-request-lost = No request was lost by that.
 survived-lease-ended = The lease of a message ended before its acknowledgement, and no promise broke by that.
 survived-row-released = { $who } released the row in { $place } ({ $step }), and { $other } processed it then.

@@ -54,7 +54,7 @@ pub struct Explanation {
 impl Explanation {
     /// The cause in a few sentences. If the runs show none, they say so, and how far the item got.
     pub fn conclusion(&self, _program: &Program, language: Language) -> String {
-        self.sentences.in_language(language).to_owned()
+        self.sentences[language as usize].clone()
     }
 
     /// The notes by which an operator recognises the finding: symptoms in the trace and other tables, then its own signature.
@@ -139,7 +139,8 @@ impl<'a> Explainer<'a> {
         if let Some(reason) = best
             && let Some(needed) = blame.set_with(&trace.faults_behind(&reason))
         {
-            return trace.with_faults(reason, needed, &blame);
+            let others = trace.other_faults(needed, &blame);
+            return trace.led_by_faults(reason, needed).and(others);
         }
         self.with_fewer_faults(case, &blame)
             .unwrap_or_else(|| trace.only_faults(case.how_far(), &blame))

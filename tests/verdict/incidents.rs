@@ -179,7 +179,7 @@ fn a_balance_that_two_services_raise_names_both() {
     let text = ledger("service Nightly on books\n  at 1h update accounts set balance = balance + 40 where id = 1");
     assert_cause(
         &text,
-        "Ledger had written 40 to books.accounts (update-accounts), and then Nightly changed it to 80 (update-accounts).",
+        "Ledger had written 40 to books.accounts, and then Nightly changed it to 80 (update-accounts).",
     );
 }
 

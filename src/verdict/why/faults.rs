@@ -112,12 +112,7 @@ impl TraceQuery<'_> {
         reason.after(self.state_faults(&before)).and(self.state_faults(&later))
     }
 
-    /// Adds the faults that a reason needs, and says what the others do.
-    pub fn with_faults(&self, reason: Reason, needed: &[usize], blame: &Blame) -> Reason {
-        self.led_by_faults(reason, needed).and(self.other_faults(needed, blame))
-    }
-
-    /// As [`TraceQuery::with_faults`], if no reason says how the faults led to the finding.
+    /// The faults that a finding needs, if no reason says how they led to it.
     pub fn only_faults(&self, how_far: Reason, blame: &Blame) -> Reason {
         let needed = blame.smallest();
         let lead = match self.state_faults(needed) {
@@ -136,7 +131,8 @@ impl TraceQuery<'_> {
         sentences.reduce(|first, next| first.and(Some(next)))
     }
 
-    fn other_faults(&self, needed: &[usize], blame: &Blame) -> Option<Reason> {
+    /// Says what the faults beside the needed ones do.
+    pub fn other_faults(&self, needed: &[usize], blame: &Blame) -> Option<Reason> {
         let others = blame.struck.len() - needed.len();
         match blame.sets.iter().find(|set| *set != needed) {
             Some(set) => {

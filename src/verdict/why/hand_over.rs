@@ -29,10 +29,6 @@ impl TraceQuery<'_> {
         std::iter::successors(Some(step), |step| self.handed_by(*step)).take(HAND_OVERS_MAX)
     }
 
-    pub fn origin(&self, step: EventId) -> EventId {
-        self.upstream(step).last().unwrap_or(step)
-    }
-
     /// The statement by which the pass of a step found the row of its item, and that row.
     pub fn row_taken(&self, step: EventId) -> Option<(EventId, Entry)> {
         let (items, own) = (self.journeys.of_event(step), self.history.pass_of(step));

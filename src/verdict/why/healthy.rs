@@ -33,11 +33,7 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
     let best = stories.min_by_key(|parts| Reverse((parts.iter().any(is_on_journey), parts.len())));
     let parts = best.unwrap_or_else(|| without_faults(trace));
     // The last sentence names the protection.
-    let mut events: Vec<EventId> = parts
-        .iter()
-        .rev()
-        .flat_map(|part| part.events.iter().copied())
-        .collect();
+    let mut events = Vec::from_iter(parts.iter().rev().flat_map(|part| part.events.clone()));
     if let Some((_, others)) = events.split_first_mut() {
         others.arrange();
     }
@@ -110,18 +106,7 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
 fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
     let (id, event) = (strike.event, trace.event(strike.event)?);
     match event.kind {
-        EventKind::Crash { .. } if trace.first_step_prevented(id).is_some() => {
-            say!(trace, [id] => survived_not_begun(clause(strike)))
-        }
-        EventKind::Crash { .. } => {
-            let works_later = trace
-                .since(id)
-                .any(|(later, own)| own.instance == event.instance && trace.request(later).is_some());
-            match works_later {
-                true => say!(trace, [id] => survived_between_passes(who(id))),
-                false => say!(trace, [id] => survived_finished(who(id))),
-            }
-        }
+        EventKind::Crash { .. } => say!(trace, [id] => survived_not_begun(clause(strike))),
         EventKind::StopRequested { .. } => say!(trace, [id] => survived_finished_before_stop(who(id))),
         EventKind::Down {
             party: party @ Party::Service(service),
@@ -143,11 +128,7 @@ fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
             }
         }
         EventKind::Down { party, .. } => say!(trace, [id] => survived_not_needed(party(party))),
-        _ => Some(
-            trace
-                .state(Some(strike))?
-                .and(say!(trace, [] => survived_no_request_lost())),
-        ),
+        _ => Some(say!(trace, [] => survived_no_request_lost())?.after(trace.state(Some(strike)))),
     }
 }
 

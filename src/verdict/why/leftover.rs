@@ -73,14 +73,11 @@ pub(super) fn dead_letter(case: &Case<'_, '_>) -> Option<Reason> {
                 let expired = say!(trace, [end] => why_expired(place(Relation::Queue(message.0))));
                 Some(attempts_in_vain(trace, *message).unwrap_or_default().and(expired))
             }
-            _ => match trace.failures(trace.pass_at(end)?).rfind(|failure| failure.event < end) {
-                Some(failure) => Some(
-                    trace
-                        .state(Some(failure))?
-                        .and(say!(trace, [end] => why_moved_to_dead(who(end)))),
-                ),
-                None => say!(trace, [end] => why_moved_to_dead(who(end))),
-            },
+            _ => {
+                let failure = trace.failures(trace.pass_at(end)?).rfind(|failure| failure.event < end);
+                let failure = trace.state(failure).unwrap_or_default();
+                Some(failure.and(say!(trace, [end] => why_moved_to_dead(who(end)))))
+            }
         }
     })
 }

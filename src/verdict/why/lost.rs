@@ -13,7 +13,7 @@ use super::way::Way;
 use crate::expression::Expr;
 use crate::fact::EventId;
 use crate::program::routes::Routes;
-use crate::program::{FindingKind, PromiseKind, Relation, Service};
+use crate::program::{FindingKind, PromiseKind, Relation, Request, Service};
 use crate::simulation::PassOutcome;
 use crate::value::Row;
 use crate::verdict::{Finding, Subject};
@@ -105,7 +105,24 @@ impl<'a, 's> LostItem<'a, 's> {
 
     /// Nothing was sent and nothing waits: a pass did not finish, or left the rest to the memory of its process.
     pub fn never_sent(&self) -> Option<Reason> {
-        self.interrupted().or_else(|| self.left_in_memory())
+        let reason = self.interrupted().or_else(|| self.left_in_memory());
+        reason.or_else(|| self.handed_to_memory())
+    }
+
+    /// The last pass was that of a called handler, which answered and left the item in the memory of its process.
+    fn handed_to_memory(&self) -> Option<Reason> {
+        let (trace, pass) = (self.trace, self.way.passes.last()?);
+        let call = pass
+            .steps
+            .last()
+            .copied()
+            .filter(|call| trace.failure(*call).is_none())?;
+        let Request::CallService { service, .. } = *trace.request(call)? else {
+            return None;
+        };
+        let (.., mut instances) = trace.program.processes().nth(usize::from(service))?;
+        let end = instances.find_map(|who| trace.process_end(who, call, EventId::MAX))?;
+        say!(trace, [end, call] => why_forgotten(clause(trace.incident(end)))).filter(|_| self.was_in_memory(end))
     }
 
     fn interrupted(&self) -> Option<Reason> {

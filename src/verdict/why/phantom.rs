@@ -99,8 +99,17 @@ impl<'a, 's> Phantom<'a, 's> {
             let pass = trace.pass_at(sent)?;
             routes.has_block(trace.block(pass)?).then_some(())?;
             let writes = |id: &EventId| trace.request(*id).is_some_and(|own| routes.reaches(own));
-            let own = pass.first_step(|id| writes(id) && trace.journeys.of_event(*id) == trace.journeys.of_event(sent));
-            let attempt = own.or_else(|| pass.first_step(|id| writes(id) && trace.changed(*id).next().is_none()));
+            // In a loop, the write of this round is the nearest one.
+            let attempt = pass
+                .steps
+                .iter()
+                .copied()
+                .filter(writes)
+                .min_by_key(|id| (id.abs_diff(sent), *id < sent));
+            let is_own = |id: &EventId| writes(id) && trace.journeys.of_event(*id) == trace.journeys.of_event(sent);
+            let attempt = pass
+                .first_step(|id| is_own(id) && trace.failure(*id).is_some())
+                .or(attempt);
             let failure = attempt
                 .and_then(|id| trace.failure(id))
                 .filter(|own| !trace.is_unanswered(own.event));
@@ -118,12 +127,19 @@ impl<'a, 's> Phantom<'a, 's> {
         })
     }
 
+    /// The first step that led to the effect, after those that only wrote the table of the causes.
+    fn first_step(&self) -> EventId {
+        let is_cause = |id: &EventId| self.trace.changed(*id).any(|row| row.relation == self.cause.source());
+        let steps = self.trace.upstream(self.made).take_while(|id| !is_cause(id));
+        steps.last().unwrap_or(self.made)
+    }
+
     /// A row for the effect exists, and the promise does not count it as a cause.
     pub fn not_a_cause(&self) -> Option<Reason> {
         let (trace, table) = (self.trace, self.cause.source());
         self.conditions.0?;
         let row = trace.facts(table).filter(|fact| self.matches(&fact.row)).last()?;
-        let origin = trace.origin(self.made);
+        let origin = self.first_step();
         let reason =
             say!(trace, [origin, self.made] => why_cause_outside_promise(place(table), step(origin), who(origin)))?;
         let by = trace.writer(table, row);
@@ -132,7 +148,7 @@ impl<'a, 's> Phantom<'a, 's> {
 
     /// The journey begins at a step that has no cause behind it.
     pub fn no_cause(&self) -> Option<Reason> {
-        let (trace, origin) = (self.trace, self.trace.origin(self.made));
+        let (trace, origin) = (self.trace, self.first_step());
         say!(trace, [origin, self.made] => why_no_cause(place(self.cause), step(origin), who(origin)))
     }
 }

@@ -23,15 +23,8 @@ macro_rules! say {
     };
 }
 
-/// A text in each language.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Sentences([String; Language::ALL.len()]);
-
-impl Sentences {
-    pub fn in_language(&self, language: Language) -> &str {
-        &self.0[language as usize]
-    }
-}
+/// A text in each language, in the order of [`Language::ALL`].
+pub(super) type Sentences = [String; Language::ALL.len()];
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Reason {
@@ -81,7 +74,7 @@ impl Reason {
             })
         });
         is_whole.get().then(|| Reason {
-            sentences: Sentences(sentences),
+            sentences,
             events: events.into_iter().collect(),
             ..named.into_inner()
         })
@@ -90,7 +83,7 @@ impl Reason {
     /// Appends the sentences and events of another reason.
     pub fn and(mut self, next: Option<Reason>) -> Reason {
         let Some(next) = next else { return self };
-        for (own, more) in self.sentences.0.iter_mut().zip(&next.sentences.0) {
+        for (own, more) in self.sentences.iter_mut().zip(&next.sentences) {
             *own = [own.as_str(), more].join(" ").trim().to_owned();
         }
         self.events.extend(next.events);
@@ -127,37 +120,26 @@ impl Reason {
     }
 }
 
-/// An instance: by its id, or as the one of an event.
+/// An event, an instance, or a step that has no event.
 pub(super) trait Actor: Copy {
-    fn instance(self, trace: &TraceQuery<'_>) -> Option<InstanceId>;
-}
-
-impl Actor for InstanceId {
-    fn instance(self, _: &TraceQuery<'_>) -> Option<InstanceId> {
-        Some(self)
-    }
+    fn resolve(self, trace: &TraceQuery<'_>) -> (Option<InstanceId>, Option<u16>);
 }
 
 impl Actor for EventId {
-    fn instance(self, trace: &TraceQuery<'_>) -> Option<InstanceId> {
-        trace.who(self)
+    fn resolve(self, trace: &TraceQuery<'_>) -> (Option<InstanceId>, Option<u16>) {
+        (trace.who(self), trace.step_of(self))
     }
 }
 
-/// A step: by its event, or by instance and name if it has no event.
-pub(super) trait StepRef: Copy {
-    fn resolve(self, trace: &TraceQuery<'_>) -> Option<(InstanceId, u16)>;
-}
-
-impl StepRef for (InstanceId, u16) {
-    fn resolve(self, _: &TraceQuery<'_>) -> Option<(InstanceId, u16)> {
-        Some(self)
+impl Actor for InstanceId {
+    fn resolve(self, _: &TraceQuery<'_>) -> (Option<InstanceId>, Option<u16>) {
+        (Some(self), None)
     }
 }
 
-impl StepRef for EventId {
-    fn resolve(self, trace: &TraceQuery<'_>) -> Option<(InstanceId, u16)> {
-        trace.who(self).zip(trace.step_of(self))
+impl Actor for (InstanceId, u16) {
+    fn resolve(self, _: &TraceQuery<'_>) -> (Option<InstanceId>, Option<u16>) {
+        (Some(self.0), Some(self.1))
     }
 }
 
@@ -176,7 +158,7 @@ impl Words<'_, '_> {
     }
 
     pub fn who(&self, actor: impl Actor) -> String {
-        let instance = actor.instance(self.trace);
+        let (instance, _) = actor.resolve(self.trace);
         self.named.borrow_mut().instances.extend(instance);
         self.needed(instance.map(|instance| self.trace.program.instance_name(instance)))
     }
@@ -190,22 +172,23 @@ impl Words<'_, '_> {
     }
 
     /// A step as the program names it, for brackets.
-    pub fn label(&self, step: impl StepRef) -> String {
+    pub fn label(&self, step: impl Actor) -> String {
         self.of_step(step, |name, _| name.to_owned())
     }
 
     /// A step in words, after a verb.
-    pub fn step(&self, step: impl StepRef) -> String {
+    pub fn step(&self, step: impl Actor) -> String {
         self.of_step(step, |_, words| words.object(self.language))
     }
 
     /// A step in words, after a preposition.
-    pub fn noun(&self, step: impl StepRef) -> String {
+    pub fn noun(&self, step: impl Actor) -> String {
         self.of_step(step, |_, words| words.noun(self.language))
     }
 
-    fn of_step(&self, step: impl StepRef, word: impl Fn(&str, StepWords<'_>) -> String) -> String {
-        self.needed(step.resolve(self.trace).and_then(|(instance, step)| {
+    fn of_step(&self, step: impl Actor, word: impl Fn(&str, StepWords<'_>) -> String) -> String {
+        let (instance, step) = step.resolve(self.trace);
+        self.needed(instance.zip(step).and_then(|(instance, step)| {
             let steps = &self.trace.service(instance)?.steps;
             let name = steps.get(usize::from(step))?;
             Some(word(name, StepWords::of(name).among(steps.iter().map(|step| &**step))))
@@ -228,7 +211,7 @@ impl Words<'_, '_> {
 
     /// The sentences of a reason from another run, which has checked it.
     pub fn quote(&self, reason: &Reason) -> String {
-        reason.sentences.in_language(self.language).to_owned()
+        reason.sentences[self.language as usize].clone()
     }
 
     /// "order 1003".

@@ -167,9 +167,8 @@ impl<'a, 's> Case<'a, 's> {
             let step = last.and_then(|fact| trace.writer(whole, fact));
             let reason =
                 step.and_then(|step| say!(trace, [step] => why_last_change(place(whole), label(step), who(step))));
-            return reason
-                .or_else(|| say!(trace, [] => why_never_changed(place(whole))))
-                .unwrap_or_default();
+            let never = say!(trace, [] => why_never_changed(place(whole))).filter(|_| last.is_none());
+            return reason.or(never).unwrap_or_default();
         }
         let mut stored = self.way.entries.iter().filter(|entry| trace.is_stored(**entry));
         let reached = stored.next_back().map_or(whole, |entry| entry.relation);

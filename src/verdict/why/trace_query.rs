@@ -283,6 +283,13 @@ impl<'a> TraceQuery<'a> {
         self.first_between(after, before, |event| is_end_of(event, who))
     }
 
+    pub fn last_end_before(&self, id: EventId) -> Option<EventId> {
+        let at = self.event(id)?.at;
+        self.last_before(id, |end| {
+            end.at == at && end.instance.is_some_and(|who| is_end_of(end, who))
+        })
+    }
+
     /// The crash or exit of a process that is not running at the end.
     pub fn final_end(&self, who: InstanceId) -> Option<EventId> {
         let end = self.last_before(EventId::MAX, |event| is_end_of(event, who))?;

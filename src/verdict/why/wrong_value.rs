@@ -213,9 +213,8 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
     let is_last = |write: &Write<'_>| trace.last_change(write.row) == Some(write.step);
     let began = |write: &Write<'_>| {
-        let origin = trace.origin(write.step);
-        let began = trace.pass_at(origin).map(|pass| pass.began_at());
-        (began, origin)
+        let origin = trace.upstream(write.step).last()?;
+        Some((trace.pass_at(origin)?.began_at(), origin))
     };
     let mut crossed = pairs(case)
         .into_iter()
@@ -245,7 +244,16 @@ pub(super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
                 && trace.failure(*later).is_none()
         };
         let is_open = !trace.ids_from(end.event.max(last) + 1).any(|id| is_done_later(&id));
-        say!(trace, [end.event, last] => why_unfinished(clause(end))).filter(|_| is_open)
+        let reason = match writes(case)
+            .iter()
+            .find(|write| write.step > end.event && trace.is_same_pass(write.step, last))
+        {
+            Some(&Write { step, .. }) => {
+                say!(trace, [end.event, step] => why_went_on(clause(end), step(step), who(step)))
+            }
+            None => say!(trace, [end.event, last] => why_unfinished(clause(end))),
+        };
+        reason.filter(|_| is_open)
     })
 }
 
@@ -274,5 +282,5 @@ pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
     })?;
     let (one, other) = (first.step, second.step);
     say!(trace, [other, one] =>
-        why_overwritten(label(other), value(found), who(other), place(table), value(promised), label(one), who(one)))
+        why_overwritten(label(other), value(found), who(other), place(table), value(promised), who(one)))
 }

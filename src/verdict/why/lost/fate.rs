@@ -60,7 +60,8 @@ impl LostItem<'_, '_> {
             EventKind::Expired { .. } => say!(trace, [gone] => why_expired(place(queue))),
             EventKind::Dropped { delivered: false, .. } => say!(trace, [gone] => why_nobody_listened(place(queue))),
             EventKind::Dropped { .. } => {
-                let end = last_end()?;
+                // The message may have waited in the memory of its receiver.
+                let end = last_end().or_else(|| Some(trace.incident(trace.last_end_before(gone)?)))?;
                 say!(trace, [end.event] => why_only_copy_lost(clause(end), place(queue)))
             }
             EventKind::Exhausted { .. } => match leftover::attempts_in_vain(trace, message) {

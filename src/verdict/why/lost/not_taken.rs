@@ -24,7 +24,7 @@ impl<'s> LostItem<'_, 's> {
                 let ahead = trace.found(id).find(|other| is_ahead(*other))?;
                 (self.has_passed(id, row)).then_some((id, ahead))
             })?;
-            let events = [committed, trace.commits(ahead).next()?, read];
+            let events = [vec![committed, trace.commits(ahead).next()?], trace.pass(read)].concat();
             say!(trace, events => why_committed_late(place(row.relation), who(read)))
         })
     }
@@ -67,16 +67,14 @@ impl<'s> LostItem<'_, 's> {
     pub fn not_taken(&self) -> Option<Reason> {
         let stored = self.way.entries.iter().rev();
         let mut open = stored.filter(|entry| self.trace.is_stored(**entry) && !self.was_sent_on(**entry));
+        let takers = |entry: &Entry| self.routes.takers(entry.relation);
         open.find_map(|entry| match entry.relation {
             Relation::Queue(queue) if self.routes.has(entry.relation) => {
                 let queued = self.trace.evidence.messages(queue);
                 let is_left = queued.iter().any(|left| left.identity == entry.identity);
                 leftover::message_left(self.trace, (queue, entry.identity)).filter(|_| is_left)
             }
-            Relation::Table { .. } => self
-                .routes
-                .takers(entry.relation)
-                .find_map(|block| self.not_taken_by(block, *entry)),
+            Relation::Table { .. } => takers(entry).find_map(|block| self.not_taken_by(block, *entry)),
             _ => None,
         })
     }
