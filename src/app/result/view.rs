@@ -7,6 +7,7 @@ use crate::app::run_view::ViewContext;
 use crate::app::run_view::event_lines::{self, EventLine};
 use crate::describe;
 use crate::program::{Fault, FindingKind, Relation};
+use crate::repair::OfferKind;
 use crate::simulation::trace::Ended;
 use crate::simulation::trace::EventKind;
 use crate::texts::{self, Language, duration, grouped};
@@ -232,9 +233,12 @@ fn changes(state: &State, context: &ViewContext<'_>) -> Option<NoteView> {
     let (found, language) = (state.changes.current(context.session)?, context.language);
     let best = found.offers.first().map(|best| OfferView {
         offer: Offer::ShowChanges,
-        label: match best.sibling {
-            Some(_) => format!("{} …", best.label(language)),
-            None => format!("{}: {} …", best.label(language), best.name(language)),
+        label: match best.kind {
+            OfferKind::Repair => format!("{}: {} …", best.label(language), best.name(language)),
+            // Beside the timeline, "step" would be read as a step of the run.
+            OfferKind::Step => texts::show_improvement(language, &best.name(language)),
+            OfferKind::Choice => texts::show_choices(language).to_owned(),
+            OfferKind::Sibling => format!("{} …", best.label(language)),
         },
         text: best.sentence(language),
     });
