@@ -38,7 +38,7 @@ fn every_template_of_the_guide_has_its_expected_verdict() {
 fn has_heading(document: &Path, anchor: &str) -> bool {
     let text = std::fs::read_to_string(document).expect("a document");
     let mut headings = text.lines().filter(|line| line.starts_with('#'));
-    headings.any(|line| line.trim_start_matches(['#', ' ']).to_lowercase().replace(' ', "-") == anchor)
+    headings.any(|line| line.replace(['#', '`'], "").trim().to_lowercase().replace(' ', "-") == anchor)
 }
 
 /// Paths in backticks, and the targets of links. `src/lib.rs` names files relative to `src`.
