@@ -145,7 +145,11 @@ promise one mail for each bank matching effect.id = cause.id
 #[test]
 fn a_previewed_run_may_be_longer_than_the_run_without_its_fault() {
     use crashpoint::app::core::scenario::events_max;
-    for events in [100, 4_999, 5_000, 90_000] {
-        assert!(events_max(events) as usize >= 2 * events, "{events}");
+    let mut model = text(&LONG.replace("15000", "1000"));
+    while model.session.long_run.is_some() {
+        update(&mut model, Message::NextSlice);
     }
+    let trace = &model.session.loaded.run.trace;
+    assert_eq!(trace.events.len(), 6_000);
+    assert!(events_max(trace) >= 12_000, "{}", events_max(trace));
 }

@@ -181,9 +181,13 @@ impl LoadedScenario {
 }
 
 /// Bound on the events of a previewed run. One more fault may double a run; a run that grows further is not waited for.
-pub fn events_max(without_fault: usize) -> u32 {
-    let without_fault = u32::try_from(without_fault).unwrap_or(u32::MAX);
-    without_fault.saturating_mul(2).saturating_add(EVENTS_AT_ONCE)
+/// A run that was cut itself gets no more room.
+pub fn events_max(without_fault: &Trace) -> u32 {
+    let events = u32::try_from(without_fault.events.len()).unwrap_or(u32::MAX);
+    match without_fault.ended {
+        Ended::Bound => events,
+        Ended::Rest | Ended::Until => events.saturating_mul(2).saturating_add(EVENTS_AT_ONCE),
+    }
 }
 
 pub fn bare(faults: &[FaultLine]) -> Vec<Fault> {

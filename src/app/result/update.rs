@@ -61,9 +61,10 @@ impl State {
         }
     }
 
-    /// True while changes are to be searched, because the run or another run of its design breaks a promise.
+    /// True while changes are to be searched, because the run is broken, or is healthy and its design fails elsewhere.
     pub fn needs_changes(&self, session: &Session) -> bool {
-        let fails = || is_broken(session.loaded.run.verdict()) || self.design.failure(session).is_some();
+        let run = session.loaded.run.verdict();
+        let fails = || is_broken(run) || run.is_healthy() && self.design.failure(session).is_some();
         self.changes.is_pending(session) && fails()
     }
 

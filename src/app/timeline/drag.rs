@@ -82,7 +82,7 @@ impl Drag {
         let run = self.previewed(point, previews).unwrap_or_else(|| {
             let faults = self.before.faults_with(self.marker, Some(fault.clone()));
             // A run that is cut here is made as a whole at the end of the drag.
-            let events_max = events_max(self.snap_points.run.trace.events.len());
+            let events_max = events_max(&self.snap_points.run.trace);
             Rc::new(JudgedRun::of(
                 &self.before.scenario,
                 &faults,

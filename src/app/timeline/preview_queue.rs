@@ -158,7 +158,7 @@ impl MoveJob {
             marker,
             point,
             faults: loaded.faults_with(marker, Some(there)),
-            events_max: events_max(own.run.trace.events.len()),
+            events_max: events_max(&own.run.trace),
             running: None,
         })
     }
@@ -206,7 +206,7 @@ impl AddJob {
                 Some(marker) => loaded.faults_with(marker, None),
                 None => loaded.bare_faults(),
             },
-            ..SearchQuery::singles(vec![filter.clone()], events_max(without.trace.events.len()))
+            ..SearchQuery::singles(vec![filter.clone()], events_max(&without.trace))
         };
         Some(AddJob {
             points,

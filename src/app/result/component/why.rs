@@ -31,7 +31,7 @@ pub fn Why(
 ) -> Html {
     html! {
         <div class="why">
-            <h2 class="why-title">{ if findings.list.is_empty() { texts::heading_survives(*language) } else { texts::why(*language) } }</h2>
+            <h2 class="why-title">{ if findings.survived.is_some() { texts::heading_survives(*language) } else { texts::why(*language) } }</h2>
             { list(*language, findings, send) }
             { match findings.open() {
                 Some(finding) => explained(*language, finding, ask),
