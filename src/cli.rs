@@ -98,6 +98,7 @@ fn execute(command: &Command, out: &mut impl Write) -> Result<u8, CliError> {
         Command::Repair(repair) => repair.execute(out),
         Command::Trace(trace) => trace.execute(out),
         Command::Text(text) => text.execute(out),
+        Command::Guide(guide) => guide.execute(out),
         Command::Link(link) => link.execute(out),
         Command::Share(share) => share.execute(out),
         Command::Import(import) => import.execute(out),

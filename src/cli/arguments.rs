@@ -4,7 +4,7 @@ mod leniency;
 
 use super::CliError;
 use super::address::LinkCommand;
-use super::catalog::TextCommand;
+use super::catalog::{GuideCommand, TextCommand};
 use super::check::CheckCommand;
 use super::importing::ImportCommand;
 use super::open::OpenCommand;
@@ -26,6 +26,7 @@ Examples:
   crashpoint open                    The playground in the browser
   crashpoint run O1                  A preset: an order is saved, and its event is lost
   crashpoint text O1 > my.crash      Begin your own scenario with it
+  crashpoint guide | less            How to write one
   crashpoint sweep my.crash          Try a crash at each crash point
   crashpoint repair my.crash         Changes that make it hold
   crashpoint help sweep              Options and examples of a command
@@ -56,6 +57,7 @@ pub(super) enum Command {
     Repair(RepairCommand),
     Trace(TraceCommand),
     Text(TextCommand),
+    Guide(GuideCommand),
     Link(LinkCommand),
     Share(ShareCommand),
     Import(ImportCommand),

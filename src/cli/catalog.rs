@@ -1,4 +1,4 @@
-//! The `list` and `text` commands: the presets and their texts.
+//! The `list`, `text` and `guide` commands: the presets, their texts, and the manual of their language.
 
 use super::CliError;
 use super::source::ScenarioArgument;
@@ -37,6 +37,26 @@ pub(super) struct TextCommand {
 impl TextCommand {
     pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
         write!(out, "{}", self.scenario.source.read()?)?;
+        Ok(0)
+    }
+}
+
+/// Print the guide to the scenario language
+#[derive(Debug, Args)]
+#[command(aliases = ["language"], after_help = "Examples:\n  crashpoint guide | less\n  crashpoint guide --grammar")]
+pub(super) struct GuideCommand {
+    /// Print the reference with all rules instead
+    #[arg(long)]
+    grammar: bool,
+}
+
+impl GuideCommand {
+    pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
+        let manual = match self.grammar {
+            true => language::GRAMMAR,
+            false => language::GUIDE,
+        };
+        write!(out, "{manual}")?;
         Ok(0)
     }
 }

@@ -2,10 +2,12 @@
 
 use super::faults;
 use super::workers::{Part, SLICE, Workers, spans_of_sweep};
-use crate::program::Scenario;
-use crate::search::{DesignCheck, SweptPoint};
-use crate::simulation::trace::CrashPoint;
-use crate::verdict::Verdict;
+use crate::program::{Fault, Point, RESTART_DEFAULT, Scenario};
+use crate::search::{DesignCheck, SweptPoint, kept_in_sweeps};
+use crate::simulation::end_of;
+use crate::simulation::trace::{CrashPoint, Ended};
+use crate::texts::Language;
+use crate::verdict::{self, Verdict};
 use std::rc::Rc;
 
 pub(super) struct SharedSweep<'a> {
@@ -44,5 +46,33 @@ impl SharedSweep<'_> {
             }
         }
         tried
+    }
+}
+
+pub(super) fn crash_at(point: &Point) -> Fault {
+    Fault::Crash(point.clone(), Some(RESTART_DEFAULT))
+}
+
+/// Returns the faults of the run for a crash point.
+pub(super) fn with_crash(scenario: &Scenario, point: &Point) -> Vec<Fault> {
+    let mut faults = kept_in_sweeps(&faults(scenario));
+    faults.push(crash_at(point));
+    faults
+}
+
+/// Says why the result of a crash point is unknown.
+pub(super) fn why_unknown(scenario: &Scenario, point: &Point, events_max: u32) -> String {
+    let faults = with_crash(scenario, point);
+    let (world, ended) = end_of(&scenario.program, &faults, events_max);
+    let assessment = verdict::assess(scenario, &faults, &world, ended);
+    match (assessment.verdict, ended) {
+        (Verdict::Unknown, Ended::Bound) => format!(
+            "With `crash {point}` the run does not end within {events_max} events. Add this line to the text, and `crashpoint trace` shows why."
+        ),
+        (Verdict::Unknown, _) => format!(
+            "With `crash {point}`: {}",
+            assessment.sentence(scenario, &faults, Language::En)
+        ),
+        _ => format!("`crash {point}` was not tried: the limit of work or memory was reached."),
     }
 }

@@ -55,7 +55,7 @@ pub(super) fn run(
         out,
         "{}: {}",
         scenario.id,
-        painted(style_of(assessment.verdict), headline)
+        painted(style_of(assessment.verdict), &headline)
     )?;
     if let Some(unmet) = verdict::unmet_expectation(scenario, assessment, language) {
         writeln!(out, "  {unmet}")?;
@@ -79,13 +79,22 @@ pub(super) fn run(
         explaining(out, scenario, trace, &why.events)?;
     }
     for note in &assessment.notes {
-        writeln!(out, "  note: {}", note.sentence(scenario, &faults, language))?;
+        let sentence = note.sentence(scenario, &faults, language);
+        if !headline.ends_with(&sentence) {
+            writeln!(out, "  note: {sentence}")?;
+        }
+    }
+    if trace.ended == Ended::Bound {
+        writeln!(
+            out,
+            "  note: `crashpoint trace --events=200` shows how the run goes on. `until 10m` in the text ends a run that repeats for ever, and `--events` sets another limit."
+        )?;
     }
     for broken in broken {
         writeln!(out, "  note: {}", texts::broken_without_fault(language, &broken.line))?;
     }
     for promise in suggestions {
-        writeln!(out, "  perhaps you mean:")?;
+        writeln!(out, "  suggested promise:")?;
         promise.lines().try_for_each(|line| writeln!(out, "    {line}"))?;
     }
     Ok(())
@@ -174,29 +183,47 @@ fn broken(out: &mut impl Write, id: &str, verdict: Verdict, set: &SetReport) -> 
 const SHOWN_FIRST: usize = 16;
 const SHOWN_LAST: usize = 4;
 
-/// Prints the events of an explanation, without the middle of a long list: what repeats for hours hides the rest.
+/// Prints the events of an explanation in the order of the run, and marks its first, the decisive one. The middle of a long list is
+/// left out: what repeats for hours hides the rest.
 fn explaining(out: &mut impl Write, scenario: &Scenario, trace: &Trace, shown: &[EventId]) -> io::Result<()> {
-    let left_out = shown.len().saturating_sub(SHOWN_FIRST + SHOWN_LAST);
-    if left_out <= 1 {
-        return events(out, scenario, trace, shown.iter().copied());
+    let decisive = shown.first().copied();
+    let mut sorted = shown.to_vec();
+    sorted.sort_unstable();
+    let is_long = sorted.len() > SHOWN_FIRST + SHOWN_LAST + 1;
+    let mut left_out = 0;
+    for (index, &id) in sorted.iter().enumerate() {
+        let is_decisive = Some(id) == decisive;
+        if is_long && !is_decisive && (SHOWN_FIRST..sorted.len() - SHOWN_LAST).contains(&index) {
+            left_out += 1;
+            continue;
+        }
+        if left_out > 0 {
+            writeln!(out, "{:>8} {} more: see `trace`", "…", std::mem::take(&mut left_out))?;
+        }
+        events(
+            out,
+            scenario,
+            trace,
+            [id],
+            if is_decisive { "  ← decisive" } else { "" },
+        )?;
     }
-    events(out, scenario, trace, shown.iter().copied().take(SHOWN_FIRST))?;
-    writeln!(out, "{:>8} {left_out} more events: see `trace`", "…")?;
-    events(out, scenario, trace, shown.iter().copied().skip(SHOWN_FIRST + left_out))
+    Ok(())
 }
 
 /// Prints every event, as the page lists them.
 pub(super) fn trace(out: &mut impl Write, scenario: &Scenario, trace: &Trace) -> io::Result<()> {
-    events(out, scenario, trace, 0..trace.events.len() as u32)?;
+    events(out, scenario, trace, 0..trace.events.len() as u32, "")?;
     writeln!(out, "{} {}", scenario.id, end(trace))
 }
 
-/// Prints one line for each event: number, time, description.
+/// Prints one line for each event: number, time, description, mark.
 fn events(
     out: &mut impl Write,
     scenario: &Scenario,
     trace: &Trace,
     shown: impl IntoIterator<Item = EventId>,
+    mark: &str,
 ) -> io::Result<()> {
     let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
     for id in shown {
@@ -205,7 +232,7 @@ fn events(
         };
         let at = instant(event.at, Language::En);
         let said = describe::event(event, &trace.program, &faults, Language::En);
-        writeln!(out, "{id:>8} {at:>14}  {said}")?;
+        writeln!(out, "{id:>8} {at:>14}  {said}{mark}")?;
     }
     Ok(())
 }

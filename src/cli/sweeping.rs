@@ -5,7 +5,7 @@ mod searching;
 mod strip;
 
 use super::arguments::EventLimit;
-use super::crash_points::SharedSweep;
+use super::crash_points::{SharedSweep, why_unknown};
 use super::output::WithAssumptions;
 use super::source::ScenarioArgument;
 use super::terminal::{painted, style_of};
@@ -116,7 +116,7 @@ impl SweepCommand {
             .collect();
         let check = DesignCheck::limited(scenario, &faults(scenario), events_max).with_assumptions();
         let check = check.with_verdicts(&verdicts).finish();
-        self.print_crash_points(out, scenario, points, &verdicts, &check)?;
+        self.print_crash_points(out, scenario, points, &verdicts, &check, events_max)?;
         Ok(check.verdict())
     }
 
@@ -144,6 +144,7 @@ impl SweepCommand {
         points: &[CrashPoint],
         verdicts: &[Verdict],
         check: &DesignCheck,
+        events_max: u32,
     ) -> io::Result<()> {
         let mut report = SweepReport::new(scenario);
         for (crash_point, verdict) in points.iter().zip(verdicts) {
@@ -162,6 +163,13 @@ impl SweepCommand {
         print_list(out, &report)?;
         strip::print(out, points, verdicts)?;
         output::notes(out, assumptions)?;
+        if let Some((first, _)) = points
+            .iter()
+            .zip(verdicts)
+            .find(|(_, verdict)| **verdict == Verdict::Unknown)
+        {
+            output::notes(out, &[why_unknown(scenario, &first.point, events_max)])?;
+        }
         if check.verdict() < report.verdict {
             writeln!(out, "  note: Without any crash: {}.", check.verdict().name())?;
         }

@@ -333,3 +333,23 @@ fn text_prints_control_characters_as_they_are() {
     let text = "-- \u{1b}[31m \u{7}\n";
     assert_eq!(out(&["text", File::new("control.crash", text.as_bytes()).path()]), text);
 }
+
+#[test]
+fn the_events_of_an_explanation_ascend_and_the_decisive_one_is_marked() {
+    let printed = out(&["run", "O1"]);
+    let events = printed.lines().filter(|line| line.contains(" s  Shop"));
+    let numbers: Vec<u32> = events.filter_map(|line| words(line)[0].parse().ok()).collect();
+    assert!(numbers.len() > 1 && numbers.is_sorted(), "{printed}");
+    let marked: Vec<&str> = printed.lines().filter(|line| line.ends_with("← decisive")).collect();
+    assert!(marked.len() == 1 && marked[0].contains("crashes"), "{printed}");
+}
+
+#[test]
+fn the_guide_and_the_grammar_are_in_the_program() {
+    assert_eq!(out(&["guide"]), include_str!("../../src/language/guide.md"));
+    assert_eq!(
+        out(&["guide", "--grammar"]),
+        include_str!("../../src/language/grammar.md")
+    );
+    assert!(out(&["help", "language"]).contains("crashpoint guide | less"));
+}

@@ -155,3 +155,30 @@ fn a_search_in_parts_finds_the_combination_of_a_whole_one() {
         "the search is too small to be cut into parts"
     );
 }
+
+#[test]
+fn an_unknown_crash_point_is_named_with_its_reason() {
+    // Without the row the handler fails at each delivery.
+    let text = "scenario s
+database d
+  table t (id int primary key)
+broker b
+  queue q lease 30s
+service Writer on d
+  at 0s insert into t (id) values (1)
+service Sender
+  at 9s publish q (id = 1)
+service Reader on d
+  receive q as m
+    row = select id from t
+    if not row fail
+    ack m
+promise at most 1 d.t
+";
+    let file = File::new("unknown-point.crash", text.as_bytes());
+    for command in ["sweep", "check"] {
+        let printed = out(&[command, file.path()]);
+        let reason = "With `crash before Writer.insert-t.1` the run does not end within";
+        assert!(printed.contains(reason), "{printed}");
+    }
+}

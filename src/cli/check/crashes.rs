@@ -1,10 +1,9 @@
 //! Tries a crash at each crash point of a scenario, and groups the findings by the step after which they appear.
 
-use crate::cli::crash_points::SharedSweep;
-use crate::cli::faults;
+use crate::cli::crash_points::{SharedSweep, why_unknown, with_crash};
 use crate::cli::workers::Workers;
-use crate::program::{ExpectedFinding, Fault, FindingKind, Point, RESTART_DEFAULT, Scenario, Side};
-use crate::search::{SweptPoint, events_with_fault, kept_in_sweeps};
+use crate::program::{ExpectedFinding, FindingKind, Point, Scenario, Side};
+use crate::search::{SweptPoint, events_with_fault};
 use crate::simulation::trace::CrashPoint;
 use crate::simulation::{Trace, end_of, run};
 use crate::value::Name;
@@ -67,6 +66,12 @@ impl<'a> Crashes<'a> {
     /// Number of crash points whose result is unknown.
     pub fn unknown(&self) -> usize {
         self.found.iter().filter(|found| found.is_none()).count()
+    }
+
+    /// Returns the first crash point whose result is unknown, with the reason.
+    pub fn first_unknown(&self) -> Option<(&'a CrashPoint, String)> {
+        let first = self.points.get(self.found.iter().position(Option::is_none)?)?;
+        Some((first, why_unknown(self.scenario, &first.point, self.events_max)))
     }
 
     /// Returns the groups of unexpected findings, in the order of the run.
@@ -135,16 +140,6 @@ impl CrashFindings {
             unexpected: breaches.filter(|breach| seen.insert(*breach)).collect(),
         }
     }
-}
-
-pub fn crash_at(point: &Point) -> Fault {
-    Fault::Crash(point.clone(), Some(RESTART_DEFAULT))
-}
-
-fn with_crash(scenario: &Scenario, point: &Point) -> Vec<Fault> {
-    let mut faults = kept_in_sweeps(&faults(scenario));
-    faults.push(crash_at(point));
-    faults
 }
 
 fn names(expected: &ExpectedFinding, finding: &Finding) -> bool {

@@ -2,8 +2,9 @@
 //!
 //! A broken promise is reported once for each step after which a crash breaks it, at the line of this step.
 
-use super::crashes::{Breach, Crashes, crash_at, unexpected};
+use super::crashes::{Breach, Crashes, unexpected};
 use super::documents::Document;
+use crate::cli::crash_points::crash_at;
 use crate::cli::snippet;
 use crate::cli::terminal::output_has_colours;
 use crate::cli::workers::Workers;
@@ -144,7 +145,7 @@ impl Examination<'_> {
                 .collect();
             self.crash_points(scenario, &crashes);
             swept = crashes.expected();
-            self.unknown_points(crashes.unknown(), assessment.verdict);
+            self.unknown_points(&crashes, assessment.verdict);
         } else if assessment.verdict != Verdict::Unknown {
             let message = format!("unknown: The run without crashes was stopped at {events_max} events: add `until`.");
             self.add(1, CheckProblem::new("unknown", message));
@@ -193,11 +194,19 @@ impl Examination<'_> {
         }
     }
 
-    fn unknown_points(&mut self, unknown: usize, written: Verdict) {
-        if unknown > 0 && written != Verdict::Unknown {
-            let all = self.tried.len();
+    fn unknown_points(&mut self, crashes: &Crashes<'_>, written: Verdict) {
+        if written != Verdict::Unknown
+            && let Some((first, why)) = crashes.first_unknown()
+        {
+            let (unknown, all) = (crashes.unknown(), self.tried.len());
             let message = format!("unknown: The result of a crash is unknown at {unknown} of {all} crash points.");
-            self.add(1, CheckProblem::new("unknown", message));
+            self.add(
+                first.line,
+                CheckProblem {
+                    why,
+                    ..CheckProblem::new("unknown", message)
+                },
+            );
         }
     }
 
