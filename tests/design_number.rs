@@ -1,6 +1,5 @@
 //! The number of a design, "4 of 5 crash points hold", is the same in the command line, in the matrix and on the timeline.
 
-use crate::support;
 use crashpoint::app;
 use crashpoint::app::comparison::crash_sweep::DesignSweep;
 use crashpoint::app::core::command::{Command, Opening};
