@@ -402,6 +402,30 @@ fn an_e_mail_is_sent_perhaps_twice_or_perhaps_never() {
 }
 
 #[test]
+fn a_choice_is_found_behind_smaller_designs_that_break_a_second_promise() {
+    let (offers, _) = searched(WEBHOOK_AND_MAIL);
+    let never = offers.iter().find(|offer| offer.edits[0] == "perhaps-never");
+    assert_eq!(never.map(|offer| &offer.remaining[0]), Some(&Caveat::WeakerPromise));
+}
+
+#[test]
+fn an_offer_does_what_its_sentence_says() {
+    let text = include_str!("fixtures/repairs/credit-and-receipt.crash");
+    let (offers, _) = searched(text);
+    assert!(offers[0].caveats(Language::En)[0].ends_with("twice."));
+    assert!(
+        offers[0].edits.contains(&"one-transaction"),
+        "no credit is given twice: {offers:?}"
+    );
+    for offer in offers {
+        let has = |name| offer.edits.contains(&name);
+        assert!(!(has("mark-after-sending") && has("send-after-commit")), "{offer:?}");
+        let is_marked_last = offer.text.find("call sendgrid") < offer.text.find("update invoices");
+        assert_eq!(has("mark-after-sending"), is_marked_last, "{}", offer.text);
+    }
+}
+
+#[test]
 fn new_dead_letters_are_said() {
     // Once the message is acknowledged last, a crash uses up its only attempt.
     let text = ACK_FIRST.replace("queue q\n", "queue q attempts 1 dead failed\n  queue failed\n");

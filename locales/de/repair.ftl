@@ -64,6 +64,7 @@ offer-count = { $holding } von { $points }
 assumes-key = Gilt nur, wenn { $party } Wiederholungen am Schlüssel ({ $key }) erkennt und verwirft.
 assumes-deduplication = Gilt nur, wenn { $broker } Nachrichten verwirft, deren ID die Queue { $queue } schon kennt.
 
+offer-weaker-promise = Alle Absturzstellen sind nur deshalb korrekt, weil das schwächere Versprechen einen Fehler zulässt.
 offer-holds-without-crash = Ohne Absturz ist der Lauf jetzt korrekt.
 offer-points-fail = { $points ->
     [one] 1 Absturzstelle führt

@@ -66,6 +66,7 @@ offer-count = { $holding } of { $points }
 assumes-key = Holds only if { $party } drops repeats by key ({ $key }).
 assumes-deduplication = Holds only if { $broker } drops a message whose id the queue { $queue } has seen.
 
+offer-weaker-promise = All crash points hold only because the weaker promise accepts a failure.
 offer-holds-without-crash = Without a crash it holds now.
 offer-points-fail = { $points ->
     [one] 1 crash point { $verdict ->

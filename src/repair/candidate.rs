@@ -3,7 +3,7 @@
 use super::edits::{EDITS, EditRole};
 use super::own_faults::OwnRun;
 use crate::language::outline::unshared_lines;
-use crate::program::{Fault, FaultKind, FindingKind, PromiseScope, Scenario};
+use crate::program::{Fault, FaultKind, FindingKind, PromiseScope, Relation, Scenario};
 use crate::search::{CheckLimits, DesignCheck, PointCount, causes};
 use crate::simulation::trace::Ended;
 use crate::simulation::{self, Trace};
@@ -181,6 +181,14 @@ impl Swept {
 
     pub fn holds(&self) -> bool {
         self.worst().is_healthy()
+    }
+
+    /// True if the effects of all broken promises are messages or calls, not rows.
+    pub fn fails_only_in_requests(&self) -> bool {
+        self.broken.iter().all(|promise| {
+            let effect = self.scenario().promises[*promise].relations().pop();
+            matches!(effect, Some(Relation::Queue(_) | Relation::Outside(_)))
+        })
     }
 
     /// True if it takes no crash to break a promise: the other faults of the text suffice, or the design alone.

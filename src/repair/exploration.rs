@@ -12,6 +12,12 @@ const TEXTS_MAX: usize = 500;
 /// Edits of one text, the same edit at several places counted each time.
 const EDITS_MAX: usize = 4;
 
+/// Edits that move the same statement. One would undo the other, and the sentence of the offer would be false.
+const OPPOSITES: [&[&str]; 2] = [
+    &["mark-after-sending", "mark-before-sending", "send-after-commit"],
+    &["acknowledge-last", "acknowledge-first"],
+];
+
 #[derive(Default)]
 pub(super) struct Exploration {
     open: Vec<Proposal>,
@@ -55,8 +61,12 @@ impl Exploration {
 fn fits(edit: &Edit, design: &Swept) -> bool {
     let proposal = design.proposal();
     let is_at_outside_party = |promise: &usize| exactly_once_at(design.scenario(), *promise).is_some();
+    let is_opposite = |name: &&str| {
+        let has_both = |group: &&[&str]| group.contains(name) && group.contains(&edit.name);
+        *name != edit.name && OPPOSITES.iter().any(has_both)
+    };
     match edit.role {
-        _ if proposal.has(EditRole::Receiver) => false,
+        _ if proposal.has(EditRole::Receiver) || proposal.names().iter().any(is_opposite) => false,
         EditRole::Own => proposal.is_own(),
         EditRole::Assumption => !proposal.has(EditRole::AtMostOnce),
         EditRole::AtMostOnce => design.broken.iter().any(is_at_outside_party),

@@ -122,7 +122,15 @@ fn steps<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) 
         .filter(is_step)
         .filter(|own| is_progress(original, own))
         .collect();
-    steps.arrange_by_key(|own| (Reverse(own.worst()), own.fails_without_crash(), own.proposal().size));
+    // A repeated request may be unavoidable; a repeated write to the own database is not.
+    steps.arrange_by_key(|own| {
+        (
+            Reverse(own.worst()),
+            own.fails_without_crash(),
+            !own.fails_only_in_requests(),
+            own.proposal().size,
+        )
+    });
     steps
 }
 

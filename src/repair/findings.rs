@@ -152,6 +152,9 @@ impl Findings {
             _ => OfferKind::Repair,
         };
         offer.remaining = judgement::caveats(&self.original, &self.failures, design, check);
+        if offer.kind == OfferKind::Choice {
+            offer.remaining.insert(0, Caveat::WeakerPromise);
+        }
         if design.proposal().has(EditRole::Receiver) {
             offer
                 .remaining

@@ -9,8 +9,8 @@
 
 use super::candidate::Swept;
 use super::offer::Caveat;
+use crate::program::Fault;
 use crate::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck};
-use crate::program::{Fault, Relation};
 use crate::search::{CheckState, Circumstance, DesignCheck, DesignFailure, FaultFilter};
 use crate::sorting::Inserting;
 use crate::verdict::Verdict;
@@ -97,11 +97,7 @@ pub(super) fn caveats(original: &Swept, before: &[DesignFailure], design: &Swept
 }
 
 fn at_crash_points(design: &Swept, mut gone: Option<FindingKind>) -> Vec<Caveat> {
-    let effect = |promise: &usize| design.scenario().promises[*promise].relations().pop();
-    let are_sent = design
-        .broken
-        .iter()
-        .all(|promise| matches!(effect(promise), Some(Relation::Queue(_) | Relation::Outside(_))));
+    let are_sent = design.fails_only_in_requests();
     let caveat = |verdict: Verdict| {
         let points = design.failing.iter().filter(|own| **own == verdict).count();
         match points == 0 || design.without == verdict && verdict.kind().is_some() {

@@ -57,6 +57,8 @@ pub struct Offer {
 /// Something that the reader of an offer must know.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Caveat {
+    /// The count of a choice is that under its weaker promise.
+    WeakerPromise,
     /// The original broke a promise without a crash, and this design does not.
     HoldsWithoutCrash,
     /// Crash points that do not hold; for a choice, under the original promise. `gone` is the worst kind of the original, if that is cured.
@@ -138,6 +140,7 @@ impl Caveat {
             faults.collect::<Vec<_>>().join(", ")
         };
         match self {
+            Caveat::WeakerPromise => texts::offer_weaker_promise(language).to_owned(),
             Caveat::HoldsWithoutCrash => texts::offer_holds_without_crash(language).to_owned(),
             Caveat::CrashPoints {
                 gone,

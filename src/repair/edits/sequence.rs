@@ -42,7 +42,7 @@ pub fn acknowledge_first(draft: &Draft<'_>) -> Vec<String> {
 /// Marks a row as done after the message is sent, or sends before the transaction that marks it.
 pub fn mark_after_sending(draft: &Draft<'_>) -> Vec<String> {
     moving(draft, StatementKind::Send, |body, at, send| {
-        let marks = near_writes(body.statements[..at].iter().rev());
+        let marks = near_writes(body.statements[..at].iter().rev()).filter(|write| is_mark(write));
         let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
         let begin = body.of_kind(StatementKind::Begin).rfind(|(begin, _)| *begin < at);
         let is_marked = near_writes(body.statements.iter().skip(begin.map_or(at, |(index, _)| index + 1))).any(is_mark);
@@ -77,7 +77,7 @@ fn near_writes<'s>(statements: impl Iterator<Item = &'s Statement<'s>>) -> impl 
     near.filter(|own| own.kind == StatementKind::Write)
 }
 
-/// True for a change of an existing row. Sending before the insert of a new one would announce what may never exist.
+/// True for a change of an existing row. An insert is the work itself, not its mark.
 fn is_mark(write: &Statement<'_>) -> bool {
     !write.request().begins("insert")
 }
