@@ -197,6 +197,7 @@ why-needs-row-since = { $who } nimmt die Zeile nur, wenn { $place } eine passend
 why-old-snapshot = { $who } liest aus dem Snapshot, der beim { $step } entstand und älter ist als die Zeile in { $place }. Deshalb bleibt diese Zeile unsichtbar.
 why-waits-for-gap = { $who } wartet auf Nummer { $number } in { $place }, aber die Transaktion von { $other } mit dieser Nummer wurde zurückgerollt.
 why-leaves-it = { $who } liest die Zeile in { $place } ({ $step }) und lässt sie, wie sie ist.
+why-offset-skips = Die Zeile in { $place } erfüllt die Bedingung von { $who } ({ $step }), aber der Offset dieser Anweisung überspringt sie.
 why-waits = { $who } wartet beim { $step } noch auf die Antwort und wird nicht fertig.
 why-waits-and-renews = { $who } wartet beim { $step } noch auf die Antwort und verlängert die Zustellfrist, deshalb bekommt kein anderer Empfänger die Nachricht.
 why-held-by-dead = { $cause }. Für die Queue ist die Nachricht noch in Arbeit, deshalb bekommt sie kein anderer Empfänger.

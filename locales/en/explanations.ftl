@@ -203,6 +203,7 @@ why-needs-row-since = { $who } takes the row only if { $place } has a matching o
 why-old-snapshot = { $who } reads from the snapshot of { $step }, taken before the row in { $place } was committed. So it never sees that row.
 why-waits-for-gap = { $who } waits for number { $number } in { $place }, but the transaction of { $other } with that number was rolled back.
 why-leaves-it = { $who } reads the row in { $place } ({ $step }) and leaves it as it is.
+why-offset-skips = The row in { $place } meets the condition of { $who } ({ $step }), but the offset of that statement skips it.
 why-waits = { $who } still waits for { $step } and does not finish.
 why-waits-and-renews = { $who } still waits for { $step } and renews its lease, so no other receiver gets the message.
 why-held-by-dead = { $cause }. The queue still counts the message as being processed, so no other receiver gets it.

@@ -65,10 +65,11 @@ impl<'a> TraceQuery<'a> {
 
     /// The rows that a statement found, or that have a unique key of its new row.
     pub fn found(&self, id: EventId) -> impl Iterator<Item = Entry> + use<'a> {
-        // The reply of a select knows of joins and of skipped locks.
+        // The reply of a select knows of joins, offsets and skipped locks.
         let read = self.journeys.hops_of(id).iter().filter(|hop| hop.kind == HopKind::Read);
         let step = self.history.step(id);
-        let is_replied = step.is_some() && read.clone().next().is_some();
+        let is_empty = self.rows(id) == Some(0) && matches!(self.statement(id), Some(Statement::Select(_)));
+        let is_replied = step.is_some() && (is_empty || read.clone().next().is_some());
         let found = step.into_iter().flat_map(|step| &step.found);
         let found = found.map(|&(relation, identity)| Entry { relation, identity });
         let read = read.map(|hop| hop.entry).filter(move |_| is_replied);

@@ -71,16 +71,17 @@ impl Fork<'_, '_> {
         }
     }
 
-    /// True if a condition in the service of the second effect depends on its memory.
+    /// True if a condition in the service of the second effect compares the item with its memory.
     fn asks_memory(&self) -> bool {
         let service = self.trace.who(self.second).and_then(|who| self.trace.service(who));
         let mut code = service.into_iter().flat_map(|service| &service.code);
         code.any(|instruction| {
-            let mut asks = false;
+            let (mut of_memory, mut of_item) = (false, false);
             if let Instruction::Unless { condition, .. } = instruction {
-                condition.visit(&mut |part| asks |= matches!(part, Expr::Memory(_)));
+                condition.visit(&mut |part| of_memory |= matches!(part, Expr::Memory(_)));
+                condition.visit(&mut |part| of_item |= matches!(part, Expr::Local(_)));
             }
-            asks
+            of_memory && of_item
         })
     }
 

@@ -56,15 +56,20 @@ impl LeftRow<'_, '_> {
         }
     }
 
-    /// A statement would find the row, and is not executed any more.
+    /// The row meets the condition of a statement, which is not executed any more or skips it.
     fn no_longer_asked(&self, used: &UsedStatement<'_>, change: Option<EventId>) -> Option<Reason> {
         let (trace, step) = (self.trace, (used.instance, used.step));
         if let Some(end) = trace.final_end(used.instance) {
             return say!(trace, [end] => why_not_restarted(clause(trace.incident(end))));
         }
-        let is_earlier = used.at < trace.versions(self.row).last()?.stamp.at;
-        say!(trace, change => why_read_before(place(self.row.relation), step(step), who(used.instance)))
-            .filter(|_| is_earlier)
+        let (table, is_earlier) = (self.row.relation, used.at < trace.versions(self.row).last()?.stamp.at);
+        match used.statement {
+            _ if is_earlier => say!(trace, change => why_read_before(place(table), step(step), who(used.instance))),
+            Statement::Select(select) if select.offset.is_some() => {
+                say!(trace, change => why_offset_skips(place(table), label(step), who(used.instance)))
+            }
+            _ => None,
+        }
     }
 
     /// Each retry finds the row that an interrupted pass left, and ends without the work.

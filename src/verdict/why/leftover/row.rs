@@ -75,8 +75,7 @@ impl<'s> LeftRow<'_, 's> {
         let (pass, look) = self.finders().next()?;
         // The statement that found the row still asks for it.
         let is_own = |used: &&UsedStatement<'_>| {
-            trace.is_same_service(used.instance, pass.instance)
-                && pass.steps.iter().any(|id| trace.step_of(*id) == Some(used.step))
+            trace.is_same_service(used.instance, pass.instance) && trace.step_of(look) == Some(used.step)
         };
         let mut own = self.statements.iter().filter(is_own);
         own.find(|used| used.unmet.is_empty())?;
