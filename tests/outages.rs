@@ -303,3 +303,30 @@ fn the_faults_of_this_file_strike() {
     assert_eq!(trace.not_reached().count(), 0);
     assert!(!verdict::judge(&scenario, &trace.last).is_empty());
 }
+
+#[test]
+fn a_transaction_does_not_go_on_after_an_outage_of_its_database() {
+    let text = |faults: &str| {
+        format!(
+            "scenario T
+database d
+  table orders (id int)
+  table outbox (id int)
+service Shop on d
+  at 1s times 2 every 1min
+    begin
+    insert into orders (id) values (1)
+    sleep 10s
+    insert into outbox (id) values (1)
+    commit
+{faults}
+"
+        )
+    };
+    let delayed = "down d after Shop.sleep.1 for 2s\ndelay Shop.insert-outbox.1 by 5s";
+    for faults in ["down d at 3s for 2s", "down d at 3s for 20s", delayed] {
+        let trace = run_text(&text(faults));
+        let rows = [0, 1].map(|table| trace.last.database(0).rows(table).count());
+        assert_eq!(rows, [1, 1], "only the second transaction commits with {faults}");
+    }
+}

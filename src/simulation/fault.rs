@@ -413,7 +413,10 @@ impl Kernel<'_> {
     fn cut_off(&mut self, party: Party) {
         let stamp = self.stamp_of_last();
         match party {
-            Party::Database(database) => self.world.databases[usize::from(database)].down(),
+            Party::Database(database) => {
+                self.note_lost_transactions(database);
+                self.world.databases[usize::from(database)].down();
+            }
             Party::Broker(broker) => {
                 let mut happened = Vec::new();
                 let cut_off = self
@@ -433,6 +436,34 @@ impl Kernel<'_> {
             self.abandon(task);
         }
         self.abandon_async_publishes(party);
+    }
+
+    /// A pass with a request at the database learns of the outage by that request, any other one later.
+    fn note_lost_transactions(&mut self, database: u16) {
+        for id in self
+            .world
+            .tasks_where(|task| !self.is_with(task, Party::Database(database)))
+        {
+            if self.world.databases[usize::from(database)].in_transaction(id)
+                && let Some(task) = self.world.tasks.get_mut(&id)
+            {
+                task.lost_transactions.push(database);
+            }
+        }
+    }
+
+    /// Returns true once if an outage of the party has ended a transaction of the task.
+    pub(super) fn take_lost_transaction(&mut self, id: TaskId, party: Party) -> bool {
+        let is_own = |database: &u16| party == Party::Database(*database);
+        let is_lost = self
+            .world
+            .tasks
+            .get(&id)
+            .is_some_and(|task| task.lost_transactions.iter().any(is_own));
+        if is_lost && let Some(task) = self.world.tasks.get_mut(&id) {
+            task.lost_transactions.retain(|database| !is_own(database));
+        }
+        is_lost
     }
 
     /// Connection-bound messages that receivers have fetched and not begun are with the broker again, if it stores them.

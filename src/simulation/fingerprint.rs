@@ -266,6 +266,9 @@ impl World {
     }
 
     fn hash_task_into(&self, program: &Program, task: &Task, print: &mut Fingerprint) {
+        for database in &task.lost_transactions {
+            print.number(u64::MAX - u64::from(*database));
+        }
         print.number(task.instance);
         print.number(task.trigger);
         print.number(task.state as u64);

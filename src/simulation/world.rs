@@ -160,6 +160,8 @@ pub(super) struct Task {
     pub rests_until: Millis,
     /// The pass has used a database session.
     pub sessions: bool,
+    /// Databases that went down during a transaction of the pass. It learns of that by its next statement there.
+    pub lost_transactions: Vec<u16>,
     /// The task that called this handler and waits for it.
     pub caller: Option<TaskId>,
     pub returned: Value,

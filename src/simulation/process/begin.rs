@@ -68,6 +68,7 @@ impl Kernel<'_> {
             answer: None,
             request: None,
             failed_line: 0,
+            lost_transactions: Vec::new(),
             requests: 0,
             last_event: state.started_by,
             delivery: None,

@@ -7,6 +7,7 @@ use super::super::world::{TaskId, TaskState};
 use super::PassEnd;
 use crate::expression::{ErrorClass, Failure};
 use crate::fact::EventId;
+use crate::program::Party;
 use crate::program::TriggerKind;
 use std::rc::Rc;
 
@@ -145,6 +146,7 @@ impl Kernel<'_> {
     }
 
     pub(in crate::simulation) fn close_session(&mut self, id: TaskId, database: u16) {
+        self.take_lost_transaction(id, Party::Database(database));
         let woken = self.world.databases[usize::from(database)].close(id);
         self.wake(woken);
     }

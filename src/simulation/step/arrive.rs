@@ -2,7 +2,7 @@
 
 use super::super::agenda::AgendaEntry;
 use super::super::fault::Arrival;
-use super::super::kernel::{DEADLOCK_AFTER, Kernel};
+use super::super::kernel::{DEADLOCK_AFTER, Kernel, TRAVEL};
 use super::super::trace::{DisconnectReason, InstanceId, Party, StepOutcome};
 use super::super::world::{Payload, SentRequest, Task, TaskId, TaskState};
 use super::{StepAnswer, party_of, row_with_columns, rows_of};
@@ -64,9 +64,15 @@ impl Kernel<'_> {
         if let Some(sent) = self.world.tasks.get_mut(&id).and_then(|task| task.request.as_mut()) {
             sent.arrived = true;
         }
+        let is_cut_off = self.take_lost_transaction(id, party);
         match self.arrival(step, instance, party, sent_at) {
             Arrival::Lost { fault, broken } => self.lose(id, broken, fault),
             Arrival::Failed { failure, at } => self.refuse(id, failure, at),
+            // On a new connection, the rest of the transaction would commit alone.
+            Arrival::Arrived if is_cut_off => {
+                let failure = Failure::new(ErrorClass::Unreachable, "the connection ended when the party went down");
+                self.refuse(id, failure, self.world.now + TRAVEL);
+            }
             Arrival::Arrived => self.handle(id, request),
         }
     }
