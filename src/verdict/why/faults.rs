@@ -69,8 +69,13 @@ impl TraceQuery<'_> {
             }
             _ => return None,
         };
+        // An outage during the pass has ended its connection.
+        let began = self
+            .pass_at(id)
+            .and_then(|pass| self.event(pass.began_at()))
+            .map_or(event.at, |first| first.at);
         self.last_before(id, |down| {
-            matches!(down.kind, EventKind::Down { party: own, until, .. } if own == party && event.sent_at <= until)
+            matches!(down.kind, EventKind::Down { party: own, until, .. } if own == party && (event.sent_at <= until || until >= began))
         })
     }
 

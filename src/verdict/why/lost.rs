@@ -14,7 +14,7 @@ use crate::expression::Expr;
 use crate::fact::EventId;
 use crate::program::routes::Routes;
 use crate::program::{FindingKind, PromiseKind, Relation, Request, Service};
-use crate::simulation::PassOutcome;
+use crate::simulation::{Pass, PassOutcome};
 use crate::value::Row;
 use crate::verdict::{Finding, Subject};
 
@@ -129,7 +129,11 @@ impl<'a, 's> LostItem<'a, 's> {
         let trace = self.trace;
         self.way.passes.iter().rev().find_map(|pass| {
             let last = pass.last_event()?;
-            let end = trace.interruption(last)?;
+            // What the next attempt did says why the work was not done.
+            let is_again = |other: &&Pass| other.began_at() > last && trace.block(other) == trace.block(pass);
+            let end = trace
+                .interruption(last)
+                .filter(|_| !self.way.passes.iter().any(is_again))?;
             let pending = match trace.failure(end.event) {
                 Some(_) => trace.step_of(end.event),
                 None => trace.trace.next_step(last).or(trace.first_step_prevented(end.event)),
