@@ -78,10 +78,10 @@ impl<'a, 's> LostItem<'a, 's> {
         Some(say!(trace, [end, ack] => why_acked_into_memory(who(ack)))?.naming(end))
     }
 
-    /// True if the process that ended at an event had the item in a variable that outlives its passes.
-    fn was_in_memory(&self, end: EventId) -> bool {
+    /// True if the process of an event can keep the item in a variable that outlives its passes.
+    fn was_in_memory(&self, event: EventId) -> bool {
         let trace = self.trace;
-        let service = trace.who(end).and_then(|who| trace.service(who));
+        let service = trace.who(event).and_then(|who| trace.service(who));
         let leads_on = |service: &Service| service.requests().any(|(.., own)| self.routes.leads_on(own));
         service.is_some_and(|service| !service.memory.is_empty() && leads_on(service))
     }

@@ -152,16 +152,17 @@ impl<'s> LostItem<'_, 's> {
         asking
     }
 
-    /// The program has no route from any place of the item to the effect.
+    /// No step after the last write of the item, and no other block, leads from there to the effect.
     pub fn no_route(&self) -> Option<Reason> {
         let trace = self.trace;
-        let is_on_route = |entry: &Entry| self.routes.has(entry.relation);
-        let mut blocks = self.way.passes.iter().filter_map(|pass| trace.block(pass));
-        (!self.way.entries.iter().any(is_on_route) && !blocks.any(|block| self.routes.has_block(block)))
-            .then_some(())?;
-        let mut stored = self.way.entries.iter().filter(|entry| trace.is_stored(**entry));
-        let last = *stored.next_back()?;
-        let by = trace.inserter(last)?;
+        let last = *self.way.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
+        let by = trace.last_change(last)?;
+        let (own, pc) = (trace.block(trace.pass_at(by)?)?, trace.history.step(by)?.pc);
+        let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != own);
+        let mut later = own.steps(trace.program).filter(|(other, ..)| *other > pc);
+        let leads_on = last.relation == self.effect.source() || later.any(|(.., step)| self.routes.leads_on(step));
+        let is_once = !matches!(own.kind(trace.program), TriggerKind::Every(_)) && !self.was_in_memory(by);
+        (is_once && !leads_on && !self.way.entries.iter().any(is_taken)).then_some(())?;
         say!(trace, [by] => why_no_route(place(self.effect), place(last.relation), label(by), who(by)))
     }
 }
