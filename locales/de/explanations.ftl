@@ -15,11 +15,11 @@ why-no-answer = { $who } wartete beim { $step } nicht länger auf die Antwort
 why-outage = { $party } war { $time } lang ausgefallen
 why-cut = { $one } und { $other } konnten einander { $time } lang nicht erreichen
 why-paused = { $who } war { $time } lang angehalten
-why-delayed = Die Anfrage von { $who } ({ $step }) kam { $time } zu spät an
 why-asked-to-stop = { $who } sollte sich beenden
 # Welche Störungen ein Befund braucht.
 why-incident = { $cause }.
 why-for-good = { $cause }, und startete nicht neu.
+why-delayed = Die Anfrage von { $who } ({ $step }) kam { $time } zu spät an.
 why-not-without = Ohne das passiert es nicht.
 why-also-without-faults = Das passiert auch ohne jede Störung.
 why-without-faults = Das passiert auch ohne jede Störung: { $reason }
@@ -219,7 +219,6 @@ why-never-changed = In diesem Lauf hat nichts { $place } geändert.
 
 survived-nothing-failed = In diesem Lauf ist nichts ausgefallen.
 survived-paused = { $who } war angehalten und machte dann weiter.
-survived-delayed = Eine Anfrage von { $who } kam verspätet an ({ $step }).
 survived-delivered-again = Die Queue stellte die Nachricht erneut zu.
 survived-row-still-open = Die Zeile in { $place } war noch offen, deshalb verarbeitete { $who } sie später ({ $step }).
 survived-read-again = { $who } las die Änderung noch einmal.

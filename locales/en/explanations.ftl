@@ -15,11 +15,11 @@ why-no-answer = { $who } stopped waiting for the answer to { $step }
 why-outage = { $party } was down for { $time }
 why-cut = { $one } and { $other } could not reach each other for { $time }
 why-paused = { $who } was paused for { $time }
-why-delayed = The request of { $who } ({ $step }) was delayed by { $time }
 why-asked-to-stop = { $who } was asked to stop
 # Which faults a finding needs.
 why-incident = { $cause }.
 why-for-good = { $cause }, and did not restart.
+why-delayed = The request of { $who } ({ $step }) was delayed by { $time }.
 why-not-without = Without that, this does not happen.
 why-also-without-faults = This also happens without any fault.
 why-without-faults = This also happens without any fault: { $reason }
@@ -225,7 +225,6 @@ why-never-changed = Nothing changed { $place } in this run.
 
 survived-nothing-failed = Nothing failed in this run.
 survived-paused = { $who } was paused and then went on.
-survived-delayed = A request of { $who } was delayed ({ $step }).
 survived-delivered-again = The queue delivered the message again.
 survived-row-still-open = The row in { $place } was still open, so { $who } processed it later ({ $step }).
 survived-read-again = { $who } read the change again.

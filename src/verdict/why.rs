@@ -154,7 +154,7 @@ impl<'a> Explainer<'a> {
         let other = TraceQuery::new(&other, &journeys);
         let found = table::reasons(&Case::new(&other, self.scenario, &finding)).next()?;
         let found = other.led_by_faults(found, &Vec::from_iter(0..needed.len()));
-        let last = case.way.last_event();
+        let last = case.way.events.last().copied();
         match needed {
             [] => say!(case.trace, last => why_without_faults(quote(&found))),
             _ => say!(case.trace, last => why_with_fewer_faults(quote(&found))),

@@ -6,7 +6,7 @@ use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::expression::ErrorClass;
 use crate::fact::EventId;
-use crate::program::{FaultKind, Party};
+use crate::program::{Fault, FaultKind, Party};
 use crate::simulation::trace::{EventKind, StepOutcome};
 
 impl TraceQuery<'_> {
@@ -101,11 +101,8 @@ impl TraceQuery<'_> {
 
     /// The first strike of a fault.
     pub fn strike(&self, fault: usize) -> Option<Incident> {
-        let struck = self.trace.struck[fault]?;
-        // A delay strikes when its request leaves, and a cut is noted again by the request that it loses.
-        let mut events = self.since(struck).chain(self.since(0));
-        let own = events.find(|(id, _)| self.fault_at(*id) == Some(fault));
-        Some(self.incident(own?.0))
+        let (own, _) = self.since(0).find(|(id, _)| self.fault_at(*id) == Some(fault))?;
+        Some(self.incident(own))
     }
 
     /// Adds a sentence for each of these faults, before or after the reason as in the run, unless the reason names it.
@@ -128,12 +125,21 @@ impl TraceQuery<'_> {
     }
 
     fn state_faults(&self, faults: &[usize]) -> Option<Reason> {
-        let strikes = faults.iter().filter_map(|fault| self.strike(*fault));
-        let sentences = strikes.filter_map(|strike| match self.kind(strike.event)? {
+        let sentences = faults.iter().filter_map(|fault| self.state_fault(*fault));
+        sentences.reduce(|first, next| first.and(Some(next)))
+    }
+
+    pub fn state_fault(&self, fault: usize) -> Option<Reason> {
+        // A delayed request may fail for another reason, or outlast the run.
+        if let Fault::Delay(visits, time) = &self.trace.faults()[fault] {
+            let step = self.program.step_id(&visits.first).map(|id| (id.instance, id.step))?;
+            return say!(self, self.trace.struck[fault] => why_delayed(label(step), duration(*time), who(step)));
+        }
+        let strike = self.strike(fault)?;
+        match self.kind(strike.event)? {
             EventKind::Crash { restart_at: None, .. } => say!(self, [strike.event] => why_for_good(clause(strike))),
             _ => self.state(Some(strike)),
-        });
-        sentences.reduce(|first, next| first.and(Some(next)))
+        }
     }
 
     /// Says what the faults beside the needed ones do.

@@ -10,7 +10,7 @@ use super::reason::Reason;
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::fact::EventId;
 use crate::journey::Entry;
-use crate::program::{Party, Relation, Request, TriggerKind};
+use crate::program::{FaultKind, Party, Relation, Request, TriggerKind};
 use crate::simulation::Pass;
 use crate::simulation::trace::EventKind;
 use crate::sorting::Sorting;
@@ -48,8 +48,12 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
 
 /// What a fault did, how the work went on, and what absorbed a second attempt that the run without this fault does not have.
 fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
-    let strike = trace.strike(fault)?;
-    let absorbed = run_without(trace.trace, fault).and_then(|other| absorbed::after(trace, strike.event, Some(&other)));
+    let (strike, other) = (trace.strike(fault), run_without(trace.trace, fault));
+    let from = trace.trace.struck[fault]?.min(strike.map_or(EventId::MAX, |strike| strike.event));
+    let absorbed = other.and_then(|other| absorbed::after(trace, from, Some(&other)));
+    let Some(strike) = strike.filter(|_| trace.trace.faults()[fault].kind() != FaultKind::Delay) else {
+        return Some([trace.state_fault(fault), absorbed].into_iter().flatten().collect());
+    };
     let hit = trace.ids_from(strike.event).find_map(|id| {
         let incident = trace.incident(id);
         let has_interrupted = trace.failure(id).is_some() || incident.pass.is_some() && trace.outcome(id).is_none();
@@ -65,11 +69,6 @@ fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
             let paused = say!(trace, [strike.event] => survived_paused(who(strike.event)));
             [paused, waited_for_lock(trace, strike.event), absorbed]
         }
-        (None, EventKind::Step { .. }) => [
-            say!(trace, [strike.event] => survived_delayed(label(strike.event), who(strike.event))),
-            None,
-            absorbed,
-        ],
         (None, _) if absorbed.is_some() => [trace.state(Some(strike)), None, absorbed],
         (None, _) => [harmless(trace, strike), None, None],
     };

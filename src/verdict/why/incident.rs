@@ -1,4 +1,4 @@
-//! Incidents: a process ended or froze, a step failed or came late, a party was down.
+//! Incidents: a process ended or froze, a step failed, a party was down.
 
 use super::reason::{Reason, Words};
 use super::trace_query::TraceQuery;
@@ -89,10 +89,7 @@ fn step_clause(words: &Words<'_, '_>, id: EventId, outcome: &StepOutcome) -> Opt
             };
             texts::why_step_failed(language, &error, &step, &who)
         }
-        StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held => {
-            let delay = trace.trace.faults()[trace.delay_of(id)?].duration()?;
-            texts::why_delayed(language, &words.label(id), &words.duration(delay), &who)
-        }
+        StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held => return None,
     })
 }
 

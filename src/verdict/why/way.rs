@@ -163,10 +163,6 @@ impl<'a, 's> Way<'a, 's> {
             .inserted()
     }
 
-    pub fn last_event(&self) -> Option<EventId> {
-        self.events.last().copied()
-    }
-
     /// The services on the journey, those that should take its entries or calls, and those that wrote a row which it ran into.
     pub fn services(&self) -> BTreeSet<u16> {
         let (trace, program) = (self.trace, self.trace.program);
