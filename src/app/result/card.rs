@@ -90,7 +90,9 @@ pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
         true => Some(texts::program_has_errors(language).to_owned()),
         false => Some(view::reason(context)).filter(|reason| !reason.is_empty()),
     };
-    let offer = notes.iter().flat_map(|note| &note.offers).next();
+    // A further promise is no answer to a broken one; *Why* still offers it.
+    let is_answer = |offer: &&OfferView| !(is_broken(verdict) && matches!(offer.offer, Offer::AddPromise(_)));
+    let offer = notes.iter().flat_map(|note| &note.offers).find(is_answer);
     let action = match offer {
         _ if session.is_outdated() => CardAction::None,
         _ if !design.warning.is_empty() => CardAction::Accept(OfferView {
