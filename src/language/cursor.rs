@@ -3,7 +3,7 @@
 //! It collects the tokens that the parser tried without success since it last advanced; a syntax error lists them as expected.
 
 use super::ast::Ident;
-use super::diagnostics::{Diagnostic, Expected, Problem, Span, TokenClass, nearest};
+use super::diagnostics::{Diagnostic, Expected, Problem, Span, TokenClass, surely_meant};
 use super::keywords;
 use super::lexer::{Token, TokenKind};
 use crate::sorting::Sorting;
@@ -491,7 +491,7 @@ fn unexpected(found: Option<&Token<'_>>, mut expected: Vec<Expected>) -> Problem
     });
     let near = found
         .filter(|token| token.kind == TokenKind::Word)
-        .and_then(|token| nearest(&token.text.to_ascii_lowercase(), words))
+        .and_then(|token| surely_meant(&token.text.to_ascii_lowercase(), words))
         .map(Name::from);
     Problem::Expected {
         found: found.map(|token| token.text.to_owned()),

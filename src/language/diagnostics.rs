@@ -7,7 +7,7 @@ mod sentence;
 
 pub use fix::{Fix, FixAction};
 pub use mistake::Mistake;
-pub use nearest::nearest;
+pub use nearest::{nearest, surely_meant};
 
 use crate::texts::Language;
 use crate::value::{Millis, Name};

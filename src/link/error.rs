@@ -93,8 +93,5 @@ fn nearest_preset(id: &str) -> Option<&'static str> {
         (known.chars().next())
             .is_some_and(|first| id.starts_with([first.to_ascii_lowercase(), first.to_ascii_uppercase()]))
     };
-    // Unlike a cure in a text, a hint may name one of several that are equally near.
-    let is_near = |known: &&str| nearest(id, [*known]).is_some();
-    let near = nearest(id, ids()).or_else(|| ids().find(is_near));
-    near.or_else(|| ids().find(has_beginning))
+    nearest(id, ids()).or_else(|| ids().find(has_beginning))
 }

@@ -1,7 +1,19 @@
 //! The name that was probably meant by a misspelled one.
 
-/// The candidate that differs least from `word`, if it differs little enough to be a typing error. `None` if two are equally near.
+/// The candidate that differs least from `word`, if it differs little enough to be a typing error.
 pub fn nearest<'c>(word: &str, candidates: impl IntoIterator<Item = &'c str>) -> Option<&'c str> {
+    least_different(word, candidates).into_iter().next()
+}
+
+/// As [`nearest`], for a name that an edit writes: `None` if two are equally near, or if it says the opposite.
+pub fn surely_meant<'c>(word: &str, candidates: impl IntoIterator<Item = &'c str>) -> Option<&'c str> {
+    let near = least_different(word, candidates);
+    let best = *near.first()?;
+    (near.iter().all(|other| *other == best) && !are_opposites(word, best)).then_some(best)
+}
+
+/// The near candidates with the smallest difference, in their order.
+fn least_different<'c>(word: &str, candidates: impl IntoIterator<Item = &'c str>) -> Vec<&'c str> {
     let length = word.chars().count();
     let difference = |candidate: &str| match candidate != word && plain(candidate) == plain(word) {
         true => Some(0),
@@ -11,16 +23,16 @@ pub fn nearest<'c>(word: &str, candidates: impl IntoIterator<Item = &'c str>) ->
             // Most words of two letters are near each other: only swapped letters count.
             let is_swapped = || word.chars().rev().eq(candidate.chars());
             let is_near = (1..=allowed).contains(&distance) && distance < length && (length > 2 || is_swapped());
-            (is_near && !are_opposites(word, candidate)).then_some(distance)
+            is_near.then_some(distance)
         }
     };
-    let near: Vec<(usize, &str)> = candidates
+    let mut near: Vec<(usize, &'c str)> = candidates
         .into_iter()
         .filter_map(|candidate| Some((difference(candidate)?, candidate)))
         .collect();
-    let (least, best) = *near.iter().min_by_key(|(difference, _)| *difference)?;
-    let is_rival = |(difference, other): &(usize, &str)| *difference == least && *other != best;
-    (!near.iter().any(is_rival)).then_some(best)
+    let least = near.iter().map(|(difference, _)| *difference).min();
+    near.retain(|(difference, _)| Some(*difference) == least);
+    near.into_iter().map(|(_, candidate)| candidate).collect()
 }
 
 /// `sent` and `unsent`, `active` and `inactive`.
@@ -89,9 +101,10 @@ mod tests {
 
     #[test]
     fn an_opposite_or_one_of_two_equally_near_names_is_not_suggested() {
-        assert_eq!(nearest("unsent", ["sent"]), None);
-        assert_eq!(nearest("active", ["inactive"]), None);
-        assert_eq!(nearest("queue3", ["queue1", "queue2"]), None);
+        assert_eq!(surely_meant("unsent", ["sent"]), None);
+        assert_eq!(surely_meant("active", ["inactive"]), None);
+        assert_eq!(surely_meant("queue3", ["queue1", "queue2"]), None);
+        assert_eq!(nearest("queue3", ["queue1", "queue2"]), Some("queue1"));
     }
 
     #[test]

@@ -4,7 +4,7 @@
 
 use super::context::parties;
 use super::{Correction, ErrorContext, among, words, write};
-use crate::language::diagnostics::{Mistake, nearest};
+use crate::language::diagnostics::{Mistake, surely_meant};
 use crate::language::fault::FAULT_WORDS;
 use crate::language::lexer::{self, Token, TokenKind};
 use crate::program::{Program, Service};
@@ -141,7 +141,7 @@ impl FaultParts {
                     self.step = Some(step);
                     return after;
                 }
-                if nearest(word.text, parties(program)).is_some() {
+                if surely_meant(word.text, parties(program)).is_some() {
                     return self.party(word.text, rest, program);
                 }
                 self.has_unread = true;
@@ -153,7 +153,7 @@ impl FaultParts {
     /// A party, its instance and its step.
     fn party<'r, 't>(&mut self, name: &str, mut rest: &'r [Token<'t>], program: &Program) -> &'r [Token<'t>] {
         let is_known = parties(program).contains(&name);
-        let near = nearest(name, parties(program)).filter(|_| !is_known);
+        let near = surely_meant(name, parties(program)).filter(|_| !is_known);
         let mut party = near.unwrap_or(name).to_owned();
         if let [hash, number, after @ ..] = rest
             && hash.is_symbol("#")

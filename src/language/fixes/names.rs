@@ -2,7 +2,7 @@
 
 use super::types::received_name;
 use super::{Correction, ErrorContext, FixAction, forms, insert, is_name, is_one_of, replace, words, write};
-use crate::language::diagnostics::{Fix, Mistake, NameKind, Problem, TokenClass, nearest};
+use crate::language::diagnostics::{Fix, Mistake, NameKind, Problem, TokenClass, surely_meant};
 use crate::language::lexer::TokenKind;
 
 /// Errors of the compiler.
@@ -109,7 +109,7 @@ fn unknown(context: &ErrorContext<'_, '_>, thing: NameKind, text: &str) -> Optio
         let fix = replace(range, "", FixAction::Remove(removed.clone()));
         return Some(Correction::known(Mistake::LeaveOut(removed), [fix]));
     }
-    if let Some(constant) = nearest(text, ["true", "false", "null"]).filter(|_| is_name(found)) {
+    if let Some(constant) = surely_meant(text, ["true", "false", "null"]).filter(|_| is_name(found)) {
         return Some(context.guess_instead(place, constant));
     }
     // A text without quotes, or in double ones.
@@ -157,7 +157,7 @@ fn reserved(context: &ErrorContext<'_, '_>, name: &str) -> Option<Correction> {
             .flat_map(|database| &database.tables)
             .map(|table| &*table.name);
         let queues = program.queues.iter().map(|queue| &*queue.name);
-        return nearest(name, tables.chain(queues)).map(|near| Correction::edit([write(place, near)]));
+        return surely_meant(name, tables.chain(queues)).map(|near| Correction::edit([write(place, near)]));
     }
     // A handler, and its calls.
     if next == "("

@@ -5,7 +5,7 @@ use super::super::types::Type;
 use super::{Compiler, Typed, typed};
 use crate::expression::{Expr, Function, Operator, SqlType};
 use crate::language::ast::{Expression, Ident};
-use crate::language::diagnostics::{Problem, Span, nearest};
+use crate::language::diagnostics::{Problem, Span, surely_meant};
 use crate::sql::{OrderBy, Window};
 use crate::value::{Name, Value};
 
@@ -28,7 +28,7 @@ impl Compiler<'_> {
         }
         let known = operators::FUNCTIONS.iter().map(|(known, _)| *known);
         let lower = name.text.to_ascii_lowercase();
-        match nearest(&lower, known.chain(operators::sql_function_names())) {
+        match surely_meant(&lower, known.chain(operators::sql_function_names())) {
             Some(_) => None,
             None => Some(self.report(name.span, Problem::NotInSql(format!("{}()", name.text)))),
         }

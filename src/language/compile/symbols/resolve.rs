@@ -2,14 +2,14 @@
 
 use super::{Symbols, number};
 use crate::language::ast::{Ident, Qualified};
-use crate::language::diagnostics::{Diagnostic, NameKind, Problem, nearest};
+use crate::language::diagnostics::{Diagnostic, NameKind, Problem, surely_meant};
 use crate::program::Destination;
 use crate::sql::TableSchema;
 use crate::value::Name;
 
 /// Error for an unknown name.
 pub fn unknown(thing: NameKind, name: &Ident, known: Vec<Name>) -> Diagnostic {
-    let near = nearest(&name.text, known.iter().map(|name| &**name)).map(Name::from);
+    let near = surely_meant(&name.text, known.iter().map(|name| &**name)).map(Name::from);
     let problem = Problem::Unknown {
         thing,
         name: name.text.clone(),
