@@ -86,6 +86,11 @@ mod tests {
         let root = Path::new(env!("CARGO_MANIFEST_DIR"));
         let mut sources = String::new();
         read_sources(&root.join("src"), "rs", &mut sources);
+        // `say!` of the explanations has the message after its arrow.
+        let sources = sources.split_whitespace().collect::<Vec<_>>().join(" ");
+        let sources = sources
+            .replace("=> why_", "::why_")
+            .replace("=> survived_", "::survived_");
         let mut english = String::new();
         read_sources(&root.join("locales/en"), "ftl", &mut english);
         let ids = english
