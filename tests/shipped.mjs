@@ -120,6 +120,8 @@ for (const [name, options] of Object.entries(BROWSERS)) {
       await page.goto(origin);
       await started(page, 'O1');
       await verdictBecomes(page, 'Lost');
+      // The first part knows the page after its search for repairs.
+      await page.waitForSelector('.verdict-why', { hidden: true });
       await dragToFirstPoint(page);
       await verdictBecomes(page, 'Healthy');
       await page.click('.tab-search');

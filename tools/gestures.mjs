@@ -13,6 +13,13 @@ export async function open(tab, path) {
   await tab.load(path);
   await tab.started();
   await rest(tab);
+  if (!path.includes('#')) await offersFound(tab);
+}
+
+/** Waits until the search for the repairs of a broken run has ended. It changes nothing on the page before that. */
+export async function offersFound(tab) {
+  await tab.until(() => !document.querySelector('.verdict-why:not(:has(small))'));
+  await rest(tab);
 }
 
 /**

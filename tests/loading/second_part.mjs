@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { centres, click, drag, mouse, open, press, reach, rest } from '../../tools/gestures.mjs';
+import { centres, click, drag, mouse, offersFound, open, press, reach, rest } from '../../tools/gestures.mjs';
 import { NETWORKS, folder, go, shows, showsScenario, withSite } from './site.mjs';
 
 const OWN_TEXT = readFileSync('src/scenarios/inbox/I2.crash', 'utf8').replace(/^scenario I2/, 'scenario from-outside');
@@ -145,6 +145,7 @@ test('a turn that ends anywhere in its drawing leaves no trace', () => withSite(
   await open(tab, '');
   const calls = await openO5(-1);
   await showsScenario(tab, 'O5');
+  await offersFound(tab);
   await rest(tab, 1000);
   const expected = await html(tab);
 
@@ -158,6 +159,7 @@ test('a turn that ends anywhere in its drawing leaves no trace', () => withSite(
   await waits(tab);
   server.deliver();
   await noticeEnds(tab);
+  await offersFound(tab);
   await rest(tab, 1000);
   assert.equal(await html(tab), expected);
 }));

@@ -1,5 +1,5 @@
 // Splits a built page as tools/split.mjs does, but by a few visits that the tests know: `node tests/loading/split.mjs FOLDER`.
-import { click, drag, open, rest } from '../../tools/gestures.mjs';
+import { click, drag, offersFound, open, rest } from '../../tools/gestures.mjs';
 import { calledFunctions, writeParts } from '../../tools/two-parts.mjs';
 
 const folder = process.argv[2];
@@ -8,7 +8,11 @@ const folder = process.argv[2];
 const FIRST_STEPS = [
   (tab) => drag(tab, (cells) => [...cells, cells[0]]),
   (tab) => drag(tab, (cells) => cells.slice(0, 1)),
-  (tab) => tab.run(() => { location.hash = 'O5'; }),
+  async (tab) => {
+    await tab.run(() => { location.hash = 'O5'; });
+    await rest(tab);
+    await offersFound(tab);
+  },
   async (tab) => {
     await click(tab, '.tab-program');
     await rest(tab, 1000);
