@@ -189,7 +189,7 @@ pub(super) fn flatten(expr: &Expr, operator: Operator) -> Vec<&Expr> {
     parts
 }
 
-/// Returns the `and` of conditions; `None` if there are none.
+/// Returns the conjunction of conditions; `None` for an empty list.
 pub(super) fn all_of(conditions: impl IntoIterator<Item = Expr>) -> Option<Expr> {
     let and = |left, right| Expr::Binary(Operator::And, Box::new(left), Box::new(right));
     conditions.into_iter().reduce(and)

@@ -80,7 +80,7 @@ fn respelled(line: &str) -> Vec<String> {
     };
     let mut lines = vec![format!("{line};"), format!("{line}:")];
     for (at, word) in words.iter().enumerate() {
-        // A column that is declared or set under another name is another column, not a slip.
+        // A column that is declared or set under a different name is no typing error.
         let begins_item =
             at > 0 && words[at - 1].ends_with(',') && (words[0] == "table" || words.get(at + 1) == Some(&"="));
         if !begins_item {

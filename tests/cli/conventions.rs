@@ -1,4 +1,4 @@
-//! What people expect of any command line: help, version, completions, standard input, pipes, colours, warnings.
+//! Conventions of a command line: help, version, completions, standard input, pipes, colours, warnings.
 
 use super::{File, command, crashpoint, error, json, out, status};
 use std::io::Write;

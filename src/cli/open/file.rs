@@ -113,7 +113,7 @@ impl FollowedFile {
         }
     }
 
-    /// Returns the bytes, or the content that says why there are none.
+    /// Returns the bytes, or the content that describes the read error.
     fn look(&self) -> Result<Vec<u8>, Content> {
         match self.path.metadata() {
             Err(error) if error.kind() == std::io::ErrorKind::NotFound => Err(Content::Missing),

@@ -73,7 +73,7 @@ struct FaultParts {
     /// `request` or `reply`.
     lost: Option<&'static str>,
     all_later: bool,
-    /// The line has a word or a number that is none of the parts.
+    /// The line has an unrecognised word or number.
     has_unread: bool,
 }
 

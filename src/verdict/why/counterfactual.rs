@@ -154,7 +154,7 @@ fn includes(set: &[usize], part: &[usize]) -> bool {
 fn is_same(one: &Finding, other: &Finding) -> bool {
     let is_same_subject = match (&one.details, &other.details) {
         (FindingDetails::Values { found, .. }, FindingDetails::Values { found: again, .. }) => found == again,
-        // A cause that comes late is another finding than one that never comes.
+        // A late cause and a missing cause are different findings.
         (FindingDetails::Pairing { cause, .. }, FindingDetails::Pairing { cause: again, .. })
             if cause.is_some() != again.is_some() =>
         {

@@ -46,7 +46,7 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
     }
 }
 
-/// What a fault did, how the work went on, and what absorbed a second attempt that the run without this fault does not have.
+/// Returns the effect of a fault, the recovery, and the step that absorbed a second attempt caused by this fault.
 fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
     let (strike, other) = (trace.strike(fault), run_without(trace.trace, fault));
     let from = trace.trace.struck[fault]?.min(strike.map_or(EventId::MAX, |strike| strike.event));

@@ -129,7 +129,7 @@ impl<'a, 's> LostItem<'a, 's> {
         let trace = self.trace;
         self.way.passes.iter().rev().find_map(|pass| {
             let last = pass.last_event()?;
-            // What the next attempt did says why the work was not done.
+            // If the block ran again for the item, the later pass explains the loss.
             let is_again = |other: &&Pass| other.began_at() > last && trace.block(other) == trace.block(pass);
             let end = trace
                 .interruption(last)

@@ -18,7 +18,7 @@ const SLOW: Millis = 100;
 
 type Rule = fn(&Crossing<'_, '_>) -> Option<Reason>;
 
-/// What held the earlier item up ranks above the rules that only say where it was meanwhile.
+/// Causes of the earlier item's delay rank above the rules that only name its place.
 const RULES: [Rule; 9] = [
     |crossing| crossing.retried(),
     |crossing| crossing.not_yet_due(),

@@ -10,7 +10,7 @@ use crate::value::Millis;
 
 type Rule = fn(&EndedDelivery<'_, '_>) -> Option<Reason>;
 
-/// What ends a delivery at once ranks above what only lets its lease run out, and the lease itself comes last.
+/// Immediate ends of a delivery rank first, then the causes of a lease expiry, then the expiry itself.
 const RULES: [Rule; 10] = [
     |delivery| delivery.process_ended(),
     |delivery| delivery.acknowledgement_lost(),

@@ -101,7 +101,7 @@ fn own_attempt(trace: &TraceQuery<'_>, look: EventId, row: Entry) -> Option<Reas
     say!(trace, [end.event] => why_found_own_attempt(clause(end), place(row.relation), label(look), who(look)))
 }
 
-/// Who wrote a row that is in the way of a step, and why it stays.
+/// Names the writer of a row that blocks a step, and the reason why the row stays.
 pub(super) fn row_reason(trace: &TraceQuery<'_>, step: (InstanceId, u16), row: Entry) -> Option<Reason> {
     let (who, table) = (step.0, row.relation);
     let writers: Vec<EventId> = trace

@@ -65,7 +65,7 @@ impl LostItem<'_, '_> {
         })
     }
 
-    /// What became of the item after its send had failed.
+    /// Explains the loss of an item after a failed send.
     fn not_sent(&self, pass: &Pass, failure: Incident) -> Option<Reason> {
         let (trace, step) = (self.trace, failure.event);
         if let Some(done) = self.done_without_waiting(pass, step) {
@@ -178,7 +178,7 @@ impl LostItem<'_, '_> {
         })?;
         let (relation, identity) = (written.relation, written.identity);
         let is_lost = trace.committed_at(step, Entry { relation, identity }).is_none() && !self.is_made_up(step);
-        // What the next attempt did says why this one was the last.
+        // If the message was redelivered, the later attempt explains the loss.
         let is_last = pass.message.is_none_or(|message| {
             let last = trace.attempts(message).next_back();
             last.is_some_and(|last| std::ptr::eq(last, pass)) && pass.steps.iter().any(|id| trace.is_ack(*id))
