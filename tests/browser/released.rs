@@ -1,9 +1,10 @@
-//! The storage keys of an earlier release. The other released promises are tested in `tests/released`.
+//! The storage keys of earlier releases. The other released promises are tested in `tests/released`.
 
 use crate::page::with_page;
 use serde_json::json;
 
 const STORAGE: &str = include_str!("../released/7147834/storage.json");
+const STORAGE_WITH_PROGRESS: &str = include_str!("../released/fc2d028/page/storage.json");
 
 #[test]
 fn the_released_storage_keys_are_read() {
@@ -41,5 +42,25 @@ fn the_released_storage_keys_are_read() {
         page.click(".header-scenario").await;
         page.becomes("document.querySelectorAll('[data-own]').length", 4).await;
         page.wait_for_text("[data-preset=faulty-line]", "1 Änderung").await;
+    });
+}
+
+#[test]
+fn the_released_keys_of_welcome_and_lesson_progress_are_read() {
+    with_page(async |page| {
+        page.open("").await;
+        page.wait_until("document.querySelector('.welcome')").await;
+        page.run(&format!(
+            "Object.assign(localStorage, ({STORAGE_WITH_PROGRESS}).localStorage)"
+        ))
+        .await;
+        page.open("").await;
+        page.wait_until("document.querySelector('.resume')").await;
+        assert_eq!(page.value("document.querySelector('.welcome')").await, json!(null));
+        page.press("Learn").await;
+        page.wait_for_text("[data-lesson=outbox]", "1 of 12").await;
+        page.keys(&["Escape"]).await;
+        page.click(".header-scenario").await;
+        page.becomes("document.querySelectorAll('[data-own]').length", 4).await;
     });
 }

@@ -1,30 +1,46 @@
-//! A model-written program that uses the released library as another crate would, compiled unchanged as a module.
+//! Model-written programs that use the released library as another crate would, each compiled unchanged as a module.
 
-/// Calls the program's `main`, which is private to its module.
+use std::process::{ExitCode, Termination};
+
+/// Calls a program's `main`, which is private to its module.
 trait Main {
-    fn run();
+    fn run() -> ExitCode;
 }
 
-struct UserProgram;
-
-/// The program prints once, at the end of `main`. There its private `main` is in scope, so the call is defined there.
+/// A program prints once, at the end of `main`. There its private `main` is in scope, so the call is defined there.
 macro_rules! println {
     ($text:literal) => {
-        impl super::Main for super::UserProgram {
-            fn run() {
-                main();
+        impl crate::library::Main for super::UserProgram {
+            fn run() -> crate::library::ExitCode {
+                crate::library::Termination::report(main())
             }
         }
         std::println!($text);
     };
 }
 
-#[rustfmt::skip]
-#[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
-#[path = "7147834/user.rs"]
-mod user;
+#[path = "7147834"]
+mod of_7147834 {
+    pub struct UserProgram;
+    #[rustfmt::skip]
+    #[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
+    mod user;
+}
+
+#[path = "fc2d028"]
+mod of_fc2d028 {
+    pub struct UserProgram;
+    #[rustfmt::skip]
+    #[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
+    mod user;
+
+    #[rustfmt::skip]
+    #[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
+    mod items;
+}
 
 #[test]
-fn the_program_of_a_user_compiles_and_its_assertions_hold() {
-    UserProgram::run();
+fn the_programs_of_users_compile_and_their_assertions_hold() {
+    assert_eq!(of_7147834::UserProgram::run(), ExitCode::SUCCESS);
+    assert_eq!(of_fc2d028::UserProgram::run(), ExitCode::SUCCESS);
 }

@@ -1,17 +1,19 @@
 //! Released promises: programs, command lines, links and stored data that were made with an earlier release still work.
 //!
-//! The folder `7147834` has the files made with that commit. Never edit or renew them; a later release adds a folder.
+//! Each release has a folder with the files that were made with its commit. Never edit or renew them; a later release adds a folder.
 //!
 //! | file | promise | test |
 //! |---|---|---|
 //! | `user.rs` | compiles unchanged against the library, and its assertions hold | `library` |
+//! | `items.rs` | names every public item, method, field and variant, and compiles | `library` |
 //! | `commands.txt`, `inputs/` | each command line keeps its exit status and JSON keys | `command_line` |
 //! | `baseline.json`, `designs/` | the baseline covers the findings of these designs | `command_line` |
-//! | `links.txt` | each link opens the same scenario with the same verdict | `links` |
+//! | `links.txt` | each link opens the same scenario or step with the same verdict | `links` |
 //! | `preset-links.txt` | the link of each preset opens without the notice that the preset has changed | `links` |
-//! | `storage.json`, `saved-all.crash` | own scenarios, an invalid edit and best results are found again | `storage` |
+//! | `presets.txt` | each preset keeps its verdict and the names of its steps | `links` |
+//! | `storage.json`, `saved-all.crash` | own scenarios, an invalid edit, best results and lesson progress are found again | `storage` |
 //!
-//! `paths` imports every public item of that commit. `former_names` tests the deprecated names of the library before that.
+//! `paths` imports every public item of 7147834. `former_names` tests the deprecated names of the library before that.
 //!
 //! Only a browser reads the names of the storage keys: `tests/browser/released.rs`.
 #![forbid(unsafe_code)]
@@ -29,7 +31,7 @@ mod paths;
 mod storage;
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released/7147834")
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
 }
 
 fn read(name: &str) -> String {

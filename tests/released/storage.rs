@@ -1,11 +1,11 @@
 //! Data that a browser has stored, and the file of *Save all*, in the page without a browser.
 
 use crate::{read, start_at};
-use crashpoint::app::core::command::{Command, Effect};
+use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::kept::{self, InvalidEdit, KeptKey, Storage, StorageRequest};
 use crashpoint::app::core::session::{Overlay, StartOptions};
 use crashpoint::app::saved::Message as Own;
-use crashpoint::app::{self, Message, Model};
+use crashpoint::app::{self, Message, Model, lesson};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -30,17 +30,20 @@ impl Storage for OwnScenarios {
     }
 }
 
+const FIRST: &str = "7147834";
+const SECOND: &str = "fc2d028/page";
+
 /// Returns a value of `storage.json`.
-fn stored(storage: &str, key: &str) -> String {
-    let all: Value = serde_json::from_str(&read("storage.json")).expect("JSON");
+fn stored(folder: &str, storage: &str, key: &str) -> String {
+    let all: Value = serde_json::from_str(&read(&format!("{folder}/storage.json"))).expect("JSON");
     all[storage][format!("crashpoint.{key}")]
         .as_str()
         .expect(key)
         .to_owned()
 }
 
-fn released_scenarios() -> OwnScenarios {
-    let scenario = |key| (key, stored("localStorage", &format!("own.{key}")));
+fn released_scenarios(folder: &str) -> OwnScenarios {
+    let scenario = |key| (key, stored(folder, "localStorage", &format!("own.{key}")));
     OwnScenarios((1..=4).map(scenario).collect())
 }
 
@@ -74,7 +77,7 @@ impl Page {
 
 #[test]
 fn the_stored_scenarios_are_listed_and_stay_as_they_are() {
-    let mut page = Page::open(&start_at("#"), released_scenarios());
+    let mut page = Page::open(&start_at("#"), released_scenarios(FIRST));
     page.send(Command::Show(Some(Overlay::Picker)));
     let own = app::view(&page.model).saved.clone();
     let titles: Vec<&str> = own.scenarios.iter().map(|entry| entry.title.as_str()).collect();
@@ -85,32 +88,85 @@ fn the_stored_scenarios_are_listed_and_stay_as_they_are() {
         "One line in the wrong place",
     ];
     assert_eq!(titles, expected);
-    assert_eq!(page.storage, released_scenarios());
+    assert_eq!(page.storage, released_scenarios(FIRST));
 }
 
 #[test]
 fn mending_the_stored_invalid_edit_changes_its_scenario_and_adds_no_copy() {
-    let [before, text] = ["before", "text"].map(|key| stored("localStorage", &format!("invalid-edit.{key}")));
+    let [before, text] = ["before", "text"].map(|key| stored(FIRST, "localStorage", &format!("invalid-edit.{key}")));
     let start = StartOptions {
         invalid_edit: Some(InvalidEdit {
             before: before.into(),
             text: text.as_str().into(),
         }),
-        ..start_at(&stored("sessionStorage", "address"))
+        ..start_at(&stored(FIRST, "sessionStorage", "address"))
     };
-    let mut page = Page::open(&start, released_scenarios());
+    let mut page = Page::open(&start, released_scenarios(FIRST));
     assert_eq!(*page.model.session.text, text);
 
     let mended = text.replace("comit\n", "commit\n    -- mended\n");
     page.send(Command::EditText(mended.as_str().into()));
-    let mut expected = released_scenarios();
+    let mut expected = released_scenarios(FIRST);
     expected.0.insert(4, mended);
     assert_eq!(page.storage, expected);
 }
 
 #[test]
 fn the_file_of_save_all_opens_as_its_four_scenarios() {
+    for folder in [FIRST, SECOND] {
+        let mut page = Page::open(&start_at("#"), OwnScenarios::default());
+        page.send(Own::OpenFiles(vec![read(&format!("{folder}/saved-all.crash"))]));
+        assert_eq!(page.storage, released_scenarios(folder), "{folder}");
+    }
+}
+
+#[test]
+fn a_stored_diagram_and_a_text_with_an_error_open_as_written() {
+    let mut page = Page::open(&start_at("#"), released_scenarios(SECOND));
+    for (key, verdict) in [(1, Some("lost")), (2, Some("duplicate")), (3, None), (4, Some("lost"))] {
+        page.send(Command::Show(Some(Overlay::Picker)));
+        let own = app::view(&page.model).saved.clone();
+        assert_eq!(own.scenarios.len(), 4);
+        let entry = own
+            .scenarios
+            .iter()
+            .find(|entry| entry.key == key)
+            .expect("it is listed");
+        page.send(Command::Open(Opening::Design(entry.text.clone())));
+        let shown = app::view(&page.model);
+        assert_eq!(
+            *page.model.session.text,
+            stored(SECOND, "localStorage", &format!("own.{key}"))
+        );
+        assert_eq!(
+            shown
+                .editor
+                .diagnostics
+                .is_empty()
+                .then(|| shown.verdict.verdict.name()),
+            verdict,
+            "{key}"
+        );
+        assert_eq!((shown.diagram.is_some(), shown.is_draft), (key == 1, false), "{key}");
+    }
+    assert_eq!(page.storage, released_scenarios(SECOND));
+}
+
+#[test]
+fn the_stored_progress_marks_its_steps_in_a_built_in_and_an_own_lesson() {
+    let steps = ["outbox/save-then-send", "own/refunds/crash"];
+    let progress = steps.map(|step| (step.to_owned(), stored(SECOND, "localStorage", &format!("step.{step}"))));
     let mut page = Page::open(&start_at("#"), OwnScenarios::default());
-    page.send(Own::OpenFiles(vec![read("saved-all.crash")]));
-    assert_eq!(page.storage, released_scenarios());
+    page.model.lesson.progress.restore(progress.to_vec());
+    page.send(Own::OpenFiles(vec![read("fc2d028/inputs/refunds.lesson")]));
+    page.send(Command::Show(Some(lesson::DIALOG)));
+    let overview = app::view(&page.model).lessons.clone();
+    let marks = overview.lessons.iter().flat_map(|lesson| {
+        let marked = lesson.steps.iter().filter_map(|step| Some((&step.id, step.mark?)));
+        marked.map(|(step, mark)| format!("{}/{step} {}", lesson.id, mark.slug()))
+    });
+    assert_eq!(
+        marks.collect::<Vec<_>>(),
+        ["outbox/save-then-send missed", "refunds/crash done"]
+    );
 }
