@@ -51,6 +51,8 @@
 //! # no_crash_loses_an_event().unwrap();
 //! ```
 //!
+//! With `default-features = false` the crate leaves out the command line and its libraries.
+//!
 //! # For contributors
 //!
 //! The rest of this page is about the code behind this interface. It is hidden here; `make rooms` opens its documentation.
@@ -76,7 +78,8 @@
 //! `former_names.rs` keeps the paths and names of earlier releases. No other code may use them.
 //!
 //! The page's view types (`app`, `export::columns`) and the generated functions of `base::texts` are public only for the tests,
-//! and change with the page. All other public items of a release stay.
+//! and change with the page. A native build has `app` only with the feature `test-app`, which the tests set.
+//! All other public items of a release stay.
 //!
 //! Scenarios, lessons, challenges, broker products and texts are data files, collected by `build.rs`.
 //!
@@ -134,16 +137,22 @@
 //! 5. At the end of the drag the session keeps the scenario shown, as one step to undo. Escape restores the one before.
 #![forbid(unsafe_code)]
 #![cfg_attr(not(rooms), warn(missing_docs))]
+// Some private items serve only the page or the command line. The build of the tests has both, and reports unused code.
+#![cfg_attr(
+    not(any(target_arch = "wasm32", feature = "test-app")),
+    allow(dead_code, unused_imports)
+)]
 
 #[cfg_attr(not(rooms), doc(hidden))]
 pub mod analysis;
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 #[cfg_attr(not(rooms), doc(hidden))]
 pub mod app;
 #[cfg_attr(not(rooms), doc(hidden))]
 pub mod base;
 #[cfg_attr(not(rooms), doc(hidden))]
 pub mod catalog;
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(all(not(target_arch = "wasm32"), feature = "cli"))]
 #[cfg_attr(not(rooms), doc(hidden))]
 pub mod cli;
 #[cfg_attr(not(rooms), doc(hidden))]

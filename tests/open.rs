@@ -4,7 +4,7 @@
 #![allow(clippy::disallowed_methods)]
 
 #[path = "support/opened.rs"]
-mod opened;
+pub mod opened;
 
 use crashpoint::export::link::{self, PlayHead, SharedComparison};
 use opened::{Folder, Opened};
@@ -260,7 +260,7 @@ fn the_browser_gets_the_address_and_without_one_the_page_is_still_served() {
 fn a_program_without_the_page_says_how_to_get_it() {
     let folder = folder();
     assert!(error(command(&folder, &[]).args(["--page", "."])).contains("no built page in this folder"));
-    if !cfg!(feature = "page") || cfg!(all(feature = "browser", debug_assertions)) {
+    if !cfg!(feature = "page") || cfg!(all(feature = "test-app", debug_assertions)) {
         let message = error(Command::new(env!("CARGO_BIN_EXE_crashpoint")).arg("open"));
         assert!(message.contains("cargo install --locked --features page"));
     }

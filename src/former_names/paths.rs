@@ -7,7 +7,7 @@ pub use crate::analysis::{costs, describe, edits as repair, load as text_error, 
 pub use crate::app::ui;
 pub use crate::base::{copy_on_write, fact, fingerprint, sorting, texts, value};
 pub use crate::catalog::{challenges, conformance, scenarios};
-#[cfg(not(target_arch = "wasm32"))]
+#[cfg(all(not(target_arch = "wasm32"), feature = "cli"))]
 pub use crate::cli::site as pages;
 pub use crate::engine::{broker, database, simulation};
 pub use crate::export::{columns, json as report, link, mermaid, share};
