@@ -21,6 +21,7 @@ mod generated;
 mod golden;
 mod import;
 mod input;
+mod install;
 mod isolation;
 mod layering;
 mod lessons;
