@@ -1,12 +1,12 @@
 //! The number of a design, "4 of 5 crash points hold", is the same in the command line, in the matrix and on the timeline.
 
+use crate::support::sample;
 use crashpoint::app;
 use crashpoint::app::comparison::crash_sweep::DesignSweep;
 use crashpoint::app::core::command::{Command, Opening};
 use crashpoint::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crashpoint::app::core::session::{StartOptions, Theme};
 use crashpoint::base::texts::Language;
-use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::FaultFilter;
 use std::collections::BTreeMap;
 use std::process;
@@ -35,7 +35,7 @@ fn numbers(text: &str) -> [usize; 2] {
 #[test]
 fn sweep_matrix_and_timeline_agree_for_every_preset() {
     let (mut compared, mut counted) = (0, 0);
-    for preset in scenarios::all() {
+    for preset in sample::presets() {
         let loaded = LoadedScenario::of(preset.text.into(), EVENTS_AT_ONCE).expect("a valid preset");
         let job = DesignSweep::start(&loaded);
         let sweep = std::iter::repeat_with(|| DesignSweep::advance(&job, &loaded))
@@ -62,8 +62,8 @@ fn sweep_matrix_and_timeline_agree_for_every_preset() {
             counted += 1;
         }
     }
-    assert!(compared > 1_000, "{compared}");
-    assert!(counted > 100, "{counted}");
+    assert!(compared > 1_000 / sample::distance(), "{compared}");
+    assert!(counted > 100 / sample::distance(), "{counted}");
 }
 
 /// The summary of the preview strips. `None` if it is not the number of the design, and says so, or if it is not complete.

@@ -1,7 +1,7 @@
 //! The search for combinations of faults has the same results as a separate run for each combination, although it shares prefixes and
 //! skips visited states.
 
-use crate::support;
+use crate::support::{self, sample};
 use crashpoint::analysis::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};
 use crashpoint::analysis::verdict;
 use crashpoint::catalog::scenarios;
@@ -81,7 +81,7 @@ fn agrees_with_separate_runs(id: &str, kinds: &[FaultFilter], faults: usize) {
 
 #[test]
 fn single_faults_agree_with_separate_runs_in_every_preset() {
-    for known in scenarios::all() {
+    for known in sample::presets() {
         agrees_with_separate_runs(known.id, &FaultFilter::all(), 1);
     }
 }
@@ -143,7 +143,7 @@ fn states_visited_with_fewer_faults_save_runs_with_more() {
 
 #[test]
 fn skipping_visited_states_does_not_change_pairs_of_crashes_in_any_preset() {
-    for known in scenarios::all() {
+    for known in sample::presets() {
         let scenario = preset(known.id);
         let each_run = explored(&scenario, &[FaultFilter::CRASH], 2, false);
         let recognised = explored(&scenario, &[FaultFilter::CRASH], 2, true);

@@ -87,7 +87,7 @@ fn flaws(sheet: &Sheet) -> Vec<String> {
 #[test]
 fn every_preset_opens_with_cause_and_breach_in_sight_and_no_text_cut() {
     let mut all = Vec::new();
-    for entry in crashpoint::catalog::scenarios::all() {
+    for entry in sample::presets() {
         for model in in_both_languages(entry.id) {
             let (loaded, timeline) = (&model.session.loaded, view(&model).timeline);
             let decisive = loaded.run.decisive(&loaded.scenario);
@@ -133,7 +133,7 @@ fn no_drag_moves_a_lane_a_dot_or_an_earlier_step_of_any_preset() {
         rows.flat_map(|(y, dots)| dots.list.iter().map(move |dot| (dot.x, y)))
             .collect()
     };
-    for entry in crashpoint::catalog::scenarios::all() {
+    for entry in sample::presets() {
         let mut model = preset(entry.id);
         finish(&mut model);
         let Some(marker) = view(&model).timeline.markers.first().cloned() else {

@@ -37,6 +37,8 @@ mod opening;
 mod panels;
 mod picker;
 mod play_head;
+#[path = "../support/sample.rs"]
+mod sample;
 mod saved;
 mod step_moves;
 mod strips;

@@ -52,7 +52,7 @@ fn missing_promises_are_offered_on_the_page_as_it_opens() {
 
 #[test]
 fn every_preset_opens_without_errors_and_shows_what_it_expects() {
-    for entry in crashpoint::catalog::scenarios::all() {
+    for entry in sample::presets() {
         let model = preset_or_first(entry.id);
         let scenario = crashpoint::language::parse(entry.text).expect("a preset can be read");
         let worst = scenario

@@ -1,11 +1,12 @@
 //! Every preset shows its point when it opens: at 1280 × 860, in both languages, in a very wide font.
 
-use crate::page::with_page;
+use crate::page::{SETTLED, with_page};
+use crate::sample;
 use crate::selectors::SCENARIO;
 use crashpoint::analysis::journey::{Entry, Journeys};
 use crashpoint::analysis::story::Decisive;
 use crashpoint::analysis::verdict::assess;
-use crashpoint::catalog::scenarios::{self, Preset};
+use crashpoint::catalog::scenarios::Preset;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
 use crashpoint::model::program::{Fault, Relation};
 use serde_json::{Value, json};
@@ -56,8 +57,18 @@ fn expected(preset: &Preset) -> Value {
 fn every_preset_opens_with_its_point_in_sight_and_no_sentence_cut() {
     let mut faults = Vec::new();
     let mut tables = 0;
+    // One script for each preset: each further request of the driver would wait for a slice of the page's search for offers.
+    let script = format!(
+        "const [id, expected, done] = arguments;
+         location.hash = id;
+         (async () => {{
+             while ({SCENARIO} !== id) await new Promise(requestAnimationFrame);
+             await {SETTLED};
+             return (\n{FAULTS_OF_THE_PAGE})(expected);
+         }})().then(done, (error) => done([String(error)]));"
+    );
     for language in ["en-US", "de-DE"] {
-        for presets in scenarios::all().chunks(PRESETS_PER_PAGE) {
+        for presets in sample::presets().chunks(PRESETS_PER_PAGE) {
             with_page(async |page| {
                 page.resize(1280, 860).await;
                 page.language(language).await;
@@ -65,18 +76,18 @@ fn every_preset_opens_with_its_point_in_sight_and_no_sentence_cut() {
                 page.run("document.documentElement.style.setProperty('--sans', 'DejaVu Sans')")
                     .await;
                 for preset in presets {
-                    page.run(&format!("location.hash = '{}'", preset.id)).await;
-                    page.becomes(SCENARIO, preset.id).await;
-                    page.settle().await;
                     let expected = expected(preset);
                     tables += expected["tables"].as_array().map_or(0, Vec::len);
-                    let found = page.value(&format!("(\n{FAULTS_OF_THE_PAGE})({expected})")).await;
+                    let found = page.run_async(&script, vec![json!(preset.id), expected]).await;
                     let found = found.as_array().expect("a list of faults");
                     faults.extend(found.iter().map(|fault| format!("{} {language}: {fault}", preset.id)));
                 }
             });
         }
     }
-    assert!(tables > 200, "only {tables} outboxes and inboxes were looked for");
+    assert!(
+        tables > 200 / sample::distance(),
+        "only {tables} outboxes and inboxes were looked for"
+    );
     assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
 }

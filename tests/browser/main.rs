@@ -1,5 +1,5 @@
 //! Tests of the page in a browser: `make browser`, or with the tools installed
-//! `trunk build && cargo test --features browser --test browser`.
+//! `trunk build && cargo test --test browser`.
 //!
 //! | to test | file |
 //! |---|---|
@@ -49,6 +49,8 @@
 mod chromium;
 mod gestures;
 mod page;
+#[path = "../support/sample.rs"]
+mod sample;
 mod selectors;
 mod server;
 

@@ -22,6 +22,11 @@ const TEST_LIMIT: Duration = Duration::from_secs(120);
 /// Interval between two checks of a condition.
 const POLL: Duration = Duration::from_millis(15);
 
+/// A promise that changes are painted: fonts are loaded, and two frames have passed. Each frame follows a timer, because Yew continues a
+/// long drawing in one.
+pub const SETTLED: &str = "((frame) => document.fonts.ready.then(frame).then(frame))(
+    () => new Promise((next) => setTimeout(() => requestAnimationFrame(next))))";
+
 /// Browsers that no test uses at the moment. To start one takes longer than most tests.
 static IDLE: Mutex<Vec<Browser>> = Mutex::new(Vec::new());
 
@@ -209,13 +214,10 @@ impl Page {
         }
     }
 
-    /// Waits until changes are painted: fonts are loaded and two frames have passed.
+    /// Waits until changes are painted.
     pub async fn settle(&self) {
-        let script = "const done = arguments[0]; document.fonts.ready.then(() => requestAnimationFrame(() => requestAnimationFrame(() => done())));";
-        self.client
-            .execute_async(script, vec![])
-            .await
-            .expect("the page to paint");
+        self.run_async(&format!("{SETTLED}.then(() => arguments[0]());"), vec![])
+            .await;
     }
 
     /// Waits for the first element of a CSS selector and returns its visible text.

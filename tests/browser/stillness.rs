@@ -1,7 +1,7 @@
 //! Nothing outside the timeline moves while a marker is dragged, in any preset.
 
 use crate::page::with_page;
-use crashpoint::catalog::scenarios;
+use crate::sample;
 use serde_json::{Value, json};
 
 /// Presets that one script goes through: a script has a time limit.
@@ -10,10 +10,24 @@ const AT_ONCE: usize = 4;
 /// Opens presets one after the other, drags the first marker over the first, middle and last result of each service, and returns the
 /// elements that have moved by more than a pixel. A preset without a fault gets one. The texts of the result line differ in length,
 /// so of this line only the whole is watched; likewise of the panels, which show other data when the marker rests.
+///
+/// After 16 ms of drawing Yew continues in a timer, and on a busy machine frames pass before that. So `drawn` waits for the timers,
+/// which end during a drag, since no slice is computed then.
 const MOVED: &str = "
 const [ids, done] = arguments;
 const frame = () => new Promise((next) => requestAnimationFrame(() => requestAnimationFrame(next)));
 const until = async (test) => { while (!test()) await frame(); };
+if (!window.timers) {
+    const [set, clear] = [setTimeout, clearTimeout];
+    window.timers = new Set();
+    window.setTimeout = (work, delay) => {
+        const timer = set(() => { timers.delete(timer); work(); }, delay);
+        if (!delay) timers.add(timer);
+        return timer;
+    };
+    window.clearTimeout = (timer) => { timers.delete(timer); clear(timer); };
+}
+const drawn = async () => { do await frame(); while (timers.size); };
 const middle = (element) => {
     const box = element.getBoundingClientRect();
     return { clientX: box.x + box.width / 2, clientY: box.y + box.height / 2 };
@@ -35,7 +49,7 @@ const drag = async (id, moved) => {
     const unpressed = height();
     send(marker().querySelector('.marker-target'), 'pointerdown', start);
     await until(() => document.querySelector('.marker-dragging'));
-    await frame();
+    await drawn();
     if (height() !== unpressed) moved.add(`${id}: the press changes the height of the timeline`);
     const outside = [...document.querySelectorAll('#app *')].filter((element) => !element.closest('.timeline-scroller, .caption > *, .verdict > *, .panel > *'));
     const before = outside.map((element) => [element, element.getBoundingClientRect()]);
@@ -44,7 +58,7 @@ const drag = async (id, moved) => {
         for (const cell of new Set([cells.at(0), cells.at(cells.length / 2), cells.at(-1)])) {
             if (!cell?.isConnected) continue;
             send(window, 'pointermove', middle(cell));
-            await frame();
+            await drawn();
             for (const [element, box] of before) {
                 const now = element.getBoundingClientRect();
                 const distance = Math.max(Math.abs(now.x - box.x), Math.abs(now.y - box.y));
@@ -68,7 +82,7 @@ const PER_SESSION: usize = 20;
 
 /// Goes through every `step`th preset.
 fn assert_still(width: u32, height: u32, step: usize) {
-    let presets = scenarios::all().iter().step_by(step);
+    let presets = sample::presets().into_iter().step_by(step);
     let ids: Vec<&str> = presets.map(|preset| preset.id).collect();
     for ids in ids.chunks(PER_SESSION) {
         with_page(async |page| {
