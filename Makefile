@@ -9,44 +9,50 @@ DIST ?= dist
 WITH := tools/with
 # Tests that also run in Wasm. The other files under tests/ are native.
 WASM_TESTS := --test determinism
-# The features that tests need. All native commands name all of them: each other set would compile the library again.
-FEATURES := --features browser,conformance,mermaid,oracle
-# Tests that `cargo test` runs only by name.
-NAMED_TESTS := --test browser --test mermaid --test conformance
+# `--tests` and `--all-targets` would leave out the tests that run only by name.
+ALL_TESTS := --test '*'
+# This test builds the program once more, with the profile of the GitHub Action.
+ACTION_TEST := the_steps_of_the_action_build_and_check
 # LLVM inlines a function into its only caller. With these costs it does so only for small ones: the module gets smaller, and
 # tools/split.mjs can leave more functions out of the first part. The paths of the builder's home folder are removed, too.
 RELEASE_FLAGS := -C llvm-args=-inline-instr-cost=400 -C llvm-args=-inline-call-penalty=2000 --remap-path-prefix=$(HOME)=~
 WITH_RELEASE := CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUSTFLAGS="$(RELEASE_FLAGS)" $(WITH)
 TRUNK_RELEASE := $(WITH_RELEASE) trunk --offline=true build --release
-DOCUMENT := $(WITH) cargo doc -q --locked $(FEATURES) --no-deps --document-private-items
+DOCUMENT := $(WITH) cargo doc -q --locked --features test-app --no-deps --document-private-items
+# Parts of the names of the browser tests to run: `make browser ONLY='editing:: saved::'`.
+ONLY ?=
 # Arguments of the conformance tests. REALITY is the former name.
 CONFORMANCE ?= $(REALITY)
 
-# The release page as Trunk writes it, and as `make dist` finishes it.
+# The page of `make serve`; the release page as Trunk writes it, and as `make dist` finishes it.
+SERVED := target/site/served
 PLAIN := target/site/plain
 SHIPPED := target/site/shipped
-# Tests use the debug build of the page, which is rebuilt fast. With RELEASE=1 they use the release build.
+# Tests use the page of `make serve`. With RELEASE=1 they use the release build.
 ifdef RELEASE
 PAGE := $(PLAIN)
 BUILD_PAGE := release-page
 WASM_CARGO = $(WITH_RELEASE) cargo $(1) --locked --target wasm32-unknown-unknown --profile wasm-release
 else
-PAGE := dist
-BUILD_PAGE := page
-WASM_CARGO = $(WITH) cargo $(1) --locked --target wasm32-unknown-unknown
+PAGE := $(SERVED)
+BUILD_PAGE := served-page
+WASM_CARGO = $(WITH) cargo $(1) --locked --target wasm32-unknown-unknown --profile page
 endif
 # Trunk optimises the module again on each call, so a page that is newer than its sources is kept. Files only: the folders `page` and
 # `tools` have the names of targets, which make would run.
 PAGE_SOURCES := Cargo.toml Cargo.lock Makefile Trunk.toml build.rs index.html $(shell find locales page src styles tools -type f)
 
-.PHONY: help serve test quick check check-native check-wasm lint programs native wasm page release-page browser diagrams parts loading
-.PHONY: rooms site shipped set-up conformance conformance-current reality dist package installs screenshot bench
+.PHONY: help serve test test-release room quick check check-native check-wasm lint programs native wasm page release-page browser diagrams parts loading
+.PHONY: module served-page native-app library action rooms site shipped set-up conformance conformance-current reality dist package installs screenshot bench
 .PHONY: tools tools-rust tools-page tools-browser tools-diagrams tools-conformance tools-release tools-binaryen tools-lint tools-shipped
+.PHONY: tools-wasm toolchain release-tools
 
 help:
 	@echo "make serve        build the page and serve it on 127.0.0.1:$(PORT) (PORT=... for another port)"
+	@echo "make test         run formatter, linters, native tests, browser tests and a sample on real servers"
+	@echo "make test-release test what only a release has: optimised module, two parts, slow networks, Firefox, the Action"
+	@echo "make room ROOM=engine  run the tests that a change to this room can touch, on a sample of the presets"
 	@echo "make quick        run the formatter, clippy and the native tests; needs only Rust"
-	@echo "make test         run all checks and tests, and print the time of each stage"
 	@echo "make check        run the formatter, clippy and the documentation build"
 	@echo "make rooms        open the documentation of all modules, private items included"
 	@echo "make lint         check scripts with ShellCheck, ESLint and TypeScript"
@@ -60,23 +66,38 @@ help:
 	@echo "make screenshot   draw the README's picture from the page"
 	@echo "make bench        measure the engine, Wasm, download size and drag steps"
 
-serve: tools-page
-	@echo "Building Crashpoint. Open http://127.0.0.1:$(PORT)/ when Trunk prints 'success'. Stop with Ctrl-C."
+module:
+	@tools/module
+
+serve: module
+	@echo "Open http://127.0.0.1:$(PORT)/ when Trunk prints 'success'. Stop with Ctrl-C."
 	@$(WITH) trunk --offline=true serve --port $(PORT)
 
 # The first lane has the stages that wait for browsers and servers or use one core; the second fills the idle time.
 test:
-	@RELEASE=1 tools/stages tools \
-		'release-page wasm loading site shipped browser conformance | lint check-native programs native diagrams check-wasm parts set-up'
+	@tools/stages toolchain 'programs | served-page' tools 'wasm browser conformance | lint native diagrams check-native check-wasm set-up'
+
+test-release:
+	@RELEASE=1 STAGE_LOGS=target/stages-release tools/stages release-tools 'release-page wasm loading site shipped browser | parts library action'
+
+# A change to any room but `app` can show in all native tests. The components of `app` run only in a browser.
+room: export CRASHPOINT_SAMPLE := 1
+room:
+	@test -d 'src/$(ROOM)' -a -n '$(ROOM)' || { echo "Name a folder of src: make room ROOM=engine. The folders:" $$(cd src && ls -d */ | tr -d /); exit 2; }
+ifeq ($(firstword $(subst /, ,$(ROOM))),app)
+	@ONLY='$(or $(ONLY),start:: dragging:: every_preset::)' tools/stages toolchain 'served-page browser | native-app'
+else
+	@tools/stages toolchain native
+endif
 
 quick:
-	@tools/stages 'check-native native'
+	@tools/stages toolchain 'check-native native'
 
 check: check-native check-wasm
 
 check-native: tools-rust
 	cargo fmt --check
-	$(WITH) cargo clippy -q --locked --all-targets $(NAMED_TESTS) $(FEATURES) -- -D warnings
+	$(WITH) cargo clippy -q --locked --lib --bins --benches --examples $(ALL_TESTS) -- -D warnings
 	RUSTDOCFLAGS="-D warnings" $(DOCUMENT)
 	RUSTDOCFLAGS="-D warnings --cfg rooms" $(DOCUMENT)
 
@@ -92,16 +113,34 @@ lint: tools-lint
 
 # Builds all native test programs.
 programs: tools-rust
-	$(WITH) cargo test -q --locked $(FEATURES) --no-run --tests $(NAMED_TESTS)
+	$(WITH) cargo test -q --locked --no-run --lib $(ALL_TESTS)
 
 native: tools-rust
-	$(WITH) cargo test -q --locked $(FEATURES)
+	$(WITH) cargo test -q --locked -- --skip $(ACTION_TEST)
 
-wasm: tools-browser
+native-app: tools-rust
+	$(WITH) cargo test -q --locked --test app --test released
+	$(WITH) cargo test -q --locked --lib --test main -- app:: design_number:: layering:: styles::
+
+# The library without the command line.
+library: tools-rust
+	$(WITH) cargo clippy -q --locked --lib --no-default-features -- -D warnings
+
+action: tools-rust
+	$(WITH) cargo test -q --locked --test main $(ACTION_TEST)
+
+wasm: tools-wasm
 	WASM_BINDGEN_TEST_TIMEOUT=120 $(call WASM_CARGO,test) $(WASM_TESTS)
 
-page: tools-page
+page: module
 	$(WITH) trunk --offline=true build
+
+served-page: $(SERVED)/index.html
+
+$(SERVED)/index.html: $(PAGE_SOURCES)
+	@tools/module
+	mkdir -p $(SERVED)
+	$(WITH) trunk --offline=true build --dist $(SERVED)
 
 release-page: $(PLAIN)/index.html
 
@@ -110,11 +149,11 @@ $(PLAIN)/index.html: $(PAGE_SOURCES) | tools-release
 	$(TRUNK_RELEASE) --dist $(PLAIN)
 
 browser: tools-browser $(BUILD_PAGE)
-	CRASHPOINT_DIST=$(PAGE) $(WITH) cargo test -q --locked $(FEATURES) --test browser
+	CRASHPOINT_DIST=$(PAGE) $(WITH) cargo test -q --locked --test browser -- $(ONLY)
 
 # Mermaid's own parser reads the diagrams that the program writes.
 diagrams: tools-diagrams
-	$(WITH) cargo test -q --locked $(FEATURES) --test mermaid
+	$(WITH) cargo test -q --locked --test mermaid
 
 # The tool that splits the Wasm module of a release.
 parts: tools-binaryen
@@ -135,7 +174,7 @@ site: $(SHIPPED)/index.html
 $(SHIPPED)/index.html: $(PLAIN)/index.html
 	rm -rf $(SHIPPED) $(SHIPPED).new
 	cp -R $(PLAIN) $(SHIPPED).new
-	$(WITH) cargo test -q --locked $(FEATURES) --no-run --test released
+	$(WITH) cargo test -q --locked --no-run --test released
 	$(call finish,$(SHIPPED).new,tests/loading/split.mjs,$(or $(CARGO_TARGET_DIR),target)/debug/crashpoint)
 	mv $(SHIPPED).new $(SHIPPED)
 
@@ -146,12 +185,12 @@ shipped: tools-shipped site
 # Starts its own servers on loopback with temporary data folders. Without a server, its tests are skipped with a message, or fail
 # if CI=true.
 conformance: tools-conformance
-	$(WITH) cargo test -q --locked $(FEATURES) --test conformance -- $(CONFORMANCE)
+	$(WITH) cargo test -q --locked --test conformance -- $(CONFORMANCE)
 
 # The same with PostgreSQL 18 and RabbitMQ 4 from conda-forge. Not part of `make test`.
 conformance-current: tools-conformance
 	@tools/setup servers
-	$(WITH) sh -c 'exec cargo test -q --locked $(FEATURES) --test conformance -- --servers "$$CRASHPOINT_SERVERS" "$$@"' - $(CONFORMANCE)
+	$(WITH) sh -c 'exec cargo test -q --locked --test conformance -- --servers "$$CRASHPOINT_SERVERS" "$$@"' - $(CONFORMANCE)
 
 # Former name of `make conformance`.
 reality: conformance
@@ -180,8 +219,8 @@ package: release-page
 
 # Two release builds: the release workflow runs this, `make test` does not.
 installs: package tools-browser
-	$(WITH) tools/installs package $(FEATURES)
-	$(WITH) tools/installs git $(FEATURES)
+	$(WITH) tools/installs package
+	$(WITH) tools/installs git
 
 # The README's picture. `make dist` draws the published copy in the same way.
 screenshot: tools-release page
@@ -189,10 +228,10 @@ screenshot: tools-release page
 
 # Measures the page beside a minimal Yew page; both are built like `make dist`. The browser driver is a debug build.
 BENCH := target/bench
-bench: tools-browser tools-release
+bench: tools-wasm tools-release
 	$(WITH) cargo bench -q --locked --bench engine
 	$(WITH) cargo bench -q --locked --bench cores
-	$(WITH) cargo bench -q --locked --features oracle --bench search
+	$(WITH) cargo bench -q --locked --bench search
 	WASM_BINDGEN_TEST_TIMEOUT=1200 $(WITH) cargo test --locked --profile wasm-release --target wasm32-unknown-unknown --bench wasm -- --nocapture
 	$(TRUNK_RELEASE) --dist $(BENCH)
 	$(TRUNK_RELEASE) --dist $(BENCH)/minimal --example minimal benches/minimal/index.html
@@ -202,12 +241,20 @@ bench: tools-browser tools-release
 	$(WITH) cargo run -q --locked -- pages $(BENCH)
 	$(WITH) node benches/loading.mjs $(BENCH)
 	$(WITH) node benches/typing.mjs $(BENCH)
-	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked $(FEATURES) --bench drag
+	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked --bench drag
 
-# All tools of `make test`, before its lanes start: two installations at once would collide.
+# The tools of `make test` and of `make test-release`, before the lanes that use them: two installations at once would collide. A
+# stage whose tools are still missing reports that itself.
 tools:
-	@tools/setup browser release shipped diagrams lint
-	-@tools/setup conformance
+	@for job in wasm diagrams lint conformance; do tools/setup $$job || true; done
+
+release-tools:
+	@tools/setup page
+	@for job in wasm release shipped; do tools/setup $$job || true; done
+
+# Unlike a `tools-` target, it is never skipped.
+toolchain:
+	@tools/setup rust
 
 tools-rust:
 	@tools/setup rust
@@ -217,6 +264,9 @@ tools-page:
 
 tools-browser:
 	@tools/setup browser
+
+tools-wasm:
+	@tools/setup wasm
 
 tools-diagrams:
 	@tools/setup diagrams

@@ -1,4 +1,4 @@
-# Runs `make test` and audits the dependencies. For a push to main, pages.yml calls it before it deploys.
+# Runs `make test` and `make test-release`, and audits the dependencies. For a push to main, pages.yml calls it before it deploys.
 name: Test
 on:
   push:

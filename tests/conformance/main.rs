@@ -1,5 +1,5 @@
 //! Conformance tests: compare the engine with real servers. `make conformance`, or with the servers installed
-//! `cargo test --features conformance --test conformance -- [PART] [OPTION]...`.
+//! `cargo test --test conformance -- [PART] [OPTION]...`.
 //!
 //! It has its own `main`, because each part starts its servers once. Without a part all parts run.
 //!
@@ -62,7 +62,7 @@ fn main() -> ExitCode {
     }
     println!();
     summaries.iter().for_each(|summary| print!("{summary}"));
-    let has_gaps = is_ci() && report_gaps(&summaries);
+    let has_gaps = report_gaps(&summaries) && is_ci();
     match summaries.iter().all(Summary::agrees) && !has_gaps {
         true => ExitCode::SUCCESS,
         false => ExitCode::FAILURE,
@@ -80,8 +80,10 @@ fn report_gaps(summaries: &[Summary]) -> bool {
     if summaries.is_empty() {
         systems.push("any server");
     }
+    systems.dedup();
     for system in &systems {
-        eprintln!("conformance: nothing was compared with {system}. With CI=true this is a failure.");
+        // tools/stages repeats these lines at the end of `make test`.
+        eprintln!("skipped: nothing was compared with {system}");
     }
     !systems.is_empty()
 }
