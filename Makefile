@@ -217,10 +217,10 @@ dist: tools-release
 package: release-page
 	$(WITH) tools/package $(PLAIN)
 
-# Two release builds: the release workflow runs this, `make test` does not.
+# Two release builds: the release workflow runs this, the tests do not.
 installs: package tools-browser
-	$(WITH) tools/installs package
-	$(WITH) tools/installs git
+	tools/installs package
+	tools/installs git
 
 # The README's picture. `make dist` draws the published copy in the same way.
 screenshot: tools-release page

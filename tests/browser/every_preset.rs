@@ -73,6 +73,7 @@ fn every_preset_opens_with_its_point_in_sight_and_no_sentence_cut() {
                 page.resize(1280, 860).await;
                 page.language(language).await;
                 page.open("O3").await;
+                page.draw_at_once().await;
                 page.run("document.documentElement.style.setProperty('--sans', 'DejaVu Sans')")
                     .await;
                 for preset in presets {

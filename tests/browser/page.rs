@@ -214,6 +214,13 @@ impl Page {
         }
     }
 
+    /// Makes the open page finish each drawing in the task that begins it, as on a fast machine. After 16 ms by `Date.now`, Yew leaves
+    /// the rest to a timer, and on a busy machine any number of frames can show a row or timeline that is not measured yet.
+    pub async fn draw_at_once(&self) {
+        self.run("const now = Date.now(); Date.now = () => now;").await;
+        self.settle().await;
+    }
+
     /// Waits until changes are painted.
     pub async fn settle(&self) {
         self.run_async(&format!("{SETTLED}.then(() => arguments[0]());"), vec![])

@@ -10,24 +10,10 @@ const AT_ONCE: usize = 4;
 /// Opens presets one after the other, drags the first marker over the first, middle and last result of each service, and returns the
 /// elements that have moved by more than a pixel. A preset without a fault gets one. The texts of the result line differ in length,
 /// so of this line only the whole is watched; likewise of the panels, which show other data when the marker rests.
-///
-/// After 16 ms of drawing Yew continues in a timer, and on a busy machine frames pass before that. So `drawn` waits for the timers,
-/// which end during a drag, since no slice is computed then.
 const MOVED: &str = "
 const [ids, done] = arguments;
 const frame = () => new Promise((next) => requestAnimationFrame(() => requestAnimationFrame(next)));
 const until = async (test) => { while (!test()) await frame(); };
-if (!window.timers) {
-    const [set, clear] = [setTimeout, clearTimeout];
-    window.timers = new Set();
-    window.setTimeout = (work, delay) => {
-        const timer = set(() => { timers.delete(timer); work(); }, delay);
-        if (!delay) timers.add(timer);
-        return timer;
-    };
-    window.clearTimeout = (timer) => { timers.delete(timer); clear(timer); };
-}
-const drawn = async () => { do await frame(); while (timers.size); };
 const middle = (element) => {
     const box = element.getBoundingClientRect();
     return { clientX: box.x + box.width / 2, clientY: box.y + box.height / 2 };
@@ -49,7 +35,7 @@ const drag = async (id, moved) => {
     const unpressed = height();
     send(marker().querySelector('.marker-target'), 'pointerdown', start);
     await until(() => document.querySelector('.marker-dragging'));
-    await drawn();
+    await frame();
     if (height() !== unpressed) moved.add(`${id}: the press changes the height of the timeline`);
     const outside = [...document.querySelectorAll('#app *')].filter((element) => !element.closest('.timeline-scroller, .caption > *, .verdict > *, .panel > *'));
     const before = outside.map((element) => [element, element.getBoundingClientRect()]);
@@ -58,7 +44,7 @@ const drag = async (id, moved) => {
         for (const cell of new Set([cells.at(0), cells.at(cells.length / 2), cells.at(-1)])) {
             if (!cell?.isConnected) continue;
             send(window, 'pointermove', middle(cell));
-            await drawn();
+            await frame();
             for (const [element, box] of before) {
                 const now = element.getBoundingClientRect();
                 const distance = Math.max(Math.abs(now.x - box.x), Math.abs(now.y - box.y));
@@ -88,6 +74,7 @@ fn assert_still(width: u32, height: u32, step: usize) {
         with_page(async |page| {
             page.resize(width, height).await;
             page.open("").await;
+            page.draw_at_once().await;
             for ids in ids.chunks(AT_ONCE) {
                 let moved: Value = page.run_async(MOVED, vec![json!(ids)]).await;
                 assert_eq!(moved, json!([]), "{ids:?}");

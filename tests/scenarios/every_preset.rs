@@ -87,6 +87,16 @@ fn sentences_are_in_both_languages() {
     });
 }
 
+/// Returns the index of the first release with this preset; one behind the last for a new preset.
+fn first_release(id: &str) -> usize {
+    let releases = [
+        include_str!("../released/7147834/preset-links.txt"),
+        include_str!("../released/fc2d028/preset-links.txt"),
+    ];
+    let has_it = |links: &&str| links.lines().any(|line| line.split('\t').next() == Some(id));
+    releases.iter().position(has_it).unwrap_or(releases.len())
+}
+
 #[test]
 fn variants_exist_and_name_each_other() {
     each(|id, from| {
@@ -94,12 +104,8 @@ fn variants_exist_and_name_each_other() {
             assert_ne!(&**variant, id, "{id} is no variant of itself");
             let back = scenario(variant).variants;
             // A further name in a released preset would mark its links as changed.
-            let is_released = |id: &str| {
-                let mut released = include_str!("../../src/export/link/released-presets.txt").lines();
-                released.any(|line| line.split(' ').next() == Some(id))
-            };
             assert!(
-                back.iter().any(|name| &**name == id) || is_released(variant) && !is_released(id),
+                back.iter().any(|name| &**name == id) || first_release(variant) < first_release(id),
                 "{id} names {variant}, which does not name it"
             );
         }

@@ -80,7 +80,7 @@ test('a stage of the real Makefile is skipped on a machine without its program',
   for (const path of spawnSync('bash', ['-c', `type -P ${basics}`], { encoding: 'utf8' }).stdout.trim().split('\n')) {
     symlinkSync(path, join(bin, basename(path)));
   }
-  const { status, stdout, rows } = runWith({ PATH: bin, MAKE: 'make', CHROME: '', CRASHPOINT_TOOLS: bin }, ['browser']);
+  const { status, stdout, rows } = runWith({ PATH: bin, MAKE: 'make', MAKEFLAGS: '', CHROME: '', CRASHPOINT_TOOLS: bin }, ['browser']);
   rmSync(bin, { recursive: true });
   assert.deepEqual([status, rows], [0, ['browser skipped']], stdout);
   assert.match(stdout, /\nSKIPPED: browser \(not found: chromium\. .*\)\n$/);

@@ -49,10 +49,13 @@ const AT_ONCE: usize = 16;
 /// Cells between two progress messages.
 const PROGRESS: usize = 250;
 
+/// Name and version of a server.
+type ServerVersion = (&'static str, String);
+
 /// Results so far.
 #[derive(Default)]
 struct Results {
-    versions: Vec<(&'static str, String)>,
+    versions: Vec<ServerVersion>,
     results: Vec<(Cell, CellResult)>,
     summaries: Vec<Summary>,
 }
@@ -93,7 +96,7 @@ fn start<'j>(
     options: &Options,
     journal: &'j Journal,
     runtime: &Runtime,
-) -> Result<(Servers<'j>, [(&'static str, String); 2]), BrokerError> {
+) -> Result<(Servers<'j>, [ServerVersion; 2]), BrokerError> {
     let postgres = Postgres::start(&options.servers).map_err(|reason| reason.0)?;
     let broker = BrokerServer::start(system, &options.servers).map_err(|reason| reason.0)?;
     let defaults = runtime.block_on(async {
