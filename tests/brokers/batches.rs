@@ -153,3 +153,19 @@ fn a_refused_entry_of_an_acknowledgement_is_the_cause_of_its_redelivery() {
         why(&text)
     );
 }
+
+/// The pass of such a batch begins when the wait ends, not when a message arrives.
+#[test]
+fn the_first_crash_point_of_a_batch_that_has_waited_is_tried() {
+    let load = |text| crashpoint::load(text).expect("a valid text");
+    let healthy = load(include_str!("../fixtures/brokers/batch-within-healthy.crash")).sweep();
+    assert_eq!((healthy.verdict().name(), healthy.crashes().len()), ("healthy", 5));
+
+    let lost = load(include_str!("../fixtures/brokers/batch-within-lost.crash"));
+    assert_eq!(lost.sweep().verdict().name(), "lost");
+    let search = lost.search(1);
+    assert_eq!(
+        search.smallest().expect("a crash that breaks it"),
+        ["crash before Stock.insert-moves.1 restart 5s"]
+    );
+}

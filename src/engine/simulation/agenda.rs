@@ -294,6 +294,7 @@ impl Agenda {
                     | AgendaEntry::Reply { .. }
                     | AgendaEntry::GiveUp { .. }
                     | AgendaEntry::Continue { .. }
+                    | AgendaEntry::Ask { .. }
                     | AgendaEntry::Deliver { .. }
                     | AgendaEntry::StopSignal { .. }
             )
