@@ -77,6 +77,8 @@ serve: module
 test:
 	@tools/stages toolchain 'programs | served-page' tools 'wasm browser conformance | lint native diagrams check-native check-wasm set-up'
 
+# Every browser test runs again, on the optimised module. The layout of all presets is the same as in `make test`, so a sample will do.
+test-release: export CRASHPOINT_SAMPLE := 1
 test-release:
 	@RELEASE=1 STAGE_LOGS=target/stages-release tools/stages release-tools 'release-page wasm loading site shipped browser | parts library action'
 
