@@ -75,9 +75,10 @@ serve: module
 
 # The first lane has the stages that wait for browsers and servers or use one core; the second fills the idle time.
 test:
-	@tools/stages toolchain 'programs | served-page' tools 'wasm browser conformance | lint native diagrams check-native check-wasm set-up'
+	@tools/stages toolchain 'programs | served-page' tools 'wasm browser conformance check-native check-wasm | lint set-up native diagrams'
 
-# Every browser test runs again, on the optimised module. The layout of all presets is the same as in `make test`, so a sample will do.
+# `make test` has run all browser tests. These run again on the optimised module: its start, its worker, its engine and stored data.
+test-release: export ONLY := start:: dragging:: every_preset:: endless_runs:: fault_search:: links:: released::
 test-release: export CRASHPOINT_SAMPLE := 1
 test-release:
 	@RELEASE=1 STAGE_LOGS=target/stages-release tools/stages release-tools 'release-page wasm loading site shipped browser | parts library action'
