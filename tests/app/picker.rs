@@ -218,3 +218,24 @@ fn an_exact_title_comes_before_one_with_the_same_words() {
     let best = &search(&["publish, then save"])[0][0];
     assert_eq!(view(&preset(best)).header.title, "Publish, then save");
 }
+
+#[test]
+fn the_german_name_of_a_problem_finds_its_story_among_the_first_three() {
+    let wanted = [
+        ("Zahlungsregister", "P3"),
+        ("Regulierungsfall", "I1"),
+        ("Getrennte Transaktionen", "I5"),
+        ("Zu frühes Aufräumen", "I8"),
+        ("Doppelte Überweisung", "P2"),
+        ("Abgelaufene Zustellfrist", "P5"),
+        // A compound that no text has, and the short name of a story.
+        ("Zahlungsstorno", "P8"),
+        ("Der Reihe nach", "P9"),
+    ];
+    let found = search(&wanted.map(|(question, _)| question));
+    let first_three = found.iter().map(|ids| &ids[..ids.len().min(3)]);
+    let missed: Vec<_> = (wanted.iter().zip(first_three))
+        .filter(|((_, id), found)| !found.iter().any(|own| own == id))
+        .collect();
+    assert!(missed.is_empty(), "{missed:?}");
+}

@@ -7,11 +7,12 @@
 use crate::app::core::presets::PresetEntry;
 use crate::app::picker::patterns::PATTERNS;
 use crate::base::sorting::Sorting;
+use crate::base::texts::{self, Language};
 use std::collections::{BTreeMap, BTreeSet};
 
 mod words;
 
-use words::{is_filler, stems, synonyms};
+use words::{PART_MIN, is_filler, split_compounds, stems, synonyms};
 
 /// The texts of scenarios, by word.
 #[derive(Debug, Default, PartialEq)]
@@ -71,6 +72,9 @@ impl SearchIndex {
                 .find_map(|pattern| pattern.stories.iter().position(|id| **id == *entry.id));
             let factor = place.map_or(1.0, |place| BASIC - LATER * place as f64);
             index.add(at, &entry.search.names, NAMES * factor);
+            for language in Language::ALL.into_iter().filter(|_| place.is_some()) {
+                index.add(at, &texts::story_name(language, &entry.id), NAMES * factor);
+            }
             index.add(at, &entry.search.facts, FACTS * factor);
             index.add(at, &entry.search.about, ABOUT * factor);
         }
@@ -89,7 +93,7 @@ impl SearchIndex {
 
     /// The entry whose id or title was typed comes first.
     pub fn rank(&self, question: &str) -> Ranking {
-        let mut matches = self.matches(&stems(question));
+        let mut matches = self.matches(&split_compounds(question, |stem| self.knows(stem)));
         let best = matches.values().map(|found| found.score).fold(0.0, f64::max);
         matches.retain(|_, found| found.score >= best * WEAKEST);
         let typed = question.trim().to_lowercase();
@@ -105,6 +109,15 @@ impl SearchIndex {
             fits_well: ranked.first().is_some_and(|(_, best)| best.coverage > COVERAGE_WEAK),
             entries: ranked.into_iter().map(|(at, _)| at).collect(),
         }
+    }
+
+    /// True for a word of an entry or of a synonym, and for the beginning of one if `stem` is long enough to be a compound.
+    fn knows(&self, stem: &str) -> bool {
+        let mut later = self.words.range(stem.to_owned()..).map(|(word, _)| word);
+        let is_own = later
+            .next()
+            .is_some_and(|word| word == stem || stem.len() >= 2 * PART_MIN && word.starts_with(stem));
+        is_own || !synonyms().find(&[stem.to_owned()]).is_empty()
     }
 
     fn matches(&self, question: &[String]) -> BTreeMap<usize, Match> {

@@ -37,6 +37,29 @@ pub fn stems(text: &str) -> Vec<String> {
     words.filter(|word| !word.is_empty()).map(stem).collect()
 }
 
+/// Letters that each part of a compound has at least.
+pub const PART_MIN: usize = 4;
+/// A longer word is not split: each cut costs a search.
+const COMPOUND_MAX: usize = 40;
+
+/// As [`stems`], but an unknown word that is made of two known ones becomes these: "Zahlungstabelle".
+pub fn split_compounds(text: &str, is_known: impl Fn(&str) -> bool) -> Vec<String> {
+    let text = text.to_lowercase();
+    let parts = |word: &str| {
+        let whole = stem(word);
+        if word.len() > COMPOUND_MAX || is_known(&whole) {
+            return vec![whole];
+        }
+        let cuts = (PART_MIN..=word.len().saturating_sub(PART_MIN)).filter_map(|at| word.split_at_checked(at));
+        let mut halves = cuts.map(|(head, tail)| vec![stem(head), stem(tail)]);
+        halves
+            .find(|halves| halves.iter().all(|half| is_known(half)))
+            .unwrap_or_else(|| vec![whole])
+    };
+    let words = text.split(|sign: char| !sign.is_alphanumeric());
+    words.filter(|word| !word.is_empty()).flat_map(parts).collect()
+}
+
 /// The word without its endings: "committed", "commits" and "commit" become the same.
 fn stem(word: &str) -> String {
     let mut rest = word
