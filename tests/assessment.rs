@@ -281,7 +281,7 @@ fn a_healthy_run_says_why_in_numbers() {
     assert_eq!(numbers(&hotel(&[CONFIRMS])), "1 booking → 1 confirmation.");
     assert_eq!(numbers(&hotel(&[TELLS])), "1 booking → 1 call to hotel.");
     let nothing = hotel(&["crash before Desk.insert-bookings.1\n", CONFIRMS]);
-    assert_eq!(numbers(&nothing), "Nothing was accepted, so nothing is owed.");
+    assert_eq!(numbers(&nothing), "Nothing saved, nothing sent.");
 }
 
 #[test]

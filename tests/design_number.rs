@@ -52,7 +52,7 @@ fn sweep_matrix_and_timeline_agree_for_every_preset() {
             compared += 1;
         }
         let summary = summary_of_timeline(preset.id);
-        if summary.as_deref() == Some("This run breaks without any fault.") {
+        if summary.as_deref() == Some("This run fails without any fault.") {
             // Such a run shows its cause instead of a count.
             let without = JudgedRun::of(&loaded.scenario, &[], EVENTS_AT_ONCE, &loaded.undisturbed);
             assert!(!without.findings().is_empty(), "{}", preset.id);

@@ -16,7 +16,7 @@ story-side-by-side = Ihr Handler läuft parallel zu dem einer früheren Nachrich
 ## Erklärungen
 
 why-whole-batch-again = { $cause }, und zwar bei einer anderen Nachricht. Damit scheiterte der ganze Batch von { $count } Nachrichten, und die Queue stellte auch diese unbestätigte erneut zu.
-why-leases-of-batch = Die Zustellfristen aller { $count } Nachrichten des Batches liefen gleichzeitig.
+why-leases-of-batch = Die { $lease } lief für alle { $count } Nachrichten des Batches gleichzeitig.
 why-succeeded-in-part = { $cause }, aber nur mit einem Teil der Anfrage: Eintrag { $number } von { $count } schlug fehl, andere gelangen. Diesen Eintrag sendete nichts noch einmal.
 why-batch-went-on = { $cause }. { $who } machte mit der nächsten Nachricht desselben Batches weiter, und die gescheiterte kam erst später wieder.
 why-overtaken-side-by-side = { $who } verarbeitet mehrere Nachrichten parallel. Die frühere war noch in Arbeit ({ $step }), als die spätere verarbeitet wurde.

@@ -5,7 +5,7 @@ bound-label = { $kind ->
     [within] Client-Timeout
     [dedupe] Deduplizierungsfenster
     [expires] Ablaufzeit
-    [lease] Zustellfrist
+    [lease] { $lease }
     [renewal] Verlängerungsintervall
     [attempts] Versuche
     [tries] Wiederholungen
@@ -54,13 +54,13 @@ bound-and = { $first }, und { $second }
 bound-because = { $kind ->
     [takes] { $subject } braucht { $time }
     [sleep] { $subject } braucht { $time }
-    [lease] die Zustellfrist beträgt { $time }
+    [lease] die { $lease } beträgt { $time }
     [retention] { $subject } behält Zeilen { $time } lang
     [within] { $subject } wartet { $time } auf eine Antwort
     [dedupe] die Queue merkt sich eine ID { $time } lang
     [expires] eine Nachricht läuft nach { $time } ab
-    [renewal] die Frist wird alle { $time } verlängert
-    [extension] die Frist wird um { $time } verlängert
+    [renewal] die { $lease } wird alle { $time } verlängert
+    [extension] die { $lease } wird um { $time } verlängert
     [every] { $subject } läuft alle { $time }
     [grace] die Frist zum Beenden beträgt { $time }
     [down] der Ausfall dauert { $time }
@@ -113,3 +113,11 @@ bound-runs = Läufe auf beiden Seiten jeder Grenze. `crashpoint open 'LINK'` zei
 bound-remaining-run = Ein Lauf mit dem Fehler, der bleibt:
 bound-no-numbers = Der Text hat kein Timeout, keine Aufbewahrung, kein Intervall und keine Zahl von Versuchen.
 bound-choose = Auswahl mit --line N oder mit --number NAME.
+
+# Alle Wörter sind weiblich, den Artikel haben die Sätze.
+lease-word = { $product ->
+    [servicebus] Sperre
+    [jetstream] Ack-Wartezeit
+    [kafka] Poll-Frist
+   *[other] Zustellfrist
+}

@@ -1,16 +1,16 @@
 ## Seite: Übungen
 
 exercises = Übungen: Mach es absturzsicher
-exercise-terms = muss { $count ->
+exercise-terms = muss bei { $count ->
     [one] { $fault ->
-        [crash] jeden einzelnen Absturz
-       *[other] jede einzelne Störung ({ $kinds })
+        [crash] jedem einzelnen Absturz
+       *[other] jeder einzelnen Störung ({ $kinds })
     }
    *[other] { $fault ->
-        [crash] je { $count } Abstürze
+        [crash] je { $count } Abstürzen
        *[other] je { $count } Störungen ({ $kinds })
     }
-} überstehen
+} halten
 exercise-restart = Von vorn
 show-on-timeline = Auf der Zeitachse zeigen
 restore-task = Aufgabe wiederherstellen
@@ -30,15 +30,15 @@ move-down = Nach unten
 exercise-trying = Wird geprüft: { $holding } von { $points } { $fault ->
     [crash] Absturzstellen
    *[other] Stellen
-} bisher korrekt, { $runs ->
+} halten bisher, { $runs ->
     [one] 1 Lauf
    *[other] { $runs } Läufe
 }.
-exercise-survives = Übersteht alle { $points } { $fault ->
+exercise-survives = Alle { $points } { $fault ->
     [crash] Absturzstellen
    *[other] Stellen
-}.
-exercise-survives-combinations = Übersteht jede Kombination von bis zu { $count } { $fault ->
+} halten.
+exercise-survives-combinations = Hält bei jeder Kombination von bis zu { $count } { $fault ->
     [crash] Abstürzen
    *[other] Störungen
 } ({ $runs } Läufe).
@@ -46,18 +46,18 @@ exercise-solved = Gelöst mit { $count ->
     [one] 1 Änderung
    *[other] { $count } Änderungen
 }.
-exercise-breaks = { $count ->
-    [0] Scheitert auch ohne jede Störung.
-    [1] Übersteht { $holding } von { $points } { $fault ->
+exercise-breaks = Noch nicht: Der Entwurf { $count ->
+    [0] scheitert auch ohne Störung.
+    [1] hält an { $holding } von { $points } { $fault ->
         [crash] Absturzstellen
        *[other] Stellen
     }.
-   *[other] Übersteht { $fault ->
-        [crash] jeden einzelnen Absturz, aber nicht { $count } Abstürze
-       *[other] jede einzelne Störung, aber nicht { $count } Störungen
+   *[other] hält bei { $fault ->
+        [crash] jedem einzelnen Absturz, scheitert aber an { $count } Abstürzen
+       *[other] jeder einzelnen Störung, scheitert aber an { $count } Störungen
     } zusammen.
 }
-exercise-still-breaks = Scheitert noch: { $faults }.
+exercise-still-breaks = Hier scheitert er: { $faults }.
 run-does-not-end = Der Lauf endet nicht.
 too-many-combinations = { $runs } Läufe fanden keinen Fehler, aber es gibt mehr Kombinationen, als die Seite prüfen kann.
 exercise-unreadable = Das Programm hat Fehler. Es wird beurteilt, sobald sie behoben sind.
@@ -75,4 +75,4 @@ change-of-party = { $change } (Änderung bei { $party })
 claim-trying = Eigene Änderungen werden geprüft: { $tried } von { $count } Kombinationen.
 claim-wrong = Es ist mit eigenen Änderungen möglich.
 claim-wrong-party = Eigene Änderungen genügen nicht, aber { $party } kann auch nicht helfen.
-claim-right = Richtig: Keine Kombination eigener Änderungen übersteht es, aber eine Änderung bei { $party } hilft. Sie steht jetzt in der Liste.
+claim-right = Richtig: Keine Kombination eigener Änderungen hält, aber eine Änderung bei { $party } hilft. Sie steht jetzt in der Liste.

@@ -15,7 +15,7 @@ open-now = offen
 remove-design = Aus dem Vergleich entfernen
 move-left = Nach links verschieben
 move-right = Nach rechts verschieben
-side-by-side = Schritt für Schritt
+side-by-side = Moment für Moment
 outcome = Ergebnis
 cost-writes = Schreibzugriffe je Vorgang
 cost-messages = Nachrichten
@@ -49,5 +49,5 @@ more-crash-points = { $count ->
     [one] 1 weitere Absturzstelle wird nicht gezeigt.
    *[other] { $count } weitere Absturzstellen werden nicht gezeigt.
 }
-matrix-row = { $holding } von { $points } korrekt
-matrix-row-partial = { $holding } von { $points } korrekt, { $open } nicht berechnet
+matrix-row = { $holding } von { $points } halten
+matrix-row-partial = { $holding } von { $points } halten, { $open } nicht berechnet

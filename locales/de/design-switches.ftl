@@ -7,7 +7,7 @@ switch-kind = { $kind ->
     [key] Idempotenzschlüssel
     [instances] Instanzen
     [locks] Zeilensperren
-    [renew] Zustellfrist verlängern
+    [renew] Frist verlängern
     [broker] Broker
    *[other] Outbox
 }

@@ -28,7 +28,7 @@ import-questions = { $count ->
 import-question = Frage { $number }
 import-compare = Vergleichen
 import-edited = Du hast das Programm bearbeitet. Beim Bestätigen bleiben deine Änderungen. Eine andere Bedeutung oder Antwort ersetzt sie, Rückgängig holt sie zurück.
-import-answer-holds = korrekt an { $points ->
+import-answer-holds = hält an { $points ->
     [one] der einzigen Absturzstelle
    *[other] allen { $points } Absturzstellen
 }

@@ -1,6 +1,6 @@
 ## Import eines Sequenzdiagramms
 
-import-outcome = { $verdict }: { $holding } von { $points } Absturzstellen korrekt
+import-outcome = { $verdict }: { $holding } von { $points } Absturzstellen halten
 import-stores-nothing = In diesem Diagramm wird nichts gespeichert: Ein Absturz verliert nichts.
 import-only-calls = In diesem Diagramm wird nichts gespeichert. Ein Absturz kann trotzdem einen Aufruf verhindern oder wiederholen.
 import-line = Zeile { $line }: { $text }

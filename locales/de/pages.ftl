@@ -7,7 +7,7 @@ pages-questions = Fragen
 pages-advice = Was zu tun ist:
 pages-story = Das Beispiel: „{ $title }“
 pages-instead = Zum Vergleich „{ $design }“: { $result }
-pages-holds = Dieser Entwurf ist korrekt an { $points ->
+pages-holds = Dieser Entwurf hält an { $points ->
     [one] seiner einzigen Absturzstelle
    *[other] allen { $points } Absturzstellen
 }.
@@ -19,7 +19,7 @@ pages-result = Ergebnis
 pages-consequence = Folge
 pages-same-result = { $first }, bis: { $last } ({ $points } Absturzstellen)
 pages-more-points = { $points } weitere Absturzstellen
-pages-design-that-holds = Der korrekte Entwurf
+pages-design-that-holds = Der Entwurf, der hält
 pages-better-design = Ein besserer Entwurf
 pages-open-design = Diesen Entwurf öffnen
 pages-same-design = Mehr zu diesem Entwurf
@@ -36,5 +36,5 @@ pages-lessons = Lektionen
 pages-lesson = Lektion: { $title }
 pages-lesson-start = Diese Lektion spielen
 pages-lesson-answer = Erst entscheiden, dann die Antwort aufklappen
-pages-lesson-step = Diesen Schritt selbst ausprobieren
+pages-lesson-step = Diese Frage selbst ausprobieren
 pages-lesson-next = Nächste Lektion

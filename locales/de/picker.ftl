@@ -10,7 +10,7 @@ filter-by-verdict = Nur Szenarien mit diesem Urteil zeigen
 no-scenario-found = Zu diesen Wörtern gibt es kein Szenario.
 weak-matches = Kein Szenario passt gut. Diese enthalten einige deiner Wörter
 all-scenarios = Alle Szenarien
-healthy-run-only = Dieser Lauf ist korrekt, aber { $failing } von { $points } Absturzstellen { $failing ->
+healthy-run-only = Dieser Lauf ist intakt, aber { $failing } von { $points } Absturzstellen { $failing ->
     [one] scheitert
    *[other] scheitern
 }

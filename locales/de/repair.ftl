@@ -1,4 +1,4 @@
-## Abhilfen, Zwischenschritte und Abwägungen
+## Abhilfen, Teillösungen und Abwägungen
 
 repair-rule = { $rule ->
     [acknowledge-last] zuletzt bestätigen
@@ -13,7 +13,7 @@ repair-rule = { $rule ->
     [inbox] Inbox
     [inbox-key] Inbox je Consumer
     [deduplication] Deduplizierung
-    [renew-lease] Zustellfrist verlängern
+    [renew-lease] Frist verlängern
     [unlimited-attempts] unbegrenzt wiederholen
     [delete-processed] verarbeitete Zeilen löschen
     [unique-index] Unique-Index
@@ -44,7 +44,7 @@ edit-clause = { $edit ->
     [await-confirmation] der Sender wartet auf die Bestätigung des Brokers
     [durable-queue] die Queue speichert ihre Nachrichten dauerhaft
     [lock-rows] gelesene Zeilen bleiben bis zum Commit gesperrt
-    [renew-lease] der Consumer verlängert die Zustellfrist, solange er arbeitet
+    [renew-lease] der Consumer verlängert die Frist, solange er arbeitet
     [unlimited-attempts] die Queue stellt ohne Obergrenze erneut zu
     [delete-processed] eine verarbeitete Zeile wird gelöscht statt markiert
     [stable-key] eine Wiederholung hat denselben Schlüssel wie der erste Versuch
@@ -69,17 +69,17 @@ edit-clause = { $edit ->
 }
 
 offer-repair = Abhilfe
-offer-step = Zwischenschritt
+offer-step = Teillösung
 offer-choice = Abwägung
 offer-sibling = Anderer Entwurf
-offer-sibling-holds = Dieser Entwurf für dasselbe Problem ist an jeder Absturzstelle korrekt.
+offer-sibling-holds = Dieser Entwurf für dasselbe Problem hält an jeder Absturzstelle.
 offer-count = { $holding } von { $points }
 
 assumes-key = Gilt nur, wenn { $party } Wiederholungen am Schlüssel ({ $key }) erkennt und verwirft.
 assumes-deduplication = Gilt nur, wenn { $broker } Nachrichten verwirft, deren ID die Queue { $queue } schon kennt.
 
-offer-weaker-promise = Alle Absturzstellen sind nur deshalb korrekt, weil das schwächere Versprechen einen Fehler zulässt.
-offer-holds-without-crash = Ohne Absturz ist der Lauf jetzt korrekt.
+offer-weaker-promise = Alle Absturzstellen halten nur, weil das schwächere Versprechen einen Fehler zulässt.
+offer-holds-without-crash = Ohne Absturz hält der Entwurf jetzt.
 offer-points-fail = { $points ->
     [one] 1 Absturzstelle führt
    *[other] { $points } Absturzstellen führen

@@ -7,6 +7,7 @@ language-name = Deutsch
 decimal-sign = ,
 thousands-separator = .
 unit-day = T
+second-of-run = Sekunde { $number }
 step-again = { $step } ({ $n }. Mal)
 event-for-message = { $step }, Nachricht { $message }
 
@@ -44,7 +45,7 @@ list-and = { $items } und { $last }
 
 ## Urteile
 
-verdict-healthy = Korrekt
+verdict-healthy = Intakt
 verdict-phantom = Phantom
 verdict-lost = Verloren
 verdict-duplicate = Doppelt
@@ -139,7 +140,7 @@ event-disconnected-stale = { $broker } schließt die Verbindung mit { $who }: Es
 event-aborted = { $who } bricht diesen Durchlauf in Zeile { $line } ab: { $failure }
 event-idle = { $who } hat nichts zu tun
 event-idle-long = { $who } hat nichts zu tun, { $polls } Abfragen bis { $until }
-event-lease-expired = Die Zustellfrist von Nachricht { $message } aus { $queue } läuft ab: Die Nachricht ist wieder bereit
+event-lease-expired = Nachricht { $message } aus { $queue } wird nicht rechtzeitig bestätigt: Sie ist wieder bereit
 event-returned = Nachricht { $message } kehrt in { $queue } zurück, sie wurde nicht bestätigt
 event-exhausted = Nachricht { $message } aus { $queue } hat keinen Zustellversuch mehr
 event-exhausted-dead = Nachricht { $message } aus { $queue } hat keinen Zustellversuch mehr und kommt nach { $dead }
@@ -153,9 +154,9 @@ event-dropped-by-receiver = Nachricht { $message } von { $queue } geht verloren:
 event-rebalance = Gruppe { $group } verteilt die Partitionen von { $queue } neu: Generation { $generation }, Mitglieder: { $members }
 event-acknowledged = Nachricht { $message } aus { $queue } ist gelöscht: Ihre Bestätigung wurde mit der Transaktion wirksam
 event-due = Nachricht { $message } aus { $queue } ist fällig und bereit
-event-down = { $party } fällt aus bis { $until }
+event-down = { $party } fällt bis { $until } aus
 event-up = { $party } ist wieder da
-event-cut = { $first } und { $second } erreichen sich nicht bis { $until }
+event-cut = { $first } und { $second } erreichen sich bis { $until } nicht
 event-healed = Die Verbindung steht wieder
 
 ## Fehler einer Anfrage

@@ -33,7 +33,7 @@ growth = Am Ende hat { $place } { $found } Einträge; versprochen waren höchste
 
 ## Zahlen hinter einem Urteil: "1 order → 1 event"
 
-count-nothing-owed = Nichts wurde angenommen, also ist nichts geschuldet.
+count-nothing-owed = Nichts gespeichert, nichts gesendet.
 count-rows = { $count ->
     [one] 1 Zeile in { $place }
    *[other] { $count } Zeilen in { $place }
@@ -73,7 +73,7 @@ count-left-where = { $count } mit erfüllter Bedingung übrig in { $place }
 note-no-promise = Nichts ist versprochen: Das Programm hat kein `promise`.
 note-stopped = Der Lauf wurde an der Grenze für Ereignisse angehalten.
 note-redelivered = Der Lauf wurde angehalten, nachdem eine Nachricht von `{ $queue }` { $times }-mal zugestellt worden war.
-note-redelivered-lease = Dauert die Arbeit länger als die Zustellfrist von { $time }, kommt jede Bestätigung zu spät.
+note-redelivered-lease = Dauert die Arbeit länger als die { $lease } von { $time }, kommt jede Bestätigung zu spät.
 note-in-progress = Als `until` den Lauf beendete, war { $about } noch in Arbeit. Ein späteres `until` zeigt das Ergebnis.
 note-not-hit = `{ $fault }` ist nicht geschehen. { $reason }
 note-never-there = Der Lauf kommt nie dorthin.

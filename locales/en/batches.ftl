@@ -23,7 +23,8 @@ story-side-by-side = Its handler runs beside that of an earlier message.
 
 # Arguments: $cause, $count
 why-whole-batch-again = { $cause } for another message. That failed the whole batch of { $count }, so the queue delivered this unacknowledged message again, too.
-why-leases-of-batch = The leases of all { $count } messages of the batch had run together.
+# Arguments: $count, $lease
+why-leases-of-batch = The { $lease } had run for all { $count } messages of the batch at the same time.
 # Arguments: $cause, $count, $number
 why-succeeded-in-part = { $cause }, but only for a part of the request: entry { $number } of { $count } failed, and others succeeded. Nothing sent that entry again.
 # Arguments: $cause, $who

@@ -1,12 +1,12 @@
 ## How large a number must be
 
-# Arguments: $kind, $subject
+# Arguments: $kind, $lease, $subject
 bound-label = { $kind ->
     [retention] retention
     [within] client timeout
     [dedupe] deduplication window
     [expires] message expiry
-    [lease] visibility timeout
+    [lease] { $lease }
     [renewal] renewal interval
     [attempts] attempts
     [tries] repeat limit
@@ -14,7 +14,7 @@ bound-label = { $kind ->
     [takes] { $subject } takes
     [sleep] { $subject } takes
     [every] interval of { $subject }
-    [extension] lease extension
+    [extension] { $lease } extension
     [delay] delay
    *[other] time limit
 }
@@ -56,17 +56,17 @@ bound-or = { $first }, or { $second }
 bound-and = { $first }, and { $second }
 
 # A duration that a border follows.
-# Arguments: $kind, $line, $subject, $time
+# Arguments: $kind, $lease, $line, $subject, $time
 bound-because = { $kind ->
     [takes] the { $subject } takes { $time }
     [sleep] { $subject } takes { $time }
-    [lease] the visibility timeout is { $time }
+    [lease] the { $lease } is { $time }
     [retention] { $subject } keeps its rows for { $time }
     [within] { $subject } waits { $time } for a reply
     [dedupe] the queue remembers an id for { $time }
     [expires] a message expires after { $time }
-    [renewal] the lease is renewed every { $time }
-    [extension] the lease is extended by { $time }
+    [renewal] the { $lease } is renewed every { $time }
+    [extension] the { $lease } is extended by { $time }
     [every] { $subject } repeats every { $time }
     [grace] the grace period is { $time }
     [down] the outage lasts { $time }
@@ -128,3 +128,13 @@ bound-runs = Runs on both sides of each border. `crashpoint open 'LINK'` shows o
 bound-remaining-run = A run with the failure that remains:
 bound-no-numbers = The text has no timeout, retention, interval or number of attempts.
 bound-choose = Choose one with --line N, or with --number NAME.
+
+# The word for a queue's `lease`, by the name of its product.
+lease-word = { $product ->
+    [sqs] visibility timeout
+    [sqs-fifo] visibility timeout
+    [servicebus] lock
+    [jetstream] ack wait
+    [kafka] poll timeout
+   *[other] lease
+}

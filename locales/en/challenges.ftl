@@ -1,9 +1,9 @@
 ## Page: exercises
 
-exercises = Exercises: make it survive
+exercises = Exercises: make it hold
 # `$fault` is `crash`, or `delay` and other faults of requests.
 # Arguments: $count, $fault, $kinds
-exercise-terms = must survive { $count ->
+exercise-terms = must hold with { $count ->
     [one] any single { $fault ->
         [crash] crash
        *[other] fault ({ $kinds })
@@ -38,12 +38,12 @@ exercise-trying = Testing: { $holding } of { $points } { $fault ->
    *[other] { $runs } runs
 }.
 # Arguments: $fault, $points
-exercise-survives = Survives all { $points } { $fault ->
+exercise-survives = All { $points } { $fault ->
     [crash] crash points
    *[other] points
-}.
+} hold.
 # Arguments: $count, $fault, $runs
-exercise-survives-combinations = Survives every combination of up to { $count } { $fault ->
+exercise-survives-combinations = Holds with every combination of up to { $count } { $fault ->
     [crash] crashes
    *[other] faults
 } ({ $runs } runs).
@@ -52,18 +52,18 @@ exercise-solved = Solved with { $count ->
    *[other] { $count } changes
 }.
 # Arguments: $count, $fault, $holding, $points
-exercise-breaks = { $count ->
-    [0] Breaks without any fault.
-    [1] Survives { $holding } of { $points } { $fault ->
+exercise-breaks = Not yet: { $count ->
+    [0] the design fails without any fault.
+    [1] the design holds at { $holding } of { $points } { $fault ->
         [crash] crash points
        *[other] points
     }.
-   *[other] Survives every single { $fault ->
-        [crash] crash, but not { $count } crashes
-       *[other] fault, but not { $count } faults
+   *[other] the design holds with any single { $fault ->
+        [crash] crash, but fails with { $count } crashes
+       *[other] fault, but fails with { $count } faults
     } together.
 }
-exercise-still-breaks = Still breaks: { $faults }.
+exercise-still-breaks = It fails here: { $faults }.
 run-does-not-end = The run does not end.
 too-many-combinations = { $runs } runs found no failure, but there are more combinations than the page can try.
 exercise-unreadable = The program has errors. It is judged as soon as they are corrected.
@@ -85,4 +85,4 @@ change-of-party = { $change } (changed by { $party })
 claim-trying = Testing your own changes: { $tried } of { $count } combinations.
 claim-wrong = It is possible with your own changes.
 claim-wrong-party = Your own changes are not enough, but { $party } cannot help either.
-claim-right = Correct: no combination of your own changes survives, but a change by { $party } helps. It is now in the list.
+claim-right = Right: no combination of your own changes holds, but a change by { $party } helps. It is now in the list.

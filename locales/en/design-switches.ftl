@@ -7,7 +7,7 @@ switch-kind = { $kind ->
     [key] Idempotency key
     [instances] Instances
     [locks] Row locks
-    [renew] Renew lease
+    [renew] Renewal
     [broker] Broker
    *[other] Outbox
 }

@@ -58,13 +58,16 @@ why-returned = { $who } returned the message to the queue, which delivered it ag
 why-returned-after-failure = { $cause } and returned the message to the queue, which delivered it again.
 # Arguments: $party, $who
 why-broker-down = { $party } went down while { $who } was still working on the message. That ended the connection, so the message was delivered again.
-why-lease-expired-in-pause = { $who } was paused when the lease of its message ended, so the queue delivered the message again.
+# Arguments: $lease, $who
+why-lease-expired-in-pause = { $who } was paused when the { $lease } of its message ended, so the queue delivered the message again.
 # Arguments: $place, $who
 why-partition-lost-in-pause = { $who } was paused for so long that the broker gave its partition of { $place } to another receiver.
-why-lease-expired-at-work = The lease of the message ended while { $who } was still working on it, so the queue delivered it again.
-why-lease-expired-prefetched = { $who } had fetched the message in advance. Its lease ended before its turn came, so the queue delivered it again.
-# Arguments: $time, $who
-why-lease-expired-after-waiting = { $who } had fetched the message in advance and began it { $time } later. Its lease ended during the work, so the queue delivered it again.
+# Arguments: $lease, $who
+why-lease-expired-at-work = The { $lease } of the message ended while { $who } was still working on it, so the queue delivered it again.
+# Arguments: $lease, $who
+why-lease-expired-prefetched = { $who } had fetched the message in advance. Its { $lease } ended before its turn came, so the queue delivered it again.
+# Arguments: $lease, $time, $who
+why-lease-expired-after-waiting = { $who } had fetched the message in advance and began it { $time } later. Its { $lease } ended during the work, so the queue delivered it again.
 # Arguments: $place, $who
 why-rebalanced = The partitions of { $place } were assigned anew before { $who } had committed its offset, so the message was delivered again.
 why-not-acknowledged = { $who } finished without acknowledging the message, so the queue delivered it again.
@@ -116,7 +119,8 @@ why-new-key = Each attempt had a new { $key }, so nothing recognised the repetit
 why-id-forgotten = { $place } remembers the id of a message only for a time, and that was over.
 # Arguments: $other, $place, $who
 why-other-group = { $who } is in another consumer group than { $other }, and each group reads all of { $place } from the start.
-why-renewal-failed = { $who } could not renew the lease of the message while it was working on it, so the queue delivered it again.
+# Arguments: $lease, $who
+why-renewal-failed = { $who } could not renew the { $lease } of the message while it was working on it, so the queue delivered it again.
 # Arguments: $other, $place, $step, $who
 why-lock-not-held = { $who } locked the row in { $place } outside a transaction ({ $step }), so the lock ended at once and { $other } read the same row.
 # Arguments: $place, $step, $who
@@ -190,8 +194,8 @@ why-deleted-at-work = { $who } deleted the row in { $place } ({ $step }) while {
 why-deleted-unsent = { $who } deleted the row in { $place } before it was processed.
 why-acked-before = { $cause }. It had already acknowledged the message, so the queue does not deliver it again.
 why-acked-after-failure = { $cause } and acknowledged the message all the same.
-# Arguments: $other, $who
-why-stale-ack = { $who } acknowledged the message after its lease had ended, and the queue accepted that. So the message was deleted while { $other } was still working on it.
+# Arguments: $lease, $other, $who
+why-stale-ack = { $who } acknowledged the message after its { $lease } had ended, and the queue accepted that. So the message was deleted while { $other } was still working on it.
 # Arguments: $other, $who
 why-ack-of-duplicate = { $who } took the message for a duplicate and acknowledged it while { $other } was still working on it.
 why-noted-before-work = { $cause }. Its memory already knew the message, so the next delivery was taken for a duplicate.
@@ -217,11 +221,11 @@ why-key-exists = { $who } executed { $step }, but { $place } already had a row w
 # Arguments: $place, $step, $who
 why-wrote-no-row = { $who } executed { $step }, but its condition matched no row, so nothing changed in { $place }.
 # Arguments: $line, $step, $who
-why-left-out = { $who } left out { $step } because of the condition in line { $line }.
+why-left-out = { $who } left out { $step }: the `if` in line { $line } took the other branch.
 # Arguments: $look, $place, $step, $who
 why-left-out-without-row = { $who } found no matching row in { $place } ({ $look }), so it left out { $step }.
-# Arguments: $line, $look, $place, $step, $who
-why-left-out-for-row = { $who } found a row in { $place } ({ $look }) for which the condition in line { $line } made it leave out { $step }.
+# Arguments: $look, $place, $step, $who
+why-left-out-for-row = { $who } found a row in { $place } ({ $look }), so it left out { $step }.
 # Arguments: $step, $who
 why-row-written-by = { $who } wrote that row ({ $step }).
 # Arguments: $place, $who
@@ -340,14 +344,16 @@ why-leaves-it = { $who } reads the row in { $place } ({ $step }) and leaves it a
 why-offset-skips = The row in { $place } meets the condition of { $who } ({ $step }), but the offset of that statement skips it.
 # Arguments: $step, $who
 why-waits = { $who } still waits for { $step } and does not finish.
-# Arguments: $step, $who
-why-waits-and-renews = { $who } still waits for { $step } and renews its lease, so no other receiver gets the message.
+# Arguments: $lease, $step, $who
+why-waits-and-renews = { $who } still waits for { $step } and renews its { $lease }, so no other receiver gets the message.
 why-held-by-dead = { $cause }. The queue still counts the message as being processed, so no other receiver gets it.
 why-no-receiver = No process receives messages from { $place }.
 # Arguments: $cause, $place
 why-receiver-ended = { $cause }. It does not restart, and no other process receives from { $place }.
-why-last-lease-expired = The lease of the message ended while { $who } was still working on it, and no delivery attempt was left.
-why-lease-too-short = The lease of the message ends while { $who } is still working on it, so the queue refuses its acknowledgement and delivers it again.
+# Arguments: $lease, $who
+why-last-lease-expired = The { $lease } of the message ended while { $who } was still working on it, and no delivery attempt was left.
+# Arguments: $lease, $who
+why-lease-too-short = The { $lease } of the message ends while { $who } is still working on it, so the queue refuses its acknowledgement and delivers it again.
 # Arguments: $place, $who
 why-lock-held = The transaction of { $who } on { $place } is still open, and others wait for its lock.
 why-in-doubt = { $cause }. The prepared transaction keeps its locks until somebody commits it or rolls it back.
@@ -382,7 +388,7 @@ survived-rolled-back = The whole transaction was rolled back, so nothing was lef
 survived-finished = { $who } had already finished its work.
 survived-not-begun = { $cause }. It had not yet begun this work, so nothing was left half done.
 survived-no-request-lost = No request was lost by that.
-survived-lease-ended = The lease of a message ended before its acknowledgement, and no promise broke by that.
+survived-lease-ended = The { $lease } of a message ended before its acknowledgement, and no promise broke by that.
 # Arguments: $other, $place, $step, $who
 survived-row-released = { $who } released the row in { $place } ({ $step }), and { $other } processed it then.
 # Arguments: $place, $step, $who

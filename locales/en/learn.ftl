@@ -1,7 +1,6 @@
 ## Page: the list of lessons
 
 learn = Learn
-learn-invitation = New here? Take the first lesson
 learn-about = You bet on what a crash does, and the run shows whether you were right. Your progress stays in this browser.
 learn-a-lesson = Lesson
 learn-start = Start
@@ -9,38 +8,38 @@ learn-continue = Continue
 learn-repeat = Take it again
 learn-reset = Reset progress
 # Arguments: $all, $done
-learn-steps-done = { $done } of { $all } steps done
+learn-steps-done = { $done } of { $all } questions done
 learn-done = done
 learn-missed = comes back at the end
 learn-for-class = For a class
 learn-predict = Predict first
 learn-predict-about = Covers the result of the open scenario, and of each example that you open next, until the class has placed its bet. The link opens it covered, too.
 learn-open-own = Open your own lesson
-learn-own-about = A lesson is one text file. You can also drop or paste it on the page; Share then gives the link of each step. `crashpoint lesson outbox --text` prints an example.
+learn-own-about = A lesson is one text file. You can also drop or paste it on the page; Share then gives the link of each question. `crashpoint lesson outbox --text` prints an example.
 learn-errors = { $count ->
     [one] The lesson has an error. Correct the file and open it again.
    *[other] The lesson has { $count } errors. Correct the file and open it again.
 }
 learn-unknown-lesson = There is no lesson “{ $id }”. Learn lists all lessons.
-learn-unknown-step = This lesson has no step “{ $id }”, so it opens at its first step.
+learn-unknown-step = This lesson has no question “{ $id }”, so it opens at its first question.
 
-## Page: a step
+## Page: a question
 
 learn-lesson = Lesson: { $title }
 # Arguments: $all, $step
-learn-step-of = Step { $step } of { $all }
+learn-step-of = Question { $step } of { $all }
 # Arguments: $all, $step
 learn-exercise-of = Exercise { $step } of { $all }
-learn-step-again = Missed bet: step { $step } once more
+learn-step-again = Missed bet: question { $step } once more
 learn-back = Back
 learn-next = Next
 learn-large = Large type
 learn-leave = Leave the lesson
 learn-leave-exercise = Leave the exercise
 learn-leave-prediction = Stop predicting
-learn-to-step = On to step { $step }
+learn-to-step = On to question { $step }
 learn-to-exercise = Next exercise
-learn-to-missed = Try step { $step } again
+learn-to-missed = Try question { $step } again
 learn-to-end = Finish
 learn-your-bet = Your bet
 learn-your-bet-right = Your bet: right
@@ -56,20 +55,20 @@ learn-how-repair = The design { $terms }.
 learn-order = Order of the lines
 learn-end = Finished: { $title }
 # Arguments: $all, $done
-learn-end-steps = You have done { $done } of { $all } steps.
+learn-end-steps = You have done { $done } of { $all } questions.
 learn-next-lesson = Next: { $title }
-learn-to-skipped = To the first skipped step
+learn-to-skipped = To the first skipped question
 learn-explore = Explore this scenario
 learn-all = All lessons
 learn-keys = In a lesson
 learn-keys-answer = Bet on an answer
-learn-keys-forward = Show the answer of an open bet, else go to the next step
-learn-keys-back = Go to the step before
+learn-keys-forward = Show the answer of an open bet, else go to the next question
+learn-keys-back = Go to the question before
 
 ## Page: a covered run
 
 covered-scenario = A scenario to predict
-covered-word = Result
-result-covered = Covered until you have placed your bet.
+covered-word = Covered
+result-covered = Promised: { $promise }
 point-covered = covered
 what-happens-next = What happens next?

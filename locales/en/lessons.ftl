@@ -3,9 +3,10 @@
 lesson-right = Right.
 lesson-wrong = Not quite.
 lesson-not-yet = Not yet.
+lesson-harmless-crash = Not yet: this crash does no harm.
 lesson-pending = Testing …
 lesson-repaired = Repaired.
-lesson-other-task = This step asks for something else.
+lesson-other-task = This question asks for something else.
 lesson-named-answer = “{ $label }”:
 lesson-no-verdict = { $verdict ->
     [not-hit] A fault never strikes, so the run does not show what it does.
@@ -28,15 +29,15 @@ lesson-not-even-once = It does not happen even once.
 lesson-ends-with = The run ends with { $count }.
 # Arguments: $believed, $found
 lesson-other-count = The run ends with { $found }, not { $believed }.
-# Arguments: $event, $number, $role
+# Arguments: $event, $role
 lesson-turn = { $role ->
     [breach] Here it goes wrong: { $event }
-    [surplus] Number { $number } comes here: { $event }
+    [surplus] You did not count on this: { $event }
     [arrival] The work is done here: { $event }
     [arrived] The work was done here, before the fault: { $event }
     [cause] There is a real reason for the work: { $event }
     [refusal] A second one is refused here: { $event }
-    [last] This is the last time: { $event }
+    [last] Nothing is repeated after this: { $event }
    *[other] This step decides it: { $event }
 }
 
@@ -56,7 +57,7 @@ lesson-kind-at-points = { $count ->
 }
 lesson-also-without-crash = It happens even without a crash.
 lesson-believed-holds = It does not hold everywhere.
-lesson-believed-fails = No single crash breaks it.
+lesson-believed-fails = It fails at no crash point.
 lesson-believed-count = The number of failing crash points is not { $count }.
 lesson-believed-never = “{ $kind }” can happen.
 lesson-believed-sometimes = No single crash leads to “{ $kind }”.
@@ -87,7 +88,7 @@ lesson-place-crash = { $count ->
     [0] Place a crash on the timeline.
    *[other] Move the crash along the timeline, or add one.
 }
-lesson-only-crash = This step asks for a crash. The program and the other faults must stay as they are.
+lesson-only-crash = This question is about a crash. The program and the other faults must stay as they are.
 lesson-too-many-crashes = { $count ->
     [one] One crash is enough. Remove the others.
    *[other] { $count } crashes are enough. Remove the others.
@@ -96,14 +97,14 @@ lesson-line-without-step = This line is not a step of this run. Choose one that 
 # Arguments: $code, $line
 lesson-after-line = After line { $line }: `{ $code }`.
 lesson-choose-number = Choose a value for “{ $label }”.
-lesson-only-number = This step asks for “{ $label }”. The rest of the program must stay as it is.
+lesson-only-number = This question is about “{ $label }”. The rest of the program must stay as it is.
 lesson-smaller-value = That works, but so does a smaller value.
 lesson-larger-value = That works, but so does a larger value.
 lesson-other-timing = These runs hold, but it is not proven for other timings of the timers.
 # Arguments: $allowed, $terms
 lesson-terms-allowing = { $terms }; allowed: { $allowed }
 lesson-allowed = “{ $kind }” is allowed here.
-lesson-breaks-by-own-faults = Breaks with the faults of this step alone.
+lesson-breaks-by-own-faults = Not yet: the design fails with the faults of this question alone.
 lesson-move-up = Move `{ $code }` up.
 lesson-move-down = Move `{ $code }` down.
 
@@ -113,7 +114,7 @@ lesson-move-down = Move `{ $code }` down.
 lesson-error = Line { $line }: { $cause }
 lesson-not-a-lesson = A lesson begins with a line such as `lesson my-lesson`.
 lesson-too-large = A lesson has at most { $size } KiB. Split it into several.
-lesson-too-many-steps = A lesson has at most { $count } steps and { $count } scenarios. Split it into several.
+lesson-too-many-steps = A lesson has at most { $count } questions and { $count } scenarios. Split it into several.
 lesson-too-many-switches = A design has at most { $count } `switch` lines. Write it as a scenario of its own.
 # Arguments: $newest, $version
 lesson-unknown-version = This lesson has version `{ $version }`, but this release reads only up to version { $newest }. Update Crashpoint.
@@ -134,8 +135,8 @@ lesson-misplaced = `{ $keyword }` belongs below a line `{ $owner }`.
 # Arguments: $id, $meant
 lesson-misspelt-scenario = There is no preset and no scenario `{ $id }` in this file. Did you mean `{ $meant }`?
 lesson-unknown-scenario = There is no preset and no scenario `{ $id }` in this file. Add `scenario { $id }` at its end; `crashpoint list` names the presets.
-lesson-no-task = The step has no task. Add `bet`, `find`, `repair` or `watch`.
-lesson-second-task = The step has a task already. Begin another with `step ID`.
+lesson-no-task = The question has no task. Add `bet`, `find`, `repair` or `watch`.
+lesson-second-task = The question has a task already. Begin another with `step ID`.
 # Arguments: $count, $least, $most
 lesson-answer-count = A bet has { $least } to { $most } answers, and this one has { $count }.
 lesson-one-run-only = One crash gives one run, so the outcome cannot be about all crash points. Use one such as `lost` or `effects 2`.
@@ -159,13 +160,13 @@ lesson-no-effects = `effects` needs a promise with `for each`, and this design h
 lesson-no-true-answer = No answer is true. Add one that fits the runs:
 lesson-several-true-answers = The answers in lines { $lines } are all true, but only one may be. The runs show:
 lesson-crash-without-verdict = The outcome is open at a crash point. { $reason }
-lesson-no-crash = The step cannot be solved: no crash gives this outcome. `crashpoint sweep` shows what each one does.
-lesson-crash-solved = The step is solved from the start: the scenario’s own crash gives this outcome. Add `faults none`.
-lesson-needs-no-crash = The step is solved from the start: the run has this outcome without a crash. Choose another outcome, or remove its faults with `faults none`.
-lesson-no-value = The step cannot be solved: no value of the slider “{ $label }” gives this outcome.
-lesson-number-solved = The step is solved from the start: the scenario has a right value already.
+lesson-no-crash = The question cannot be solved: no crash gives this outcome. `crashpoint sweep` shows what each one does.
+lesson-crash-solved = The question is solved from the start: the scenario’s own crash gives this outcome. Add `faults none`.
+lesson-needs-no-crash = The question is solved from the start: the run has this outcome without a crash. Choose another outcome, or remove its faults with `faults none`.
+lesson-no-value = The question cannot be solved: no value of the slider “{ $label }” gives this outcome.
+lesson-number-solved = The question is solved from the start: the scenario has a right value already.
 lesson-holds-already = There is nothing to repair: the design holds already.
-lesson-no-repair = The step cannot be solved: every design that its switches and moves can make fails ({ $count } tried). Offer more, or tolerate a finding with `allow`.
+lesson-no-repair = The question cannot be solved: every design that its switches and moves can make fails ({ $count } tried). Offer more, or tolerate a finding with `allow`.
 lesson-too-much-work = The check has reached its limit of work without a result. Use a shorter run, fewer faults or fewer switches.
 
 ## Lessons: help in an exercise

@@ -41,5 +41,5 @@ pages-lessons = Lessons
 pages-lesson = Lesson: { $title }
 pages-lesson-start = Play this lesson
 pages-lesson-answer = Decide first, then open the answer
-pages-lesson-step = Try this step yourself
+pages-lesson-step = Try this question yourself
 pages-lesson-next = Next lesson

@@ -1,4 +1,4 @@
-## Repairs, steps and choices
+## Repairs, partial fixes and choices
 
 # The names of the edits.
 repair-rule = { $rule ->
@@ -14,7 +14,7 @@ repair-rule = { $rule ->
     [inbox] inbox
     [inbox-key] inbox per consumer
     [deduplication] deduplication
-    [renew-lease] renew lease
+    [renew-lease] renewal
     [unlimited-attempts] unlimited retries
     [delete-processed] delete processed rows
     [unique-index] unique index
@@ -46,7 +46,7 @@ edit-clause = { $edit ->
     [await-confirmation] the sender waits for the broker's confirmation
     [durable-queue] the queue stores its messages durably
     [lock-rows] the rows that are read stay locked until the commit
-    [renew-lease] the consumer renews its lease while it works
+    [renew-lease] the consumer asks the queue for more time while it works
     [unlimited-attempts] the queue redelivers without a limit
     [delete-processed] a processed row is deleted instead of marked
     [stable-key] a retry has the same key as the first attempt
@@ -71,7 +71,7 @@ edit-clause = { $edit ->
 }
 
 offer-repair = Repair
-offer-step = Step
+offer-step = Partial fix
 offer-choice = Choice
 offer-sibling = Other design
 offer-sibling-holds = This design for the same problem holds at every crash point.
@@ -93,7 +93,7 @@ offer-points-fail = { $points ->
         [sent-twice] sends twice
         [duplicate] does the work twice
         [wrong-value] ends with a wrong value
-        [out-of-order] breaks the order
+        [out-of-order] changes the order
         [stuck] leaves the item stuck
         [blocked] leaves the item blocked
         [dead-lettered] ends in a dead letter
@@ -107,7 +107,7 @@ offer-points-fail = { $points ->
         [sent-twice] send twice
         [duplicate] do the work twice
         [wrong-value] end with a wrong value
-        [out-of-order] break the order
+        [out-of-order] change the order
         [stuck] leave the item stuck
         [blocked] leave the item blocked
         [dead-lettered] end in a dead letter

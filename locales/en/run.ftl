@@ -8,6 +8,7 @@ language-name = English
 decimal-sign = .
 thousands-separator = ,
 unit-day = d
+second-of-run = second { $number }
 # A step that is executed again: "commit (2nd time)".
 # Arguments: $n, $step
 step-again = { $step } ({ NUMBER($n, type: "ordinal") ->
@@ -160,7 +161,7 @@ event-idle = { $who } has nothing to do
 # Arguments: $polls, $until, $who
 event-idle-long = { $who } has nothing to do, { $polls } polls until { $until }
 # Arguments: $message, $queue
-event-lease-expired = The lease of message { $message } of { $queue } expires: the message is ready again
+event-lease-expired = Message { $message } of { $queue } is not acknowledged in time: it is ready again
 # Arguments: $message, $queue
 event-returned = Message { $message } of { $queue } returns to the queue, it was not acknowledged
 # Arguments: $message, $queue

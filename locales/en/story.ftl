@@ -88,8 +88,8 @@ story-publish-unstored = { $who } publishes a message{ $about } to the { $place 
 story-ack = { $who } acknowledges { $what }.
 # Arguments: $what, $who
 story-nack = { $who } rejects { $what }.
-# Arguments: $what, $who
-story-extend = { $who } renews its lease on { $what }.
+# Arguments: $lease, $what, $who
+story-extend = { $who } renews its { $lease } on { $what }.
 # Arguments: $what, $who
 story-too-late = { $who } answers too late: the delivery of { $what } has ended, so the broker refuses.
 # Arguments: $about, $party, $who
@@ -115,8 +115,8 @@ story-delivery-of-copy = The { $place } delivers another copy of { $what } to { 
 story-redelivery = The { $place } delivers { $what } again, to { $who } (delivery { $deliveries }).
 # Arguments: $other, $place, $what, $who
 story-redelivery-during-work = The { $place } delivers { $what } to { $who } while { $other } still works on it.
-# Arguments: $lease, $place, $what
-story-lease-ended = The lease on { $what } ends after { $lease } without an ack, so the { $place } takes it back.
+# Arguments: $lease, $place, $time, $what
+story-lease-ended = The { $lease } on { $what } ends after { $time } without an ack, so the { $place } takes it back.
 # Arguments: $place, $what
 story-returned = The { $place } takes { $what } back: it was not acknowledged.
 # Arguments: $place, $what
@@ -146,7 +146,7 @@ refusal-no-answer = no answer
 refusal-unreachable = unreachable
 refusal-request-lost = request lost
 refusal-reply-lost = reply lost
-refusal-lease-ended = lease ended ({ $time })
+refusal-lease-ended = timed out ({ $time })
 refusal-conflict = conflict
 refusal-aborted = aborted
 refusal-returned = back in the queue

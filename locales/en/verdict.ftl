@@ -54,7 +54,7 @@ growth = At the end, { $place } has { $found } entries; at most { $allowed } wer
 
 ## Numbers behind a verdict: "1 order → 1 event"
 
-count-nothing-owed = Nothing was accepted, so nothing is owed.
+count-nothing-owed = Nothing saved, nothing sent.
 # Arguments: $count, $place
 count-rows = { $count ->
     [one] 1 row in { $place }
@@ -103,7 +103,8 @@ note-no-promise = Nothing is promised: the program has no `promise`.
 note-stopped = The run was stopped at the limit of events.
 # Arguments: $queue, $times
 note-redelivered = The run was stopped after a message of `{ $queue }` had been delivered { $times } times.
-note-redelivered-lease = If the work takes longer than the lease of { $time }, every acknowledgement comes too late.
+# Arguments: $lease, $time
+note-redelivered-lease = If the work takes longer than the { $lease } of { $time }, every acknowledgement comes too late.
 note-in-progress = When `until` ended the run, { $about } was still in progress. A later `until` shows the result.
 # Arguments: $fault, $reason
 note-not-hit = `{ $fault }` did not happen. { $reason }

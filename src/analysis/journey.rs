@@ -17,6 +17,7 @@ mod hops;
 mod naming;
 mod writes;
 
+use crate::analysis::describe::LeaseWord;
 use crate::analysis::verdict::{self, Subject};
 use crate::base::fact::{Change, EventId};
 use crate::base::texts::Language;
@@ -83,12 +84,16 @@ pub struct Journeys {
     hops: Vec<Hop>,
     labels: BTreeMap<Entry, String>,
     is_cut: bool,
+    lease_word: LeaseWord,
 }
 
 impl Journeys {
     /// `trace` is a run of the scenario's program, under any faults.
     pub fn of(scenario: &Scenario, trace: &Trace) -> Journeys {
-        Journeys::with_promises(&scenario.promises, trace)
+        Journeys {
+            lease_word: LeaseWord::of(scenario),
+            ..Journeys::with_promises(&scenario.promises, trace)
+        }
     }
 
     pub(crate) fn with_promises(promises: &[Promise], trace: &Trace) -> Journeys {
@@ -102,6 +107,7 @@ impl Journeys {
             events: Vec::new(),
             hops: Vec::new(),
             labels: BTreeMap::new(),
+            lease_word: LeaseWord::KEYWORD,
         };
         journeys.find_items(promises, trace);
         naming::tell_apart(&journeys.program, &mut journeys.items);
@@ -109,6 +115,11 @@ impl Journeys {
         journeys.events = journeys.items_of_events(trace);
         journeys.labels = naming::labels(&journeys);
         journeys
+    }
+
+    /// The scenario's word for a lease: "visibility timeout".
+    pub(crate) fn lease_word(&self, language: Language) -> &'static str {
+        self.lease_word.text(language)
     }
 
     /// By [`ItemId`].

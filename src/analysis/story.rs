@@ -135,7 +135,7 @@ impl<'a> Story<'a> {
         })
     }
 
-    /// A few words for an event that was refused, dropped or lost: "already there", "too late", "lease ended (30 s)".
+    /// A few words for an event that was refused, dropped or lost: "already there", "too late", "timed out (30 s)".
     pub fn refusal(&self, id: EventId) -> Option<String> {
         self.step_refusal(id).or_else(|| self.message_refusal(id))
     }

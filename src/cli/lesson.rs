@@ -12,7 +12,7 @@ use crate::language::input;
 use clap::Args;
 use std::io::Write;
 
-/// Check a lesson: print the right answer of each step, and the link
+/// Check a lesson: print the right answer of each question, and the link
 #[derive(Debug, Args)]
 #[command(after_help = "\
 Examples:
@@ -20,7 +20,7 @@ Examples:
   crashpoint lesson exercises --text > my.lesson   Begin your own with it
   crashpoint lesson my.lesson --url https://example.org/crashpoint/
 
-Exit status: 0 if every step has its right answer, 2 for errors.")]
+Exit status: 0 if every question has its right answer, 2 for errors.")]
 pub(super) struct LessonCommand {
     /// A lesson file, the id of a built-in lesson, a link or its part from '#', or - for standard input
     #[arg(value_name = "FILE|ID|LINK", value_hint = clap::ValueHint::FilePath, value_parser = ScenarioSource::parser())]

@@ -425,7 +425,7 @@ fn one_play_head_moves_all_designs() {
     assert_eq!(count(&model, "O3", "events"), "1");
     update(&mut model, Comparison::GoToInstant(1));
     update(&mut model, Command::SelectTab(data::TAB));
-    assert_eq!(view(&model).controls.step, "step 1 of 5");
+    assert_eq!(view(&model).controls.step, "moment 1 of 5");
 }
 
 #[test]

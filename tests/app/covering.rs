@@ -1,11 +1,11 @@
 //! A covered result shows nowhere: in the bets and finds of lessons, and with *Predict first*.
 
-use super::lessons::{act, step, tone};
+use super::lessons::{act, looks, step, tone};
 use super::*;
 use crashpoint::analysis::lessons::{self, Task};
 use crashpoint::app::core::session::{Overlay, Tab};
 use crashpoint::app::lesson::Message as Step;
-use crashpoint::app::lesson::view::ReplyTone;
+use crashpoint::app::lesson::view::{AnswerLook, ReplyTone};
 use crashpoint::app::timeline::layout::{Room, Sheet};
 use crashpoint::app::{result, share_menu};
 use crashpoint::catalog::scenarios;
@@ -49,7 +49,7 @@ fn assert_run_is_covered(model: &mut Model, place: &str) {
     let card = &shown.verdict;
     assert_eq!(
         (&*card.word, &*card.reason, &*card.numbers, card.chain.len()),
-        ("Result", "", "", 0),
+        ("Covered", "", "", 0),
         "{place}"
     );
     assert!(
@@ -221,4 +221,88 @@ fn a_run_without_a_verdict_cannot_be_predicted_and_says_so() {
     act(&mut model, Command::Act("predict"));
     let shown = view(&model);
     assert_eq!((shown.lesson, shown.notices.len()), (None, 1));
+}
+
+/// *Predict first* on O1, after the right bet "Lost".
+fn won_bet() -> Model {
+    let mut model = open_at("predict/O1");
+    act(&mut model, Step::Answer(1));
+    assert_eq!((tone(&model), verdict(&model)), (Some(ReplyTone::Right), LOST));
+    model
+}
+
+#[test]
+fn a_changed_design_is_covered_for_a_new_bet() {
+    let mut model = won_bet();
+    assert!(!model.session.design_controls.shows_outcomes);
+    let (text, scenario) = (model.session.text.clone(), model.session.loaded.scenario.clone());
+    let all = crashpoint::analysis::edits::switches::switches(&text, &scenario);
+    let outbox = all.iter().find(|switch| switch.key().starts_with("outbox"));
+    let changed = outbox.and_then(|switch| switch.apply(&text, &scenario, "on"));
+    act(&mut model, Command::Edit(changed.expect("an outbox").into()));
+    assert_eq!((tone(&model), looks(&model)), (None, vec![AnswerLook::Open; 4]));
+    assert_run_is_covered(&mut model, "with an outbox");
+    act(&mut model, Step::Answer(1));
+    assert_eq!(
+        (tone(&model), verdict(&model)),
+        (Some(ReplyTone::Wrong), Verdict::Healthy)
+    );
+}
+
+#[test]
+fn a_moved_crash_or_a_typed_change_withdraws_the_reply_and_covers_nothing() {
+    let typed = won_bet().session.text.replace("120", "121");
+    let changes: [Message; 2] = [
+        Timeline::NudgeMarker { marker: 0, later: true }.into(),
+        Command::EditText(typed.into()).into(),
+    ];
+    for change in changes {
+        let mut model = won_bet();
+        act(&mut model, change);
+        assert_eq!((tone(&model), looks(&model)), (None, vec![AnswerLook::Other; 4]));
+        assert!(!model.session.cover.hides_design());
+        act(&mut model, Command::Undo);
+        assert_eq!(tone(&model), Some(ReplyTone::Right));
+    }
+}
+
+#[test]
+fn a_covered_timeline_ends_with_the_committed_row() {
+    let mut model = open_at("learn/outbox/save-then-send");
+    let bars = |model: &Model| {
+        let room = Room {
+            width: 1280,
+            height: 300,
+            is_narrow: false,
+        };
+        let sheet = Sheet::of(&view(model).timeline, room, None);
+        let shapes = sheet.rows.iter().flat_map(|row| &row.shapes);
+        let bars = shapes.filter(|shape| shape.class.starts_with("bar "));
+        Vec::from_iter(bars.map(|shape| format!("{shape:?}")))
+    };
+    let at_cover = bars(&model);
+    assert!(at_cover.iter().any(|bar| bar.contains("bar-present")), "{at_cover:?}");
+    assert!(!at_cover.concat().contains("not committed"), "{at_cover:?}");
+    // The crash, then the commit.
+    update(&mut model, Playback::StepBack);
+    update(&mut model, Playback::StepBack);
+    let before = bars(&model).concat();
+    assert!(
+        before.contains("not committed") && !before.contains("bar-present"),
+        "{before}"
+    );
+}
+
+#[test]
+fn a_covered_result_says_what_is_promised() {
+    assert_eq!(
+        view(&open_at("predict/O1")).verdict.sentence,
+        "Promised: Every saved order has exactly one event."
+    );
+    let mut model = text(
+        "scenario own\ndatabase d\n  table t (id int primary key)\nbroker b\n  queue q\nservice S on d\n  at 0s insert into t (id) values (1)\n\
+         promise one b.q for each d.t matching effect.id = cause.id -- lost\n",
+    );
+    act(&mut model, Command::Act("predict"));
+    assert_eq!(view(&model).verdict.sentence, "Promised: one b.q for each d.t.");
 }

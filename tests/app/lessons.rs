@@ -78,7 +78,7 @@ fn own() -> Model {
     model
 }
 
-fn looks(model: &Model) -> Vec<AnswerLook> {
+pub fn looks(model: &Model) -> Vec<AnswerLook> {
     match step(model).task {
         TaskView::Answers(answers) => answers.iter().map(|answer| answer.look).collect(),
         other => panic!("no bet: {other:?}"),
@@ -202,13 +202,13 @@ fn a_missed_bet_comes_back_once_before_the_end() {
     }
     assert_eq!(
         (&*step(&model).id, &*step(&model).place),
-        ("twice", "Missed bet: step 1 once more")
+        ("twice", "Missed bet: question 1 once more")
     );
     assert_eq!(looks(&model), [AnswerLook::Open; 2]);
     act(&mut model, Step::Answer(0));
     act(&mut model, Step::Next);
     let end = step(&model);
-    assert_eq!(end.text, "You have done 2 of 4 steps.");
+    assert_eq!(end.text, "You have done 2 of 4 questions.");
     let TaskView::End {
         next: Some((_, next)),
         skipped: Some(skipped),
@@ -261,6 +261,22 @@ fn a_placed_crash_ticks_its_step_off() {
         }
     }
     assert_eq!((verdict(&model), tone(&model)), (LOST, Some(ReplyTone::Right)));
+    // The praise is not for the next crash point.
+    act(&mut model, Timeline::NudgeMarker { marker: 0, later: true });
+    assert_eq!((verdict(&model), tone(&model)), (Verdict::Healthy, None));
+    assert!(step(&model).is_done);
+}
+
+#[test]
+fn the_reply_to_a_harmless_crash_does_not_begin_with_the_verdict() {
+    let mut model = open_at("learn/point-to-point/register");
+    act(&mut model, Command::SetLanguage(Language::De));
+    let harmless = format!("{}crash after Payment#1.insert-paid.1\n", model.session.text);
+    act(&mut model, Command::Edit(harmless.into()));
+    let reply = step(&model).reply.expect("a reply");
+    assert_eq!(reply.status, "Noch nicht: Dieser Absturz schadet nicht.");
+    assert!(reply.detail.contains("fand die Zeile"), "{}", reply.detail);
+    assert_eq!(view(&model).verdict.word, "Intakt");
 }
 
 #[test]
@@ -330,7 +346,7 @@ fn progress_is_stored_for_each_step_and_can_be_reset() {
     let (mine, others) = listed.split_last().expect("lessons");
     assert_eq!(
         (&*mine.count, mine.link.step.as_deref()),
-        ("1 of 4 steps done", Some("lost"))
+        ("1 of 4 questions done", Some("lost"))
     );
     assert!(others.iter().all(|lesson| lesson.button == "Start"));
     let forgotten = Effect::Store(Preference::Step("own/outbox/twice".to_owned(), None));
@@ -353,7 +369,7 @@ fn a_lesson_asks_before_it_replaces_typed_text_and_one_undo_returns_to_it() {
         ("scenario mine\nservice half", None)
     );
     act(&mut model, Command::Redo);
-    assert_eq!((&*step(&model).id, &*view(&model).verdict.word), ("lost", "Result"));
+    assert_eq!((&*step(&model).id, &*view(&model).verdict.word), ("lost", "Covered"));
 }
 
 #[test]

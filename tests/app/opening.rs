@@ -263,6 +263,6 @@ fn every_text_is_translated_to_german() {
     assert!(
         strip(&view, "Shop")
             .summary
-            .starts_with("Shop: 4 von 5 Absturzstellen sind korrekt")
+            .starts_with("Shop: 4 von 5 Absturzstellen halten")
     );
 }

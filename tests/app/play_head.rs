@@ -26,7 +26,7 @@ fn steps_move_the_play_head_from_event_to_event() {
     assert_eq!(labels[2], "Shop commits its transaction in shop for order 1001.");
     update(&mut model, Playback::StepBack);
     assert_eq!(view(&model).controls.caption.to_string(), labels[3]);
-    assert_eq!(view(&model).controls.step, "step 4 of 5");
+    assert_eq!(view(&model).controls.step, "moment 4 of 5");
 }
 
 #[test]
@@ -54,7 +54,7 @@ fn the_state_has_committed_and_uncommitted_rows() {
     let shop = view(&model).data.instances[0].clone();
     assert_eq!(
         (shop.condition, shop.text.as_str(), shop.changed),
-        (ProcessState::Down, "down until 5.006 s", true)
+        (ProcessState::Down, "down until second 5", true)
     );
 }
 
@@ -87,7 +87,7 @@ fn scrubbing_moves_the_play_head_to_the_pointer() {
     update(&mut model, Timeline::Scrub(4));
     assert_eq!(view(&model).timeline.head.position, 4);
     update(&mut model, Command::Scrub(3));
-    assert_eq!(view(&model).controls.step, "step 3 of 5");
+    assert_eq!(view(&model).controls.step, "moment 3 of 5");
     update(&mut model, Command::Scrub(-3));
     assert!(view(&model).controls.at_start);
     update(&mut model, Command::Scrub(1_000));

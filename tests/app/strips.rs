@@ -88,7 +88,7 @@ fn the_summary_counts_the_previews_of_all_lanes() {
     );
     update(&mut model, Command::SetLanguage(Language::De));
     assert!(
-        count(&model).starts_with("6 von 7 Absturzstellen sind korrekt"),
+        count(&model).starts_with("6 von 7 Absturzstellen halten"),
         "{}",
         count(&model)
     );

@@ -55,8 +55,12 @@ fn each_wrong_count_is_refuted_at_its_own_event() {
     );
     let reply = grades[1].detail.text(En);
     assert!(reply.starts_with("The run ends with 2 events, not 1."), "{reply}");
-    assert!(reply.ends_with("again."), "{reply}");
-    assert!(grades[1].detail.text(De).contains("Hier kommt Nummer 2:"));
+    assert!(reply.contains("again"), "{reply}");
+    assert!(
+        grades[1].detail.text(De).contains("Relay stürzte"),
+        "{:?}",
+        grades[1].detail
+    );
 }
 
 #[test]
@@ -80,7 +84,7 @@ fn a_believed_success_is_refuted_at_the_cause_of_the_loss() {
     assert_eq!(shown(&grades[0]), "crash");
     assert!(said(&grades[2]).contains("not happen even once") && !said(&grades[0]).contains("even once"));
     assert!(
-        grades[0].status.text(En).starts_with("Not quite. Lost."),
+        grades[0].status.text(En).starts_with("Not quite. Order 1001 is saved"),
         "{}",
         said(&grades[0])
     );

@@ -1,7 +1,7 @@
 //! Every step of every built-in lesson, and of the example in the manual.
 
 use super::{errors_of, examiner, example, graded, said};
-use crashpoint::analysis::lessons::{self, Attempt, Lesson, Standing, Step, Task, Wording};
+use crashpoint::analysis::lessons::{self, Attempt, Grade, Lesson, Standing, Step, Task, Wording};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::challenges;
 use crashpoint::language;
@@ -57,6 +57,13 @@ fn assert_translated(text: &Wording) {
     assert!(Language::ALL.into_iter().all(|language| text.has(language)), "{text:?}");
 }
 
+/// "Healthy." as a sentence of its own reads as the grade.
+fn assert_no_verdict_word(grade: &Grade) {
+    let reply = said(grade);
+    let words = ["Healthy.", "Lost.", "Duplicate.", "Phantom."];
+    assert!(!words.iter().any(|word| reply.contains(word)), "{reply}");
+}
+
 /// Checks that the computed solution is graded as right, and that each wrong bet has its own reply.
 pub(super) fn assert_holds(step: &Step) {
     let solution = step.solve().unwrap_or_else(|error| panic!("{}: {error}", step.id));
@@ -75,6 +82,7 @@ pub(super) fn assert_holds(step: &Step) {
             step.id
         );
         let grade = graded(&mut examiner, attempt);
+        assert_no_verdict_word(&grade);
         return assert_eq!(grade.standing, Standing::Right, "{}: {}", step.id, said(&grade));
     };
     let mut replies = BTreeSet::new();
@@ -88,6 +96,7 @@ pub(super) fn assert_holds(step: &Step) {
         );
         assert_eq!(grade.answer, solution.answer);
         assert_translated(&grade.status);
+        assert_no_verdict_word(&grade);
         if grade.answer == Some(index) {
             assert_eq!(grade.standing, Standing::Right);
             continue;
@@ -178,4 +187,93 @@ fn the_slow_bank_pays_twice_on_the_brokers_that_the_lesson_names() {
             assert_eq!(step.solve().map(|solution| solution.answer), Ok(Some(0)), "{product}");
         }
     }
+}
+
+fn all_steps() -> impl Iterator<Item = &'static Step> {
+    lessons::all().iter().flat_map(|lesson| &lesson.steps)
+}
+
+/// The right answer of a bet.
+fn true_answer(step: &Step) -> Option<&lessons::Answer> {
+    let Task::Bet(answers) = &step.task else { return None };
+    answers.get(step.solve().ok()?.answer?)
+}
+
+#[test]
+fn do_i_need_it_is_answered_with_yes_as_often_as_with_no() {
+    let asked = all_steps().filter(|step| step.title.text(Language::En).starts_with("Do I need"));
+    let is_yes = |answer: &lessons::Answer| answer.label.text(Language::En).starts_with("Yes");
+    let answers: Vec<bool> = asked.filter_map(true_answer).map(is_yes).collect();
+    assert_eq!(answers, [false, false, true, true]);
+}
+
+#[test]
+fn a_choice_among_designs_does_not_picture_the_right_one_and_names_no_preset() {
+    let has_designs = |step: &&Step| matches!(&step.task, Task::Bet(answers) if answers.iter().any(|answer| answer.scenario_text().is_some()));
+    let choices: Vec<&Step> = all_steps().filter(has_designs).collect();
+    assert_eq!(choices.len(), 2);
+    for step in choices {
+        let right = true_answer(step).expect("a right answer");
+        assert_ne!(right.scenario_text(), step.scenario_text().ok(), "{}", step.id);
+        let detail = right.detail.text(Language::En);
+        let is_preset = |word: &str| crashpoint::catalog::scenarios::find(word).is_some();
+        assert!(
+            !detail.is_empty() && !detail.split(' ').any(is_preset),
+            "{}: {detail}",
+            step.id
+        );
+    }
+}
+
+#[test]
+fn a_slider_accepts_more_than_one_value() {
+    let mut sliders = 0;
+    for step in all_steps().filter(|step| matches!(step.task, Task::Find(_))) {
+        if let Some(Attempt::Number(least)) = step.solve().expect("a solution").attempt {
+            let grade = graded(&mut examiner(step), Attempt::Number(least + 15_000));
+            assert_eq!(grade.standing, Standing::Right, "{}: {}", step.id, said(&grade));
+            sliders += 1;
+        }
+    }
+    assert_eq!(sliders, 2);
+}
+
+#[test]
+fn a_question_states_the_times_on_which_its_answer_depends() {
+    let stated = |id: &str| {
+        let step = all_steps().find(|step| step.id == id).expect("a step");
+        let details = match &step.task {
+            Task::Bet(answers) => Vec::from_iter(answers.iter().map(|answer| &answer.detail)),
+            _ => Vec::new(),
+        };
+        Language::ALL.map(|language| {
+            let texts = details.iter().copied().chain([&step.text]);
+            String::from_iter(texts.map(|text| text.text(language)))
+        })
+    };
+    let needed: [(&str, &[&str]); 3] = [
+        ("broker-down", &["0, 20, 40, 60", "10", "70"]),
+        ("long-enough", &["40 s"]),
+        ("six-brokers", &["90 s", "30 s", "60 s", "30 min"]),
+    ];
+    for (id, facts) in needed {
+        for text in stated(id) {
+            assert!(facts.iter().all(|fact| text.contains(fact)), "{id}: {text}");
+        }
+    }
+}
+
+#[test]
+fn a_reply_gives_the_cause_without_a_line_number() {
+    let reply = |id: &str, answer| {
+        let step = all_steps().find(|step| step.id == id).expect("a step");
+        let grade = graded(&mut examiner(step), Attempt::Answer(answer));
+        grade.detail.text(Language::De).to_owned()
+    };
+    let (skipped, delivered) = (reply("marker-first", 1), reply("worker-dies", 0));
+    assert!(
+        skipped.contains("redis.markers") && !skipped.contains("in Zeile"),
+        "{skipped}"
+    );
+    assert!(delivered.ends_with("stellte die Nachricht erneut zu."), "{delivered}");
 }

@@ -21,7 +21,11 @@ fn a_placed_crash_is_graded_by_its_run() {
     );
     let harmless = grade("crash after Relay.mark.1", "", "");
     assert_eq!(harmless.standing, Standing::Wrong);
-    assert!(said(&harmless).starts_with("Not yet. Healthy."), "{}", said(&harmless));
+    assert!(
+        said(&harmless).starts_with("Not yet: this crash does no harm. | Relay crashed"),
+        "{}",
+        said(&harmless)
+    );
     assert!(said(&grade("", "", "")).starts_with("Place a crash"));
     let refused = [
         grade("lose reply Relay.publish-events.1", "", ""),
@@ -57,7 +61,7 @@ fn a_line_is_right_if_a_crash_after_it_gives_the_outcome() {
         .collect();
     assert_eq!(right, [line_of(&text, "mark:")]);
     let wrong = graded(&mut examiner, Attempt::Line(line_of(&text, "commit")));
-    assert!(said(&wrong).contains("Shop crashes after commit."), "{}", said(&wrong));
+    assert!(said(&wrong).contains("Shop crashed after"), "{}", said(&wrong));
     assert!(wrong.scene.expect("a scene").text.contains("crash after Shop.commit.1"));
     let no_step = graded(&mut examiner, Attempt::Line(line_of(&text, "for row")));
     assert!(said(&no_step).contains("not a step"), "{}", said(&no_step));

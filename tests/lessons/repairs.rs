@@ -27,7 +27,7 @@ fn a_wrong_repair_gets_its_counterexample() {
     let grade = with_change(&mut exercise("faulty-line"), "often");
     assert_eq!(
         said(&grade),
-        "Survives 7 of 8 crash points. | Still breaks: Relay crashes after mark. Lost. Order 1003 is saved, but its event was never sent."
+        "Not yet: the design holds at 7 of 8 crash points. | It fails here: Relay crashes after mark. Order 1003 is saved, but its event was never sent."
     );
     assert_eq!(grade.changes, Some(1));
     assert_eq!(crate::support::kinds(&grade.scene.expect("a scene").text), ["lost"]);
@@ -122,7 +122,7 @@ fn the_faults_of_the_step_stay_when_the_learner_removes_them() {
     let mut examiner = examiner(&step("run I1\nlose request Claims.ack.1\nrepair\nswitches inbox"));
     let grade = edited(&mut examiner, &[("lose request Claims.ack.1\n", "")]);
     assert!(
-        said(&grade).starts_with("Breaks with the faults of this step alone."),
+        said(&grade).starts_with("Not yet: the design fails with the faults of this question alone."),
         "{}",
         said(&grade)
     );

@@ -50,7 +50,10 @@ fn a_name_in_a_sentence_knows_its_item() {
 fn a_lease_that_ends_during_the_work_is_told_in_words() {
     let run = Run::preset("P5");
     let refusal = |words| run.story(Language::En).refusal(run.event(words));
-    assert_eq!(refusal("The lease on").as_deref(), Some("lease ended (30 s)"));
+    assert_eq!(
+        refusal("The visibility timeout on").as_deref(),
+        Some("timed out (30 s)")
+    );
     assert_eq!(refusal("answers too late").as_deref(), Some("too late"));
     assert_eq!(refusal("to Payment#2 while Payment#1 still works"), None);
 }
@@ -63,6 +66,38 @@ fn every_event_of_every_preset_has_a_whole_sentence_without_raw_state() {
                 .iter()
                 .any(|raw| sentence.contains(raw));
             assert!(sentence.ends_with('.') && !is_raw, "{id}: {sentence}");
+        }
+    }
+}
+
+#[test]
+fn caption_cause_and_slider_have_one_word_for_a_lease() {
+    let p5 = crashpoint::catalog::scenarios::find("P5").expect("a preset").text;
+    let untitled = p5
+        .replace("Visibility timeout", "Time")
+        .replace("visibility timeout", "time");
+    let cases = [
+        (p5.to_owned(), "visibility timeout"),
+        (p5.replace("broker sqs", "broker sqs like jetstream"), "ack wait"),
+        (
+            untitled.replace("broker sqs", "broker sqs like sqs"),
+            "visibility timeout",
+        ),
+        (untitled, "lease"),
+    ];
+    for (text, word) in cases {
+        let (scenario, trace) = (crate::support::read(&text), crate::support::run_text(&text));
+        let journeys = crashpoint::analysis::journey::Journeys::of(&scenario, &trace);
+        let story = crashpoint::analysis::story::Story::new(&trace, &journeys, &[], Language::En);
+        let events = (0..).take(trace.events.len());
+        let captions = String::from_iter(events.map(|event| story.sentence(event).to_string()));
+        let found = crashpoint::analysis::verdict::assess(&scenario, &[], &trace.last, trace.ended);
+        let cause = crashpoint::analysis::verdict::why(&found.findings[0], &scenario, &trace);
+        let cause = cause.conclusion(&scenario.program, Language::En);
+        let slider = crashpoint::analysis::bound::numbers(&text, &scenario)[0].label(Language::En);
+        for said in [captions, cause, slider.to_lowercase()] {
+            let words = ["visibility timeout", "ack wait", "lease"].into_iter();
+            assert_eq!(Vec::from_iter(words.filter(|own| said.contains(own))), [word], "{said}");
         }
     }
 }

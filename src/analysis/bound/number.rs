@@ -4,6 +4,7 @@ use super::kind::NumberKind;
 use super::places::{NumberPlace, places};
 use super::scale::Scale;
 use super::translated::capitalised;
+use crate::analysis::describe::LeaseWord;
 use crate::base::sorting::Sorting;
 use crate::base::texts::{self, Language};
 use crate::language::outline::Outline;
@@ -32,6 +33,7 @@ pub struct Number {
     is_written: bool,
     qualifier: Qualifier,
     scale: Scale,
+    pub(super) lease_word: LeaseWord,
 }
 
 /// The addition that tells a label from those of the other numbers.
@@ -57,7 +59,11 @@ pub(super) fn with_circumstances(text: &str, scenario: &Scenario) -> Vec<Number>
         (is_minor, place.kind, !place.is_written())
     });
     found.truncate(NUMBERS_MAX);
-    found.iter().map(|place| Number::new(place, &found)).collect()
+    let lease_word = LeaseWord::of(scenario);
+    found
+        .iter()
+        .map(|place| Number::new(place, &found, lease_word))
+        .collect()
 }
 
 /// Gives a rule that the text leaves open the value of the product. Returns false if the rule has no effect on its queue.
@@ -87,7 +93,7 @@ fn take_effect(place: &mut NumberPlace, program: &Program) -> bool {
 }
 
 impl Number {
-    fn new(place: &NumberPlace, all: &[NumberPlace]) -> Number {
+    fn new(place: &NumberPlace, all: &[NumberPlace], lease_word: LeaseWord) -> Number {
         let others = || all.iter().filter(|other| !std::ptr::eq(*other, place));
         let alike = || others().filter(|other| other.kind == place.kind);
         let names_subject = matches!(place.kind, NumberKind::Takes | NumberKind::Every | NumberKind::Sleep);
@@ -109,6 +115,7 @@ impl Number {
             is_written: place.is_written(),
             qualifier,
             scale: Scale { max, ..scale },
+            lease_word,
         }
     }
 
@@ -123,7 +130,8 @@ impl Number {
 
     /// "Visibility timeout"; with its subject or line if the text has several.
     pub fn label(&self, language: Language) -> String {
-        let label = capitalised(&texts::bound_label(language, self.kind.name(), &self.subject));
+        let lease = self.lease_word.text(language);
+        let label = capitalised(&texts::bound_label(language, self.kind.name(), &lease, &self.subject));
         match self.qualifier {
             Qualifier::None => label,
             Qualifier::Subject => format!("{label} ({})", self.subject),

@@ -82,6 +82,7 @@ impl BorderReason {
             let clause = texts::bound_because(
                 language,
                 kind,
+                &number.lease_word.text(language),
                 &number.line,
                 &number.subject,
                 &number.shown_value(language),

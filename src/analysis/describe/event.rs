@@ -1,7 +1,7 @@
 //! An event of the trace in one sentence.
 
 use super::{place, step};
-use crate::base::texts::{self, Language, duration, instant};
+use crate::base::texts::{self, Language, duration, time_of_run};
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::{
@@ -89,7 +89,7 @@ fn sentence(
         None => process,
     };
     let names = ProgramNames(program);
-    let until = |at: &i64| instant(*at, language);
+    let until = |at: &i64| time_of_run(*at, language);
     let later = |at: &i64| duration(at - event.at, language);
     let place_of = |fault: u16| match faults.get(usize::from(fault)) {
         Some(Fault::Crash(point, _) | Fault::Pause(point, _)) => Some(place(point, language)),

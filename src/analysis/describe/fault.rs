@@ -1,7 +1,7 @@
 //! Faults and their places.
 
 use super::{beside, place, step};
-use crate::base::texts::{self, Language, duration, instant};
+use crate::base::texts::{self, Language, duration, instant, time_of_run};
 use crate::engine::simulation::{FaultFilter, InjectionSite};
 use crate::model::program::{
     Fault, FaultKind, FaultLocation, FaultTime, MissingSite, ProcessName, Program, StepName, StepVisits,
@@ -12,7 +12,7 @@ pub fn fault(fault: &Fault, program: &Program, language: Language) -> String {
     let who = &who(fault, program);
     let lasts = |time: &i64| duration(*time, language);
     let moment = |moment: &FaultTime| match moment {
-        FaultTime::At(at) => texts::place_at(language, &instant(*at, language)),
+        FaultTime::At(at) => texts::place_at(language, &time_of_run(*at, language)),
         FaultTime::Point(point) => texts::place_of(
             language,
             &place(point, language),
@@ -178,7 +178,7 @@ mod tests {
         );
         assert_eq!(
             described("stop Relay#2 at 3s grace 1min", Language::En),
-            "Relay#2 is asked to stop at 3.000 s, with 60 s to finish"
+            "Relay#2 is asked to stop at second 3, with 60 s to finish"
         );
         assert_eq!(
             described("stop after Shop.select-t.1 never", Language::De),
@@ -186,7 +186,7 @@ mod tests {
         );
         assert_eq!(
             described("down d at 3s for 1min", Language::En),
-            "d is down for 60 s, starting at 3.000 s"
+            "d is down for 60 s, starting at second 3"
         );
     }
 }

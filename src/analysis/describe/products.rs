@@ -6,6 +6,31 @@ use crate::model::program::product::{self, Clause, Product};
 use crate::model::program::settings;
 use crate::model::program::{BrokerSchema, Note, Scenario};
 
+/// The one word that all sentences about a scenario have for a queue's `lease`. A variant of the message `lease-word`.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct LeaseWord(&'static str);
+
+impl LeaseWord {
+    pub const KEYWORD: LeaseWord = LeaseWord("lease");
+
+    /// The word of the broker's product; without a product, the one in the scenario's title or description.
+    pub fn of(scenario: &Scenario) -> LeaseWord {
+        let program = &scenario.program;
+        let mut leased = program.queues.iter().filter(|queue| queue.rules.lease.is_some());
+        let product = leased.find_map(|queue| program.brokers[usize::from(queue.broker)].product);
+        let mut prose = scenario.title.iter().chain(&scenario.about);
+        match product {
+            Some(product) => LeaseWord(product.name),
+            None if prose.any(|(_, text)| text.to_lowercase().contains("visibility timeout")) => LeaseWord("sqs"),
+            None => LeaseWord::KEYWORD,
+        }
+    }
+
+    pub fn text(self, language: Language) -> &'static str {
+        texts::lease_word(language, self.0)
+    }
+}
+
 /// A clause of the text that has no effect or exceeds a limit, and the reason.
 pub fn note(note: &Note, language: Language) -> String {
     let (broker, clause, title) = (&note.broker, note.clause.text(), note.product);

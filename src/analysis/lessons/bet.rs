@@ -90,7 +90,11 @@ impl Bet {
         let effects = observation.run.effects().filter(|_| outcome.counts_effects());
         let count =
             effects.map(|(_, count)| Wording::of(|language| texts::lesson_ends_with(language, &count.text(language))));
-        Wording::joined([observation.facts(&outcome.0)].into_iter().chain(count))
+        Wording::joined(
+            [observation.facts(&outcome.0, LessonRun::headline)]
+                .into_iter()
+                .chain(count),
+        )
     }
 
     pub fn solve(&mut self, spent: &mut u64) -> Option<Result<Solution, LessonError>> {
@@ -112,7 +116,7 @@ impl Bet {
             }
         }
         let (answer, observation) = (&self.answers[index], self.observation(index));
-        let words = Wording::joined([named(answer), observation.facts(&answer.outcome.0)]);
+        let words = Wording::joined([named(answer), observation.facts(&answer.outcome.0, LessonRun::headline)]);
         Ok(Solution::new(
             Attempt::Answer(index),
             words,
@@ -132,10 +136,13 @@ impl Bet {
         let mut grade = match self.refuted_clause(chosen) {
             None => Grade {
                 scene: Some(observation.run.scene(None)),
-                ..Grade::right(observation.facts(&answer.outcome.0))
+                ..Grade::right(observation.facts(&answer.outcome.0, LessonRun::result))
             },
             Some(clause) => {
-                let status = Wording::joined([Wording::of(texts::lesson_wrong), observation.facts(&[clause])]);
+                let status = Wording::joined([
+                    Wording::of(texts::lesson_wrong),
+                    observation.facts(&[clause], LessonRun::result),
+                ]);
                 let (reply, scene) = reply::to_clause(observation, clause, spent);
                 let design = answer.design.as_ref().map(|_| named(answer));
                 Grade {

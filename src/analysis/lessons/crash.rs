@@ -4,7 +4,7 @@ use super::design::Loaded;
 use super::outcome::{Outcome, OutcomeClause};
 use super::repair::has_same_program;
 use super::run::LessonRun;
-use super::{Attempt, Grade, Solution, Wording, reply};
+use super::{Attempt, Grade, Solution, Standing, Wording, reply};
 use crate::base::texts;
 use crate::engine::simulation::trace::CrashPoint;
 use crate::model::program::{Fault, RESTART_DEFAULT, Side};
@@ -30,7 +30,13 @@ pub(super) fn grade_placed(start: &Loaded, outcome: &Outcome, text: &str, spent:
 
 fn graded(run: &LessonRun, outcome: &Outcome) -> Grade {
     if run.meets(outcome) {
-        return Grade::right(run.headline());
+        return Grade::right(run.result());
+    }
+    if run.assessment.verdict.is_healthy() {
+        return Grade {
+            detail: reply::cause(run).unwrap_or_else(|| run.result()),
+            ..Grade::new(Standing::Wrong, Wording::of(texts::lesson_harmless_crash))
+        };
     }
     let refuted = outcome.0.iter().find_map(|clause| match clause {
         OutcomeClause::Run(clause) => (run.is_true(*clause) == Some(false)).then_some(*clause),
@@ -40,7 +46,7 @@ fn graded(run: &LessonRun, outcome: &Outcome) -> Grade {
         detail: refuted
             .map(|clause| reply::to_run_clause(run, clause).0)
             .unwrap_or_default(),
-        ..Grade::not_yet(run.headline())
+        ..Grade::not_yet(run.result())
     }
 }
 
@@ -145,8 +151,11 @@ impl CrashSearch {
             return Some(Grade::not_yet(Wording::of(texts::lesson_line_without_step)));
         };
         let grade = graded(run, &self.outcome);
+        // The cause of a healthy run names the crash already.
+        let is_named = grade.standing == Standing::Wrong && run.assessment.verdict.is_healthy();
+        let crash = (!is_named).then(|| crash_of(run));
         Some(Grade {
-            detail: Wording::joined([crash_of(run), grade.detail.clone()]),
+            detail: Wording::joined(crash.into_iter().chain([grade.detail.clone()])),
             scene: Some(run.scene(run.trace.struck.last().copied().flatten())),
             ..grade
         })

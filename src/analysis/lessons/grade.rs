@@ -31,7 +31,7 @@ pub enum Standing {
 #[non_exhaustive]
 pub struct Grade {
     pub standing: Standing,
-    /// The headline: "Not quite. Lost. Order 1003 …"
+    /// The headline: "Not quite. Order 1003 …"
     pub status: Wording,
     /// The reply to this attempt; may be empty.
     pub detail: Wording,

@@ -6,6 +6,7 @@ use super::design::{Loaded, quoted};
 use super::observation::Observation;
 use super::outcome::{Outcome, OutcomeClause, SweepClause};
 use super::repair::has_same_program;
+use super::run::LessonRun;
 use super::work::PIECE;
 use super::{Attempt, Extreme, Grade, Solution, Standing, Wording, reply};
 use crate::analysis::bound::{self, Bound, BoundSearch, Number};
@@ -150,7 +151,10 @@ impl NumberExam {
             })));
         };
         let text = best.observation.run.design.text.to_string();
-        let words = Wording::joined([self.named(best.value), best.observation.facts(&self.outcome.0)]);
+        let words = Wording::joined([
+            self.named(best.value),
+            best.observation.facts(&self.outcome.0, LessonRun::headline),
+        ]);
         Some(Ok(Solution::new(Attempt::Number(best.value), words, text)))
     }
 
@@ -183,7 +187,11 @@ impl NumberExam {
             self.proceed_bound(spent)
         };
         is_known.then_some(())?;
-        let facts = self.attempt.as_ref()?.observation.facts(&self.outcome.0);
+        let facts = self
+            .attempt
+            .as_ref()?
+            .observation
+            .facts(&self.outcome.0, LessonRun::result);
         let with_value = |result| Wording::joined([self.named(value), result]);
         Some(match self.objection(value) {
             Some(objection) => Grade::not_yet(with_value(objection)),
@@ -213,7 +221,10 @@ fn refuted(value: Wording, observation: &Observation, outcome: &Outcome, spent: 
     Grade {
         detail,
         scene: Some(scene),
-        ..Grade::not_yet(Wording::joined([value, observation.facts(&[clause])]))
+        ..Grade::not_yet(Wording::joined([
+            value,
+            observation.facts(&[clause], LessonRun::result),
+        ]))
     }
 }
 

@@ -109,14 +109,14 @@ impl Observation {
             Some(verdict) if is_decided(self.run.assessment.verdict) => {
                 Wording::of(|language| texts::lesson_crash_without_verdict(language, &no_verdict(verdict, language)))
             }
-            _ => self.run.headline(),
+            _ => self.run.result(),
         }
     }
 
-    /// Says what the runs show about the subjects of these clauses.
-    pub fn facts(&self, clauses: &[OutcomeClause]) -> Wording {
+    /// Says what the runs show about the subjects of these clauses. `tell` words the design's own run.
+    pub fn facts(&self, clauses: &[OutcomeClause], tell: fn(&LessonRun) -> Wording) -> Wording {
         Wording::joined(clauses.iter().map(|clause| match clause {
-            OutcomeClause::Run(_) => self.run.headline(),
+            OutcomeClause::Run(_) => tell(&self.run),
             OutcomeClause::Sweep(clause) => self.sweep_fact(*clause),
         }))
     }

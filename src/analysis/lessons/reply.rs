@@ -37,29 +37,43 @@ pub(super) fn to_clause(observation: &Observation, clause: OutcomeClause, spent:
 pub(super) fn to_run_clause(run: &LessonRun, believed: RunClause) -> (Wording, Scene) {
     let events = Events::of(run);
     let turn = events.departure(believed).or_else(|| events.decisive());
-    let surplus = match believed {
-        RunClause::Effects(count) => count.saturating_add(1),
-        _ => 0,
-    };
-    let believes_several = matches!(
-        believed,
-        RunClause::Effects(2..) | RunClause::Finding(FindingKind::Duplicate)
-    );
-    let has_none = believes_several && run.effects().is_some_and(|(count, _)| count == 0);
+    let believes_duplicate = believed == RunClause::Finding(FindingKind::Duplicate);
+    let has_none = believes_duplicate && run.effects().is_some_and(|(count, _)| count == 0);
     let none = if has_none {
         Wording::of(texts::lesson_not_even_once)
     } else {
         Wording::default()
     };
-    let told = Wording::of(|language| {
-        let story = Story::new(&run.trace, &events.journeys, run.trace.faults(), language);
-        match turn {
-            Some(Turn { event, role }) => texts::lesson_turn(language, &story.sentence(event), &surplus, role),
-            None => story.end(&run.assessment, &[]).to_string(),
-        }
+    // The sentence of such an event does not say why it came, and the player shows it already.
+    let needs_cause = turn.is_some_and(|turn| matches!(turn.role, "surplus" | "last" | "breach" | "decisive"));
+    let told = needs_cause.then(|| cause(run)).flatten().unwrap_or_else(|| {
+        Wording::of(|language| {
+            let story = Story::new(&run.trace, &events.journeys, run.trace.faults(), language);
+            match turn {
+                Some(Turn { event, role }) => texts::lesson_turn(language, &story.sentence(event), role),
+                None => story.end(&run.assessment, &[]).to_string(),
+            }
+        })
     });
     let reply = Wording::joined([denial(run, believed), none, told]);
     (reply, run.scene(turn.map(|turn| turn.event)))
+}
+
+/// Returns the cause of the worst finding, or the reason why the faults did no harm. A run without both has none.
+pub(super) fn cause(run: &LessonRun) -> Option<Wording> {
+    if run.trace.faults().is_empty() && run.assessment.findings.is_empty() {
+        return None;
+    }
+    let explanation = Decisive::explanation(&Explainer::new(&run.design.scenario, &run.trace), &run.assessment)?;
+    let is_duplicate = run.assessment.verdict == Verdict::Broken(FindingKind::Duplicate);
+    Some(Wording::of(|language| {
+        let mut cause = explanation.conclusion(&run.trace.program, language);
+        // Keeps the reply short: the first sentence says where the copy came from.
+        if let Some(stop) = cause.find(". ").filter(|_| is_duplicate) {
+            cause.truncate(stop + 1);
+        }
+        cause
+    }))
 }
 
 /// Returns the event that breaks a promise or causes the breach: of a finding of this kind, or else of the worst.
@@ -72,7 +86,7 @@ pub(super) fn decisive_event(run: &LessonRun, kind: Option<FindingKind>) -> Opti
     decisive.breach.or(decisive.cause)
 }
 
-/// States that the belief is false. For `healthy` the headline has said so.
+/// States that the belief is false. For `healthy` the event that breaks the promise says so.
 fn denial(run: &LessonRun, believed: RunClause) -> Wording {
     let effects = run.effects().map(|(_, count)| count).unwrap_or_default();
     Wording::of(|language| match believed {

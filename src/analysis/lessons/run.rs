@@ -82,6 +82,16 @@ impl LessonRun {
         })
     }
 
+    /// The headline for a reply. It has no verdict word: "Healthy" after a wrong attempt reads as praise.
+    pub fn result(&self) -> Wording {
+        let Assessment { verdict, findings, .. } = &self.assessment;
+        Wording::of(|language| match findings.first() {
+            _ if !is_decided(*verdict) => no_verdict(*verdict, language),
+            Some(worst) => verdict::sentence(worst, &self.design.scenario, language),
+            None => verdict::healthy(&self.design.scenario, language),
+        })
+    }
+
     /// Returns the index of the first fault that never struck, and a sentence about it.
     pub fn missed_fault(&self) -> Option<(usize, Wording)> {
         self.assessment.notes.iter().find_map(|note| match note {

@@ -30,7 +30,8 @@ impl Story<'_> {
                 None => texts::story_redelivery(language, deliveries, place, what, who),
             },
             EventKind::LeaseEnded { .. } => {
-                texts::story_lease_ended(language, &texts::duration(self.lease(id)?, language), place, what)
+                let time = texts::duration(self.lease(id)?, language);
+                texts::story_lease_ended(language, &self.journeys.lease_word(language), place, &time, what)
             }
             EventKind::Returned { .. } => texts::story_returned(language, place, what),
             EventKind::Exhausted { dead: Some(dead), .. } => {

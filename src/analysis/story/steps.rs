@@ -105,7 +105,12 @@ impl Story<'_> {
             .first()
             .is_some_and(|entry| self.journeys.copy_number(*entry) > 1);
         let Some(request) = self.trace.request(id) else {
-            return Some(texts::story_extend(language, &answered?, who));
+            return Some(texts::story_extend(
+                language,
+                &self.journeys.lease_word(language),
+                &answered?,
+                who,
+            ));
         };
         Some(match request {
             Request::Sql { .. } if !refused.is_empty() => self.refused_insert(id, refused),
@@ -125,7 +130,9 @@ impl Story<'_> {
             }
             Request::Ack(_) => texts::story_ack(language, &answered?, who),
             Request::Nack { .. } => texts::story_nack(language, &answered?, who),
-            Request::Extend { .. } => texts::story_extend(language, &answered?, who),
+            Request::Extend { .. } => {
+                texts::story_extend(language, &self.journeys.lease_word(language), &answered?, who)
+            }
             Request::CallOutside { outside, .. } => {
                 let party = program.party_name(Party::Outside(*outside));
                 match (refused.is_empty(), is_again) {

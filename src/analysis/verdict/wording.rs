@@ -214,7 +214,8 @@ impl Note {
                 match program.queues[usize::from(*queue)].rules.lease {
                     Some(lease) => {
                         let time = texts::duration(lease, language);
-                        format!("{stopped} {}", texts::note_redelivered_lease(language, &time))
+                        let word = describe::LeaseWord::of(scenario).text(language);
+                        format!("{stopped} {}", texts::note_redelivered_lease(language, &word, &time))
                     }
                     None => stopped,
                 }

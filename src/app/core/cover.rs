@@ -1,6 +1,23 @@
 //! The results that the page keeps from a reader who is to predict or find them.
 
+use crate::analysis::verdict;
 use crate::app::core::play_head::PlayHead;
+use crate::app::core::scenario::LoadedScenario;
+use crate::base::texts::{self, Language};
+
+/// The sentence of a covered result: the scenario's own words for its promise, or else the beginning of each promise as written.
+pub fn promised(loaded: &LoadedScenario, language: Language) -> String {
+    let own = verdict::healthy(&loaded.scenario, language);
+    if own != texts::healthy(language) {
+        return texts::result_covered(language, &own);
+    }
+    let written = loaded.scenario.promises.iter().filter_map(|promise| {
+        let line = loaded.text.lines().nth((promise.line as usize).checked_sub(1)?)?;
+        let (_keyword, code) = line.split("--").next()?.split_once(' ')?;
+        Some(code.split(" matching ").next()?.trim())
+    });
+    texts::result_covered(language, &format!("{}.", Vec::from_iter(written).join("; ")))
+}
 
 /// Each cover includes those before it.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]

@@ -49,6 +49,11 @@ impl History {
         self.typed_line = Some(line);
     }
 
+    /// True from a typed change until the editor is left.
+    pub fn is_typing(&self) -> bool {
+        self.typed_line.is_some()
+    }
+
     /// The next typed change is a step of its own.
     pub fn end_typing(&mut self) {
         self.typed_line = None;

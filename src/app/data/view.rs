@@ -4,7 +4,7 @@ use crate::app::core::lanes;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::Tab;
 use crate::app::run_view::ViewContext;
-use crate::base::texts::{self, instant, rough_duration};
+use crate::base::texts::{self, instant, rough_duration, time_of_run};
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::World;
 use crate::engine::simulation::trace::{EventKind, InstanceId, Party};
@@ -111,18 +111,18 @@ fn condition(context: &ViewContext<'_>, world: &World, id: InstanceId) -> (Proce
     if !instance.up {
         let from = context.program.service_of(id).map_or(0, |service| service.from);
         let text = match restart_at(context, world, id) {
-            _ if instance.life == 0 => texts::starts_at(language, &instant(from, language)),
-            Some(at) => texts::process_down_until(language, &instant(at, language)),
+            _ if instance.life == 0 => texts::starts_at(language, &time_of_run(from, language)),
+            Some(at) => texts::process_down_until(language, &time_of_run(at, language)),
             None => texts::process_down(language).to_owned(),
         };
         return (ProcessState::Down, text);
     }
     if instance.paused_until > world.now() {
-        let until = instant(instance.paused_until, language);
+        let until = time_of_run(instance.paused_until, language);
         return (ProcessState::Paused, texts::process_paused(language, &until));
     }
     let text = match instance.shutdown {
-        Some(shutdown) => texts::process_stopping(language, &instant(shutdown.until, language)),
+        Some(shutdown) => texts::process_stopping(language, &time_of_run(shutdown.until, language)),
         None => texts::process_up(language).to_owned(),
     };
     (ProcessState::Up, text)

@@ -34,6 +34,8 @@ pub struct Exam {
     offered: Vec<String>,
     /// The page's text as of the last [`Exam::follow`].
     followed: Option<Rc<str>>,
+    /// The text that was last submitted as an attempt.
+    submitted: Option<Rc<str>>,
     is_grading: bool,
     has_been_graded: bool,
     solving: Option<Sliced<LessonCheck>>,
@@ -62,6 +64,7 @@ impl Exam {
             moved: None,
             offered: Vec::new(),
             followed: None,
+            submitted: None,
             is_grading: false,
             has_been_graded: false,
             solving: None,
@@ -104,6 +107,15 @@ impl Exam {
 
     pub fn is_pending(&self) -> bool {
         self.is_grading || self.solving.is_some()
+    }
+
+    /// True if the grade is about another run than that of this text. The grade of a repair is about all runs, and follows the text.
+    pub fn is_outdated(&self, text: &str) -> bool {
+        let graded = match self.chosen {
+            Some(_) => self.scene().map(|scene| scene.text.as_str()),
+            None => self.submitted.as_deref(),
+        };
+        self.repair().is_none() && graded.is_some_and(|graded| graded != text)
     }
 
     pub fn cover(&self) -> Cover {
@@ -153,6 +165,7 @@ impl Exam {
         }
         let is_sought = !self.is_done && matches!(self.target(), Some(Target::Crash | Target::Number { .. }));
         if is_sought || self.repair().is_some() {
+            self.submitted = Some(session.text.clone());
             self.submit(Attempt::Text(session.text.to_string()));
         }
     }

@@ -5,6 +5,7 @@ use super::state::State;
 use super::visit::{Visit, VisitKind, link_to};
 use crate::analysis::lessons::{self, Lesson, LessonCheck, LessonError, SOLVED_WITH_HELP};
 use crate::app::core::command::Command;
+use crate::app::core::design_text::same_design;
 use crate::app::core::kept::DocumentId;
 use crate::app::core::session::{NoticeKind, Session};
 use crate::app::core::slices::Sliced;
@@ -145,6 +146,16 @@ pub fn predict(state: &mut State, session: &Session) -> Vec<Command> {
     vec![Command::Show(None), Command::ShowRun { text, head: None }]
 }
 
+/// An open bet follows each change: undo, or a new version of the followed file. After the bet the faults may be moved, and a
+/// changed design is covered once the reader has let go of the slider or left the editor.
+fn needs_new_bet(exam: &Exam, session: &Session) -> bool {
+    let is_changing = session.is_dragging() || session.history.is_typing() || session.is_outdated();
+    match exam.is_done {
+        true => !is_changing && !same_design(&exam.text, &session.text),
+        false => exam.text != session.text,
+    }
+}
+
 impl State {
     /// Opens and closes an exercise with its text, and grades changes of the text.
     pub fn sync(&mut self, session: &Session) -> Vec<Command> {
@@ -157,10 +168,7 @@ impl State {
                 self.leave(session);
                 attach_exercise(self, session);
             }
-            // Undo, or a new version of the followed file.
-            Some(visit)
-                if visit.kind() == VisitKind::Prediction && !visit.exam.is_done && visit.exam.text != session.text =>
-            {
+            Some(visit) if visit.kind() == VisitKind::Prediction && needs_new_bet(&visit.exam, session) => {
                 commands = predict(self, session);
             }
             Some(_) => {}

@@ -37,7 +37,7 @@ pub struct LessonView {
     pub marks: Vec<Option<Mark>>,
     /// Index of the step; none at the end.
     pub current: Option<usize>,
-    /// "Step 4 of 10".
+    /// "Question 4 of 10".
     pub place: String,
     pub question: String,
     /// Sets the scene. The reply takes its place after a bet.
@@ -47,13 +47,14 @@ pub struct LessonView {
     /// Empty until the reader asks for it.
     pub hint: String,
     pub task: TaskView,
+    /// None before an attempt, and while another run is on show than the one that it is about.
     pub reply: Option<Reply>,
     /// The idea of the step, once it is done.
     pub idea: String,
     pub tools: Vec<Tool>,
     pub is_done: bool,
     pub can_go_back: bool,
-    /// "On to step 5"; empty if nothing follows.
+    /// "On to question 5"; empty if nothing follows.
     pub next: String,
     pub is_large: bool,
     /// None if the program has its panel.
@@ -92,7 +93,7 @@ impl LessonView {
 pub fn view(state: &State, session: &Session) -> Option<LessonView> {
     let (visit, language) = (state.visit(session)?, session.language);
     let (exam, step) = (&visit.exam, &visit.exam.step);
-    let reply = reply::reply(exam, language);
+    let reply = reply::reply(exam, language).filter(|_| !exam.is_outdated(&session.text));
     let is_replaced = exam.is_bet() && exam.is_done;
     let words = |is_shown: bool, text: &str| if is_shown { text.to_owned() } else { String::new() };
     let is_solved = exam.is_done && (exam.repair().is_none() || exam.standing() == Some(Standing::Right));

@@ -71,7 +71,11 @@ impl Visit {
 
     pub fn controls(&self) -> DesignControls {
         match self.task() {
-            Some(exam) if self.kind() == VisitKind::Prediction && exam.is_done => DesignControls::ALL,
+            // The outcome of a switch would answer the next bet.
+            Some(exam) if self.kind() == VisitKind::Prediction && exam.is_done => DesignControls {
+                shows_outcomes: false,
+                ..DesignControls::ALL
+            },
             Some(exam) => exam.controls(),
             None => DesignControls::NONE,
         }

@@ -17,7 +17,7 @@ pub struct Controls {
     pub speed: Speed,
     /// The step before the play head in one sentence.
     pub caption: Caption,
-    /// "step 21 of 24"; while designs are compared, the time.
+    /// "moment 21 of 24"; while designs are compared, the time.
     pub step: String,
     /// Steps (or common instants) before the play head, and all of them.
     pub value: usize,

@@ -9,6 +9,19 @@ pub fn instant(at: i64, language: Language) -> String {
     format!("{sign}{}{point}{:03} s", ms / 1_000, ms % 1_000)
 }
 
+/// An instant in a sentence, to a tenth of a second: `second 70`. From ten minutes on it is the time since the start.
+pub(crate) fn time_of_run(at: i64, language: Language) -> String {
+    let tenths = (at.max(0) + 50) / 100;
+    match (tenths / 10, tenths % 10) {
+        (600.., _) => duration(tenths * 100, language),
+        (seconds, 0) => super::second_of_run(language, &seconds),
+        (seconds, tenth) => {
+            let point = super::decimal_sign(language);
+            super::second_of_run(language, &format!("{seconds}{point}{tenth}"))
+        }
+    }
+}
+
 /// A span of milliseconds: `7 ms`, `9.997 s`, `1 h 5 min`.
 pub fn duration(time: i64, language: Language) -> String {
     match time {
@@ -66,6 +79,12 @@ mod tests {
         assert_eq!(instant(10_004, Language::En), "10.004 s");
         assert_eq!(instant(0, Language::En), "0.000 s");
         assert_eq!(instant(15_080, Language::De), "15,080 s");
+    }
+
+    #[test]
+    fn an_instant_in_a_sentence_has_no_milliseconds() {
+        let shown = [0, 1_500, 70_004, 3_600_004].map(|at| time_of_run(at, Language::De));
+        assert_eq!(shown, ["Sekunde 0", "Sekunde 1,5", "Sekunde 70", "1 h"]);
     }
 
     #[test]

@@ -132,7 +132,7 @@ impl RepairTrial {
         }
     }
 
-    /// "Survives all 8 crash points."
+    /// "All 8 crash points hold."
     pub fn coverage(&self) -> Wording {
         let fault = self.repair.fault_word();
         let survives = Wording::of(|language| match self.repair.faults_max {
@@ -150,8 +150,8 @@ impl RepairTrial {
         let harm = self.harm(&run);
         let mut findings = run.assessment.findings.clone();
         findings.retain(|finding| Some(finding.kind) == harm);
-        let result = Wording::of(|language| match harm {
-            Some(_) => verdict::headline(&findings, &self.design.scenario, language),
+        let result = Wording::of(|language| match findings.first() {
+            Some(worst) => verdict::sentence(worst, &self.design.scenario, language),
             None if run.trace.ended == Ended::Bound => texts::run_does_not_end(language).to_owned(),
             None => no_verdict(run.assessment.verdict, language),
         });

@@ -19,9 +19,9 @@ pub(super) fn reply(observation: &Observation, believed: SweepClause, spent: &mu
     let kind = believed.kind().filter(|_| refuting.is_some());
     let mut findings = run.assessment.findings.clone();
     findings.retain(|finding| kind.is_none_or(|kind| finding.kind == kind));
-    let result = match findings.is_empty() {
-        true => run.headline(),
-        false => Wording::of(|language| verdict::headline(&findings, &run.design.scenario, language)),
+    let result = match findings.first() {
+        Some(worst) => Wording::of(|language| verdict::sentence(worst, &run.design.scenario, language)),
+        None => run.result(),
     };
     let crash = shown.faults.last().filter(|fault| fault.kind() == FaultKind::Crash);
     let lead = Wording::of(

@@ -156,7 +156,7 @@ fn a_sentence_of_the_scenario_applies_to_its_kind_and_language() {
         "Lost. Nothing will be shipped for 1001."
     );
     assert_eq!(headline(&[], &scenario, En), "Healthy. Everything was announced.");
-    assert_eq!(headline(&[], &scenario, De), "Korrekt. Everything was announced.");
+    assert_eq!(headline(&[], &scenario, De), "Intakt. Everything was announced.");
 }
 
 #[test]

@@ -76,7 +76,7 @@ impl TraceQuery<'_> {
     /// Says that the lease of a message has run since its batch was received.
     pub fn leases_of_batch(&self, pass: &Pass) -> Option<Reason> {
         let count = Some(self.history.batch(pass).len()).filter(|count| *count > 1)?;
-        say!(self, [] => why_leases_of_batch(plain(count)))
+        say!(self, [] => why_leases_of_batch(plain(count), lease()))
     }
 }
 

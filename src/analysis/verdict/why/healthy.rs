@@ -96,7 +96,7 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
     let parts = match (incident, lease) {
         (Some(incident), _) => [trace.state(Some(incident)), went_on(trace, incident), absorbed],
         (None, _) if absorbed.is_some() => [absorbed, None, None],
-        (None, Some(lease)) => [say!(trace, [lease] => survived_lease_ended()), None, None],
+        (None, Some(lease)) => [say!(trace, [lease] => survived_lease_ended(lease())), None, None],
         (None, None) => [say!(trace, [] => survived_nothing_failed()), None, None],
     };
     parts.into_iter().flatten().collect()

@@ -123,7 +123,7 @@ fn waits(trace: &TraceQuery<'_>, pass: &Pass, step: Option<u16>) -> Option<Reaso
     let events = trace.events_of(pass.message?);
     let mut events = events.filter(|(id, _)| Some(*id) > pass.began_by);
     match events.any(|(id, _)| trace.outcome(id).is_some() && trace.request(id).is_none()) {
-        true => say!(trace, [at] => why_waits_and_renews(noun(step), who(who))),
+        true => say!(trace, [at] => why_waits_and_renews(lease(), noun(step), who(who))),
         false => say!(trace, [at] => why_waits(noun(step), who(who))),
     }
 }
@@ -152,11 +152,11 @@ fn outlasts_lease(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason>
         .events_of(message)
         .any(|(id, kind)| id > ended && matches!(kind, EventKind::Exhausted { .. }))
     {
-        true => say!(trace, [ended] => why_last_lease_expired(who(pass.instance))),
+        true => say!(trace, [ended] => why_last_lease_expired(lease(), who(pass.instance))),
         false => {
             let mut events = trace.events_of(message);
             let is_refused = events.any(|(id, _)| trace.is_ack(id) && trace.failure(id).is_some());
-            say!(trace, [ended] => why_lease_too_short(who(pass.instance))).filter(|_| is_refused)
+            say!(trace, [ended] => why_lease_too_short(lease(), who(pass.instance))).filter(|_| is_refused)
         }
     }
 }

@@ -229,6 +229,10 @@ impl Words<'_, '_> {
         quoted(value)
     }
 
+    pub fn lease(&self) -> &'static str {
+        self.trace.journeys.lease_word(self.language)
+    }
+
     pub fn duration(&self, time: Millis) -> String {
         texts::duration(time, self.language)
     }

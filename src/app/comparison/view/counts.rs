@@ -5,7 +5,7 @@ use crate::app::comparison::state::ComparedRuns;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::Session;
 use crate::app::run_view::ViewContext;
-use crate::base::texts::{self, instant};
+use crate::base::texts::{self, time_of_run};
 use crate::engine::simulation::trace::InstanceId;
 use crate::engine::simulation::{Trace, World};
 use crate::model::program::Relation;
@@ -78,7 +78,7 @@ fn processes(context: &ViewContext<'_>, world: &World) -> impl Iterator<Item = S
     let word = |(id, instance): (InstanceId, &crate::engine::simulation::Instance)| {
         let word = match instance.paused_until > world.now() {
             _ if !instance.up => texts::process_down(context.language).to_owned(),
-            true => texts::process_paused(context.language, &instant(instance.paused_until, context.language)),
+            true => texts::process_paused(context.language, &time_of_run(instance.paused_until, context.language)),
             false => return None,
         };
         Some(StateCount {

@@ -5,7 +5,7 @@ use super::{
     World,
 };
 use crate::base::sorting::{Inserting, Sorting};
-use crate::base::texts::{self, instant};
+use crate::base::texts::{self, time_of_run};
 use crate::base::value::{Millis, Name};
 use crate::engine::simulation::{GroupState, Message, TransactionOwner};
 use crate::model::program::{Exhausted, Relation};
@@ -182,7 +182,7 @@ fn line(
     let holder = found.holder.and_then(|receiver| world.instance_of(receiver));
     let holder = holder.map_or_else(|| "?".to_owned(), |instance| context.program.instance_name(instance));
     let language = context.language;
-    let until = found.until.map(|until| instant(until, language));
+    let until = found.until.map(|until| time_of_run(until, language));
     let text = match (found.place, &until) {
         (MessagePlace::Ready, _) if found.held_back => texts::message_held_back(language).to_owned(),
         (MessagePlace::Ready, _) => texts::message_ready(language).to_owned(),

@@ -79,7 +79,7 @@ pub struct QueueMessage {
     pub id: String,
     pub body: String,
     pub place: MessagePlace,
-    /// "ready", "in flight, Warehouse, until 40.002 s".
+    /// "ready", "in flight, Warehouse, until second 40".
     pub text: String,
     pub deliveries: u32,
     pub change: RowChange,
@@ -101,7 +101,7 @@ pub enum MessagePlace {
 pub struct ProcessView {
     pub name: String,
     pub condition: ProcessState,
-    /// "up", "down until 5.008 s", "paused until …".
+    /// "up", "down until second 5", "paused until …".
     pub text: String,
     /// Variables and values; empty while it is down.
     pub memory: Vec<(Name, String)>,

@@ -25,7 +25,7 @@ pub struct LessonEntry {
     pub title: String,
     pub about: String,
     pub steps: Vec<StepEntry>,
-    /// "3 of 12 steps done".
+    /// "3 of 12 questions done".
     pub count: String,
     /// "Start", "Continue", and the step that it opens.
     pub button: &'static str,

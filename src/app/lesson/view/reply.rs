@@ -46,7 +46,7 @@ pub(super) fn reply(exam: &Exam, language: Language) -> Option<Reply> {
         (ReplyTone::Plain, "") if exam.target() == Some(&Target::Crash) && !grade.can_restore => {
             texts::learn_how_crash(language).to_owned()
         }
-        // The result card below states the facts.
+        // The detail begins with the fact that refutes the bet.
         (ReplyTone::Wrong, detail) if exam.is_bet() && !detail.is_empty() => detail.to_owned(),
         (_, detail) => format!("{facts} {detail}").trim().to_owned(),
     };

@@ -9,7 +9,7 @@ use crate::app::core::session::Session;
 use crate::app::lesson::exam::Exam;
 use crate::app::lesson::state::State;
 use crate::app::lesson::visit::Visit;
-use crate::base::texts::{self, Language};
+use crate::base::texts;
 use crate::export::link::learning::LessonLink;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -94,7 +94,7 @@ pub(super) fn view(state: &State, visit: &Visit, session: &Session) -> TaskView 
     let exam = &visit.exam;
     match &exam.step.task {
         Task::Bet(answers) => {
-            let answer = |(index, answer)| self::answer(exam, index, answer, session.language);
+            let answer = |(index, answer)| self::answer(exam, index, answer, session);
             TaskView::Answers(answers.iter().enumerate().map(answer).collect())
         }
         Task::Find(find) if matches!(find.target, Target::Line) => TaskView::Lines(lines(exam, &exam.text)),
@@ -114,12 +114,14 @@ pub(super) fn view(state: &State, visit: &Visit, session: &Session) -> TaskView 
     }
 }
 
-fn answer(exam: &Exam, index: usize, answer: &Answer, language: Language) -> AnswerView {
+fn answer(exam: &Exam, index: usize, answer: &Answer, session: &Session) -> AnswerView {
+    let language = session.language;
     let is_chosen = !exam.is_given && matches!(exam.chosen, Some(Attempt::Answer(chosen)) if chosen == index);
     let is_true = exam.grade.as_ref().is_some_and(|grade| grade.answer == Some(index));
     let (look, tag) = match (exam.is_done, is_chosen, is_true) {
         (false, false, _) => (AnswerLook::Open, ""),
         (false, true, _) => (AnswerLook::Chosen, texts::learn_your_bet(language)),
+        (true, ..) if exam.is_outdated(&session.text) => (AnswerLook::Other, ""),
         (true, true, true) => (AnswerLook::True, texts::learn_your_bet_right(language)),
         (true, false, true) => (AnswerLook::True, texts::learn_true_answer(language)),
         (true, true, false) => (AnswerLook::Missed, texts::learn_your_bet(language)),

@@ -1,8 +1,9 @@
 //! Cuts a timeline off where the run is covered. Even the room for later steps and rows would tell the ending.
 
-use super::{Lane, LaneKind, Timeline};
+use super::{BarKind, Lane, LaneKind, Timeline, Track};
 use crate::app::run_view::blocks::BlockClass;
 use crate::base::fact::EventId;
+use crate::base::texts::{self, Language};
 use crate::export::columns::HalfColumns;
 
 /// Room for the curtain, in columns.
@@ -33,6 +34,25 @@ pub(super) fn cut_off(timeline: &mut Timeline, shown: EventId, end: HalfColumns)
     (timeline.reserve, timeline.curtain) = (CURTAIN_COLUMNS, Some(end));
     for lane in &mut timeline.lanes {
         cut_lane(lane, shown, last);
+        for track in &mut lane.tracks {
+            show_commits(track, timeline.head.position, end, timeline.language);
+        }
+    }
+}
+
+/// The cover leaves a committed row little or no room, so "not committed yet" would be the last word about it. Those words go when
+/// the play head passes the commit, and a row that is committed at the edge begins in the middle of its commit.
+fn show_commits(track: &mut Track, head: HalfColumns, end: HalfColumns, language: Language) {
+    let mut bars = track.bars.iter_mut().peekable();
+    while let Some(bar) = bars.next() {
+        let is_pending = bar.kind == BarKind::Uncommitted && bar.state != texts::row_rolled_back(language);
+        if !is_pending || bar.to.is_none_or(|to| to > head) {
+            continue;
+        }
+        bar.state.clear();
+        if let Some(committed) = bars.peek_mut().filter(|next| next.from == end && bar.from < end - 1) {
+            (bar.to, committed.from) = (Some(end - 1), end - 1);
+        }
     }
 }
 

@@ -4,7 +4,7 @@ use super::{LaneSpan, SpanKind};
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::run_view::ViewContext;
 use crate::base::fact::EventId;
-use crate::base::texts::{self, duration, instant};
+use crate::base::texts::{self, duration, time_of_run};
 use crate::engine::simulation::trace::{Event, EventKind, InstanceId, Party};
 use crate::model::program::Fault;
 
@@ -101,7 +101,7 @@ fn begins(context: &ViewContext<'_>, event: &Event) -> Option<(SpanKind, SpanEnd
         EventKind::StopRequested { until, .. } => (
             SpanKind::Stopping,
             SpanEnd::Stopped(event.instance?),
-            texts::process_stopping(language, &instant(*until, language)),
+            texts::process_stopping(language, &time_of_run(*until, language)),
         ),
         EventKind::Pause { until, .. } => (
             SpanKind::Paused,

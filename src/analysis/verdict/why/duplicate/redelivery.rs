@@ -141,7 +141,7 @@ impl EndedDelivery<'_, '_> {
                 say!(trace, [pause] => why_partition_lost_in_pause(place(queue), who(pause)))
             }
             _ if self.closed().is_some() => say!(trace, [pause] => why_connection_closed_in_pause(who(pause))),
-            _ => say!(trace, [pause] => why_lease_expired_in_pause(who(pause))),
+            _ => say!(trace, [pause] => why_lease_expired_in_pause(lease(), who(pause))),
         };
         Some(reason?.naming(pause).showing(Sign::Redelivered))
     }
@@ -165,7 +165,7 @@ impl EndedDelivery<'_, '_> {
             trace.who(*id) == Some(self.pass.instance) && trace.outcome(*id).is_some() && trace.request(*id).is_none()
         };
         let failed = trace.failure((self.one..self.released?).rfind(is_renewal)?)?.event;
-        Some(say!(trace, [failed] => why_renewal_failed(who(failed)))?.naming(failed))
+        Some(say!(trace, [failed] => why_renewal_failed(lease(), who(failed)))?.naming(failed))
     }
 
     fn lease_expired(&self) -> Option<Reason> {
@@ -175,11 +175,13 @@ impl EndedDelivery<'_, '_> {
         let begun = begun.map(|event| event.sent_at);
         let reason = match begun {
             _ if !self.pass.outlasts(expired) => return say!(trace, [expired] => why_not_acknowledged(who(who))),
-            Some(begun) if begun > ended_at => say!(trace, [expired] => why_lease_expired_prefetched(who(who))),
-            Some(begun) if begun - delivered > PREFETCHED && self.pass.steps.len() > 1 => {
-                say!(trace, [expired] => why_lease_expired_after_waiting(duration(begun - delivered), who(who)))
+            Some(begun) if begun > ended_at => {
+                say!(trace, [expired] => why_lease_expired_prefetched(lease(), who(who)))
             }
-            _ => say!(trace, [expired] => why_lease_expired_at_work(who(who))),
+            Some(begun) if begun - delivered > PREFETCHED && self.pass.steps.len() > 1 => {
+                say!(trace, [expired] => why_lease_expired_after_waiting(lease(), duration(begun - delivered), who(who)))
+            }
+            _ => say!(trace, [expired] => why_lease_expired_at_work(lease(), who(who))),
         };
         Some(reason?.and(trace.leases_of_batch(self.pass)).showing(Sign::Redelivered))
     }

@@ -81,7 +81,7 @@ impl LostItem<'_, '_> {
             };
         };
         let reason = say!(trace, [look] =>
-            why_left_out_for_row(plain(line), label(look), place(row.relation), step(step), who(look)))?;
+            why_left_out_for_row(label(look), place(row.relation), step(step), who(look)))?;
         let commit = trace.commit_before(row, look);
         let by = commit
             .and_then(|commit| trace.changer(commit, row))
