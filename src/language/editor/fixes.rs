@@ -15,6 +15,7 @@ mod forms;
 mod headers;
 mod hoist;
 mod indentation;
+mod instances;
 mod lined_text;
 mod literals;
 mod names;
@@ -89,8 +90,9 @@ impl Correction {
 type Rule = fn(&ErrorContext<'_, '_>) -> Vec<Correction>;
 
 /// Rules for errors of the lexer and the parser, in the order in which they are asked.
-const SYNTAX_RULES: [Rule; 19] = [
+const SYNTAX_RULES: [Rule; 20] = [
     headers::rule,
+    instances::rule,
     unsupported::rule,
     sql::syntax_rule,
     words::first_word,
