@@ -90,6 +90,7 @@ fn a_picture_of_any_run_has_large_type_within_its_borders() {
     for (id, words) in [
         ("O1", ["Lost", "never came", "memory wiped"]),
         ("O3", ["Duplicate", "evt-1003", "a second time"]),
+        ("O5", ["Duplicate", ">after crash<", "a second time"]),
         ("O10", ["outbox", "is already there", "Warehouse"]),
         ("C15", ["", "", ""]),
         ("I8-long", ["", "", ""]),
@@ -184,7 +185,7 @@ fn the_diagram_of_a_run_has_the_deciding_select_and_names_messages_by_their_id()
         "Payment_1->>register: select paid (no row)",
         "Payment_2->>register: select paid (no row)",
         "select paid (1 row)",
-        "The lease of message pay-4711-01 of payments expires",
+        "Message pay-4711-01 of payments is not acknowledged in time",
     ] {
         assert!(diagram.contains(line), "{line}: {diagram}");
     }

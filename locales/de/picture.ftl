@@ -17,6 +17,15 @@ picture-follow = { $item } verfolgen
 picture-cut = Vorgänge werden nur durch die ersten { $events } Ereignisse verfolgt.
 wire-deliver = zustellen
 wire-poll = abfragen
+wire-batch = gebündelt
+wire-parallel = parallel
+wire-follow = mitlesen
+wire-insert = einfügen
+wire-update = ändern
+wire-delete = löschen
+wire-select = lesen
+wire-publish = senden
+wire-call = aufrufen
 
 ## Inhalt von Tabellen, Queues und Gegenstellen
 
@@ -29,7 +38,7 @@ message-due = in { $time }
 message-dead = Dead Letter
 held-by = bei { $who }
 held-by-for = { $who }, noch { $time }
-lease-left = Frist, noch { $time }
+lease-left = noch { $time }
 partition-offset = Partition { $partition }: Offset { $offset } von { $length }
 call-progress = arbeitet, { $spent } von { $takes }
 
@@ -48,6 +57,7 @@ list-length = { $count ->
 }
 tag-crashed = abgestürzt
 tag-restarted = neu gestartet
+tag-recovered = nach Absturz
 tag-stopped = läuft nicht
 tag-stopping = fährt herunter
 tag-paused = pausiert
@@ -57,3 +67,7 @@ tag-paused = pausiert
 spoken-pending = noch nicht endgültig
 spoken-struck = entfernt
 spoken-refused = abgelehnt
+
+## Die Kette eines Laufs
+
+chain-part = { $counted } (von { $all })

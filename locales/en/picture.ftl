@@ -17,6 +17,15 @@ picture-follow = Follow { $item }
 picture-cut = Items are followed through the first { $events } events only.
 wire-deliver = deliver
 wire-poll = poll
+wire-batch = batch
+wire-parallel = parallel
+wire-follow = follow
+wire-insert = insert
+wire-update = update
+wire-delete = delete
+wire-select = select
+wire-publish = publish
+wire-call = call
 
 ## Contents of tables, queues and outside parties
 
@@ -30,7 +39,7 @@ message-dead = dead letter
 held-by = held by { $who }
 # Arguments: $time, $who
 held-by-for = { $who }, { $time } left
-lease-left = lease, { $time } left
+lease-left = { $time } left
 # Arguments: $length, $offset, $partition
 partition-offset = partition { $partition }: offset { $offset } of { $length }
 # Arguments: $spent, $takes
@@ -41,7 +50,7 @@ call-progress = working, { $spent } of { $takes }
 in-memory = in memory
 memory-nothing = nothing
 memory-wiped = memory wiped
-own-lease-ended = its lease ended
+own-lease-ended = timed out
 waits-for = waits for { $party }
 is-busy = busy with
 # Arguments: $count, $name
@@ -52,6 +61,7 @@ list-length = { $count ->
 }
 tag-crashed = crashed
 tag-restarted = restarted
+tag-recovered = after crash
 tag-stopped = not running
 tag-stopping = stopping
 tag-paused = paused
@@ -61,3 +71,8 @@ tag-paused = paused
 spoken-pending = not final yet
 spoken-struck = removed
 spoken-refused = refused
+
+## The chain of a run
+
+# Arguments: $counted, $all
+chain-part = { $counted } (of { $all })

@@ -256,3 +256,18 @@ fn a_call_that_an_idempotency_key_stops_is_counted_as_a_call() {
         "1 payment → 2 calls to bank → 1 carried out"
     );
 }
+
+#[test]
+fn a_chain_says_which_part_of_the_causes_it_counts_and_skips_queues_beside_its_way() {
+    let run = Run::preset("C62-ok");
+    assert_eq!(chain(&run), "1 change (of 3) → 1 order");
+    assert_eq!(
+        way(&run, "3"),
+        ["changes 3", "payments 3", "payments 3", "slot position"]
+    );
+    assert_eq!(
+        chain(&Run::preset("O2")),
+        "0 orders → 1 event",
+        "the order was rolled back"
+    );
+}

@@ -67,7 +67,7 @@ fn the_outbox_and_the_inbox_are_seen_at_work() {
         after("already has"),
         &[
             "database shop, outbox: evt-1003 (sent)",
-            "broker rabbit, events: evt-1003 (copy 2); held by Warehouse",
+            "broker, events: evt-1003 (copy 2); held by Warehouse",
             "database warehouse, inbox: evt-1003; evt-1003 (is already there, refused)",
         ],
     );
@@ -80,8 +80,8 @@ fn a_lease_runs_out_while_a_call_is_under_way() {
         &run,
         Moment::After(run.event("still works")),
         &[
-            "Payment#1, its lease ended: pay-4711-01",
-            "broker sqs, payments: pay-4711-01 (delivery 2); Payment#2, 30 s left",
+            "Payment#1, timed out: pay-4711-01",
+            "broker, payments: pay-4711-01 (delivery 2); Payment#2, 30 s left",
             "outside bank: pay-4711-01 (amount 1200, not final yet); working, 30 s of 40 s",
         ],
     );
@@ -90,12 +90,8 @@ fn a_lease_runs_out_while_a_call_is_under_way() {
 #[test]
 fn a_loss_shows_only_at_the_end() {
     let run = Run::preset("O1");
-    assert_says(
-        &run,
-        Moment::After(run.event("crashes")),
-        &["broker rabbit, events: empty"],
-    );
-    assert_says(&run, Moment::End, &["broker rabbit, events: 1001 (never came)"]);
+    assert_says(&run, Moment::After(run.event("crashes")), &["broker, events: empty"]);
+    assert_says(&run, Moment::End, &["broker, events: 1001 (never came)"]);
 }
 
 #[test]
@@ -288,5 +284,70 @@ fn a_message_with_other_contents_is_no_copy() {
     for event in (0..).take(run.trace.events.len()) {
         let said = spoken(&run, Moment::After(event)).join("\n");
         assert!(!said.contains("copy"), "{said}");
+    }
+}
+
+fn drawn(run: &Run, language: Language) -> String {
+    let (wiring, layout) = layout(run, language, WIDTHS[0]);
+    let scene = Scene::of(&run.pictured(language), &wiring, Moment::Start);
+    picture::svg((&wiring, &layout, &scene), None, Palette::Light, language)
+}
+
+#[test]
+fn a_breach_is_shown_with_the_lease_that_caused_it() {
+    let run = Run::preset("P5");
+    let opening = Decisive::of(&run.scenario, &run.trace, &run.assessment).opening;
+    assert_says(
+        &run,
+        Moment::After(opening.expect("the second payment")),
+        &["Payment#1, timed out: nothing", "Payment#2, in memory: pay-4711-01"],
+    );
+}
+
+#[test]
+fn no_wires_cross_in_the_point_to_point_stories_and_the_bank_stays_on_top() {
+    for id in ["P2", "P3", "P5", "P6", "P8", "P9"] {
+        let run = Run::preset(id);
+        let svg = drawn(&run, Language::En);
+        let paths = svg.split(" d=\"M").skip(1).filter_map(|rest| rest.split('"').next());
+        let numbers = |path: &str| {
+            path.split([' ', 'C'])
+                .map(|number| number.parse().expect("a number"))
+                .collect()
+        };
+        // Each curve has x and y of its start, of two control points and of its end.
+        let curves: Vec<Vec<i32>> = paths.filter(|path| path.contains('C')).map(numbers).collect();
+        assert!(curves.len() >= 3, "{id}: {svg}");
+        for (one, other) in curves
+            .iter()
+            .flat_map(|one| curves.iter().map(move |other| (one, other)))
+        {
+            let crosses = one[0] == other[0] && one[1] < other[1] && one[7] > other[7];
+            assert!(!crosses, "{id}: {one:?} {other:?}");
+        }
+        let said = spoken(&run, Moment::Start);
+        let place = |name| said.iter().position(|line| line.starts_with(name));
+        assert!(id == "P2" || place("outside bank") < place("database register"), "{id}");
+    }
+}
+
+#[test]
+fn only_a_broker_with_the_rules_of_a_product_has_its_name() {
+    for (declared, head) in [
+        ("sqs", "broker"),
+        ("rabbit", "broker"),
+        ("bus", "broker bus"),
+        ("kafka like kafka", "Kafka kafka"),
+    ] {
+        let text = format!("scenario x\nbroker {declared}\n  queue work\nservice A\n  at 0s publish work (id = 1)\n");
+        assert_says(&Run::of(&text), Moment::Start, &[&format!("{head}, work: empty")]);
+    }
+}
+
+#[test]
+fn the_wires_of_a_german_picture_are_labelled_in_german() {
+    let svg = drawn(&Run::preset("O5"), Language::De);
+    for (german, english) in [("einfügen", "insert"), ("abfragen", "poll"), ("senden", "publish")] {
+        assert!(svg.contains(german) && !svg.contains(english), "{english}: {svg}");
     }
 }

@@ -22,8 +22,16 @@ struct CauseSet<'a> {
 
 impl Journeys {
     pub(super) fn find_items(&mut self, promises: &[Promise], trace: &Trace) {
-        for set in cause_sets(promises, &self.writes.all) {
-            if (!set.is_last_resort || self.items.is_empty()) && self.add_causes(&set) {
+        // Promises that divide one relation get their causes together, before one's items can spread to the rows of another.
+        let divide = |one: &CauseSet<'_>, other: &CauseSet<'_>| {
+            one.relation == other.relation && one.filter.is_some() && other.filter.is_some()
+        };
+        for sets in cause_sets(promises, &self.writes.all).chunk_by(divide) {
+            let mut is_added = false;
+            for set in sets {
+                is_added |= (!set.is_last_resort || self.items.is_empty()) && self.add_causes(set);
+            }
+            if is_added {
                 self.follow_forwards(promises, trace);
                 if self.follow_backwards() {
                     self.follow_forwards(promises, trace);

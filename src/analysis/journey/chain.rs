@@ -2,9 +2,10 @@
 
 use super::{Hop, HopKind, Journeys};
 use crate::analysis::verdict::{self, Assessment, PromiseCount};
+use crate::base::fact::Change;
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::Trace;
-use crate::model::program::{FindingKind, Relation};
+use crate::model::program::{FindingKind, Relation, TriggerKind};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
@@ -49,6 +50,17 @@ impl Journeys {
             causes,
             worst.is_some_and(|finding| finding.kind == FindingKind::Phantom),
         )];
+        // A promise with `where` counts only a part of the causes that the picture shows.
+        let items = self.items.iter().filter(|item| item.relation == cause);
+        let stored = trace
+            .last
+            .facts(cause)
+            .iter()
+            .filter(|fact| fact.change == Change::Insert);
+        let all = items.count().min(stored.count());
+        if all > causes {
+            chain[0].text = texts::chain_part(language, &chain[0].text, &all);
+        }
         let between = self.queues_between(cause.source(), effect.source()).into_iter();
         chain.extend(between.map(|queue| link(queue, trace.last.facts(queue).len(), false)));
         chain.push(link(
@@ -76,7 +88,8 @@ impl Journeys {
         chain
     }
 
-    /// Returns the queues that got an item after the first cause and before the first effect, without dead-letter queues.
+    /// Returns the queues that got an item after the first cause and before the first effect, without dead-letter queues and those that
+    /// no service reads.
     fn queues_between(&self, cause: Relation, effect: Relation) -> Vec<Relation> {
         let stored = self
             .writes
@@ -90,10 +103,16 @@ impl Journeys {
                 .entry()
                 .is_some_and(|entry| self.lineage.moved.contains_key(&entry));
             let is_new = write.relation != cause && !queues.contains(&write.relation);
-            if matches!(write.relation, Relation::Queue(_)) && is_new && !is_moved {
+            if is_new && !is_moved && self.has_receiver(write.relation) {
                 queues.push(write.relation);
             }
         }
         queues
+    }
+
+    fn has_receiver(&self, relation: Relation) -> bool {
+        let mut triggers = self.program.blocks().map(|(trigger, _)| trigger);
+        triggers
+            .any(|trigger| matches!(trigger, TriggerKind::Receive { queue, .. } if Relation::Queue(*queue) == relation))
     }
 }

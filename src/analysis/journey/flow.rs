@@ -165,8 +165,9 @@ impl Journeys {
                 .filter(|other| *other != index)
                 .flat_map(|other| &self.writes.all[other].items),
         );
-        match items.len() {
-            1 => items,
+        match items[..] {
+            // A row beside a cause in the same table is a cause of its own.
+            [only] if self.items[only.0].relation != self.writes.all[index].relation => items,
             _ => self.mentioned(index, &items),
         }
     }

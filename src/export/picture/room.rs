@@ -341,6 +341,7 @@ impl PicturedRun<'_> {
         ServiceRoom {
             name: name
                 .max(bold(texts::tag_restarted(language)))
+                .max(bold(texts::tag_recovered(language)))
                 .max(variable.unwrap_or(0)),
             status,
             memory: keys.fold(line_width(texts::memory_nothing(language), 0), i32::max),

@@ -83,6 +83,8 @@ pub(super) struct InstanceState {
     pub name: String,
     /// "crashed", "restarted".
     pub tag: Option<&'static str>,
+    /// It has worked again since its crash.
+    pub is_recovered: bool,
     /// "in memory", "waits for bank".
     pub status: Remark,
     /// The items in memory, or those that a crash has wiped.
@@ -158,7 +160,8 @@ impl PicturedRun<'_> {
             let mut open = vec![Target::Relation(breach.relation)];
             while let Some(target) = open.pop() {
                 for (index, wire) in wiring.wires.iter().enumerate() {
-                    if wire.target == target && wire.is_outward && wire.label != "select" && missed.insert(index) {
+                    let writes = wire.is_outward && wire.label != texts::wire_select(self.language);
+                    if wire.target == target && writes && missed.insert(index) {
                         let sources = wiring
                             .wires
                             .iter()

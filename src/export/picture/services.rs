@@ -43,7 +43,9 @@ impl<'a> Now<'a> {
             _ => true,
         };
         let latest = own.find(|(_, event)| is_work(event));
-        let crash = latest.filter(|(_, event)| matches!(event.kind, EventKind::Crash { .. }));
+        let is_crash = |(_, event): &(EventId, &Event)| matches!(event.kind, EventKind::Crash { .. });
+        let has_crashed = latest.into_iter().chain(own).any(|event| is_crash(&event));
+        let crash = latest.filter(is_crash);
         let held = self
             .last
             .filter(|_| instance.up)
@@ -58,6 +60,7 @@ impl<'a> Now<'a> {
             (true, Some(_)) => Some(texts::tag_restarted(language)),
             (true, None) => None,
         };
+        let is_recovered = tag.is_none() && has_crashed;
         let (items, look) = crash.map_or((held.as_slice(), Look::Stored), |(crash, _)| {
             (self.run.journeys.of_event(crash), Look::Struck)
         });
@@ -69,7 +72,8 @@ impl<'a> Now<'a> {
         let mut variables = variables.zip(instance.memory.iter()).filter(|_| instance.up);
         InstanceState {
             name: trace.program.instance_name(id),
-            tag,
+            tag: tag.or(is_recovered.then(|| texts::tag_recovered(language))),
+            is_recovered,
             status: match crash {
                 Some(_) => quiet(texts::memory_wiped(language).to_owned()),
                 None => self.status(id),
@@ -116,7 +120,8 @@ impl<'a> Now<'a> {
         if let Some(refusal) = own.and_then(|event| run.own_refusal(event)) {
             return warning(refusal, None);
         }
-        if self.has_lost_its_lease(id) {
+        let lease_seen_at = self.lease_end_before_breach().or(self.last);
+        if lease_seen_at.is_some_and(|last| self.has_lost_its_lease(id, last)) {
             return warning(texts::own_lease_ended(language).to_owned(), Some(0));
         }
         let mut waits = self.under_way().filter(|(_, event, _)| event.instance == Some(id));
@@ -129,9 +134,18 @@ impl<'a> Now<'a> {
         )
     }
 
-    /// True if the instance still works on a message whose lease has ended.
-    fn has_lost_its_lease(&self, id: InstanceId) -> bool {
-        let Some(last) = self.last else { return false };
+    /// At a breach, returns the first end of a lease on its item. The picture marks that one: later ones only follow from it.
+    fn lease_end_before_breach(&self) -> Option<EventId> {
+        let mut breaches = self.run.breaches.iter();
+        let breach = breaches.find(|breach| breach.event.is_some() && breach.event == self.event)?;
+        let ends = self.past().filter(|(id, event)| {
+            matches!(event.kind, EventKind::LeaseEnded { .. }) && self.run.journeys.of_event(*id) == breach.items
+        });
+        ends.last().map(|(id, _)| id)
+    }
+
+    /// True if after the event `last` the instance still works on a message whose lease has ended.
+    fn has_lost_its_lease(&self, id: InstanceId, last: EventId) -> bool {
         let is_at_work = |pass: &&Pass| {
             pass.instance == id && pass.message.is_some() && pass.began_by <= Some(last) && pass.outlasts(last)
         };
@@ -139,7 +153,8 @@ impl<'a> Now<'a> {
         passes.filter(is_at_work).take(INSTANCES_MAX).any(|pass| {
             let trace = self.run.trace;
             let deliveries = || pass.began_by.iter().chain(trace.history().batch(pass));
-            let mut since = self.past().take_while(|(event, _)| Some(*event) > pass.began_by);
+            let until = self.past().skip_while(|(event, _)| *event > last);
+            let mut since = until.take_while(|(event, _)| Some(*event) > pass.began_by);
             since.any(|(_, event)| {
                 matches!(event.kind, EventKind::LeaseEnded { .. })
                     && deliveries().any(|own| trace.events[*own as usize].kind.message() == event.kind.message())

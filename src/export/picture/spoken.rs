@@ -42,12 +42,8 @@ pub fn spoken(wiring: &Wiring, scene: &Scene, language: Language) -> Vec<String>
             } else {
                 format!(", {name}")
             };
-            said.push(format!(
-                "{} {}{outage}{own}: {}",
-                node.kind,
-                node.name,
-                parts.join("; ")
-            ));
+            let head = format!("{} {}", node.kind, node.name);
+            said.push(format!("{}{outage}{own}: {}", head.trim_end(), parts.join("; ")));
         }
     }
     said

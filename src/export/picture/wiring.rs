@@ -1,6 +1,8 @@
 //! Boxes, wires and columns of a program.
 
+use crate::base::sorting::Sorting;
 use crate::base::texts::{self, Language};
+use crate::model::program::product::{self, Product};
 use crate::model::program::{InstanceId, Instruction, Party, Program, Relation, Request, Service, TriggerKind};
 use crate::model::sql::Statement;
 use std::collections::BTreeMap;
@@ -10,6 +12,7 @@ use std::ops::Range;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Node {
     pub party: Party,
+    /// May be empty for a broker.
     pub name: String,
     /// "database"; empty for a service.
     pub kind: &'static str,
@@ -81,7 +84,7 @@ fn node(program: &Program, party: Party, column: usize, language: Language) -> N
         .find(|(number, ..)| party == Party::Service(*number));
     Node {
         party,
-        name: program.party_name(party).to_string(),
+        name: name(program, party).to_owned(),
         kind: match party {
             Party::Database(_) => texts::picture_database(language),
             Party::Broker(broker) => match program.brokers[usize::from(broker)].product {
@@ -97,6 +100,19 @@ fn node(program: &Program, party: Party, column: usize, language: Language) -> N
             .map(|relation| (relation, program.short_relation_name(relation).to_owned()))
             .collect(),
         column,
+    }
+}
+
+/// A generic broker that is named after a product gets no name: its box would promise the rules of that product.
+fn name(program: &Program, party: Party) -> &str {
+    let name = program.party_name(party);
+    let is_generic = matches!(party, Party::Broker(broker) if program.brokers[usize::from(broker)].product.is_none());
+    let lower = name.to_lowercase();
+    let is_named = |product: &Product| lower.contains(product.name) || product.name.strip_suffix("mq") == Some(&lower);
+    if is_generic && product::all().iter().any(is_named) {
+        ""
+    } else {
+        name
     }
 }
 
@@ -135,13 +151,15 @@ fn add_wires(program: &Program, (number, service): (u16, &Service), language: La
         let (source, label) = match trigger.kind {
             TriggerKind::Receive { queue, .. } => {
                 let label = match program.settings.intake(number, index) {
-                    intake if intake.batch.is_some() => "batch",
-                    intake if intake.handlers > 1 => "parallel",
+                    intake if intake.batch.is_some() => texts::wire_batch(language),
+                    intake if intake.handlers > 1 => texts::wire_parallel(language),
                     _ => texts::wire_deliver(language),
                 };
                 (Some(Relation::Queue(queue)), label)
             }
-            TriggerKind::Follow { database, table, .. } => (Some(Relation::Table { database, table }), "follow"),
+            TriggerKind::Follow { database, table, .. } => {
+                (Some(Relation::Table { database, table }), texts::wire_follow(language))
+            }
             TriggerKind::Every(_) => (
                 polled(&service.code[trigger.entry as usize..]),
                 texts::wire_poll(language),
@@ -155,13 +173,13 @@ fn add_wires(program: &Program, (number, service): (u16, &Service), language: La
     for (_, _, request) in service.requests() {
         let (label, is_new_work) = match request {
             Request::Sql { statement, .. } => match statement.main() {
-                Statement::Insert(_) => ("insert", true),
-                Statement::Update(_) => ("update", false),
-                Statement::Delete(_) => ("delete", false),
-                _ => ("select", false),
+                Statement::Insert(_) => (texts::wire_insert(language), true),
+                Statement::Update(_) => (texts::wire_update(language), false),
+                Statement::Delete(_) => (texts::wire_delete(language), false),
+                _ => (texts::wire_select(language), false),
             },
-            Request::Publish { .. } | Request::Redrive { .. } => ("publish", true),
-            _ => ("call", true),
+            Request::Publish { .. } | Request::Redrive { .. } => (texts::wire_publish(language), true),
+            _ => (texts::wire_call(language), true),
         };
         let own = targets(program, request)
             .into_iter()
@@ -280,6 +298,11 @@ fn columns(program: &Program, wires: &[Wire]) -> Vec<(Party, usize)> {
     }
     let last = columns.values().copied().max().unwrap_or_default();
     let unwired: Vec<Party> = all.iter().copied().filter(|party| !reached.contains(party)).collect();
+    // Stores at the end of a flow keep their order whichever step comes first: outside parties on top, as on the timeline.
+    let is_end = |party: &Party| !matches!(party, Party::Service(_)) && next.get(party).is_none_or(Vec::is_empty);
+    for ends in reached.chunk_by_mut(|one, other| is_end(one) && is_end(other) && columns[one] == columns[other]) {
+        ends.arrange_by_key(|party| (!matches!(party, Party::Outside(_)), *party));
+    }
     let placed = reached.into_iter().chain(unwired);
     placed
         .map(|party| (party, columns.get(&party).copied().unwrap_or(last)))

@@ -18,7 +18,7 @@ const OUTSIDE: &str = "m1 7a6 6 0 1 0 12 0a6 6 0 1 0-12 0h12m-6-6c-4 3-4 9 0 12c
 
 pub fn draw(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, scene: &Scene, language: Language) {
     let instances = scene.instances.range(node.instances.clone());
-    if layout.is_upright && node.instances.len() == BOXES_MAX {
+    if node.instances.len() == BOXES_MAX {
         // The two share their wires.
         let Frame { x, y, width, height } = placed.frame;
         pen.rect(Frame::new(x - 2, y - 4, width + 4, height + 8), 10, "line", None);
@@ -123,7 +123,9 @@ fn workers(pen: &mut Pen, node: &Node, placed: &PlacedNode, scene: &Scene, langu
             &format!("#{}", id - node.instances.start + 1),
             number,
         );
-        match (state.tag, state.status.tone) {
+        // A line has room for the tag or for the present state.
+        let is_at_work = state.is_recovered && !state.memory.is_empty();
+        match (state.tag.filter(|_| !is_at_work), state.status.tone) {
             (Some(tag), _) => pen.text(
                 (x + number, part.y + 17),
                 Anchor::Start,
@@ -315,7 +317,7 @@ fn line(pen: &mut Pen, line: &Line, frame: Frame) {
         Look::Stored => ("picture-row", soft.as_str(), active, None),
         Look::Held => ("picture-row", held.as_str(), active, None),
         Look::Pending | Look::Struck => ("picture-row", "surface", Some((item.as_str(), 1.25, true)), None),
-        Look::Refused => ("picture-row", "odd-soft", Some(("odd", 1.5, true)), Some("odd")),
+        Look::Refused => ("picture-row refused", "odd-soft", Some(("odd", 1.5, true)), Some("odd")),
         Look::Missing => ("picture-row breach", "surface", Some(("bad", 1.25, true)), Some("bad")),
         Look::Wrong => ("picture-row breach", "bad-soft", Some(("bad", 1.5, false)), Some("bad")),
     };

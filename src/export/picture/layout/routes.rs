@@ -1,6 +1,6 @@
 //! Routes the wires between the boxes, never through one.
 
-use super::{BAND_GAP, BOXES_MAX, CHANNEL, Frame, Layout, ROW, TITLE};
+use super::{BAND_GAP, CHANNEL, Frame, GAP, Layout, ROW, TITLE};
 use crate::base::sorting::Sorting;
 use crate::export::picture::wiring::{Target, Wiring};
 use crate::model::program::{InstanceId, Relation};
@@ -13,7 +13,7 @@ const LANES_MAX: i32 = 4;
 
 type Point = (i32, i32);
 
-/// A wire of one box of a service.
+/// A wire of a service. Its instances share it: the wires of two instances to two stores would cross.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Route {
     /// Index into the wires.
@@ -21,7 +21,7 @@ pub struct Route {
     pub instances: Range<InstanceId>,
     /// From the service to the target. Two points are joined by a curve, more by straight lines.
     pub points: Vec<Point>,
-    /// Drawn only while it is in use: an upright picture has no room for the wires of a second instance, or of a table beside another.
+    /// Drawn only while it is in use: an upright picture has no room for the wire of a table beside another.
     pub is_spare: bool,
 }
 
@@ -83,14 +83,21 @@ pub(super) fn add(layout: &mut Layout, wiring: &Wiring) {
         for (index, ends) in own.iter().enumerate() {
             let is_left = |ends: &Ends| ends.store.x < ends.service.x;
             let side = |others: &[Ends]| others.iter().filter(|other| is_left(other) == is_left(ends)).count() as i32;
-            let y = ends.service.y + ends.service.height * (side(&own[..index]) + 1) / (side(own) + 1);
+            // Shared wires begin between the instances: beside one of them, they would seem to be its own.
+            let spread = if ends.instances.len() > 1 {
+                GAP
+            } else {
+                ends.service.height
+            };
+            let top = ends.service.y + (ends.service.height - spread) / 2;
+            let y = top + spread * (side(&own[..index]) + 1) / (side(own) + 1);
             let points = match layout.is_upright {
                 true => in_channel(layout, ends, y, wiring.wires[ends.wire].is_inward, &mut lanes),
                 false => across(layout, ends, y, &mut lanes),
             };
             let is_same = |route: &Route| {
                 let is_alike = wiring.wires[route.wire].is_inward == wiring.wires[ends.wire].is_inward;
-                route.wire == ends.wire || is_alike && route.instances == ends.instances && joins(route, ends, &points)
+                is_alike && route.instances == ends.instances && joins(route, ends, &points)
             };
             let route = Route {
                 wire: ends.wire,
@@ -138,21 +145,14 @@ fn ends(layout: &Layout, wiring: &Wiring) -> Vec<Ends> {
             Target::Relation(relation) if layout.rows(relation) > 0 => part.y + TITLE + ROW / 2 - 1,
             _ => part.y + part.height / 2,
         };
-        let boxes: Vec<(Range<InstanceId>, Frame)> = match instances.len() > BOXES_MAX {
-            true => vec![(instances, layout.nodes[service].frame)],
-            false => instances
-                .map(|own| own..own + 1)
-                .zip(layout.nodes[service].parts.iter().copied())
-                .collect(),
-        };
-        all.extend(boxes.into_iter().map(|(instances, service)| Ends {
+        all.push(Ends {
             wire: index,
             instances,
-            service,
+            service: layout.nodes[service].frame,
             store: placed.frame,
             part,
             y,
-        }));
+        });
     }
     all
 }
