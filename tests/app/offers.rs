@@ -39,10 +39,10 @@ fn button(model: &Model) -> Option<String> {
     }
 }
 
-/// Waits for the search and opens its dialog.
+/// Opens the dialog and waits for its search.
 fn changes(model: &mut Model) -> Vec<ChangeView> {
-    finish(model);
     update(model, result::Message::Accept(result::Offer::ShowChanges));
+    finish(model);
     view(model).changes.list.clone()
 }
 
@@ -83,9 +83,12 @@ fn rows(model: &mut Model) -> Vec<(String, String)> {
 fn a_repair_is_shown_with_its_lines_before_it_is_taken_and_can_be_undone() {
     let own = consumer();
     let mut model = text(&own);
-    assert_eq!(button(&model), None, "it is not searched yet");
+    finish(&mut model);
+    assert_eq!(button(&model).as_deref(), Some("Fix it"), "the search waits for the click");
+    update(&mut model, result::Message::Accept(result::Offer::ShowChanges));
+    assert!(view(&model).changes.remark.starts_with("Trying the known changes"));
     let first = changes(&mut model).remove(0);
-    assert_eq!(button(&model), Some(format!("Repair: {} …", first.name)));
+    assert_eq!(button(&model).as_deref(), Some("Fix it"));
     assert_eq!(*model.session.text, *own, "the button only shows the offers");
     assert!(
         first.counts.contains(" → ") && first.sentence.ends_with('.'),
@@ -199,6 +202,7 @@ fn the_result_says_that_no_repair_was_found() {
         "scenario wrong\ndatabase db\n  table t (n int)\nservice S on db\n  at 0s insert into t (n) values (1)\n\
          promise value (select sum(n) from t) = 2\n",
     );
+    update(&mut model, Command::SelectTab(result::TAB));
     finish(&mut model);
     let shown = view(&model);
     assert_eq!(shown.verdict.action, CardAction::ExplainWithoutRepair);
@@ -264,4 +268,37 @@ fn alternatives_have_each_other_design_once_with_its_result_under_the_same_crash
         [&*outbox.word, &*outbox.numbers, &*outbox.number],
         ["✓ holds", "1 → 1", "7 of 8 crash points hold"]
     );
+}
+
+#[test]
+fn the_comment_is_about_the_run_on_show() {
+    let mut model = preset("P3");
+    let comment = comment(&mut model);
+    assert!(comment.starts_with("**✓ Healthy"), "{comment}");
+    assert!(comment.contains("6 of 7 crash points hold"), "{comment}");
+}
+
+#[test]
+fn copy_for_a_comment_copies_it_as_soon_as_it_is_ready() {
+    let copies = |effects: &[Effect]| {
+        let is_comment = |effect: &&Effect| matches!(effect, Effect::CopyShared(text) if text.starts_with("**✗ Lost"));
+        effects.iter().filter(is_comment).count()
+    };
+    let slices = |model: &mut Model| {
+        let mut effects = Vec::new();
+        while model.has_more_to_do() {
+            effects.extend(update(model, Message::NextSlice));
+        }
+        effects
+    };
+    let choose = share_menu::Message::Choose(share_menu::Pane::Comment);
+    let mut model = preset("O1");
+    update(&mut model, Command::Show(Some(share_menu::DIALOG)));
+    assert_eq!(copies(&update(&mut model, choose.clone())), 0);
+    assert_eq!(copies(&slices(&mut model)), 1);
+    assert_eq!(copies(&update(&mut model, choose)), 1);
+
+    let mut unasked = preset("O1");
+    update(&mut unasked, Command::Show(Some(share_menu::DIALOG)));
+    assert_eq!(copies(&slices(&mut unasked)), 0);
 }

@@ -3,6 +3,7 @@
 use crate::analysis::load;
 use crate::analysis::search::PointCount;
 use crate::app::core::carried;
+use crate::app::core::command::{Command, Effect};
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::app::core::slices::{SLICE, Sliced};
@@ -59,6 +60,8 @@ pub struct State {
     pub theme: Option<Theme>,
     /// The form that was copied last.
     pub copied: Option<Pane>,
+    /// The comment was asked for before it was ready.
+    pub(super) copies_when_ready: bool,
     /// Height of the embedded page until it has told its own, in pixels. The root sets it while the menu is open.
     pub embed_height: Option<i32>,
     /// The running or finished job, with its run and language.
@@ -72,7 +75,7 @@ impl State {
     /// Begins when the menu is opened, and stops when it is closed.
     pub fn sync(&mut self, session: &Session) {
         if session.overlay != Some(super::DIALOG) {
-            (self.copied, self.embed_height) = (None, None);
+            (self.copied, self.copies_when_ready, self.embed_height) = (None, false, None);
             if self.task.take().is_some() {
                 self.of = None;
             }
@@ -98,13 +101,17 @@ impl State {
         self.task.is_some()
     }
 
-    pub fn advance(&mut self, session: &Session) {
-        let Some(job) = &self.task else { return };
-        let done = job.borrow_mut().take_if(|task| task.advance(SLICE));
-        if let Some(task) = done {
-            self.result = Some(Rc::new(SharedResult::of(task, session)));
-            self.task = None;
-        }
+    pub fn advance(&mut self, session: &Session) -> Option<Command> {
+        let task = self.task.as_ref()?.borrow_mut().take_if(|task| task.advance(SLICE))?;
+        self.result = Some(Rc::new(SharedResult::of(task, session)));
+        self.task = None;
+        self.copies_when_ready.then(|| self.copy_comment())?
+    }
+
+    /// Copies the comment now, or as soon as it is ready.
+    pub(super) fn copy_comment(&mut self) -> Option<Command> {
+        self.copies_when_ready = self.result.is_none();
+        Some(Command::Do(Effect::CopyShared(self.result.as_ref()?.markdown.clone())))
     }
 }
 
@@ -141,14 +148,14 @@ impl SharedResult {
             .into_iter()
             .chain(notes.changes.clone())
             .collect();
-        let answer = task.answer.with_breaking_crash(EVENTS_AT_ONCE);
+        let answer = &task.answer;
         let diagram = RunDiagram::of(&answer.scenario, DIAGRAM_EVENTS_MAX, language);
         let link = match carried::link(&answer.text, &SharedView::default()) {
             Ok(fragment) => CommentLink::Address(format!("{}#{fragment}", session.page)),
             Err(error) => CommentLink::Missing(error.no_link_text(language)),
         };
         let comment =
-            Comment::new(&answer, task.holding.as_ref(), None, diagram, link, language).with_assumptions(&notes);
+            Comment::new(answer, task.holding.as_ref(), None, diagram, link, language).with_assumptions(&notes);
         SharedResult {
             markdown: comment.markdown_with(&changes, language),
             diagrams: both(&|theme| share::sequence_picture(&comment.diagram, theme)),

@@ -10,7 +10,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Message {
-    /// Shows a form; the link is copied at once.
+    /// Shows a form; link and comment are copied, too.
     Choose(Pane),
     ChooseTheme(Theme),
     /// The chosen form goes to the clipboard.
@@ -29,26 +29,24 @@ pub enum Message {
 pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
     match message {
         Message::Choose(pane) => {
-            state.pane = pane;
+            (state.pane, state.copies_when_ready) = (pane, false);
             match pane {
-                Pane::Link => vec![Command::Share],
-                Pane::Comment | Pane::Picture | Pane::Embed => Vec::new(),
+                Pane::Link | Pane::Comment => update(state, Message::Copy, session),
+                Pane::Picture | Pane::Embed => Vec::new(),
             }
         }
         Message::ChooseTheme(theme) => {
             state.theme = Some(theme);
             Vec::new()
         }
-        Message::Copy => {
-            let text = match state.pane {
-                Pane::Link => return vec![Command::Share],
-                Pane::Comment => state.result.as_ref().map(|result| result.markdown.clone()),
-                Pane::Embed => Some(embed_snippet(state, session)).filter(|snippet| !snippet.is_empty()),
-                Pane::Picture => None,
-            };
-            let copy = text.map(|text| Command::Do(Effect::CopyShared(text)));
-            copy.into_iter().collect()
-        }
+        Message::Copy => Vec::from_iter(match state.pane {
+            Pane::Link => Some(Command::Share),
+            Pane::Comment => state.copy_comment(),
+            Pane::Embed => Some(embed_snippet(state, session))
+                .filter(|snippet| !snippet.is_empty())
+                .map(|snippet| Command::Do(Effect::CopyShared(snippet))),
+            Pane::Picture => None,
+        }),
         Message::Copied(true) => {
             state.copied = Some(state.pane);
             let announced = texts::copied(session.language).to_owned();
