@@ -389,3 +389,15 @@ fn pauses_and_lost_replies_are_tried_by_default_and_the_other_kinds_are_named() 
     let others = view.kinds.iter().filter(|kind| !kind.chosen);
     assert_eq!(named, others.map(|kind| &*kind.label).collect::<Vec<_>>());
 }
+
+#[test]
+fn a_new_scenario_opens_with_its_program_and_without_the_old_result() {
+    let mut model = preset("O1");
+    only(&mut model, &[FaultFilter::CRASH]);
+    run_to_the_end(&mut model, SearchMessage::Begin);
+    assert_ne!(shown(&model).answer, "");
+    update(&mut model, crashpoint::app::saved::Message::New(0));
+    assert_eq!(model.session.tab, crashpoint::app::editor::TAB);
+    update(&mut model, Command::SelectTab(TAB));
+    assert_eq!(shown(&model).answer, "");
+}

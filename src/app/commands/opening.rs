@@ -7,7 +7,7 @@ use crate::app::core::design_text::{same_design, scenario_id, with_faults_of};
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::presets;
 use crate::app::core::session::{AddressChange, NoticeKind, Session, Tab};
-use crate::app::{Model, comparison, editor, import, lesson};
+use crate::app::{Model, comparison, editor, fault_search, import, lesson};
 use crate::catalog::scenarios;
 use crate::export::link::learning::{self, LearningLink};
 
@@ -107,7 +107,7 @@ fn is_own(session: &Session) -> bool {
 fn follow_opening(session: &mut Session, was_own: bool) {
     match session.tab {
         Tab::CLOSED | import::TAB if carried::has_diagram(&session.text) => session.tab = import::TAB,
-        Tab::CLOSED | import::TAB if is_own(session) => session.tab = editor::TAB,
+        Tab::CLOSED | import::TAB | fault_search::TAB if is_own(session) => session.tab = editor::TAB,
         editor::TAB | import::TAB if was_own && !is_own(session) => session.tab = Tab::CLOSED,
         _ => {}
     }

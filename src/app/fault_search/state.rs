@@ -7,6 +7,7 @@ use super::pairs::PairMap;
 use crate::analysis::search::{FaultFilter, SearchProgress, SearchStage};
 use crate::analysis::verdict::Finding;
 use crate::app::core::command::{Command, Effect};
+use crate::app::core::kept::DocumentId;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, bare};
 use crate::app::core::search_protocol::{SearchRequest, SearchResult, SearchUpdate, WorkerCommand};
 use crate::app::core::session::{Session, Tab};
@@ -30,6 +31,8 @@ pub struct State {
     placed: Vec<Fault>,
     /// The text that was last compared with the searched one.
     compared: Rc<str>,
+    /// The scenario that `last` belongs to.
+    document: DocumentId,
 }
 
 #[derive(Clone, Debug)]
@@ -62,6 +65,7 @@ impl Default for State {
             rounds: 0,
             placed: Vec::new(),
             compared: "".into(),
+            document: DocumentId::default(),
         }
     }
 }
@@ -159,7 +163,13 @@ impl State {
     }
 
     /// A search belongs to the text it began with: another text ends it. Not during a drag, which may be cancelled.
+    /// Another scenario begins without a result.
     pub fn sync(&mut self, session: &Session) -> Vec<Command> {
+        if std::mem::replace(&mut self.document, session.document) != session.document {
+            let end = self.running().map(|_| Command::Do(Effect::Search(WorkerCommand::End)));
+            (self.last, self.placed) = (None, Vec::new());
+            return Vec::from_iter(end);
+        }
         if session.is_dragging() || self.last.is_none() || Rc::ptr_eq(&session.text, &self.compared) {
             return Vec::new();
         }
