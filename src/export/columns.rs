@@ -203,7 +203,25 @@ impl TimelineColumns {
         if event.at - event.sent_at <= USUAL_WAY {
             return own;
         }
-        self.at_time(event.sent_at).min(own)
+        let position = self.at_time(event.sent_at);
+        let index = position as usize / 2; // positions are not negative
+        let Some(span) = self.list.get(index).filter(|_| position % 2 == 1) else {
+            return position.min(own);
+        };
+        if span.at + span.idle - event.sent_at < BREAK_MIN {
+            // The request ends the idle span.
+            return (position + 1).min(own);
+        }
+        // A request that is awaited while the run diverges begins where it does without faults.
+        let is_awaited = matches!(event.kind, EventKind::Step { orphan: false, .. });
+        let left_off = self
+            .list
+            .get(self.passed)
+            .filter(|_| is_awaited && index == self.stable);
+        match left_off.is_some_and(TimelineColumn::is_break) && event.sent_at - span.at < BREAK_MIN {
+            true => halves(self.passed as u32) + 1,
+            false => position.min(own),
+        }
     }
 
     /// A request in flight: the middle of its column, or where it was sent if it took long.

@@ -3,6 +3,7 @@
 use super::layout::{LAPTOP, shapes, sheet};
 use super::*;
 use crashpoint::app::run_view::blocks::BlockClass;
+use crashpoint::app::timeline::layout::{Room, Shape, Sheet};
 use crashpoint::app::timeline::view::{ArrowKind, BarKind, BlockForm};
 
 /// Each track of a lane as "name: state, state".
@@ -78,7 +79,7 @@ fn a_long_call_is_a_bar_from_its_request_past_the_end_of_the_lease() {
         let found = shapes(&sheet).find(|shape| shape.texts.iter().any(|text| text.text == words));
         found.unwrap_or_else(|| panic!("nothing says {words}"))
     };
-    let (call, lease) = (saying("takes 40 s"), saying("lease ended (30 s)"));
+    let (call, lease) = (saying("takes 40 s"), saying("timed out (30 s)"));
     assert!(call.x < lease.x && lease.right() < call.right(), "{call:?} {lease:?}");
     assert!(saying("a second time").class.contains("breach"));
     assert!(saying("too late").x > call.right());
@@ -179,4 +180,111 @@ fn an_outbox_row_that_comes_and_goes_within_a_fold_keeps_its_name() {
             .any(|text| text.name.contains("1003"))
     });
     assert_eq!(named.count(), 2);
+}
+
+/// A window in which all lanes have their rows.
+const TALL: Room = Room { height: 900, ..LAPTOP };
+
+/// The steps that are drawn on a lane, from left to right.
+fn drawn_steps(model: &Model, sheet: &Sheet, name: &str) -> Vec<Shape> {
+    let index = lane(&view(model), name).0;
+    let rows = sheet.rows.iter().filter(|row| row.place.lane == Some(index));
+    let shapes = rows.flat_map(|row| &row.shapes);
+    shapes
+        .filter(|shape| shape.class.starts_with("block"))
+        .cloned()
+        .collect()
+}
+
+fn first_line(shape: &Shape) -> &str {
+    shape.texts.first().map_or("", |text| &text.text)
+}
+
+#[test]
+fn a_call_spans_its_handler_and_has_an_arrow_to_it() {
+    for (step, attempts) in [("second-voucher", 1), ("lost-reply", 2)] {
+        let mut model = open_at(&format!("learn/inbox/{step}"));
+        // The same program without the lesson's cover.
+        model = text(&model.session.text);
+        for width in [1280, 800] {
+            let sheet = sheet(&model, Room { width, ..TALL });
+            let steps = drawn_steps(&model, &sheet, "Provider");
+            let calls: Vec<&Shape> = steps
+                .iter()
+                .filter(|step| first_line(step).starts_with("call"))
+                .collect();
+            let work = drawn_steps(&model, &sheet, "Shop");
+            assert_eq!((calls.len(), work.len()), (attempts, 3 * attempts), "{step} at {width}");
+            for (call, work) in calls.into_iter().zip(work.chunks(3)) {
+                assert!(
+                    call.x <= work[0].x && work[2].right() <= call.right(),
+                    "{call:?} {work:?}"
+                );
+                let mut arrows = sheet.wires.iter().filter(|wire| wire.has_tip && wire.from < wire.to);
+                assert!(
+                    arrows.any(|wire| wire.x == work[0].x + work[0].width / 2),
+                    "{step} at {width}"
+                );
+            }
+        }
+    }
+}
+
+#[test]
+fn steps_that_happen_on_time_are_drawn_once() {
+    let model = preset("Q5");
+    let sheet = sheet(&model, TALL);
+    let steps = drawn_steps(&model, &sheet, "Payment");
+    let held = shapes(&sheet).find(|shape| first_line(shape).starts_with("delivery 2"));
+    let second = steps.iter().rfind(|step| first_line(step) == "call bank");
+    assert!(held.expect("the second delivery").x <= second.expect("its call").x);
+    let outage = sheet.markers[0].expect("the outage");
+    assert!(
+        steps[0].x <= outage.x,
+        "the first call is under way when the broker goes down"
+    );
+    let words: Vec<&str> = steps
+        .iter()
+        .map(first_line)
+        .filter(|words| words.starts_with(['c', 'a']))
+        .collect();
+    assert_eq!(words, ["call bank", "ack", "call bank", "ack"]);
+}
+
+#[test]
+fn calls_that_take_the_same_time_have_the_same_width() {
+    for id in ["P5", "Q5"] {
+        let sheet = sheet(&preset(id), TALL);
+        let calls = shapes(&sheet).filter(|shape| first_line(shape) == "call bank");
+        let widths: Vec<i32> = calls.map(|call| call.width).collect();
+        assert!(
+            matches!(widths[..], [one, other] if one.abs_diff(other) < 20),
+            "{id}: {widths:?}"
+        );
+    }
+}
+
+#[test]
+fn the_message_that_waits_comes_first_and_its_steps_name_it() {
+    let model = preset("P9");
+    assert_eq!(
+        tracks(&model, "payments")[0],
+        "cancel-4711-01: waiting, held by Payment#1"
+    );
+    assert!(steps(&model, "Payment#1").ends_with(&["note / called back".into(), "ack / cancel-4711-01".into()]));
+}
+
+#[test]
+fn the_stem_of_a_marker_ends_below_a_label() {
+    let model = preset("C62-ok");
+    let sheet = sheet(&model, TALL);
+    let pin = sheet.markers[0].expect("the lost request");
+    let texts = sheet.rows.iter().flat_map(|row| {
+        let texts = row.shapes.iter().flat_map(|shape| &shape.texts);
+        texts
+            .filter(|text| text.is_crossed_at(pin.x))
+            .map(|text| row.place.top + text.y)
+    });
+    let above = texts.filter(|line| *line < pin.y).max().expect("the label of its step");
+    assert!((above..above + 10).contains(&pin.top), "{above} {pin:?}");
 }

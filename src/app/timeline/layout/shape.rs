@@ -1,8 +1,10 @@
 //! The figures that a sheet is made of.
 
+use super::{Pin, Row};
 use crate::app::run_view::items::ItemTag;
 use crate::base::fact::EventId;
 use crate::export::columns::label;
+use std::rc::Rc;
 
 /// Space between an item's name and the text after it.
 pub const AFTER_NAME: i32 = 7;
@@ -54,6 +56,8 @@ pub struct Wire {
     pub from: i32,
     pub to: i32,
     pub has_tip: bool,
+    /// Distance of its start from the left end, if it bends on its way from one service to another.
+    pub source: Option<i32>,
     /// Top and bottom of each text that it passes behind, from top to bottom.
     pub gaps: Vec<(i32, i32)>,
     pub item: ItemTag,
@@ -141,4 +145,20 @@ pub fn gaps((left, right): (i32, i32), taken: &[&Shape]) -> impl Iterator<Item =
             let next = taken.iter().filter(|shape| shape.right() > start).map(|shape| shape.x);
             (start, next.min().unwrap_or(right).min(right))
         })
+}
+
+impl Pin {
+    /// Shortens the stem, so that it ends below the texts that it would strike through.
+    pub(super) fn below_texts(self, rows: &[Rc<Row>]) -> Pin {
+        let own = rows.iter().filter(|row| row.place.strip_y() == self.y);
+        let bottoms = own.flat_map(|row| {
+            let texts = row.shapes.iter().flat_map(|shape| &shape.texts);
+            let crossed = texts.filter(|text| text.is_crossed_at(self.x));
+            crossed.map(|text| row.place.top + text.y + 4)
+        });
+        Pin {
+            top: bottoms.fold(self.top, i32::max).min(self.y),
+            ..self
+        }
+    }
 }

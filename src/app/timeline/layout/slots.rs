@@ -3,8 +3,11 @@
 //! Columns of different lanes may overlap, but their middles and their right edges keep the order of the events: an effect never
 //! stands left of its cause, and all that has happened is left of the play head.
 
+mod bars;
+
 use crate::app::timeline::view::{Block, BlockForm, LaneKind, Timeline, TransactionStep};
 use crate::export::columns::{Fold, label};
+use bars::WidenedBreak;
 
 /// Width of an idle span, of a fold, and of a minor block that has shrunk to a line.
 const BREAK: i32 = 8;
@@ -24,6 +27,8 @@ pub struct Spacing {
     pub shares_columns: bool,
     pub has_minor_blocks: bool,
     pub has_details: bool,
+    /// Steps that take the same time get bars of the same width.
+    pub evens_bars: bool,
     /// Steps have room for one line only.
     pub is_low: bool,
     /// Added to the width of each step.
@@ -80,6 +85,16 @@ pub fn cells(timeline: &Timeline) -> Vec<Cell<'_>> {
     cells
 }
 
+fn is_bar(block: &Block) -> bool {
+    block.form == BlockForm::Long || block.form == BlockForm::Postponed && block.from < 2 * block.column as i32
+}
+
+/// True if none of the cells draws a block on the lane.
+fn is_clear(cells: &[Cell<'_>], lane: usize) -> bool {
+    let mut blocks = cells.iter().filter_map(|cell| cell.block);
+    blocks.all(|(other, block)| other != lane || block.form == BlockForm::Absent)
+}
+
 impl Spacing {
     /// The two lines of a step; the second may be empty.
     pub fn lines(self, block: &Block) -> (String, &str) {
@@ -109,6 +124,7 @@ impl Spacing {
 }
 
 /// Places columns from left to right.
+#[derive(Clone)]
 pub struct Placer {
     spacing: Spacing,
     origin: i32,
@@ -138,31 +154,54 @@ impl Placer {
     }
 
     /// The first columns take the slots of `frozen`.
-    pub fn place(mut self, cells: &[Cell<'_>], folds: &[Fold], frozen: &[Slot]) -> Vec<Slot> {
+    pub fn place(self, cells: &[Cell<'_>], folds: &[Fold], frozen: &[Slot]) -> Vec<Slot> {
+        let slots = self.clone().sweep(cells, folds, frozen, &[]);
+        if !self.spacing.evens_bars || self.wrap.is_some() {
+            return slots;
+        }
+        match bars::widened_breaks(cells, &slots) {
+            widened if widened.is_empty() => slots,
+            widened => self.sweep(cells, folds, frozen, &widened),
+        }
+    }
+
+    fn sweep(mut self, cells: &[Cell<'_>], folds: &[Fold], frozen: &[Slot], widened: &[WidenedBreak]) -> Vec<Slot> {
+        let extra = |column: usize| widened.iter().find(|own| own.column == column).map_or(0, |own| own.by);
         let fold_of = |column: usize| folds.iter().find(|fold| (fold.from..fold.to).contains(&column));
         let mut slots = frozen.to_vec();
         slots.resize(cells.len(), Slot::default());
         let long = cells.iter().enumerate().skip(frozen.len());
         let long = long.filter_map(|(column, cell)| Some((column, cell.block?)));
-        let long: Vec<_> = long.filter(|(_, (_, block))| block.form == BlockForm::Long).collect();
+        let long: Vec<_> = long.filter(|(_, (_, block))| is_bar(block)).collect();
         for (column, cell) in cells.iter().enumerate() {
+            let fold = fold_of(column);
+            let begun = || long.iter().filter(|(_, (_, block))| block.from as usize / 2 == column);
             if let Some(slot) = frozen.get(column) {
+                for (own, (lane, block)) in begun() {
+                    if self.wrap.is_none() && fold.is_none() && is_clear(&cells[column..frozen.len()], *lane) {
+                        slots[*own].start = Some((block.from, self.start(*lane, block)));
+                    }
+                }
                 self.pass(*cell, slot);
                 continue;
             }
-            let fold = fold_of(column);
-            for (own, (lane, block)) in long.iter().filter(|(_, (_, block))| block.from as usize / 2 == column) {
+            // A call begins in the line of its handler.
+            let is_called = begun().any(|(_, (_, block))| block.handler.is_some());
+            if fold.is_none() && is_called {
+                self.hand_over(&cells[column..]);
+            }
+            for (own, (lane, block)) in begun() {
                 if fold.is_none() || fold_of(*own).is_none() {
                     slots[*own].start = Some((block.from, self.start(*lane, block)));
                 }
             }
-            if fold.is_none() {
+            if fold.is_none() && !is_called {
                 self.hand_over(&cells[column..]);
             }
             let start = slots[column].start;
             let own = match (fold, cell.block) {
                 (Some(fold), _) if fold.from == column => self.barrier(FOLD),
-                (None, _) if cell.is_break => self.barrier(BREAK),
+                (None, _) if cell.is_break => self.barrier(BREAK + extra(column)),
                 (None, Some((lane, _))) if start.is_some_and(|(_, start)| start.line == self.line) => self.effect(lane),
                 (None, Some((lane, block))) => self.block(lane, self.spacing.width(block, cell.is_note)),
                 _ => self.extent(self.edge, 0),
@@ -254,6 +293,9 @@ impl Placer {
         let left = self.free(lane).max(self.middle - STAGGER);
         let start = self.wrapped(left, self.spacing.width(block, false));
         self.lanes[lane] = start.right;
+        if block.handler.is_some() {
+            self.floor = start.left;
+        }
         start
     }
 

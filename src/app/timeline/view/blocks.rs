@@ -13,6 +13,9 @@ use crate::engine::simulation::trace::{ClientChange, Event, EventKind, RecordCha
 use crate::export::columns::{BREAK_MIN, HalfColumns, TimelineColumns};
 use crate::model::program::{Destination, FaultKind, Request};
 
+/// Characters of a row's value in the second line of its step.
+const DETAIL_MAX: usize = 16;
+
 /// The blocks of each lane, from left to right.
 pub(super) fn blocks(context: &TimelineContext<'_>) -> Vec<Vec<Block>> {
     let mut lanes: Vec<Vec<Block>> = vec![Vec::new(); context.lanes.len()];
@@ -30,20 +33,43 @@ pub(super) fn blocks(context: &TimelineContext<'_>) -> Vec<Vec<Block>> {
             Some(_) => happened(context, id, event, index),
             None => prevented(context, id, event, index),
         };
-        // A bar would cover the prevented steps that lie between its request and its effect.
-        let mut between = own
-            .iter()
-            .rev()
-            .take_while(|other| 2 * other.column as HalfColumns >= block.from);
-        if block.form == BlockForm::Long
-            && column.event.is_some()
-            && between.any(|other| other.class == BlockClass::Prevented)
-        {
-            block.form = BlockForm::Boxed;
+        if block.form == BlockForm::Long && column.event.is_some() {
+            make_way(own, &mut block);
         }
         own.push(block);
     }
     lanes
+}
+
+/// Clears the way of a bar from its request to its effect. A process that waits for the answer misses no step, so the bar takes the
+/// room of the prevented ones. After a crash they stay, and the step is a box.
+fn make_way(earlier: &mut [Block], bar: &mut Block) {
+    let from = bar.from;
+    let between = earlier.iter_mut().rev();
+    let between = between.take_while(|other| 2 * other.column as HalfColumns >= from);
+    for other in between.filter(|other| other.class == BlockClass::Prevented) {
+        match bar.class {
+            BlockClass::Orphan => bar.form = BlockForm::Boxed,
+            _ => other.form = BlockForm::Absent,
+        }
+    }
+}
+
+fn calls_service(context: &TimelineContext<'_>, event: &Event) -> bool {
+    let EventKind::Step { step, line, .. } = event.kind else {
+        return false;
+    };
+    let service = event.instance.and_then(|own| context.program.service_of(own));
+    let request = service.and_then(|service| service.request(step, line));
+    matches!(request, Some(Request::CallService { .. }))
+}
+
+/// Lane and column of the first step of the handler that a call has started.
+fn handler(context: &TimelineContext<'_>, call: EventId) -> Option<(usize, u32)> {
+    let mut passes = context.run.trace.history().passes.iter();
+    let pass = passes.find(|pass| pass.call == Some(call))?;
+    let column = context.run.columns.column(*pass.steps.first()?)?;
+    Some((context.lane(LaneOwner::Instance(pass.instance))?, column))
 }
 
 /// A block with the name of its event, as it is in any run.
@@ -54,7 +80,8 @@ fn bare(
     column: u32,
 ) -> Block {
     let edge = 2 * column as HalfColumns; // bounded by COLUMNS_MAX
-    let is_long = event.at - event.sent_at >= BREAK_MIN;
+    // The event of a call to a service is its end, so its bar spans the handler.
+    let is_long = is_slow(event) || calls_service(context, event);
     let is_late = event.replied_at.is_some_and(|replied| replied - event.at >= BREAK_MIN);
     let (label, detail) = words(context, event);
     let from = if is_long {
@@ -86,6 +113,7 @@ fn bare(
         transaction: TransactionStep::Other,
         is_undone: false,
         entry: event.kind.message().map(|(_, message)| u64::from(message)),
+        handler: None,
         item: ItemTag::default(),
     }
 }
@@ -134,6 +162,7 @@ fn happened(context: &TimelineContext<'_>, id: EventId, event: &Event, column: u
     let mut block = Block {
         class: block_class(&context.steps, event),
         transaction: transactions::step(&context.steps, event),
+        handler: calls_service(context, event).then(|| handler(context, id)).flatten(),
         item: ItemTag::of(context.journeys.of_event(id)),
         ..bare(context, &context.run.columns, (id, event), column)
     };
@@ -160,7 +189,7 @@ fn happened(context: &TimelineContext<'_>, id: EventId, event: &Event, column: u
                 block.form = BlockForm::Boxed;
             }
         }
-        (None, _) if block.form == BlockForm::Long => {
+        (None, _) if block.form == BlockForm::Long && is_slow(event) => {
             name_in_full(&mut block);
             let time = rough_duration(event.at - event.sent_at, context.language);
             block.detail = match context.run.trace.request(id) {
@@ -178,6 +207,10 @@ fn happened(context: &TimelineContext<'_>, id: EventId, event: &Event, column: u
         block.title = context.story().sentence(id).to_string();
     }
     block
+}
+
+fn is_slow(event: &Event) -> bool {
+    event.at - event.sent_at >= BREAK_MIN
 }
 
 fn is_step(event: &Event) -> bool {
@@ -198,14 +231,15 @@ fn subject(context: &TimelineContext<'_>, id: EventId, event: &Event) -> Option<
         EventKind::Step {
             line, message, step, ..
         } => match (context.steps.on_line(*line), message) {
-            (StepKind::Publish, Some((queue, number))) => {
+            (StepKind::Ack, _) if journeys.items().len() < 2 => None,
+            (StepKind::Publish | StepKind::Ack, Some((queue, number))) => {
                 Some(journeys.label(Entry::message(*queue, *number)).to_owned())
             }
             (StepKind::Other, None) if !step_name(context, event, *step).contains('-') => {
                 let entry = hop.filter(|hop| hop.kind == HopKind::Write)?.entry;
                 let detail = journeys.detail(entry, journeys.row(entry, Some(id))?, language);
                 // A long value would widen the column; its row shows it.
-                (detail.chars().count() <= 10).then_some(detail)
+                (detail.chars().count() <= DETAIL_MAX).then_some(detail)
             }
             _ => None,
         },
@@ -240,13 +274,15 @@ fn prevented(context: &TimelineContext<'_>, id: EventId, event: &Event, column: 
         .find(is_same)
         .filter(|_| !(0..context.faults.len()).any(is_struck));
     block.form = match (elsewhere, block.form) {
-        (Some(_), _) => BlockForm::Postponed,
+        (Some(other), _) if other.at > event.at => {
+            block.detail = texts::block_later(context.language).to_owned();
+            BlockForm::Postponed
+        }
+        // The step is on time. Only its column has moved, behind an event that the fault has added.
+        (Some(_), _) => BlockForm::Absent,
         (None, BlockForm::Long) => BlockForm::Long,
         (None, _) => BlockForm::Boxed,
     };
-    if elsewhere.is_some_and(|other| other.at > event.at) {
-        block.detail = texts::block_later(context.language).to_owned();
-    }
     let name = describe::step(step_name(context, event, step), visit, context.language);
     block.title = texts::prevented(context.language, &name);
     if matches!(context.steps.on_line(line), StepKind::Commit | StepKind::Rollback) {

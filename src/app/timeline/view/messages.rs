@@ -2,7 +2,8 @@
 
 use super::entry_state::EntryState;
 use super::{BarKind, TimelineContext, blocks};
-use crate::analysis::journey::{Entry, HopKind};
+use crate::analysis::journey::{Entry, HopKind, ItemId};
+use crate::app::run_view::ViewContext;
 use crate::app::run_view::blocks::StepKind;
 use crate::base::fact::EventId;
 use crate::base::texts;
@@ -74,7 +75,8 @@ impl Phases {
             let columns = &context.run.columns;
             let mut position = match (phase, &event.kind) {
                 (Phase::Held, _) => blocks::first_step(context, id).map_or(columns.before(id), |step| {
-                    columns.sent(step, &events[step as usize]).max(columns.before(id))
+                    // Like the bar of its step, it begins at the left edge of a break.
+                    (columns.sent(step, &events[step as usize]) & !1).max(columns.before(id))
                 }),
                 (Phase::Acknowledged, EventKind::Step { .. }) => columns.after(Some(id)),
                 _ => columns.middle(id),
@@ -153,4 +155,16 @@ fn phase(context: &TimelineContext<'_>, queue: u16, event: &Event) -> Option<Pha
         | EventKind::Dropped { .. } => Phase::Gone,
         _ => return None,
     })
+}
+
+/// The item whose message waited longest for its first delivery. It stands for a run that has no decisive event.
+pub(super) fn longest_wait(context: &ViewContext<'_>) -> Option<ItemId> {
+    let events = context.drawn();
+    let waits = events.iter().zip(0..).filter_map(|(event, id)| {
+        let is_first = matches!(event.kind, EventKind::Delivery { deliveries: 1, .. });
+        let published = events.get(event.cause.filter(|_| is_first)? as usize)?;
+        Some((event.at - published.at, id))
+    });
+    let (_, delivery) = waits.filter(|(wait, _)| *wait >= BREAK_MIN).max()?;
+    context.journeys().of_event(delivery).first().copied()
 }

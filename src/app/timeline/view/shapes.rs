@@ -125,7 +125,7 @@ pub struct Block {
     pub from: HalfColumns,
     /// Position of its reply, `2 * column + 2` at least.
     pub to: HalfColumns,
-    /// "commit", "publish", "lease ended (30 s)".
+    /// "commit", "publish", "timed out (30 s)".
     pub label: String,
     /// Second line: "orders", "evt-1003", "too late"; may be empty.
     pub detail: String,
@@ -140,6 +140,8 @@ pub struct Block {
     pub is_undone: bool,
     /// For a queue's event: the number of its message.
     pub entry: Option<u64>,
+    /// For a call to a service: lane and column of the first step of its handler.
+    pub handler: Option<(usize, u32)>,
     pub item: ItemTag,
 }
 
@@ -152,9 +154,9 @@ pub enum BlockForm {
     Plain,
     /// It follows from the event before, and shrinks to a line if room is short.
     Minor,
-    /// A step of the undisturbed run that has another place in this run.
+    /// A step of the undisturbed run that comes later in this run.
     Postponed,
-    /// Another event of the undisturbed run that did not happen. It only keeps its room.
+    /// An event of the undisturbed run that is not drawn here. It only keeps its room.
     Absent,
 }
 
