@@ -42,7 +42,7 @@ endif
 # `tools` have the names of targets, which make would run.
 PAGE_SOURCES := Cargo.toml Cargo.lock Makefile Trunk.toml build.rs index.html $(shell find locales page src styles tools -type f)
 
-.PHONY: help serve test test-release room quick check check-native check-wasm lint programs native wasm page release-page browser diagrams parts loading
+.PHONY: help serve test test-release room quick format check check-native check-wasm lint programs native wasm page release-page browser diagrams parts loading
 .PHONY: module served-page native-app library action rooms site shipped set-up conformance conformance-current reality dist package installs screenshot bench
 .PHONY: tools tools-rust tools-page tools-browser tools-diagrams tools-conformance tools-release tools-binaryen tools-lint tools-shipped
 .PHONY: tools-wasm toolchain release-tools
@@ -75,10 +75,10 @@ serve: module
 
 # The first lane has the stages that wait for browsers and servers or use one core; the second fills the idle time.
 test:
-	@tools/stages toolchain 'programs | served-page' tools 'wasm browser conformance check-native check-wasm | lint set-up native diagrams'
+	@tools/stages toolchain format 'programs | served-page' tools 'wasm browser conformance check-native check-wasm | lint set-up native diagrams'
 
 # `make test` has run all browser tests. These run again on the optimised module: its start, its worker, its engine and stored data.
-test-release: export ONLY := start:: dragging:: every_preset:: endless_runs:: fault_search:: links:: released::
+test-release: export ONLY := start:: dragging:: one_screen:: endless_runs:: fault_search:: links:: released::
 test-release: export CRASHPOINT_SAMPLE := 1
 test-release:
 	@RELEASE=1 STAGE_LOGS=target/stages-release tools/stages release-tools 'release-page wasm loading site shipped browser | parts library action'
@@ -86,9 +86,10 @@ test-release:
 # A change to any room but `app` can show in all native tests. The components of `app` run only in a browser.
 room: export CRASHPOINT_SAMPLE := 1
 room:
-	@test -d 'src/$(ROOM)' -a -n '$(ROOM)' || { echo "Name a folder of src: make room ROOM=engine. The folders:" $$(cd src && ls -d */ | tr -d /); exit 2; }
+	@test -d 'src/$(ROOM)' -a -n '$(ROOM)' || { echo "Name a room: make room ROOM=engine. For locales and styles it is app. The rooms:" \
+		$$(cd src && ls -d */ | tr -d / | grep -v former_names); exit 2; }
 ifeq ($(firstword $(subst /, ,$(ROOM))),app)
-	@ONLY='$(or $(ONLY),start:: dragging:: every_preset::)' tools/stages toolchain 'served-page browser | native-app'
+	@ONLY='$(or $(ONLY),start:: dragging:: one_screen:: preferences::)' tools/stages toolchain 'served-page browser | native-app'
 else
 	@tools/stages toolchain native
 endif
@@ -98,8 +99,10 @@ quick:
 
 check: check-native check-wasm
 
-check-native: tools-rust
+format: tools-rust
 	cargo fmt --check
+
+check-native: format
 	$(WITH) cargo clippy -q --locked --lib --bins --benches --examples $(ALL_TESTS) -- -D warnings
 	RUSTDOCFLAGS="-D warnings" $(DOCUMENT)
 	RUSTDOCFLAGS="-D warnings --cfg rooms" $(DOCUMENT)

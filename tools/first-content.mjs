@@ -17,6 +17,8 @@ async function content() {
   scrolled.forEach((one) => { one.dataset.scroll = one.scrollLeft; });
   app.querySelectorAll('input').forEach((one) => one.setAttribute('value', one.value));
   app.querySelectorAll('option').forEach((one) => one.toggleAttribute('selected', one.selected));
+  // The page's policy forbids style attributes.
+  app.querySelectorAll('[style]').forEach((one) => one.removeAttribute('style'));
   // For a valid document: `wrap="off"` is not standard, and only one element may be `main`.
   app.querySelectorAll('textarea').forEach((one) => one.removeAttribute('wrap'));
   return app.innerHTML.replace(/<(\/?)main\b/g, '<$1div');

@@ -34,7 +34,7 @@ async function visitFront(tab, language, width) {
   await rest(tab);
   await tab.send('Emulation.setDeviceMetricsOverride', { width, height: 860, deviceScaleFactor: 1, mobile: false });
   const links = [await address(tab)];
-  for (const button of ['.pattern', '.story:last-child']) {
+  for (const button of ['.pattern', '.story-next']) {
     if (!(await centres(tab, button)).length) continue;
     await click(tab, button);
     await rest(tab);

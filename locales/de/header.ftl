@@ -84,18 +84,15 @@ story-name = { $id ->
     [P9] Der Reihe nach
    *[other] { $id }
 }
-next-story = Weiter
+next-story = Nächste Geschichte
 next-pattern = Weiter: { $pattern }
-welcome = Lass einen Service abstürzen. Was kommt noch an?
-welcome-about = Datenbank, Broker und Shop laufen in diesem Tab. Zieh den Absturz über die Zeitachse und sieh, was verloren geht oder doppelt ankommt.
-close-greeting = Hinweis schließen
+welcome = Zieh den Absturz zu einem anderen Schritt und sieh, ob das Event der Bestellung noch beim Broker ankommt.
+learn-invitation = Neu hier? Zur ersten Lektion
 latest-own = Dein neuestes Szenario:
-with-other-faults = andere Störungen
 own-version = Deine Fassung von „{ $title }“
 program-changed = Das Programm weicht vom Original ab, dessen Beschreibung gilt also nicht mehr.
-faults-changed = Die Störungen weichen vom Original ab; das Ergebnis unten gilt für diesen Lauf.
+faults-changed = Du hast die Störungen geändert; das Ergebnis unten gilt für diesen Lauf.
 open-original = Original öffnen
-checked-short = ✓ Gleiches Ergebnis auf echten Servern
 original-report = Ursprünglicher Bericht
 checked = Gleiches Ergebnis mit echtem { $systems } ({ $agreeing } von { $runs } Läufen).
 checked-title = Jeder Lauf ist das Szenario wie geschrieben oder mit einem Absturz an einer Absturzstelle, ausgeführt von echten Prozessen, die dabei beendet werden.
@@ -151,3 +148,6 @@ sign-held = eine noch offene Zeile oder eine Nachricht, die gerade bei einem Con
 sign-breach = die Zeile oder Nachricht, die ein Versprechen verletzt
 sign-head = die Abspielposition: Gezeigt werden die Daten dieses Augenblicks
 sign-wrong = ein Fehler im Programm
+previous-story = Vorige Geschichte
+# Arguments: $all, $number
+story-of = { $number } von { $all }

@@ -8,20 +8,18 @@ program-has-errors = Das Programm hat Fehler. Gezeigt wird die letzte gültige F
 program-has-not-run = Das Programm hat Fehler und kann deshalb nicht laufen.
 same-crash = Gleicher Absturz, anderer Entwurf
 other-designs = Andere Entwürfe für dasselbe Problem
-heading-survives = Warum der Lauf korrekt ist
-find-what-breaks = Schwachstelle suchen
+heading-survives = Warum es hält
+find-what-breaks = Mehr Störungen testen
 other-findings = Außerdem: { $kinds }.
 no-repair-found = keine Abhilfe gefunden
-show-improvement = Verbessern: { $name } …
-show-choices = Doppelt oder nie …
 changes-title = Änderungen an diesem Entwurf
-change-counts = Korrekte Absturzstellen: { $counts }
+change-counts = Absturzstellen, die halten: { $counts }
 take-change = Übernehmen
 changed-lines = Geänderte Zeilen
 changed-line = geändert
 no-weak-place = { $count ->
-    [one] Die Absturzstelle dieses Entwurfs ist korrekt.
-   *[other] Alle { $count } Absturzstellen dieses Entwurfs sind korrekt.
+    [one] Die Absturzstelle dieses Entwurfs hält.
+   *[other] Alle { $count } Absturzstellen dieses Entwurfs halten.
 }
 own-weak-place = Dieser Entwurf hat eine eigene Schwachstelle: { $crash } ({ $verdict }).
 hit-weak-place = Absturz dorthin verschieben
@@ -31,8 +29,7 @@ add-promise = Versprechen über { $about } ergänzen
 still-running = Der Lauf dauert noch an: { $events } Ereignisse bisher.
 stopped-until = Nach { $time } beendet (until { $until }).
 stopped-at-limit = An der Grenze eines Laufs abgebrochen: { $events } Ereignisse, { $time }.
-show-why = Ursache zeigen
-show-failure = Fall zeigen
+show-failure = Fehlerfall zeigen
 result-open = Läuft
 result-at-end = Das Ergebnis kommt am Ende des Laufs.
 design-pending = Absturzstellen werden geprüft …
@@ -43,13 +40,16 @@ design-fails = { $failing ->
    *[other] { $failing } von { $points } Absturzstellen scheitern
 }
 design-holds = { $points ->
-    [one] die einzige Absturzstelle ist korrekt
-   *[other] alle { $points } Absturzstellen korrekt
+    [one] die einzige Absturzstelle hält
+   *[other] alle { $points } Absturzstellen halten
 }
-design-holds-one-crash = bei einem Absturz mit Neustart { $points } von { $points } Stellen korrekt
-design-undecided = { $holding } von { $points } Absturzstellen korrekt, die übrigen ohne Urteil
+design-holds-one-crash = bei einem Absturz mit Neustart halten { $points } von { $points } Stellen
+design-undecided = { $holding } von { $points } Absturzstellen halten, die übrigen ohne Urteil
 but-design-fails = { $failing ->
     [one] Aber { $failing } von { $points } Absturzstellen scheitert.
    *[other] Aber { $failing } von { $points } Absturzstellen scheitern.
 }
 but-fails-without-crash = Aber ohne Absturz scheitert der Entwurf.
+fix-it = Reparieren
+changes-pending = Die bekannten Änderungen werden an jeder Absturzstelle geprüft …
+with-assumption = mit einer Annahme

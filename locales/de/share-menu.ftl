@@ -21,6 +21,6 @@ trying-crash-points = Nach jedem Schritt wird ein Absturz ausprobiert …
 embed-note = Füge das in eine Seite ein. Dort lässt sich der Absturz verschieben.
 open-in-crashpoint = In Crashpoint öffnen
 new-version = Eine neue Version von Crashpoint ist bereit. Sie startet, wenn du die Seite neu lädst.
-share-matrix = Je ein Absturz: Welcher Entwurf ist korrekt?
+share-matrix = Je ein Absturz: Welcher Entwurf hält?
 share-matrix-row = { $holding } von { $tried }
 share-matrix-note = Der Service stürzt direkt nach dem Schritt ab und startet 5 s später neu.

@@ -1,13 +1,13 @@
 ## Teilen: ein Kommentar und ein Bild
 
 share-crash-tried = Simuliert wurde je ein Absturz nach jedem Schritt von { $services }: { $result }
-share-design-holds = Ein korrekter Entwurf: „{ $design }“, { $points ->
+share-design-holds = Ein Entwurf, der hält: „{ $design }“, { $points ->
     [one] an der einzigen Absturzstelle
    *[other] an allen { $points } Absturzstellen
 }.
-share-repair-holds = An jeder Absturzstelle korrekt wäre: { $rules }.
-share-offer = { $label }: { $name }. Korrekte Absturzstellen: { $counts }.
-share-changed = Der Entwurf wurde geändert. Korrekte Absturzstellen: { $before } → { $now }.
+share-repair-holds = An jeder Absturzstelle hält der Entwurf mit: { $rules }.
+share-offer = { $label }: { $name }. Absturzstellen, die halten: { $counts }.
+share-changed = Der Entwurf wurde geändert. Absturzstellen, die halten: { $before } → { $now }.
 share-faults-kept = In jedem dieser Läufe: { $faults }.
 share-open = Den Absturz selbst verschieben, im Simulator Crashpoint
 share-command = Selbst ausführen: { $command }

@@ -4,8 +4,8 @@ timeline = Zeitachse
 play-head = Position
 play = Abspielen
 pause = Anhalten
-next-event = Nächster Schritt
-previous-event = Voriger Schritt
+next-event = Nächster Moment
+previous-event = Voriger Moment
 to-start = Zum Anfang
 to-end = Zum Ende
 start-of-run = Anfang des Laufs
@@ -17,7 +17,7 @@ more-events = { $count ->
    *[other] { $count } weitere Ereignisse sind
 } nicht gezeichnet.
 prevented = { $step } fand hier nicht statt
-point-holds = korrekt
+point-holds = hält
 block-restarts = Neustart
 block-fails = scheitert
 rounds-the-same = { $rounds } × dasselbe
@@ -41,7 +41,7 @@ player = Wiedergabe
 replay = Von vorn
 speed = Tempo
 next-speed = Nächstes Tempo
-step-of = Schritt { $step } von { $all }
+step-of = Moment { $step } von { $all }
 head-end = Ende
 time-later = { $time } später
 lanes = Spuren
@@ -78,9 +78,8 @@ row-deleting = gelöscht, noch kein Commit
 row-rolled-back = zurückgerollt
 call-number = Aufruf { $number }
 add-fault = Störung hinzufügen
-fault-lands = Die Störung landet beim aktuellen Schritt. Danach kannst du sie ziehen.
+fault-lands = Die Störung landet beim aktuellen Moment. Danach kannst du sie ziehen.
 spare-crash = Absturz hinzufügen: auf einen Schritt ziehen
-no-crash = Noch keine Störung. Zieh den Blitz auf einen Schritt.
 what-if = Was wäre, wenn:
 if-crashed-here = bei Absturz hier
 if-crashed = bei Absturz
@@ -125,7 +124,7 @@ parties-cut = { $first } und { $second } erreichen sich für { $duration } nicht
 place-at = bei { $time }
 place-of = { $place } von { $who }
 did-not-happen = Nicht eingetreten: { $fault }
-drag-crash = Zieh den Absturz zu einem anderen Schritt
+drag-crash = Zieh mich
 breaks-without-fault = Dieser Lauf scheitert schon ohne Störung.
 earlier = Früher
 later = Später
@@ -153,16 +152,16 @@ crash-points-hold = { $holding } von { $points ->
     [one] 1 Absturzstelle
    *[other] { $points } Absturzstellen
 } { $holding ->
-    [one] ist
-   *[other] sind
-} korrekt
+    [one] hält
+   *[other] halten
+}
 fault-points-hold = { $holding } von { $points ->
     [one] 1 Stelle
    *[other] { $points } Stellen
 } { $holding ->
-    [one] ist
-   *[other] sind
-} korrekt
+    [one] hält
+   *[other] halten
+}
 points-phantom = { $count ->
     [one] 1 erfindet { $what }
    *[other] { $count } erfinden { $what }
@@ -219,3 +218,5 @@ no-points = Diese Störung kann in diesem Lauf nicht eintreten.
 other-fault-first = nicht erreicht, eine andere Störung kommt zuvor
 not-computed-yet = noch nicht berechnet
 not-computed = nicht berechnet
+drag-spare = Auf einen Schritt ziehen
+timeline-options = Was wäre wenn, Tempo und Zoom

@@ -1,10 +1,6 @@
 ## Seite: Schalter und ihre Auswahl, verschobene Schritte
 
 tray-design = Entwurf
-tray-more = { $count ->
-    [one] { $count } weiterer
-   *[other] { $count } weitere
-}
 tray-impossible = in diesem Programm nicht möglich
 tray-trying-values = Die Werte werden geprüft …
 tray-show-run = Lauf zeigen

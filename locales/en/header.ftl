@@ -85,24 +85,21 @@ story-name = { $id ->
     [O10] Outbox and inbox
     [P2] Paid twice
     [P3] Paid once
-    [P5] Lease too short
-    [P6] Lease renewed
+    [P5] Time runs out
+    [P6] Time extended
     [P8] Overtaken
     [P9] Kept in order
    *[other] { $id }
 }
-next-story = Next
+next-story = Next story
 next-pattern = Next: { $pattern }
-welcome = Crash a service. See what still arrives.
-welcome-about = A database, a broker and a shop run in this tab. Drag the crash on the timeline below and watch what gets lost or doubled.
-close-greeting = Close this note
+welcome = Drag the crash to another step, and see whether the order’s event still reaches the broker.
+learn-invitation = New here? Take the first lesson
 latest-own = Your latest scenario:
-with-other-faults = other faults
 own-version = Your version of “{ $title }”
 program-changed = The program differs from the original, so its description no longer applies.
-faults-changed = The faults differ from the original; the result below tells this run.
+faults-changed = You have changed the faults; the result below is that of this run.
 open-original = Open the original
-checked-short = ✓ Same result on real servers
 original-report = Original report
 # Arguments: $agreeing, $runs, $systems
 checked = Same result on real { $systems } ({ $agreeing } of { $runs } runs).
@@ -160,3 +157,6 @@ sign-held = a row that is still open, or a message that a consumer holds
 sign-breach = the row or message with which a promise is broken
 sign-head = the play head: the data shown are those of this moment
 sign-wrong = an error in the program
+previous-story = Previous story
+# Arguments: $all, $number
+story-of = { $number } of { $all }

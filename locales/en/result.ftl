@@ -8,12 +8,10 @@ program-has-errors = The program has errors. You see the result of the last vali
 program-has-not-run = The program has errors, so it cannot run.
 same-crash = Same crash, other design
 other-designs = Other designs of the same problem
-heading-survives = Why it survives
-find-what-breaks = Find a weak spot
+heading-survives = Why it holds
+find-what-breaks = Try more faults
 other-findings = Also found: { $kinds }.
 no-repair-found = no repair found
-show-improvement = Improve: { $name } …
-show-choices = Twice or never …
 changes-title = Changes to this design
 change-counts = Crash points that hold: { $counts }
 take-change = Apply
@@ -34,8 +32,7 @@ still-running = Still running: { $events } events so far.
 stopped-until = Stopped after { $time } (until { $until }).
 # Arguments: $events, $time
 stopped-at-limit = Stopped at the limit of a run: { $events } events, { $time }.
-show-why = Show why
-show-failure = Show one
+show-failure = Show a failure
 result-open = Playing
 result-at-end = The result comes at the end of the run.
 # The design: one crash at each crash point of the run.
@@ -60,3 +57,6 @@ but-design-fails = { $failing ->
    *[other] But { $failing } of { $points } crash points fail.
 }
 but-fails-without-crash = But the design fails without a crash.
+fix-it = Fix it
+changes-pending = Trying the known changes at every crash point …
+with-assumption = with an assumption

@@ -4,8 +4,8 @@ timeline = Timeline
 play-head = Position
 play = Play
 pause = Pause
-next-event = Next step
-previous-event = Previous step
+next-event = Next moment
+previous-event = Previous moment
 to-start = To the start
 to-end = To the end
 start-of-run = Start of run
@@ -45,7 +45,7 @@ replay = Replay
 speed = Speed
 next-speed = Next speed
 # Arguments: $all, $step
-step-of = step { $step } of { $all }
+step-of = moment { $step } of { $all }
 head-end = end
 time-later = { $time } later
 lanes = Lanes
@@ -83,16 +83,15 @@ row-deleting = deleted, not committed yet
 row-rolled-back = rolled back
 call-number = call { $number }
 add-fault = Add a fault
-fault-lands = The fault lands at the current step. Then drag it.
+fault-lands = The fault lands at the current moment. Then drag it.
 spare-crash = Add a crash: drag it onto a step
-no-crash = No fault yet. Drag the bolt onto a step.
 what-if = What if:
 if-crashed-here = if it crashed here
 if-crashed = if it crashed
 if-struck-here = if it struck here
 if-struck = if it struck
-point-breaks = breaks
-point-breaks-anyway = breaks anyway
+point-breaks = fails
+point-breaks-anyway = fails anyway
 
 ## Page: faults and their markers
 
@@ -138,8 +137,8 @@ place-at = at { $time }
 # Arguments: $place, $who
 place-of = { $place } of { $who }
 did-not-happen = Did not happen: { $fault }
-drag-crash = Drag the crash to another step
-breaks-without-fault = This run breaks without any fault.
+drag-crash = Drag me
+breaks-without-fault = This run fails without any fault.
 earlier = Earlier
 later = Later
 change-fault = Change this fault
@@ -199,8 +198,8 @@ points-wrong-value = { $count ->
    *[other] { $count } leave a wrong value
 }
 points-out-of-order = { $count ->
-    [one] 1 breaks the sequence
-   *[other] { $count } break the sequence
+    [one] 1 changes the order
+   *[other] { $count } change the order
 }
 # Arguments: $count, $what
 points-stuck = { $count ->
@@ -241,3 +240,5 @@ no-points = This fault cannot happen in this run.
 other-fault-first = not reached, another fault happens first
 not-computed-yet = not computed yet
 not-computed = not computed
+drag-spare = Drag me onto a step
+timeline-options = What if, speed and zoom

@@ -1,10 +1,6 @@
 ## Page: switches and their tray, moved steps
 
 tray-design = Design
-tray-more = { $count ->
-    [one] { $count } more
-   *[other] { $count } more
-}
 tray-impossible = not possible in this program
 tray-trying-values = Trying the values …
 tray-show-run = show a run

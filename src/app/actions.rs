@@ -86,7 +86,7 @@ fn of_page<M: From<Command> + From<fault_search::Message> + From<lesson::Message
             .keys(&["Ctrl+K"]),
         action("learn", texts::learn, lesson::Message::ShowLessons.into()).button(Place::Learn, ""),
         action("predict", texts::learn_predict, lesson::Message::Predict.into())
-            .button(Place::Title, "")
+            .button(Place::Share, "")
             .keys(&["Shift+P"])
             .enabled(!session.is_outdated() && !session.cover.hides_lists()),
         action("new", texts::new_scenario, show(Overlay::New)).button(Place::HeaderStart, "M8 3v10M3 8h10"),

@@ -11,14 +11,14 @@ use crate::app::core::command::Effect;
 use crate::app::core::kept;
 use crate::app::core::session::Greeting;
 use crate::app::fault_search::{self, component::SearchConnection};
-use crate::app::import::{self, component::Reading};
-use crate::app::lesson::component::{Lesson, LessonProgram, card_action};
+use crate::app::import;
+use crate::app::lesson::component::{Lesson, LessonProgram, card_action, card_reply};
 use crate::app::lesson::view::VisitKind;
-use crate::app::picker::component::{Header, Notices, Title, Welcome};
+use crate::app::picker::component::{Header, Notices, Title, welcome};
 use crate::app::picture::component::SystemPicture;
 use crate::app::result::component::Verdict;
 use crate::app::saved::component::Resume;
-use crate::app::switches::component::{Switches, design_button};
+use crate::app::switches::component::{Switches, beside_title};
 use crate::app::timeline::component::Timeline;
 use crate::app::ui::browser;
 use crate::app::{Message, Model, Redraw, View};
@@ -64,6 +64,8 @@ pub struct Page {
     is_embedded: bool,
     /// Dropping them removes them.
     _listeners: Vec<EventListener>,
+    /// Lets timeline and picture follow the room that the bands above leave them.
+    size_watch: Option<browser::SizeWatch>,
 }
 
 impl Component for Page {
@@ -101,6 +103,7 @@ impl Component for Page {
             slice: None,
             search: SearchConnection::default(),
             focus: None,
+            size_watch: None,
         }
     }
 
@@ -154,21 +157,14 @@ impl Component for Page {
                 <Header {language} theme={view.theme} header={view.header.clone()} share={view.share.clone()} {ask} />
                 <div class="frame" data-panel={panels::shown(view)}>
                     <main class="main">
-                        <div class="greeting">{ self.greeting() }</div>
-                        <div>{ self.lesson() }</div>
+                        { self.lesson() }
                         if view.lesson.as_ref().is_none_or(|lesson| lesson.shows_title()) {
-                            <Title {language} header={view.header.clone()} {ask}>{ design_button(language, &view.switches, &send.switches) }</Title>
+                            <Title {language} header={view.header.clone()} greeting={self.greeting()} {ask}>
+                                { beside_title(language, &view.switches, &send.switches) }
+                            </Title>
                         }
-                        { self.switches() }
-                        <Verdict {language} verdict={view.verdict.clone()} send={&send.result} {ask}
-                            action={self.card_action()} />
-                        <Notices {language} notices={view.notices.clone()} {ask} />
-                        { self.reading() }
-                        { self.picture() }
-                        <section class="stage" aria-label={texts::timeline(language)}>
-                            <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
-                        </section>
-                        { self.listing() }
+                        <Switches {language} switches={view.switches.clone()} send={&send.switches} {ask} />
+                        { self.result_and_run() }
                     </main>
                     { panels::panels(view, send) }
                 </div>
@@ -180,6 +176,8 @@ impl Component for Page {
 
     fn rendered(&mut self, _: &Context<Self>, _: bool) {
         self.undrawn = false;
+        self.size_watch
+            .get_or_insert_with(|| browser::SizeWatch::of(".run, .picture-place"));
         let document = self.model.session.document;
         if std::mem::replace(&mut self.document, document) != document {
             browser::scroll_to_top();
@@ -193,12 +191,11 @@ impl Component for Page {
 
 impl Page {
     /// The bare address offers the last own scenario or, on a first visit, says what the page is for.
-    fn greeting(&self) -> Html {
+    fn greeting(&self) -> Option<Html> {
         let (view, language, ask) = (&self.view, self.view.language, &self.send.ask);
         match &view.saved.resume {
-            Some(saved) => html! { <Resume {language} saved={saved.clone()} {ask} /> },
-            None if view.is_welcoming => html! { <Welcome {language} {ask} /> },
-            None => html! {},
+            Some(saved) => Some(html! { <Resume {language} saved={saved.clone()} {ask} /> }),
+            None => view.is_welcoming.then(|| welcome(language, ask)),
         }
     }
 
@@ -207,10 +204,12 @@ impl Page {
         let lesson = self.view.lesson.as_ref();
         let lesson = lesson.filter(|lesson| !self.is_embedded || lesson.kind != VisitKind::Exercise);
         html! {
-            if let Some(lesson) = lesson {
-                <Lesson language={self.view.language} lesson={lesson.clone()} send={&self.send.lesson} ask={&self.send.ask}
-                    is_embedded={self.is_embedded} />
-            }
+            <div class="lesson-band">
+                if let Some(lesson) = lesson {
+                    <Lesson language={self.view.language} lesson={lesson.clone()} send={&self.send.lesson} ask={&self.send.ask}
+                        is_embedded={self.is_embedded} />
+                }
+            </div>
         }
     }
 
@@ -224,52 +223,38 @@ impl Page {
         of_lesson.or_else(|| import::component::next_guess(view.language, view.table.as_ref()?, &send.import))
     }
 
-    fn reading(&self) -> Html {
+    /// The bands that the page and an embed share.
+    fn result_and_run(&self) -> Html {
+        let (view, send, ask) = (&self.view, &self.send, &self.send.ask);
+        let (language, has_panels) = (view.language, view.has_panels && !self.is_embedded);
+        let listing = view.lesson.as_ref().and_then(|lesson| lesson.listing.clone());
         html! {
-            if let Some(table) = self.view.table.clone() {
-                <Reading language={self.view.language} {table} send={&self.send.import} ask={&self.send.ask} />
-            }
-        }
-    }
-
-    fn listing(&self) -> Html {
-        html! {
-            if let Some(listing) = self.view.lesson.as_ref().and_then(|lesson| lesson.listing.clone()) {
-                <LessonProgram language={self.view.language} {listing} />
-            }
-        }
-    }
-
-    fn switches(&self) -> Html {
-        let (view, send) = (&self.view, &self.send);
-        html! { <Switches language={view.language} switches={view.switches.clone()} send={&send.switches} ask={&send.ask} /> }
-    }
-
-    fn picture(&self) -> Html {
-        let language = self.view.language;
-        let show_rows = (!self.is_embedded && self.view.has_panels).then(|| self.send.show_rows.clone());
-        html! {
-            <section class="picture-place" aria-label={texts::picture_title(language)}>
-                <SystemPicture {language} picture={self.view.picture.clone()} {show_rows} />
-            </section>
+            <>
+                <Verdict {language} document={view.header.document} verdict={view.verdict.clone()} room={view.verdict_room.clone()} has_why={has_panels}
+                    reply={view.lesson.as_deref().and_then(card_reply)} action={self.card_action()} send={&send.result} {ask} />
+                <Notices {language} notices={view.notices.clone()} {ask} />
+                <div class="run" id={browser::RUN}>
+                    <section class="stage" aria-label={texts::timeline(language)}>
+                        <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
+                    </section>
+                    <section class="picture-place" aria-label={texts::picture_title(language)}>
+                        <SystemPicture {language} picture={view.picture.clone()} show_rows={has_panels.then(|| send.show_rows.clone())} />
+                    </section>
+                </div>
+                <div class="listing-place">{ for listing.map(|listing| html! { <LessonProgram {language} {listing} /> }) }</div>
+            </>
         }
     }
 
     /// The embedded view. Its address and messages are documented in docs/embed.md and stay compatible.
     fn embedded(&self) -> Html {
-        let (view, send, ask) = (&self.view, &self.send, &self.send.ask);
+        let (view, send) = (&self.view, &self.send);
         let language = view.language;
         html! {
             <div class={classes!("page", "embedded", view.is_draft.then_some("page-draft"))} role="main">
                 <h1 class="off-screen">{ &view.header.title }</h1>
-                <div>{ self.lesson() }</div>
-                <Verdict {language} verdict={view.verdict.clone()} send={&send.result} {ask} />
-                <Notices {language} notices={view.notices.clone()} {ask} />
-                { self.picture() }
-                <section class="stage" aria-label={texts::timeline(language)}>
-                    <Timeline {language} timeline={view.timeline.clone()} controls={view.controls.clone()} send={&send.timeline} {ask} />
-                </section>
-                { self.listing() }
+                { self.lesson() }
+                { self.result_and_run() }
                 <p class="embedded-source">
                     <span>{ &view.header.title }</span>
                     <a href={format!("{}#{}", self.model.session.page, view.share.fragment)} target="_blank" rel="noopener">

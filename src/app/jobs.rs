@@ -29,7 +29,7 @@ const JOBS: &[Job] = &[
     // The comment of the menu *Share*. The menu covers the page, so it comes before the results.
     Job {
         is_pending: |model| model.share_menu.is_pending(),
-        advance: |model, _| model.share_menu.advance(&model.session),
+        advance: |model, commands| commands.extend(model.share_menu.advance(&model.session)),
     },
     // The grading of a lesson's step.
     Job {
@@ -55,6 +55,11 @@ const JOBS: &[Job] = &[
     Job {
         is_pending: |model| model.lesson.has_panels(&model.session) && model.result.needs_changes(&model.session),
         advance: |model, _| model.result.changes.advance(&model.session),
+    },
+    // The switch that helps most.
+    Job {
+        is_pending: |model| model.switches.needs_trials(&model.session),
+        advance: |model, _| model.switches.advance_trials(),
     },
     // The check of a trainer's lesson.
     Job {

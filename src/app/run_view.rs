@@ -11,6 +11,7 @@ pub mod design_count;
 pub mod event_lines;
 pub mod icons;
 pub mod items;
+pub mod sentences;
 
 use crate::analysis::describe;
 use crate::analysis::journey::Journeys;
@@ -140,8 +141,8 @@ pub enum Place {
     Scenario,
     /// In the header, before the examples.
     Learn,
-    /// Beside the title of the open scenario.
-    Title,
+    /// In the menu *Share*.
+    Share,
     /// In the header, beside the open scenario, with its label in words.
     HeaderStart,
     /// In the header, before the language and the theme.
@@ -154,6 +155,6 @@ pub enum Place {
     Controls,
     /// In no row of buttons: the action has keys only, or a feature draws it where it applies.
     Elsewhere,
-    /// Below the timeline, at its end.
+    /// In the menu of the timeline.
     Zoom,
 }

@@ -92,14 +92,13 @@ fn embed_height(model: &Model) -> i32 {
     /// Result card, player, foot and source, with room for long sentences.
     const AROUND: i32 = 340;
     const GUTTERS: i32 = 32;
-    const LANES_ROOM: i32 = 340;
     let context = ViewContext::of(&model.session);
     let picture = picture::view::view(&context, None);
     let lanes = timeline::view::view(&model.timeline, &context, None);
     let height = |width, is_narrow| {
         let room = timeline::layout::Room {
             width,
-            height: LANES_ROOM,
+            height: timeline::layout::Room::USUAL_HEIGHT,
             is_narrow,
         };
         let picture = crate::export::picture::Layout::of(&picture.wiring, &picture.room, width - GUTTERS);

@@ -8,6 +8,7 @@
 //! Two rules avoid defects of Yew 0.23 (its issues 3262 and 4092): siblings of which some come and go all have a key or an element
 //! of their own, and no component draws nothing at all.
 
+pub mod band;
 pub mod browser;
 pub mod dialog;
 pub mod icon;

@@ -238,7 +238,7 @@ fn switches_keep_the_draft_and_confirmations_keep_the_switches() {
         table(&model).rows.clone(),
         view(&model).switches.row.clone().expect("a row").entries.clone(),
     );
-    assert!(entries.len() > 3 && view(&model).switches.row.as_ref().is_some_and(|row| row.wraps));
+    assert!(entries.len() > 3);
     for entry in entries {
         let mut model = model.clone();
         let before = model.session.text.clone();

@@ -59,7 +59,6 @@ fn a_healthy_run_of_a_failing_design_is_grey_from_the_start_and_shows_a_failure(
         (&*card.design.warning, card.is_grey),
         ("But 1 of 7 crash points fails.", true)
     );
-    assert_eq!(card.design.dots.iter().filter(|dot| dot.is_healthy()).count(), 6);
     assert!(matches!(&card.action, CardAction::Accept(offer) if offer.offer == Offer::ShowFailure));
     update(&mut model, Result::Accept(Offer::ShowFailure));
     assert_eq!(verdict(&model), Verdict::Broken(FindingKind::Duplicate));
@@ -100,20 +99,22 @@ fn the_card_counts_the_crash_points_as_the_list_of_designs_does() {
     for id in ["O1", "O2", "O5", "I1", "I5", "P2", "P6"] {
         let mut model = preset(id);
         finish(&mut model);
-        let dots = view(&model).verdict.design.dots.clone();
-        let holding = dots.iter().filter(|dot| dot.is_healthy()).count();
-        let number = numbers[id];
-        let counted = (holding as u32, dots.len() as u32);
-        assert_eq!(counted, (number.holding, number.points), "{id}");
+        let count = view(&model).verdict.design.count.clone();
+        let (points, failing) = (numbers[id].points, numbers[id].points - numbers[id].holding);
+        let expected = match failing {
+            0 => format!("all {points} crash points hold"),
+            _ => format!("{failing} of {points} crash points fail"),
+        };
+        assert!(count.starts_with(&expected), "{id}: {count}");
     }
 }
 
 #[test]
-fn a_run_that_breaks_without_a_fault_has_no_dots() {
+fn a_run_that_breaks_without_a_fault_has_no_count() {
     let mut model = preset("P5");
     finish(&mut model);
     let design = view(&model).verdict.design.clone();
-    assert_eq!((design.dots, &*design.count), (vec![], "fails even without a crash"));
+    assert_eq!(design.count, "fails even without a crash");
 }
 
 #[test]
@@ -124,7 +125,7 @@ fn the_card_does_not_tell_the_ending_while_the_run_is_played() {
     let card = view(&model).verdict;
     assert_eq!((card.is_grey, card.hold), (true, Some(CardHold::Play)));
     assert!(!format!("{card:?}{}", view(&model).title()).contains("Lost") && card.chain.is_empty());
-    assert!(card.reason.is_empty() && card.design.dots.is_empty());
+    assert!(card.reason.is_empty() && card.design.count.is_empty());
     update(&mut model, Playback::PlayPause);
     assert_eq!(view(&model).verdict, before);
 }

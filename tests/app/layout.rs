@@ -2,7 +2,7 @@
 
 use super::*;
 use crashpoint::app::timeline::keys::MarkerKey;
-use crashpoint::app::timeline::layout::{Figure, Room, Shape, Sheet};
+use crashpoint::app::timeline::layout::{Band, Figure, Room, Shape, Sheet};
 use crashpoint::app::timeline::view::LaneKind;
 use crashpoint::export::columns::HalfColumns;
 
@@ -274,7 +274,7 @@ fn up_and_down_move_a_marker_to_another_service() {
 #[test]
 fn lanes_without_a_decisive_event_fold_in_a_low_window_and_open_on_request() {
     let mut model = preset("P10-four");
-    let low = Room { height: 200, ..LAPTOP };
+    let low = Room { height: 152, ..LAPTOP };
     let folded = sheet(&model, low);
     assert!(
         folded.folded_lanes > 0 && folded.height <= low.height,
@@ -283,4 +283,46 @@ fn lanes_without_a_decisive_event_fold_in_a_low_window_and_open_on_request() {
     );
     update(&mut model, Timeline::Unfold);
     assert_eq!(sheet(&model, low).folded_lanes, 0);
+}
+
+const LOW: Room = Room { height: 210, ..LAPTOP };
+
+#[test]
+fn in_a_low_window_the_stores_give_way_and_arrows_run_from_service_to_service() {
+    let model = preset("O10");
+    let (timeline, sheet) = (view(&model).timeline, sheet(&model, LOW));
+    let lanes = sheet.rows.iter().filter_map(|row| row.place.lane);
+    let names: Vec<&str> = lanes.map(|lane| timeline.lanes[lane].name.as_str()).collect();
+    assert_eq!(names, ["Shop", "Relay", "Warehouse"]);
+    assert!(
+        shapes(&sheet).any(|shape| shape.texts.len() == 2),
+        "steps keep their second lines"
+    );
+    let row = |y: i32| sheet.rows.iter().rposition(|row| row.place.top <= y).unwrap();
+    let bent = sheet.wires.iter().filter(|wire| wire.source.is_some());
+    let arrows: Vec<(usize, usize)> = bent.map(|wire| (row(wire.from), row(wire.to))).collect();
+    // The relay reads the row twice, and the warehouse gets two copies.
+    assert_eq!(arrows, [(1, 2), (2, 3), (1, 2), (2, 3)]);
+}
+
+#[test]
+fn the_timeline_keeps_its_height_wherever_the_crash_is_put() {
+    for id in ["O1", "O3", "O10", "I5", "P2", "P9"] {
+        for room in [LOW, LAPTOP] {
+            let mut model = preset(id);
+            finish(&mut model);
+            let opened = view(&model).timeline;
+            let mut band = Band::of(&opened, room, None);
+            let height = band.height;
+            for (lane, own) in opened.lanes.iter().enumerate() {
+                for point in 0..own.strip.as_ref().map_or(0, |strip| strip.cells.len()) {
+                    let mut moved = model.clone();
+                    update(&mut moved, Timeline::PutMarker { lane, point });
+                    band = Band::of(&view(&moved).timeline, room, Some(&band));
+                    assert_eq!(band.height, height, "{id}: lane {lane}, point {point}");
+                    assert!(band.sheet.height <= height, "{id}: lane {lane}, point {point}");
+                }
+            }
+        }
+    }
 }

@@ -84,7 +84,11 @@ fn a_repair_is_shown_with_its_lines_before_it_is_taken_and_can_be_undone() {
     let own = consumer();
     let mut model = text(&own);
     finish(&mut model);
-    assert_eq!(button(&model).as_deref(), Some("Fix it"), "the search waits for the click");
+    assert_eq!(
+        button(&model).as_deref(),
+        Some("Fix it"),
+        "the search waits for the click"
+    );
     update(&mut model, result::Message::Accept(result::Offer::ShowChanges));
     assert!(view(&model).changes.remark.starts_with("Trying the known changes"));
     let first = changes(&mut model).remove(0);

@@ -5,6 +5,7 @@ use crashpoint::app::core::design_controls::{DesignControls, Offered};
 use crashpoint::app::switches::Message as Switches;
 use crashpoint::app::switches::view::{ChoiceView, EntryView, SliderView, TrayContent};
 use crashpoint::app::{Redraw, redraw};
+use crashpoint::catalog::scenarios;
 use crashpoint::export::link;
 use std::rc::Rc;
 
@@ -16,11 +17,11 @@ fn entries(model: &mut Model) -> Vec<EntryView> {
     row.map_or_else(Vec::new, |row| row.entries.clone())
 }
 
-/// Returns the entry of a kind that gets room first.
+/// Returns the first entry of a kind.
 fn entry(model: &mut Model, kind: &str) -> EntryView {
     let all = entries(model);
-    let of_kind = all.iter().filter(|entry| entry.key.split(':').next() == Some(kind));
-    let first = of_kind.min_by_key(|entry| entry.priority).cloned();
+    let mut of_kind = all.iter().filter(|entry| entry.key.split(':').next() == Some(kind));
+    let first = of_kind.next().cloned();
     first.unwrap_or_else(|| panic!("no {kind} in {all:?}"))
 }
 
@@ -68,6 +69,47 @@ fn undo_gives(model: &mut Model, text: &str) {
     assert_eq!(&*model.session.text, text);
 }
 
+/// The kinds of the entries beside the title, once all is computed.
+fn featured(model: &mut Model) -> Vec<String> {
+    finish(model);
+    let featured = entries(model).into_iter().filter(|entry| entry.is_featured);
+    featured
+        .map(|entry| entry.key.split(':').next().unwrap().to_owned())
+        .collect()
+}
+
+#[test]
+fn a_story_has_its_own_switch_beside_the_title_also_after_it_was_used() {
+    for (id, kind) in [
+        ("O1", "outbox"),
+        ("O6", "mark"),
+        ("O10", "inbox"),
+        ("P2", "key"),
+        ("P5", "lease"),
+        ("P6", "renew"),
+    ] {
+        assert_eq!(featured(&mut preset(id)), [kind], "{id}");
+    }
+    let mut model = preset("O10");
+    toggle(&mut model, "inbox");
+    update(&mut model, Switches::Take("off".to_owned()));
+    assert_eq!(featured(&mut model), ["inbox"]);
+    update(&mut model, Command::OpenLink("O6".into()));
+    assert_eq!(featured(&mut model), ["mark"]);
+}
+
+#[test]
+fn an_own_flow_has_the_switch_that_helps_most_beside_the_title() {
+    // The inbox is first in the order of switches, and is not the cure for the two payments.
+    for (id, kind) in [("I1", "inbox"), ("P2", "key"), ("P5", "key")] {
+        let own = scenarios::find(id)
+            .unwrap()
+            .text
+            .replace(&format!("scenario {id}"), "scenario mine");
+        assert_eq!(featured(&mut text(&own)), [kind], "{id}");
+    }
+}
+
 #[test]
 fn each_everyday_change_is_two_messages_and_one_undo() {
     let take = |choice: &str| Switches::Take(choice.to_owned());
@@ -80,7 +122,6 @@ fn each_everyday_change_is_two_messages_and_one_undo() {
     ] {
         let mut model = preset(id);
         let (before, title) = (model.session.text.clone(), view(&model).header.title.clone());
-        assert!(entry(&mut model, kind).priority < 5, "{kind} gives way late");
         toggle(&mut model, kind);
         let effects = update(&mut model, change);
         let text = model.session.text.clone();
@@ -105,7 +146,7 @@ fn a_choice_shows_the_numbers_that_the_result_has_once_it_is_taken() {
             update(&mut taken, Switches::Take(choice.name.clone()));
             settle(&mut taken);
             let card = view(&taken).verdict.design.clone();
-            assert_eq!((&choice.dots, &choice.count), (&card.dots, &card.count), "{id}");
+            assert_eq!(choice.count, card.count, "{id}");
             assert_eq!(entry(&mut taken, kind).value, choice.label);
         }
     }

@@ -131,7 +131,7 @@ fn a_link_restores_a_comparison_and_its_play_head() {
     let address = with_page(async |page| {
         compare_outboxes(page).await;
         page.press("To the start").await;
-        page.press("Next step").await;
+        page.press("Next moment").await;
         page.becomes(HAPPENED, 1).await;
         page.fragment().await
     });

@@ -124,6 +124,7 @@ fn escape_cancels_a_drag() {
 fn a_touch_drag_moves_the_marker_and_does_not_scroll() {
     with_page(async |page| {
         phone(page, "").await;
+        page.resize(390, 640).await;
         page.becomes(VERDICT, LOST).await;
         let room = page
             .value("document.documentElement.scrollHeight > innerHeight + 100")
@@ -154,6 +155,7 @@ fn a_phone_keeps_marker_and_verdict_visible() {
             phone(page, &preset(scenario)).await;
             page.becomes(SCENARIO, scenario).await;
             page.becomes(MARKER_SHOWN, true).await;
+            page.open_options().await;
             for control in [".fault-later", ".fault-earlier"] {
                 let at_end = format!("document.querySelector('{control}').disabled");
                 for _ in 0..GAPS_MAX {
@@ -165,6 +167,7 @@ fn a_phone_keeps_marker_and_verdict_visible() {
                 }
                 assert_eq!(page.value(&at_end).await, true, "{control} leads to an end");
             }
+            page.keys(&["Escape"]).await;
             page.run("scrollTo(0, document.documentElement.scrollHeight)").await;
             page.press_at(Pointer::Finger, page.handle(0).await).await;
             let shown = "(() => {
@@ -181,6 +184,7 @@ fn a_phone_keeps_marker_and_verdict_visible() {
 fn buttons_move_the_marker_without_a_drag() {
     with_page(async |page| {
         phone(page, "").await;
+        page.open_options().await;
         page.wait_for_text(".fault-place", "after commit").await;
         tap(page, ".fault-earlier").await;
         page.becomes(VERDICT, HEALTHY).await;

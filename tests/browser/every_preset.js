@@ -22,6 +22,11 @@
     return hits([left + inset, top + 2]) && hits([Math.min(right - inset, left + 40), bottom - 2]);
   };
 
+  const page = document.documentElement;
+  if (page.scrollHeight > page.clientHeight) faults.push('the page scrolls');
+  const bolt = document.querySelector('.marker-handle');
+  if (bolt && !isInSight(bolt)) faults.push('off the screen: the bolt');
+
   for (const { name, labels, hasRows } of tables) {
     const hasItem = (element) => labels.some((label) => element.textContent.includes(label));
     if (!all(`[data-lane="${name}"]`).some(hasItem)) faults.push(`not drawn: the lane of ${name}`);

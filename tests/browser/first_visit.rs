@@ -45,7 +45,7 @@ fn the_verdict_is_red_or_green_and_grey_for_a_healthy_run_of_a_failing_design() 
 fn the_drag_hint_disappears_after_the_first_drag() {
     with_page(async |page| {
         page.open("").await;
-        page.becomes(HINT, "Drag the crash to another step").await;
+        page.becomes(HINT, "Drag me").await;
         let (handle, cell) = (page.handle(0).await, page.cell("Shop", 2).await);
         page.drag(Pointer::Mouse, handle, handle.moved(cell.x - handle.x, 0.0))
             .await;

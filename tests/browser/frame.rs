@@ -49,7 +49,13 @@ fn the_three_patterns_stay_in_sight_and_lead_through_their_stories() {
             page.becomes(SCENARIO, "P3").await;
             page.keys(&["Enter"]).await;
             page.becomes(SCENARIO, "P5").await;
+            page.click(".story-previous").await;
+            page.becomes(SCENARIO, "P3").await;
+            page.wait_for_text(".story-place", "2 of 6").await;
+            page.click(".story-place").await;
             page.click(".story[data-opens=P8]").await;
+            page.becomes("document.querySelector(':popover-open')", json!(null))
+                .await;
             page.becomes("document.querySelector('.story[aria-current]').dataset.opens", "P8")
                 .await;
         }
@@ -63,7 +69,7 @@ fn a_low_laptop_shows_verdict_and_marker_of_the_front_page() {
         for language in ["en-GB", "de-DE"] {
             page.language(language).await;
             page.open("").await;
-            page.becomes(&is_in_sight(".welcome h2", ".welcome"), true).await;
+            page.becomes(&is_in_sight(".welcome-learn", ".welcome"), true).await;
             page.becomes(&is_in_sight(".verdict-word", ".verdict"), true).await;
             page.becomes(&is_in_sight(".marker-handle", ".stage"), true).await;
             assert_eq!(page.value("scrollY").await, 0);
@@ -143,10 +149,11 @@ fn the_splitter_moves_by_mouse_keys_and_touch() {
 }
 
 #[test]
-fn the_welcome_does_not_return_once_it_is_closed() {
+fn the_welcome_does_not_return_after_another_scenario() {
     with_page(async |page| {
         page.open("").await;
-        page.click(".welcome-close").await;
+        page.wait_for_text(".welcome", "Drag the crash").await;
+        page.click(".story-next").await;
         page.becomes("document.querySelector('.welcome')", json!(null)).await;
         page.open("").await;
         page.becomes(VERDICT, LOST).await;

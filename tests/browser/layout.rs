@@ -35,7 +35,7 @@ const LAYOUT_ERRORS: &str = "(() => {
         const clips = (way) => style[`overflow${way}`] !== 'visible';
         return (clips('X') && element.scrollWidth > element.clientWidth + 1) || (clips('Y') && element.scrollHeight > element.clientHeight + 1);
     };
-    for (const element of document.querySelectorAll(':is(.header, .welcome, .scenario, .verdict, .panels-bar) *')) {
+    for (const element of document.querySelectorAll(':is(.header, .scenario, .verdict, .panels-bar) *')) {
         const isForScreenReaders = element.clientWidth <= 1;
         if (!isForScreenReaders && !element.closest('svg') && cut(element)) errors.push(`.${element.className} is cut`);
     }

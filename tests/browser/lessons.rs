@@ -31,7 +31,7 @@ async fn press(page: &Page, hand: Hand, selector: &str) {
 }
 
 async fn bet(page: &Page, hand: Hand, answer: usize) {
-    page.becomes(WORD, "Result.").await;
+    page.becomes(WORD, "Covered.").await;
     match hand {
         Some(_) => press(page, hand, &format!("[data-answer='{answer}']")).await,
         None => page.keys(&[["a", "b", "c", "d"][answer]]).await,
@@ -147,7 +147,7 @@ fn the_first_lesson_is_played_by_mouse_and_its_progress_is_stored() {
         let steps = lessons::all()[0].steps.len();
         page.wait_for_text(
             "[data-lesson=outbox] summary",
-            &format!("{steps} of {steps} steps done"),
+            &format!("{steps} of {steps} questions done"),
         )
         .await;
         page.click("[data-lesson=outbox] .learn-reset").await;

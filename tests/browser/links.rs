@@ -73,7 +73,7 @@ fn a_link_restores_an_edited_text_and_the_play_head() {
         page.caret_after("  at 0s place(1001, 120)").await;
         page.type_text("\nat 1s place(1002, 80)").await;
         page.becomes(&format!("{TEXT}.includes('1002')"), true).await;
-        page.press("Previous step").await;
+        page.press("Previous moment").await;
     });
 }
 

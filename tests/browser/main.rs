@@ -10,6 +10,7 @@
 //! | play head; verdict at first visit | `play_head`; `first_visit` |
 //! | patterns and stories, result card, panel, splitter, welcome | `frame` |
 //! | switches, slider of a number, dragged steps | `switches` |
+//! | the 16 stories fit the window, and stay still | `one_screen` |
 //! | system picture; all presets as they open | `picture`; `every_preset` |
 //! | text editor, undo of typing | `editing` |
 //! | broker products, visibility timeout | `brokers` |
@@ -71,6 +72,7 @@ mod layout;
 mod lessons;
 mod links;
 mod markers;
+mod one_screen;
 mod open;
 mod picker;
 mod picture;

@@ -103,6 +103,7 @@ fn a_marker_that_is_not_reached_is_shown_and_kept() {
 fn a_click_outside_a_menu_closes_it() {
     with_page(async |page| {
         page.open("").await;
+        page.open_options().await;
         page.click(".fault-menu").await;
         page.becomes("document.querySelector('.menu') !== null", true).await;
         let heading = page.centre("h1").await;

@@ -15,10 +15,10 @@ fn a_step_moves_one_thing_along_its_wire_and_a_step_back_moves_it_back() {
         page.open("O5").await;
         let boxes = page.value(BOXES).await;
         page.wait_until(&format!("{SPOKEN}.includes('a second time')")).await;
-        page.press("Previous step").await;
+        page.press("Previous moment").await;
         page.becomes(TRAVELS_RIGHT, false).await;
         page.wait_until(&format!("!{SPOKEN}.includes('a second time')")).await;
-        page.press("Next step").await;
+        page.press("Next moment").await;
         page.becomes(TRAVELS_RIGHT, true).await;
         assert_eq!(
             page.value("[...document.querySelectorAll('.traveller')].map((one) => one.textContent)")

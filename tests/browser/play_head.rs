@@ -21,14 +21,14 @@ fn the_play_head_steps_through_the_changes_of_each_event() {
         let mut seen = Vec::new();
         for _ in 0..STEPS_MAX {
             if page
-                .value("document.querySelector('button[aria-label=\"Next step\"]').disabled")
+                .value("document.querySelector('button[aria-label=\"Next moment\"]').disabled")
                 .await
                 == true
             {
                 break;
             }
             let before = page.value(STATE).await;
-            page.press("Next step").await;
+            page.press("Next moment").await;
             page.wait_until(&format!("{STATE} !== {before}")).await;
             seen.push(page.value(&rows("orders")).await);
         }
@@ -51,9 +51,9 @@ fn the_play_head_steps_back() {
         page.becomes(VERDICT, LOST).await;
         page.open_panel("state").await;
         let end = page.value(STATE).await;
-        page.press("Previous step").await;
+        page.press("Previous moment").await;
         page.wait_until(&format!("{STATE} !== {end}")).await;
-        page.press("Next step").await;
+        page.press("Next moment").await;
         page.becomes(STATE, end).await;
         assert_eq!(page.value(VERDICT).await, LOST, "the verdict is the whole run's");
     });
@@ -67,7 +67,7 @@ fn play_moves_the_play_head_to_the_end() {
         page.open_panel("state").await;
         let end = page.value(STATE).await;
         for _ in 0..2 {
-            page.press("Previous step").await;
+            page.press("Previous moment").await;
         }
         page.wait_until(&format!("{STATE} !== {end}")).await;
         page.press("Play").await;
@@ -132,7 +132,7 @@ fn a_link_restores_the_play_head() {
         page.becomes(VERDICT, LOST).await;
         page.press("To the start").await;
         for _ in 0..3 {
-            page.press("Next step").await;
+            page.press("Next moment").await;
         }
         page.wait_until("/event,\\d+/.test(location.hash)").await;
         (page.fragment().await, page.current_state().await)
@@ -156,7 +156,7 @@ fn a_presenters_remote_steps_through_the_story() {
             .await;
         for (key, step) in [("PageDown", 13), ("PageUp", 12), ("ArrowLeft", 11), ("ArrowRight", 12)] {
             page.keys(&[key]).await;
-            page.becomes(STEP, format!("step {step} of 14")).await;
+            page.becomes(STEP, format!("moment {step} of 14")).await;
         }
         page.keys(&["s"]).await;
         page.becomes(
@@ -165,7 +165,7 @@ fn a_presenters_remote_steps_through_the_story() {
         )
         .await;
         page.keys(&["Space"]).await;
-        page.becomes(STEP, "step 14 of 14").await;
+        page.becomes(STEP, "moment 14 of 14").await;
     });
 }
 
@@ -180,6 +180,6 @@ fn playing_hides_the_steps_that_are_still_to_come() {
         page.press("Pause").await;
         page.becomes(refusal, true).await;
         page.click("[data-lane=Relay] .block").await;
-        page.becomes(STEP, "step 5 of 22").await;
+        page.becomes(STEP, "moment 5 of 22").await;
     });
 }

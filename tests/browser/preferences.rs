@@ -30,7 +30,7 @@ fn a_german_browser_shows_german_texts() {
         let summary = "document.querySelector('.summaries').innerText";
         page.becomes(
             summary,
-            "Shop: 4 von 5 Absturzstellen sind korrekt, 1 verliert Bestellung 1001.",
+            "Shop: 4 von 5 Absturzstellen halten, 1 verliert Bestellung 1001.",
         )
         .await;
     });

@@ -82,6 +82,12 @@ impl Page {
         self.becomes(&format!("{tab}.ariaPressed"), "true").await;
     }
 
+    /// Opens the menu of the timeline.
+    pub async fn open_options(&self) {
+        self.click(".options-open").await;
+        self.wait_until("document.querySelector('.options:popover-open')").await;
+    }
+
     /// Presses a key on the first marker: an arrow moves it, Enter opens its menu.
     pub async fn key_on_marker(&self, key: &str) {
         self.focus(".markers [role=slider]").await;

@@ -17,23 +17,22 @@ async fn verdict_becomes(page: &Page, word: &str) {
 }
 
 #[test]
-fn the_everyday_switches_are_in_the_one_row_also_in_german() {
-    let hidden = "['inbox', 'ack', 'instances', 'lease', 'broker'].filter((kind) =>
-        !document.querySelector(`[data-switch^=${kind}]:not(.switch-hidden)`))";
-    let rows = "new Set([...document.querySelectorAll('.switch-row > :not(.switch-hidden)')].map((one) => one.offsetTop)).size";
+fn one_switch_stands_beside_the_title_and_the_others_behind_design() {
+    let kinds = "[...document.querySelectorAll('[data-switch]')].map((one) => one.dataset.switch.split(':')[0])";
+    let missing = format!("['inbox', 'ack', 'instances', 'lease', 'broker'].filter((kind) => !{kinds}.includes(kind))");
     with_page(async |page| {
-        page.resize(1280, 860).await;
-        for (language, id) in [("de-DE", "O10"), ("de-DE", "P2"), ("en-US", "O10")] {
-            page.language(language).await;
+        page.resize(1366, 680).await;
+        page.language("de-DE").await;
+        for (id, own) in [("O10", "inbox"), ("P2", "key")] {
             page.open(&preset(id)).await;
-            page.becomes(hidden, json!([])).await;
-            page.becomes(rows, 1).await;
-            page.becomes("document.documentElement.scrollWidth <= innerWidth", true)
-                .await;
+            page.becomes(kinds, json!([own])).await;
+            page.click(".switches-toggle").await;
+            page.becomes(&missing, json!([])).await;
+            let page_fits = "(({ scrollWidth, scrollHeight }) => scrollWidth <= innerWidth && scrollHeight <= innerHeight)(document.documentElement)";
+            page.becomes(page_fits, true).await;
+            page.click(".switches-toggle").await;
+            page.becomes(kinds, json!([own])).await;
         }
-        page.click(".switch-more").await;
-        page.becomes("document.querySelector('[data-switch].switch-hidden')", json!(null))
-            .await;
     });
 }
 
@@ -69,7 +68,6 @@ fn the_slider_previews_under_mouse_and_finger_and_moves_by_keys() {
             page.open(&preset("P5")).await;
             if width < 700 {
                 page.touch_screen().await;
-                page.click(".switches-toggle").await;
             }
             page.click(LEASE).await;
             page.wait_until("document.querySelector('.tray-summary:not([aria-busy])')")

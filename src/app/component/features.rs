@@ -6,12 +6,14 @@ use crate::app::core::session::Overlay;
 use crate::app::import::{self, component::ImportField};
 use crate::app::lesson::{self, component::Learn};
 use crate::app::picker::component::Picker;
+use crate::app::run_view::Place;
 use crate::app::saved;
 use crate::app::saved::component::{OpenFile, SavedScenarios, Templates};
 use crate::app::share_menu;
 use crate::app::share_menu::component::ShareMenu;
 use crate::app::timeline::{self, component::Menu};
 use crate::app::ui::dialog::Dialog;
+use crate::app::ui::send::sends;
 use crate::app::{Message, View, comparison, data, fault_search, result, switches};
 use crate::base::texts;
 use yew::html::Scope;
@@ -105,7 +107,22 @@ pub fn overlay(view: &View, send: &Senders) -> Html {
             dialog("changes", texts::changes_title(language), changes)
         }
         (Some(share_menu::DIALOG), _) => {
-            let menu = html! { <ShareMenu {language} menu={view.share_menu.clone()} send={&send.share_menu} /> };
+            let predict = view
+                .header
+                .buttons
+                .iter()
+                .filter(|button| button.place == Place::Share && button.enabled);
+            let menu = html! {
+                <>
+                    <ShareMenu {language} menu={view.share_menu.clone()} send={&send.share_menu} />
+                    <div>{ for predict.map(|predict| html! {
+                        <p class="sharing-predict">
+                            <button type="button" class="button" title={predict.tooltip.clone()} onclick={sends(&send.ask, Command::Act(predict.id))}>{ predict.label }</button>
+                            { texts::learn_predict_about(language) }
+                        </p>
+                    }) }</div>
+                </>
+            };
             dialog("share", texts::share(language), menu)
         }
         (Some(Overlay::Menu(_)), Some(menu)) => html! {

@@ -7,7 +7,7 @@ use crate::app::core::session::{Overlay, Tab};
 use crate::app::data::component::Data;
 use crate::app::editor::component::Editor;
 use crate::app::fault_search::{self, component::FaultSearch};
-use crate::app::import::{self, component::Diagram};
+use crate::app::import::{self, component::Diagram, component::Reading};
 use crate::app::picker::component::{About, Help};
 use crate::app::result::component::{Why, alternatives};
 use crate::app::run_view::component::EventList;
@@ -49,7 +49,11 @@ fn content(view: &View, send: &Senders) -> Option<Html> {
         Tab::CLOSED | editor::TAB => return None,
         result::TAB => html! {
             <div key="why">
-                <Why {language} findings={view.findings.clone()} send={&send.result} {ask} />
+                <Why {language} findings={view.findings.clone()} verdict={view.verdict.clone()} send={&send.result} {ask} />
+                <div class="why-scenario">
+                    <p hidden={view.header.about.is_empty()}>{ &view.header.about }</p>
+                    <About {language} header={view.header.clone()} />
+                </div>
                 { alternatives(&view.alternatives, ask) }
             </div>
         },
@@ -62,7 +66,8 @@ fn content(view: &View, send: &Senders) -> Option<Html> {
         },
         import::TAB => html! {
             <div key="diagram">
-                { for view.diagram.iter().map(|diagram| html! { <Diagram {language} diagram={diagram.clone()} send={&send.import} /> }) }
+                <div>{ for view.table.iter().map(|table| html! { <Reading {language} table={table.clone()} send={&send.import} /> }) }</div>
+                <div>{ for view.diagram.iter().map(|diagram| html! { <Diagram {language} diagram={diagram.clone()} send={&send.import} /> }) }</div>
             </div>
         },
         data::TAB => html! {

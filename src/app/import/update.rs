@@ -99,7 +99,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
         }
         Message::GoToGuess => {
             state.table.is_shown = true;
-            go_on(state, None, Vec::new())
+            go_on(state, None, vec![Command::SelectTab(super::TAB)])
         }
         Message::ShowTable(is_shown) => {
             state.table.is_shown = is_shown;

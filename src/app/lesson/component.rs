@@ -1,8 +1,8 @@
-//! The band of the open step, above the result: its place in the lesson, the question, the task and the reply.
+//! The band of the open step, above the result: its place in the lesson, the question and the task. The reply is in the result card.
 
 use crate::app::core::command::Command;
 use crate::app::core::keys::meaning;
-use crate::app::lesson::view::{LessonView, Reply, ReplyTone, TaskView, Tool, VisitKind};
+use crate::app::lesson::view::{LessonView, ReplyTone, Tool, VisitKind};
 use crate::app::lesson::{Mark, Message, keys};
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
@@ -42,42 +42,35 @@ pub fn Lesson(props: &LessonProps) -> Html {
             browser::focus_on(&focused);
         }
     });
-    // The band changes its height, and the timeline fits the room below it.
-    use_effect_with((lesson.is_done, lesson.kind), |_| browser::announce_resize());
-    let is_bet = matches!(lesson.task, TaskView::Answers(_));
-    // A task is solved on the timeline, which can be a screen below the reply.
-    use_effect_with(
-        lesson.is_done && !is_bet && lesson.kind == VisitKind::Lesson,
-        |is_solved| {
-            if *is_solved {
-                browser::scroll_to_top();
-            }
-        },
-    );
     let tools =
         html! { <span class="lesson-tools">{ for lesson.tools.iter().map(|each| tool(*each, language, send)) }</span> };
-    let reply = html! { <p class={classes!("lesson-reply", lesson.reply.as_ref().map(|reply| look(reply.tone).0))}>{ reply(lesson.reply.as_ref()) }{ tools }</p> };
-    let (beside, below) = if is_bet {
-        (reply, Html::default())
-    } else {
-        (Html::default(), reply)
-    };
     html! {
         <section class={classes!("lesson", lesson.is_done.then_some("lesson-done"))} aria-labelledby="lesson-question" data-step={lesson.id.clone()}>
             { bar(props) }
             <h2 id="lesson-question" ref={question} tabindex="-1">{ with_code(&lesson.question) }</h2>
             <div class="lesson-scene">
                 <p class="lesson-text" hidden={lesson.text.is_empty() && lesson.instruction.is_empty()}>
-                    { with_code(&lesson.text) }{ " " }<span class="lesson-instruction">{ &lesson.instruction }</span>
+                    { with_code(&lesson.text) }{ " " }<span class="lesson-instruction">{ &lesson.instruction }</span>{ " " }
                 </p>
-                { beside }
+                <p class="lesson-idea" hidden={lesson.idea.is_empty()}>{ with_code(&lesson.idea) }{ " " }</p>
+                { tools }
             </div>
             <p class="lesson-hint" role="status">{ with_code(&lesson.hint) }</p>
             <task::Task {language} lesson={lesson.clone()} {send} ask={&props.ask} />
-            <div>{ below }</div>
-            <p class="lesson-idea" hidden={lesson.idea.is_empty()}>{ with_code(&lesson.idea) }</p>
         </section>
     }
+}
+
+/// The reply to the reader's attempt, for the result card.
+pub fn card_reply(lesson: &LessonView) -> Option<Html> {
+    let reply = lesson.reply.as_ref()?;
+    let (class, sign) = look(reply.tone);
+    Some(html! {
+        <p class={classes!("lesson-reply", class)}>
+            <strong><span aria-hidden="true">{ sign }</span><span class="lesson-status">{ with_code(&reply.status) }</span></strong>
+            { " " }<span class="lesson-detail">{ with_code(&reply.detail) }</span>
+        </p>
+    })
 }
 
 /// The button of the result card while a step is open; none if the card keeps its own.
@@ -110,7 +103,6 @@ fn use_keys(lesson: &Rc<LessonView>, send: &Callback<Message>) {
 fn use_large_type(is_large: bool) {
     let set = |is_large: bool| {
         browser::set_page_attribute("data-large", is_large.then_some(""));
-        browser::after(0, browser::announce_resize).forget();
     };
     use_effect_with(is_large, move |is_large| {
         set(*is_large);
@@ -162,18 +154,6 @@ fn look(tone: ReplyTone) -> (&'static str, &'static str) {
         ReplyTone::Right => ("lesson-right", "✓ "),
         ReplyTone::Wrong => ("lesson-wrong", ""),
         ReplyTone::Plain => ("lesson-plain", ""),
-    }
-}
-
-fn reply(reply: Option<&Reply>) -> Html {
-    let Some(reply) = reply else {
-        return html! { <span /> };
-    };
-    html! {
-        <span>
-            <strong><span aria-hidden="true">{ look(reply.tone).1 }</span><span class="lesson-status">{ with_code(&reply.status) }</span></strong>
-            { " " }<span class="lesson-detail">{ with_code(&reply.detail) }</span>{ " " }
-        </span>
     }
 }
 

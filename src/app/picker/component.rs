@@ -23,7 +23,7 @@ mod title;
 pub use help::Help;
 pub use notices::Notices;
 pub use picker::Picker;
-pub use title::{Title, Welcome};
+pub use title::{Title, welcome};
 
 #[derive(PartialEq, Properties)]
 pub struct HeaderProps {
@@ -52,7 +52,7 @@ pub fn Header(props: &HeaderProps) -> Html {
                 <span>{ "Crashpoint" }</span>
             </h1>
             <nav class="header-patterns" aria-label={texts::patterns_and_examples(*language)}>
-                { for header.stories.patterns.iter().map(|pattern| preset_button("pattern", pattern, Html::from(&pattern.name), ask)) }
+                { for header.stories.patterns.iter().map(|pattern| preset_button("pattern", pattern, Html::from(&pattern.name), None, ask)) }
                 { for header.buttons.iter().filter(|button| button.place == Place::Learn).map(|learn| html! {
                     <button type="button" class="header-learn" aria-haspopup="dialog" aria-current={header.is_learning.then_some("true")}
                         onclick={sends(ask, Command::Act(learn.id))}>{ learn.label }</button>
@@ -68,7 +68,9 @@ pub fn Header(props: &HeaderProps) -> Html {
             { buttons(header, Place::HeaderStart, ask) }
             <p class="header-note" hidden={!matches!(share.class, LinkClass::Long | LinkClass::None)}>{ &share.text }</p>
             <div class="header-actions">
-                { buttons(header, Place::Header, ask) }
+                <span class={classes!("header-history", (!header.can_undo && !header.can_redo).then_some("header-history-empty"))}>
+                    { buttons(header, Place::Header, ask) }
+                </span>
                 { buttons(header, Place::HeaderInWords, ask) }
                 <button type="button" class="tool header-dots" popovertarget="header-more" title={texts::more_settings(*language)}
                     aria-label={texts::more_settings(*language)}><Icon drawing={icon::MENU} /></button>
@@ -99,9 +101,16 @@ pub fn About(AboutProps { language, header }: &AboutProps) -> Html {
     }
 }
 
-fn preset_button(class: &'static str, button: &view::PresetButton, content: Html, ask: &Callback<Command>) -> Html {
+/// `menu` is the id of the list that closes with the click.
+fn preset_button(
+    class: &'static str,
+    button: &view::PresetButton,
+    content: Html,
+    menu: Option<&'static str>,
+    ask: &Callback<Command>,
+) -> Html {
     html! {
-        <button type="button" {class} data-opens={button.id} aria-current={button.is_current.then_some("true")}
+        <button type="button" {class} data-opens={button.id} aria-current={button.is_current.then_some("true")} popovertarget={menu}
             onclick={sends(ask, Command::Open(Opening::Preset(button.id.into())))}>{ content }</button>
     }
 }

@@ -37,6 +37,12 @@ pub fn pattern_of(id: &str) -> Option<&'static Pattern> {
     with_story.or_else(|| PATTERNS.iter().find(|pattern| pattern.folder == folder))
 }
 
+/// Returns the story before this one; before the first of a pattern, the last of the one before.
+pub fn previous_story(id: &str) -> Option<&'static str> {
+    let stories = PATTERNS.iter().flat_map(|pattern| pattern.stories).rev();
+    stories.skip_while(|story| **story != id).nth(1).copied()
+}
+
 /// Returns the story after this one; after the last of a pattern, the first of the next.
 pub fn next_story(id: &str) -> Option<&'static str> {
     let stories = PATTERNS.iter().flat_map(|pattern| pattern.stories);

@@ -1,5 +1,6 @@
 //! Header, picker, link.
 
+use crate::app::core::kept::DocumentId;
 use crate::app::core::presets::{self, PresetListing, in_language, is_edited};
 use crate::app::core::session::Session;
 use crate::app::run_view::{Button, Place, ViewContext};
@@ -21,6 +22,7 @@ pub use stories::{PresetButton, Stories};
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Header {
     pub id: Name,
+    pub document: DocumentId,
     pub title: String,
     /// One or two sentences; may be empty.
     pub about: String,
@@ -68,6 +70,7 @@ pub fn header(context: &ViewContext<'_>, is_learning: bool) -> Header {
     let heading = heading::heading(session);
     Header {
         id: scenario.id.clone(),
+        document: session.document,
         title: heading.title,
         about: heading.about,
         kind: presets::kind(scenario, session.language),
@@ -87,7 +90,7 @@ pub fn header(context: &ViewContext<'_>, is_learning: bool) -> Header {
         buttons: [
             Place::Scenario,
             Place::Learn,
-            Place::Title,
+            Place::Share,
             Place::HeaderStart,
             Place::Header,
             Place::HeaderInWords,

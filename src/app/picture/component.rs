@@ -2,6 +2,7 @@
 
 use super::view::PictureView;
 use crate::analysis::journey::ItemId;
+use crate::app::core::design_text::same_design;
 use crate::app::ui::browser;
 use crate::base::texts::{self, Language};
 use crate::export::picture::{self, Layout, Motion, Palette, Travel};
@@ -18,12 +19,35 @@ pub struct SystemPictureProps {
 }
 
 pub struct SystemPicture {
+    picture: NodeRef,
     sheet: NodeRef,
     width: i32,
+    /// None on a page that scrolls.
+    height: Option<i32>,
+    /// The height with all rows, which the timeline leaves free if it can. Rows that a moved fault adds do not count: the player would move.
+    wanted: i32,
+    is_wanted_new: bool,
     layout: Layout,
     /// The motion of the last step, and whether it was a step back.
     travel: Option<(Motion, bool)>,
     _listeners: Vec<EventListener>,
+}
+
+impl SystemPicture {
+    fn lay_out(&mut self, picture: &PictureView, asks_anew: bool) {
+        let whole = Layout::of(&picture.wiring, &picture.room, self.width);
+        if asks_anew {
+            self.is_wanted_new |= std::mem::replace(&mut self.wanted, whole.height) != whole.height;
+        }
+        self.layout = match self.height.filter(|height| *height < whole.height) {
+            Some(height) => Layout::within(&picture.wiring, &picture.room, self.width, height),
+            None => whole,
+        };
+    }
+
+    fn is_too_high(&self) -> bool {
+        self.height.is_some_and(|height| height < self.layout.height)
+    }
 }
 
 impl Component for SystemPicture {
@@ -36,29 +60,38 @@ impl Component for SystemPicture {
         let width = browser::likely_picture_width();
         let mut listeners = browser::light_pointed_items();
         listeners.push(browser::on_resize(move || link.send_message(())));
+        let layout = Layout::of(&picture.wiring, &picture.room, width);
         SystemPicture {
+            picture: NodeRef::default(),
             sheet: NodeRef::default(),
             width,
-            layout: Layout::of(&picture.wiring, &picture.room, width),
+            height: None,
+            wanted: layout.height,
+            is_wanted_new: false,
+            layout,
             travel: None,
             _listeners: listeners,
         }
     }
 
     fn update(&mut self, ctx: &Context<Self>, (): ()) -> bool {
-        let Some(width) = browser::picture_width(&self.sheet).filter(|width| *width != self.width) else {
+        let room = browser::picture_room(&self.picture).filter(|room| *room != (self.width, self.height));
+        let Some((width, height)) = room else {
             return false;
         };
-        let picture = &ctx.props().picture;
-        (self.width, self.travel) = (width, None);
-        self.layout = Layout::of(&picture.wiring, &picture.room, width);
+        let is_other_width = width != self.width;
+        (self.width, self.height, self.travel) = (width, height, None);
+        self.lay_out(&ctx.props().picture, is_other_width);
         true
     }
 
     fn changed(&mut self, ctx: &Context<Self>, before: &SystemPictureProps) -> bool {
         let (before, now) = (&before.picture, &ctx.props().picture);
         if (&before.wiring, &before.room) != (&now.wiring, &now.room) {
-            self.layout = Layout::of(&now.wiring, &now.room, self.width);
+            self.lay_out(
+                now,
+                before.wiring != now.wiring || !same_design(&before.text, &now.text),
+            );
         }
         self.travel = match now.scene.moment.cmp(&before.scene.moment) {
             _ if before.text != now.text => None,
@@ -98,8 +131,9 @@ impl Component for SystemPicture {
             })
         });
         html! {
-            <div ref={&self.sheet} class={classes!("picture", show_rows.is_some().then_some("picture-with-rows"))}>
-                <div class="picture-sheet" tabindex={(width > self.width).then_some("0")} {onclick}>{ Html::from_html_unchecked(svg.into()) }</div>
+            <div ref={&self.picture} class={classes!("picture", show_rows.is_some().then_some("picture-with-rows"))} data-height={self.wanted.to_string()}>
+                <div ref={&self.sheet} class={classes!("picture-sheet", (width > self.width).then_some("picture-wide"))}
+                    tabindex={(width > self.width || self.is_too_high()).then_some("0")} {onclick}>{ Html::from_html_unchecked(svg.into()) }</div>
                 <ul class="off-screen picture-spoken">{ for picture.spoken.iter().map(|line| html! { <li>{ line }</li> }) }</ul>
                 <div class="picture-keys">
                     { for picture.items.iter().map(|(item, label)| html! {
@@ -117,6 +151,12 @@ impl Component for SystemPicture {
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         if is_first {
             ctx.link().send_message(());
+        }
+        if std::mem::take(&mut self.is_wanted_new) {
+            browser::announce_resize();
+        }
+        if self.is_too_high() {
+            browser::reveal_first_within(&self.sheet, &[".breach", ".refused", ".picture-row"]);
         }
     }
 }

@@ -1,5 +1,5 @@
-//! Changes that the page offers for a design that fails: repairs, steps, choices and other designs. They are searched in slices, after
-//! everything else that the page computes.
+//! Changes that the page offers for a design that fails: repairs, steps, choices and other designs. They are searched in slices, and
+//! only on request: the search would otherwise follow every drag, and its code would have to be loaded before the first one.
 
 use crate::analysis::edits::{DiffLine, Offer, OfferKind, OfferSearch};
 use crate::app::core::design_text::scenario_id;
@@ -82,7 +82,12 @@ impl ChangesState {
     /// True until the open text has been searched. To find the repair is the task of an exercise, so none is offered there.
     pub fn is_pending(&self, session: &Session) -> bool {
         let is_settled = !session.is_dragging() && !session.is_outdated() && session.long_run.is_none();
-        is_settled && self.current(session).is_none() && challenges::find(scenario_id(&session.text)).is_none()
+        is_settled && self.is_unknown(session)
+    }
+
+    /// True if the open text has not been searched yet, and will be.
+    pub fn is_unknown(&self, session: &Session) -> bool {
+        self.current(session).is_none() && challenges::find(scenario_id(&session.text)).is_none()
     }
 
     /// Computes one slice.
@@ -104,8 +109,14 @@ impl ChangesState {
 
     pub fn view(&self, session: &Session) -> ChangesView {
         let language = session.language;
-        let found = self.current(session).filter(|_| session.overlay == Some(DIALOG));
-        found.map_or_else(ChangesView::default, |found| ChangesView {
+        if session.overlay != Some(DIALOG) {
+            return ChangesView::default();
+        }
+        let pending = || ChangesView {
+            remark: texts::changes_pending(language).to_owned(),
+            list: Vec::new(),
+        };
+        self.current(session).map_or_else(pending, |found| ChangesView {
             remark: found.remark(language).to_owned(),
             list: found.offers.iter().map(|offer| change(offer, language)).collect(),
         })

@@ -1,10 +1,15 @@
-//! The result card: verdict, reason, the count over all crash points, and one button. It grows to its text.
+//! The result card: verdict, reason, the count over all crash points, and one button.
+//!
+//! It is as high as the longest result that moving the fault can give. Of the further sentences it has those that fit; *Why* has all.
 
 use crate::analysis::journey::ChainLink;
+use crate::analysis::verdict::Verdict as Outcome;
 use crate::app::core::command::Command;
+use crate::app::core::kept::DocumentId;
 use crate::app::result::view::{self, CardAction, CardHold, NoteView, OfferView};
 use crate::app::result::{Message, Offer, TAB};
-use crate::app::run_view::component::dots;
+use crate::app::run_view::sentences::{sentences, split_first};
+use crate::app::ui::band::{caveat, optional, use_band};
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
@@ -24,7 +29,14 @@ pub use why::Why;
 #[derive(PartialEq, Properties)]
 pub struct VerdictProps {
     pub language: Language,
+    pub document: DocumentId,
     pub verdict: Rc<view::VerdictView>,
+    pub room: Rc<view::CardRoom>,
+    /// The page has the panel *Why*.
+    pub has_why: bool,
+    /// The reply of a lesson, which comes first.
+    #[prop_or_default]
+    pub reply: Option<Html>,
     pub send: Callback<Message>,
     pub ask: Callback<Command>,
     /// Takes the place of the card's own button.
@@ -42,6 +54,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     let is_floating = *use_memo(verdict.hold, |hold| {
         browser::hold_height(&place, hold.is_some()) && *hold == Some(CardHold::Drag)
     });
+    let card = use_band((props.document, language), verdict.hold.is_some());
     let measured = place.clone();
     use_effect_with(verdict.hold.is_none().then(|| verdict.clone()), move |settled| {
         let listener = settled.as_ref().map(|_| browser::follow_stuck_height(measured));
@@ -55,48 +68,79 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         (!verdict.draft.is_empty()).then_some("verdict-draft"),
         is_floating.then_some("verdict-floating"),
     );
-    let reason = [Some(&verdict.reason), verdict.ended.as_ref()].into_iter().flatten();
-    let reason = reason.map(String::as_str).collect::<Vec<_>>().join(" ");
+    let (room, design) = (&props.room, &verdict.design);
+    let assumption = (!design.assumptions.is_empty() && props.has_why).then(|| design.assumptions.replace('`', ""));
     html! {
         <div class="verdict-place" ref={place}>
-            <section {class} aria-labelledby="verdict-heading">
+            <section {class} ref={card} aria-labelledby="verdict-heading">
                 <h2 id="verdict-heading" class="off-screen">{ texts::verdict(language) }</h2>
                 <div class="verdict-run">
-                    <p class="verdict-sentence">
-                        <span class="verdict-name">
-                            <span class="verdict-symbol" aria-hidden="true">{ verdict.symbol }</span>
-                            if !verdict.draft.is_empty() {
-                                <span class="draft-flag">{ Draft::word(language) }<span class="verdict-stop">{ ": " }</span></span>
-                            }
-                            <strong class="verdict-word">{ &verdict.word }<span class="verdict-stop">{ "." }</span></strong>
-                        </span>
-                        <span class="verdict-headline">
-                            <span class="verdict-text">{ with_code(&verdict.sentence) }</span>
-                            { " " }
-                            <span class="verdict-warning">{ &verdict.design.warning }</span>
-                            { " " }
-                            <span class="verdict-assumption">{ with_code(&verdict.design.assumptions) }</span>
-                        </span>
-                    </p>
-                    <p class="verdict-reason">
-                        <span class="verdict-note">{ with_code(reason.trim()) }</span>
-                        { " " }
-                        <span class="verdict-others">{ &verdict.others }</span>
-                        if !verdict.draft.is_empty() {
-                            <span class="verdict-doubts">{ " " }{ with_code(&verdict.draft) }</span>
-                        }
-                    </p>
+                    <div>
+                        <div class="verdict-reply">{ props.reply.clone().unwrap_or_default() }</div>
+                        { headline(language, verdict) }
+                        { reason(props) }
+                    </div>
+                    <div class="verdict-room" aria-hidden="true">
+                        <p data-word={room.word.clone()} data-text={room.sentence.clone()} />
+                        <p data-text={room.cause.clone()} />
+                    </div>
                 </div>
                 <div class="verdict-counts">
                     { chain(verdict) }
                     <p class="verdict-design">
-                        { dots(&verdict.design.dots) }
-                        <span class="verdict-count">{ &verdict.design.count }</span>
+                        <span class="verdict-warning">{ &design.warning }</span>
+                        <span class="verdict-count" hidden={!design.warning.is_empty()}>{ &design.count }</span>
+                        <button type="button" class="link verdict-assumes" hidden={assumption.is_none()} title={assumption.clone()}
+                            onclick={sends(&props.ask, Command::SelectTab(TAB))}>{ texts::with_assumption(language) }</button>
                     </p>
                 </div>
                 <div class="verdict-action">{ props.action.clone().unwrap_or_else(|| action(props)) }</div>
             </section>
         </div>
+    }
+}
+
+fn headline(language: Language, verdict: &view::VerdictView) -> Html {
+    html! {
+        <p class="verdict-sentence">
+            <span class="verdict-name">
+                <span class="verdict-symbol" aria-hidden="true">{ verdict.symbol }</span>
+                if !verdict.draft.is_empty() {
+                    <span class="draft-flag">{ Draft::word(language) }<span class="verdict-stop">{ ": " }</span></span>
+                }
+                <strong class="verdict-word">{ &verdict.word }<span class="verdict-stop">{ "." }</span></strong>
+            </span>
+            <span class="verdict-text">{ with_code(&verdict.sentence) }</span>
+        </p>
+    }
+}
+
+/// The cause's first sentence, and those that may give way. A lesson's reply takes the place of the cause.
+fn reason(props: &VerdictProps) -> Html {
+    let verdict = &props.verdict;
+    let (first, rest) = match props.reply {
+        Some(_) => ("", ""),
+        None => split_first(&verdict.reason),
+    };
+    // Of the steps that saved a healthy run, the last is the one that the run opens at.
+    let rest = match verdict.verdict.is_healthy() {
+        true => sentences(rest).pop().unwrap_or_default(),
+        false => rest,
+    };
+    // A caveat stays whole if no panel repeats it.
+    let caveats = |text: &str, is_needed: bool| match is_needed || !props.has_why {
+        true => html! { <span>{ " " }{ with_code(text) }</span> },
+        false => html! { <span>{ for sentences(text).into_iter().map(caveat) }</span> },
+    };
+    let is_decided = matches!(verdict.verdict, Outcome::Healthy | Outcome::Broken(_));
+    html! {
+        <p class="verdict-reason">
+            <span class="verdict-note"><span>{ with_code(first) }</span><span>{ for sentences(rest).into_iter().map(optional) }</span></span>
+            <span class="verdict-doubts">{ caveats(&verdict.draft, true) }</span>
+            <span class="verdict-others">{ caveats(&verdict.others, false) }</span>
+            <span class="verdict-assumption">{ caveats(&verdict.design.assumptions, false) }</span>
+            <span class="verdict-ended">{ caveats(verdict.ended.as_deref().unwrap_or_default(), !is_decided) }</span>
+        </p>
     }
 }
 
@@ -126,7 +170,7 @@ fn action(props: &VerdictProps) -> Html {
         },
         CardAction::Explain | CardAction::ExplainWithoutRepair => html! {
             <button type="button" class="offer verdict-why" onclick={sends(ask, Command::SelectTab(TAB))}>
-                { texts::show_why(language) }
+                { texts::why(language) }
                 if props.verdict.action == CardAction::ExplainWithoutRepair {
                     <small>{ texts::no_repair_found(language) }</small>
                 }

@@ -3,15 +3,19 @@
 use crate::analysis::search::{Assumption, DesignCheck, kept_in_sweeps};
 use crate::analysis::verdict::Verdict;
 use crate::app::core::design_text::same_design;
-use crate::app::core::scenario::{DESIGN_LIMITS, LoadedScenario};
+use crate::app::core::scenario::{DESIGN_LIMITS, EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::app::core::slices::{SLICE, Sliced};
+use crate::export::columns::UndisturbedRun;
 use crate::export::share::with_only_crash;
-use crate::model::program::{Fault, Point, Scenario};
+use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use std::rc::Rc;
 
 /// The sweep of a run with at most this number of events begins at once, so that the result opens in its final colour.
 const AT_ONCE_EVENTS_MAX: usize = 200;
+
+/// Events of the runs that are kept for the size of the result card, in all: some 50 ms in Wasm.
+const SAMPLE_EVENTS_MAX: usize = 1_500;
 
 #[derive(Clone, Debug, Default)]
 pub struct DesignState {
@@ -26,6 +30,26 @@ struct SweptDesign {
     scenario: Rc<Scenario>,
     text: Rc<str>,
     kept: Vec<Fault>,
+    undisturbed: Rc<UndisturbedRun>,
+}
+
+impl SweptDesign {
+    /// The runs of the first crash points, the failing ones first: their results are the longest.
+    fn samples(&self, swept: &[(&Point, Verdict)]) -> Vec<JudgedRun> {
+        let of = |fails: bool| swept.iter().filter(move |(_, verdict)| is_broken(*verdict) == fails);
+        let (mut runs, mut events) = (Vec::new(), 0);
+        for (point, _) in of(true).chain(of(false)) {
+            let crash = Fault::Crash((*point).clone(), Some(RESTART_DEFAULT));
+            let faults = [&self.kept[..], &[crash]].concat();
+            let run = JudgedRun::of(&self.scenario, &faults, EVENTS_AT_ONCE, &self.undisturbed);
+            events += run.trace.events.len();
+            if events > SAMPLE_EVENTS_MAX {
+                break;
+            }
+            runs.push(run);
+        }
+        runs
+    }
 }
 
 #[derive(Clone, Debug, Default)]
@@ -44,16 +68,24 @@ pub struct DesignResult {
     pub without: Verdict,
     /// Features of other systems that the design relies on.
     pub assumptions: Vec<Assumption>,
+    /// Some of the runs, for the room that the result card leaves.
+    pub samples: Vec<JudgedRun>,
     worst: Option<Point>,
 }
 
 impl DesignOutcome {
-    fn of(check: &DesignCheck) -> DesignOutcome {
+    fn of(check: &DesignCheck, design: &SweptDesign) -> DesignOutcome {
         let Some(sweep) = check.sweep() else {
             return DesignOutcome::TooLarge;
         };
+        let swept = sweep
+            .points
+            .iter()
+            .filter_map(|swept| Some((&swept.point, swept.verdict?)));
+        let swept: Vec<(&Point, Verdict)> = swept.collect();
         DesignOutcome::Swept(Rc::new(DesignResult {
-            points: sweep.points.iter().filter_map(|swept| swept.verdict).collect(),
+            points: swept.iter().map(|(_, verdict)| *verdict).collect(),
+            samples: design.samples(&swept),
             without: sweep.without,
             assumptions: check.assumptions(),
             worst: check.worst_point().map(|swept| swept.point.clone()),
@@ -91,6 +123,7 @@ impl DesignState {
         self.of = Some(SweptDesign {
             scenario: loaded.scenario.clone(),
             text: loaded.text.clone(),
+            undisturbed: loaded.undisturbed.clone(),
             kept: kept_in_sweeps(&loaded.bare_faults()),
         });
         if !is_same {
@@ -108,7 +141,7 @@ impl DesignState {
         let job = self.check.get_or_insert_with(begin).clone();
         let mut check = job.borrow_mut();
         if check.advance(SLICE) {
-            (self.check, self.outcome) = (None, DesignOutcome::of(&check));
+            (self.check, self.outcome) = (None, DesignOutcome::of(&check, of));
         }
     }
 

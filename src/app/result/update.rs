@@ -61,11 +61,13 @@ impl State {
         }
     }
 
-    /// True while changes are to be searched, because the run is broken, or is healthy and its design fails elsewhere.
+    /// True while changes are to be searched: the reader has asked for them or for *Why*, and the run is broken, or is healthy and its
+    /// design fails elsewhere.
     pub fn needs_changes(&self, session: &Session) -> bool {
         let run = session.loaded.run.verdict();
         let fails = || is_broken(run) || run.is_healthy() && self.design.failure(session).is_some();
-        self.changes.is_pending(session) && fails()
+        let is_asked = session.overlay == Some(DIALOG) || session.tab == super::TAB;
+        is_asked && self.changes.is_pending(session) && fails()
     }
 
     fn mark_changed(&mut self, session: &Session, text: &Rc<str>) {

@@ -2,6 +2,7 @@
 
 mod card;
 mod notes;
+mod room;
 
 use super::State;
 use super::advice::Offer;
@@ -15,6 +16,7 @@ use notes::notes;
 use std::rc::Rc;
 
 pub use card::{CardAction, CardHold, DesignView, VerdictView, verdict};
+pub use room::{CardRoom, room};
 
 /// The explanation of the selected finding.
 pub const TAB: Tab = Tab("why");

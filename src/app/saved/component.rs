@@ -5,7 +5,7 @@ use crate::app::core::values::Opening;
 use crate::app::saved::Message;
 use crate::app::saved::view::{SavedEntry, SavedView};
 use crate::app::ui::browser;
-use crate::app::ui::icon::{self, Icon, tool};
+use crate::app::ui::icon::tool;
 use crate::app::ui::send::sends;
 use crate::base::texts;
 use crate::base::texts::Language;
@@ -222,19 +222,13 @@ pub struct ResumeProps {
 #[component]
 pub fn Resume(ResumeProps { language, saved, ask }: &ResumeProps) -> Html {
     let open = Command::Open(Opening::Design(saved.text.clone()));
-    let close = texts::close_greeting(*language);
     html! {
-        <div class="resume">
-            <p>
-                { texts::latest_own(*language) }
-                { " " }
-                <button type="button" class="link resume-open" onclick={sends(ask, open)}>
-                    { flagged_title(&saved.title, &saved.text, *language) }
-                </button>
-            </p>
-            <button type="button" class="tool" title={close} aria-label={close} onclick={sends(ask, Command::CloseGreeting)}>
-                <Icon drawing={icon::CLOSE} />
+        <span class="resume">
+            { texts::latest_own(*language) }
+            { " " }
+            <button type="button" class="link resume-open" onclick={sends(ask, open)}>
+                { flagged_title(&saved.title, &saved.text, *language) }
             </button>
-        </div>
+        </span>
     }
 }

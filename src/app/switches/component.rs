@@ -1,7 +1,7 @@
-//! The row of switches with its tray, which pushes the page down.
+//! The switch beside the title, the row behind *Design*, and the tray of the open switch. Timeline and picture make room for them.
 
 use super::Message;
-use super::view::{ChoiceView, SwitchesView, TrayContent, TrayView};
+use super::view::{ChoiceView, EntryView, SwitchesView, TrayContent, TrayView};
 use crate::app::core::command::Command;
 use crate::app::run_view::component::dots;
 use crate::app::ui::browser::{self, TRAY};
@@ -9,12 +9,10 @@ use crate::app::ui::icon::{self, Icon};
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
-use row::Row;
 use slider::Slider;
 use std::rc::Rc;
 use yew::prelude::*;
 
-mod row;
 mod slider;
 
 #[derive(PartialEq, Properties)]
@@ -30,15 +28,11 @@ pub fn Switches(props: &SwitchesProps) -> Html {
     let (language, send) = (props.language, &props.send);
     let SwitchesView { row, tray } = &*props.switches;
     let is_task = row.as_ref().is_some_and(|row| row.is_task);
-    let is_folded = row.as_ref().is_some_and(|row| !row.is_task && !row.shows_all);
-    // The lanes take the height that is left, so that the run stays in sight.
-    let measured = use_mut_ref(|| None);
-    let height = (row.is_some(), is_folded, tray.as_deref().map(height_of));
-    use_effect_with(height, move |height| {
-        if measured.replace(Some(height.clone())).is_some() {
-            browser::announce_resize();
-        }
-    });
+    let shown = row.iter().filter(|row| row.is_task || row.shows_all);
+    let entries: Vec<&EntryView> = shown
+        .flat_map(|row| &row.entries)
+        .filter(|entry| !entry.is_featured)
+        .collect();
     let opened = tray.as_ref().filter(|tray| !tray.is_fixed);
     use_effect_with(opened.map(|tray| tray.key.clone()), |key| {
         if key.is_some() {
@@ -53,35 +47,38 @@ pub fn Switches(props: &SwitchesProps) -> Html {
         }
     });
     html! {
-        <section class={classes!("switches", is_folded.then_some("switches-folded"), is_task.then_some("switches-task"))}
-            aria-label={texts::tray_design(language)}
-            hidden={row.is_none() && tray.is_none()} {onkeydown}>
-            <div>{ for row.iter().map(|row| html! { <Row {language} {row} {send} /> }) }</div>
+        <section class={classes!("switches", is_task.then_some("switches-task"))} aria-label={texts::tray_design(language)}
+            hidden={entries.is_empty() && tray.is_none()} {onkeydown}>
+            <div class="switch-row" hidden={entries.is_empty()}>{ for entries.iter().map(|own| entry(own, send)) }</div>
             <div>{ for tray.iter().map(|own| open_tray(own, props)) }</div>
         </section>
     }
 }
 
-/// Changes when the tray has another height: with its entry, and when its outcomes are complete.
-fn height_of(tray: &TrayView) -> (String, bool) {
-    let is_complete = match &tray.content {
-        TrayContent::Choices(choices) => choices.last().is_some_and(|last| !last.is_pending),
-        TrayContent::Slider(slider) => slider.summary.as_ref().is_some_and(|summary| !summary.is_pending),
-    };
-    (tray.key.clone(), is_complete)
-}
-
-/// On a phone it stands beside the title, and opens the description and the row.
-pub fn design_button(language: Language, switches: &SwitchesView, send: &Callback<Message>) -> Html {
-    let Some(row) = switches.row.as_ref().filter(|row| !row.is_task) else {
-        return Html::default();
-    };
-    let is_open = row.shows_all || switches.tray.is_some();
+fn entry(entry: &EntryView, send: &Callback<Message>) -> Html {
     html! {
-        <button type="button" class="switch switches-toggle" aria-expanded={is_open.to_string()} onclick={sends(send, Message::ShowAll(!is_open))}>
-            { texts::tray_design(language) }
+        <button key={entry.key.clone()} type="button" class="switch" data-switch={entry.key.clone()} aria-expanded={entry.is_open.to_string()}
+            aria-controls={entry.is_open.then_some(TRAY)} onclick={sends(send, Message::Toggle(entry.key.clone()))}>
+            <span><span class="switch-label">{ format!("{}: ", entry.label) }</span><b>{ &entry.value }</b></span>
             <Icon drawing={icon::DOWN} />
         </button>
+    }
+}
+
+/// The featured switch, and *Design* if there are others.
+pub fn beside_title(language: Language, switches: &SwitchesView, send: &Callback<Message>) -> Html {
+    let row = switches.row.as_ref().filter(|row| !row.is_task);
+    let entries = || row.iter().flat_map(|row| &row.entries);
+    let is_open = row.is_some_and(|row| row.shows_all);
+    html! {
+        <div class="scenario-switches">
+            <div>{ for entries().filter(|own| own.is_featured).map(|own| entry(own, send)) }</div>
+            <button type="button" class="switch switches-toggle" hidden={entries().all(|own| own.is_featured)} aria-expanded={is_open.to_string()}
+                onclick={sends(send, Message::ShowAll(!is_open))}>
+                { texts::tray_design(language) }
+                <Icon drawing={icon::DOWN} />
+            </button>
+        </div>
     }
 }
 

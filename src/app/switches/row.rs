@@ -1,4 +1,4 @@
-//! The switches and numbers of a design, their order, and which of them give way in a narrow row.
+//! The switches and numbers of a design, and their order.
 
 use crate::analysis::bound::{self, Number, NumberKind};
 use crate::analysis::edits::switches::{self, Switch, SwitchKind};
@@ -46,20 +46,20 @@ const PLACES: [EntryKind; 12] = [
     EntryKind::Switch(SwitchKind::Broker),
 ];
 
-/// The last one gives way first. The first five are the everyday changes, which also fit beside an open panel.
+/// The order in which entries are chosen to stand beside the title: the patterns first, the product last.
 const PRIORITIES: [EntryKind; 12] = [
     EntryKind::Switch(SwitchKind::Inbox),
-    EntryKind::Switch(SwitchKind::Ack),
-    EntryKind::Switch(SwitchKind::Instances),
-    EntryKind::Lease,
-    EntryKind::Switch(SwitchKind::Broker),
-    EntryKind::Limit,
     EntryKind::Switch(SwitchKind::Outbox),
     EntryKind::Switch(SwitchKind::Mark),
-    EntryKind::Switch(SwitchKind::Key),
-    EntryKind::OtherNumber,
+    EntryKind::Switch(SwitchKind::Ack),
     EntryKind::Switch(SwitchKind::Locks),
+    EntryKind::Switch(SwitchKind::Key),
     EntryKind::Switch(SwitchKind::Renew),
+    EntryKind::Limit,
+    EntryKind::Lease,
+    EntryKind::Switch(SwitchKind::Instances),
+    EntryKind::OtherNumber,
+    EntryKind::Switch(SwitchKind::Broker),
 ];
 
 impl Row {
@@ -73,6 +73,13 @@ impl Row {
             text: text.clone(),
             entries,
         }
+    }
+
+    /// The entries by [`PRIORITIES`].
+    pub fn ranked(&self) -> Vec<&Entry> {
+        let mut ranked: Vec<&Entry> = self.entries.iter().collect();
+        ranked.arrange_by_key(|entry| entry.rank(&PRIORITIES));
+        ranked
     }
 
     pub fn offered<'r>(&'r self, offered: &Offered) -> Vec<&'r Entry> {
@@ -113,15 +120,4 @@ impl Entry {
             _ => false,
         }
     }
-}
-
-/// Returns for each entry the number of those that get room before it. The second of a kind comes after the first of every kind.
-pub fn priorities(entries: &[&Entry]) -> Vec<usize> {
-    let need = |(index, entry): (usize, &&Entry)| {
-        let earlier = entries[..index].iter().filter(|other| other.kind() == entry.kind());
-        (earlier.count(), entry.rank(&PRIORITIES))
-    };
-    let needs: Vec<(usize, usize)> = entries.iter().enumerate().map(need).collect();
-    let before = |own| needs.iter().filter(|other| *other < own).count();
-    needs.iter().map(before).collect()
 }

@@ -1,6 +1,7 @@
 //! The row, the open tray, and the slider under the pointer.
 
 use super::choices::Choices;
+use super::featured::Featured;
 use super::row::{Entry, Row};
 use super::slider::Slider;
 use crate::app::core::design_controls::Offered;
@@ -19,7 +20,10 @@ pub struct State {
     /// Key of the entry whose tray is open.
     pub(super) open: Option<String>,
     pub(super) tray: Option<Tray>,
-    /// "3 more" or, on a phone, "Design" is open.
+    pub(super) featured: Option<Featured>,
+    /// The featured entry is that of an earlier document.
+    is_featured_stale: bool,
+    /// *Design* is open.
     pub(super) shows_all: bool,
     /// The value that is previewed while a pointer holds the slider.
     pub(super) slide: Option<i64>,
@@ -51,8 +55,34 @@ impl State {
     }
 
     pub fn find_row(&mut self, session: &Session) {
-        self.row = Some(Rc::new(Row::of(&session.loaded)));
-        self.is_row_current = true;
+        let row = Row::of(&session.loaded);
+        // A switch stays in its place after it has been used.
+        let is_there = |own: &Featured| row.entries.iter().any(|entry| entry.key() == own.key);
+        match self
+            .featured
+            .as_mut()
+            .filter(|own| !self.is_featured_stale && is_there(own))
+        {
+            Some(featured) => featured.settle(),
+            None => self.featured = Featured::of(&row, &session.loaded),
+        }
+        (self.row, self.is_row_current, self.is_featured_stale) = (Some(Rc::new(row)), true, false);
+    }
+
+    /// True while the switch that helps most is being looked for.
+    pub fn needs_trials(&self, session: &Session) -> bool {
+        let controls = session.controls();
+        let is_shown = controls.shows_outcomes && controls.offered == Offered::All && !session.is_embedded;
+        is_shown && self.featured.as_ref().is_some_and(Featured::is_pending)
+    }
+
+    /// Computes one slice of the trials. They end when the reader opens a switch, which must not be replaced then.
+    pub fn advance_trials(&mut self) {
+        match &mut self.featured {
+            Some(featured) if self.open.is_some() || self.shows_all => featured.settle(),
+            Some(featured) => featured.advance(),
+            None => {}
+        }
     }
 
     /// Computes one slice of the outcomes.
@@ -76,7 +106,10 @@ impl State {
         {
             (self.open, self.tray, self.shows_all) = (None, None, false);
         }
-        if seen.is_none_or(|(_, _, before)| !Rc::ptr_eq(&before, text)) {
+        self.is_featured_stale |= seen.as_ref().is_none_or(|(document, ..)| *document != session.document);
+        if self.is_featured_stale {
+            self.is_row_current = false;
+        } else if seen.is_none_or(|(_, _, before)| !Rc::ptr_eq(&before, text)) {
             self.is_row_current = self.row.as_ref().is_some_and(|row| same_design(&row.text, text));
         }
         if let Offered::Number(key) = offered {

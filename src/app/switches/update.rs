@@ -13,7 +13,7 @@ pub enum Message {
     /// Opens the tray of the switch or number with this key, or closes it.
     Toggle(String),
     Close,
-    /// Shows the entries beyond the first row, or hides them.
+    /// Opens *Design*, or closes it.
     ShowAll(bool),
     /// Takes the choice of this name in the open tray.
     Take(String),

@@ -1,12 +1,11 @@
 //! The row and its open tray, in words.
 
 use super::choices::{ChoiceOutcome, Choices};
-use super::row::{Entry, priorities};
+use super::row::Entry;
 use super::state::{State, Tray};
 use crate::analysis::describe;
 use crate::analysis::edits::switches::Choice;
 use crate::analysis::verdict::Verdict;
-use crate::app::core::carried;
 use crate::app::core::design_controls::Offered;
 use crate::app::core::session::Session;
 use crate::app::run_view::design_count;
@@ -29,10 +28,8 @@ pub struct SwitchesView {
 pub struct RowView {
     pub entries: Vec<EntryView>,
     pub shows_all: bool,
-    /// The entries are the task of a lesson, so none is folded away.
+    /// The entries are the task of a lesson, so none stands behind *Design*.
     pub is_task: bool,
-    /// The entries of a diagram take as many rows as they need: its panel leaves little room for one.
-    pub wraps: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -43,8 +40,8 @@ pub struct EntryView {
     /// "off", "30 s".
     pub value: String,
     pub is_open: bool,
-    /// Number of entries that get room in the row before this one.
-    pub priority: usize,
+    /// It stands beside the title, and not behind *Design*.
+    pub is_featured: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -92,7 +89,8 @@ fn row(state: &State, session: &Session) -> Option<RowView> {
     if matches!(offered, Offered::Number(_)) || entries.is_empty() && !state.needs_row(session) {
         return None;
     }
-    let entry = |(entry, priority): (&&Entry, usize)| {
+    let is_task = *offered != Offered::All;
+    let entry = |entry: &&Entry| {
         let (label, value) = match entry {
             Entry::Switch(switch) => (switch.label(language), switch.current().label(language)),
             Entry::Number(number) => (number.label(language), number.shown_value(language)),
@@ -100,17 +98,16 @@ fn row(state: &State, session: &Session) -> Option<RowView> {
         let key = entry.key();
         EntryView {
             is_open: state.open.as_ref() == Some(&key),
+            is_featured: !is_task && state.featured.as_ref().is_some_and(|own| own.key == key),
             key,
             label,
             value,
-            priority,
         }
     };
     Some(RowView {
-        entries: entries.iter().zip(priorities(&entries)).map(entry).collect(),
+        entries: entries.iter().map(entry).collect(),
         shows_all: state.shows_all,
-        is_task: *offered != Offered::All,
-        wraps: carried::has_diagram(&session.text),
+        is_task,
     })
 }
 

@@ -1,4 +1,4 @@
-//! The timeline: the player, the lanes with their axis, the drawing under and over them, and the faults.
+//! The timeline: the lanes with their axis, the drawing under and over them, the faults, and the player.
 
 use crate::app::core::command::Command;
 use crate::app::core::play_head::PlayHead;
@@ -6,12 +6,12 @@ use crate::app::core::session::MarkerId;
 use crate::app::run_view::component::Player;
 use crate::app::run_view::controls;
 use crate::app::timeline::Message;
-use crate::app::timeline::layout::{Room, Sheet};
+use crate::app::timeline::layout::{Band, HANDLE, Room, Sheet};
 use crate::app::timeline::view;
 use crate::app::ui::browser::{self, Viewports};
 use crate::base::texts::{self, Language};
-use faults::Foot;
 use lane::Lane;
+use options::{Options, OptionsView};
 use overlay::{Overlay, Underlay};
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -19,11 +19,12 @@ use tools::Tools;
 use yew::prelude::*;
 
 mod carried;
-mod faults;
 mod lane;
 mod marker;
 mod menu;
+mod options;
 mod overlay;
+mod remarks;
 mod shape;
 mod strip;
 mod tools;
@@ -87,15 +88,22 @@ pub fn Timeline(
 ) -> Html {
     let surface = (*use_memo((), |()| Surface::default())).clone();
     let room = use_room(timeline, &surface.viewport);
-    let resting = use_mut_ref(|| None::<Rc<Sheet>>);
-    let sheet = use_memo((timeline.clone(), room), |(timeline, room)| {
-        Sheet::of(timeline, *room, resting.borrow().as_deref())
+    let resting = use_mut_ref(|| None::<Rc<Band>>);
+    let band = use_memo((timeline.clone(), room), |(timeline, room)| {
+        Band::of(timeline, *room, resting.borrow().as_deref())
     });
     if !timeline.dragging {
-        *resting.borrow_mut() = Some(sheet.clone());
+        *resting.borrow_mut() = Some(band.clone());
     }
+    let sheet = band.sheet.clone();
+    let options = use_mut_ref(|| OptionsView::of(timeline, controls, sheet.folded_lanes));
+    if !timeline.dragging {
+        *options.borrow_mut() = OptionsView::of(timeline, controls, sheet.folded_lanes);
+    }
+    let options = options.borrow().clone();
+    let is_too_high = sheet.height > band.height && !room.is_narrow;
     *surface.sheet.borrow_mut() = Some(sheet.clone());
-    use_following(timeline, &sheet, &surface, send);
+    use_following(timeline, &band, &surface, send);
     let zoomed = send.reform(Message::Zoom);
     use_effect_with((), move |()| {
         let listeners = browser::on_zoom(zoomed);
@@ -111,6 +119,12 @@ pub fn Timeline(
         }
     });
     let (onpointerdown, carried) = carried::use_carried_step(&surface, send);
+    let bent: Vec<_> = sheet
+        .wires
+        .iter()
+        .filter(|wire| wire.source.is_some())
+        .cloned()
+        .collect();
     let class = classes!(
         "timeline",
         timeline.dragging.then_some("timeline-dragging"),
@@ -118,14 +132,15 @@ pub fn Timeline(
     );
     html! {
         <div {class}>
-            <Player language={*language} {controls} {ask} />
             <div class="timeline-body">
+                // Gives the band its height: the page's policy forbids style attributes.
+                <svg class="timeline-height" width="0" height={band.height.to_string()} aria-hidden="true" />
                 <Tools language={*language} choices={timeline.fault_filter.choices.clone()} spare={timeline.spare.clone()}
-                    surface={surface.clone()} {send} />
-                <div class="timeline-scroller" id={browser::SCROLLER} role="group" aria-label={texts::lanes(*language)}
-                    tabindex={(sheet.width > room.width).then_some("0")}>
+                    has_hint={timeline.markers.is_empty()} surface={surface.clone()} {send} />
+                <div class={classes!("timeline-scroller", (sheet.width > room.width).then_some("timeline-wide"))} id={browser::SCROLLER} role="group" aria-label={texts::lanes(*language)}
+                    tabindex={(sheet.width > room.width || is_too_high).then_some("0")}>
                     <div class="timeline-sheet" {onclick} {onpointerdown}>
-                        <Underlay breaks={sheet.breaks.clone()} width={sheet.width} height={sheet.height} />
+                        <Underlay breaks={sheet.breaks.clone()} {bent} width={sheet.width} height={sheet.height} />
                         <div class="timeline-lanes">
                             { for sheet.rows.iter().enumerate().map(|(index, row)| {
                                 let lane = row.place.lane.and_then(|lane| timeline.lanes.get(lane));
@@ -142,50 +157,47 @@ pub fn Timeline(
                         { carried.map(|own| carried::carried(&own, sheet.width, sheet.height)).unwrap_or_default() }
                     </div>
                 </div>
-                <Foot language={*language} view={faults::FootView::of(timeline, controls, sheet.folded_lanes)} pointed={(*pointed).clone()} {send} {ask} />
+                { remarks::remarks(&options.not_reached, options.cut.as_deref(), ask) }
+                <p class="pointed" hidden={pointed.is_none() || timeline.dragging || timeline.head.hides_future}>{ (*pointed).clone().unwrap_or_default() }</p>
             </div>
+            <Player language={*language} {controls} {ask}>
+                <Options language={*language} view={options.clone()} {send} {ask} />
+            </Player>
         </div>
     }
 }
 
 fn measured() -> Room {
-    let (width, height, is_narrow) = browser::timeline_room();
+    let (width, heights, is_narrow) = browser::timeline_room();
     Room {
         width,
-        height,
+        height: heights.map_or(Room::USUAL_HEIGHT, |(both, picture)| Room::height_beside(both, picture)),
         is_narrow,
     }
 }
 
-/// Measures when the window changes and when another scenario opens, but not after a drop: the lanes would jump.
+/// Measures when the page announces a resize and when another scenario opens, but not under a held pointer.
 #[hook]
 fn use_room(timeline: &view::Timeline, viewport: &Viewports) -> Room {
     let room = use_state_eq(measured);
     let (setter, viewport) = (room.setter(), viewport.clone());
-    use_effect_with(
-        (timeline.document, timeline.language, timeline.lanes.len()),
-        move |_| {
-            let measure = move || {
-                if !viewport.is_held() {
-                    setter.set(measured());
-                }
-            };
-            measure();
-            // The parts above take their heights a moment later.
-            let later = [0, 150].map(|delay| browser::after(delay, measure.clone()));
-            let resized = browser::on_resize(move || {
-                measure();
-                browser::after(50, measure.clone()).forget();
-            });
-            move || drop((later, resized))
-        },
-    );
+    use_effect_with((timeline.document, timeline.language), move |_| {
+        let measure = move || {
+            if !viewport.is_held() {
+                setter.set(measured());
+            }
+        };
+        measure();
+        let resized = browser::on_resize(measure);
+        move || drop(resized)
+    });
     *room
 }
 
 /// Keeps the play head and the selected marker in view, whichever has moved.
 #[hook]
-fn use_following(timeline: &view::Timeline, sheet: &Sheet, surface: &Surface, send: &Callback<Message>) {
+fn use_following(timeline: &view::Timeline, band: &Band, surface: &Surface, send: &Callback<Message>) {
+    let (sheet, height) = (&band.sheet, band.height);
     let reveal = {
         let (viewport, names) = (surface.viewport.clone(), sheet.names);
         move |x: i32| viewport.reveal(x, names, AROUND)
@@ -209,4 +221,11 @@ fn use_following(timeline: &view::Timeline, sheet: &Sheet, surface: &Surface, se
         .find(|(marker, _)| marker.selected);
     let x = selected.and_then(|(_, pin)| Some(pin.as_ref()?.x));
     use_effect_with(x, move |x| x.iter().copied().for_each(reveal));
+    let pin = selected.and_then(|(_, pin)| *pin);
+    let pin = pin.or_else(|| sheet.markers.iter().copied().flatten().next());
+    let (lane, viewport) = (pin.map(|pin| (pin.top, pin.y + HANDLE + 1)), surface.viewport.clone());
+    use_effect_with((timeline.document, lane, height), move |_| {
+        let (top, bottom) = lane.unwrap_or_default();
+        viewport.reveal_lane(top, bottom);
+    });
 }

@@ -9,6 +9,7 @@ use crate::export::columns::{HalfColumns, label};
 use std::rc::Rc;
 
 mod axis;
+mod band;
 mod carried;
 mod dots;
 mod fit;
@@ -22,6 +23,7 @@ mod slots;
 mod steps;
 mod tracks;
 
+pub use band::Band;
 pub use carried::CarriedStep;
 pub use dots::{Dot, Dots, menu_offset};
 pub use names::ICON;
@@ -31,7 +33,7 @@ pub use shape::{AFTER_NAME, Figure, Shape, Text, Wire};
 use grid::Grid;
 
 /// Radius of a marker's handle.
-pub const HANDLE: i32 = 12;
+pub const HANDLE: i32 = 16;
 
 /// Room for the lanes with their names and the axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,6 +42,21 @@ pub struct Room {
     pub height: i32,
     /// A phone: the timeline breaks into lines.
     pub is_narrow: bool,
+}
+
+impl Room {
+    /// Height of the lanes where the window gives none.
+    pub const USUAL_HEIGHT: i32 = 340;
+
+    /// The part of a height that the lanes get beside a picture. The picture comes first, unless it is very high.
+    pub fn height_beside(both: i32, picture: i32) -> i32 {
+        /// The axis and three services.
+        const LEAST: i32 = 152;
+        const USUAL_PICTURE: i32 = 256;
+        (both - picture)
+            .max((both - USUAL_PICTURE).min(Room::USUAL_HEIGHT))
+            .max(LEAST)
+    }
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -63,7 +80,7 @@ pub struct Sheet {
     pub head: i32,
     /// The step before the play head is folded away to fit the window.
     pub hides_head: bool,
-    /// Number of lanes with steps or rows that are left out to fit the window.
+    /// Number of lanes with steps that are left out to fit the window.
     pub folded_lanes: usize,
     grid: Rc<Grid>,
 }
@@ -114,7 +131,12 @@ impl Sheet {
             })
         };
         let rows: Vec<Rc<Row>> = grid.rows.iter().map(row).collect();
-        let pin = |marker| dots::marker(timeline, still, &rows, marker);
+        // A handle that is dragged to the last lane stays whole.
+        let inside = |pin: Pin| Pin {
+            y: pin.y.min(grid.height() - HANDLE),
+            ..pin
+        };
+        let pin = |marker| dots::marker(timeline, still, &rows, marker).map(|pin| inside(pin.below_texts(&rows)));
         let markers: Vec<Option<Pin>> = timeline.markers.iter().map(pin).collect();
         let spare = timeline
             .spare
@@ -122,6 +144,7 @@ impl Sheet {
             .map(|(lane, position)| still.pin(*lane, *position));
         let wires = tracks::wires(timeline, &grid, &packed)
             .into_iter()
+            .chain(steps::calls(timeline, &grid))
             .chain(axis::head_line(timeline, &grid));
         Sheet {
             width: grid.width,
@@ -179,6 +202,9 @@ impl Sheet {
 
 /// Leaves a gap in a line where it crosses a text.
 fn behind_texts(mut wire: Wire, rows: &[Rc<Row>]) -> Wire {
+    if wire.source.is_some() {
+        return wire;
+    }
     let (top, bottom) = (wire.from.min(wire.to), wire.from.max(wire.to));
     for row in rows
         .iter()

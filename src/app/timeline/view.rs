@@ -76,6 +76,9 @@ impl<'a> TimelineContext<'a> {
         let main = || story.cause.into_iter().chain(story.breach);
         let mut decisive_items: Vec<ItemId> = breaches.first().map(|breach| breach.items.clone()).unwrap_or_default();
         decisive_items.extend(main().flat_map(|event| journeys.of_event(event).iter().take(1)));
+        if decisive_items.is_empty() {
+            decisive_items.extend(messages::longest_wait(view));
+        }
         TimelineContext {
             view,
             state,

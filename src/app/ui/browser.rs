@@ -10,6 +10,7 @@ use web_sys::{Element, HtmlDialogElement, HtmlElement};
 use yew::prelude::*;
 
 mod address;
+mod band;
 mod clipboard;
 mod field;
 mod files;
@@ -27,6 +28,7 @@ pub mod worker;
 mod zoom;
 
 pub use address::{fragment, is_published, on_fragment, page_address, set_fragment, svg_address};
+pub use band::KeptHeight;
 pub use clipboard::copy_text;
 pub use field::{
     field_text, inserts, is_keystroke, is_pasted, on_any_scroll, put_caret, put_list, replace_text, select_text,
@@ -39,13 +41,11 @@ pub use focus::{
 };
 pub use followed_file::on_followed_file;
 pub use forms::{choose, chosen_number, chosen_option, is_checked, typed_line, typed_text};
-pub use frame::{
-    PanelSize, announce_resize, follow_stuck_height, hold_height, panel_covers_stage, row_widths, scroll_to_top,
-};
+pub use frame::{PanelSize, SizeWatch, announce_resize, follow_stuck_height, hold_height, scroll_to_top};
 pub use keys::{is_in, key_name, on_find, on_presenter_key, on_shortcut};
-pub use picture::{asks_for_rows, light_pointed_items, likely_picture_width, picture_width};
+pub use picture::{asks_for_rows, light_pointed_items, likely_picture_width, picture_room};
 pub use pointer::{capture, carry, closest_attribute, closest_number, hit_itself, track_pointer, within};
-pub use scrolling::{reveal_line, reveal_rightwards, reveal_within, scroll_to};
+pub use scrolling::{reveal_first_within, reveal_line, reveal_rightwards, reveal_within, scroll_to};
 pub use storage::{all_stored, store, stored, stored_keys};
 pub use viewport::{Viewports, timeline_room};
 pub use zoom::on_zoom;
@@ -126,7 +126,9 @@ pub fn on_resize(resized: impl Fn() + 'static) -> EventListener {
     EventListener::new(&window(), "resize", move |_| resized())
 }
 
-/// The `id` of the element that scrolls the timeline sideways, of the drawing over its lanes, of the player, and of the open tray.
+/// The `id` of the part with timeline, player and picture, of the element that scrolls the timeline, of the drawing over its lanes, of
+/// the player, and of the open tray.
+pub const RUN: &str = "run";
 pub const SCROLLER: &str = "timeline-scroller";
 pub const OVERLAY: &str = "timeline-overlay";
 pub const PLAYER: &str = "timeline-player";
@@ -147,7 +149,8 @@ pub fn place_beside(panel: &NodeRef, id: &str) {
     let page = document_element();
     let room = f64::from(page.client_width() - panel.offset_width() - 12);
     let left = (element.left() + element.width() / 2.0 + 20.0).min(room).max(12.0);
-    let top = element.top() + window().scroll_y().unwrap_or_default() + 40.0;
+    let lowest = f64::from(page.client_height() - panel.offset_height() - 12);
+    let top = (element.top() + 40.0).min(lowest).max(0.0) + window().scroll_y().unwrap_or_default();
     let _ = panel.style().set_property("left", &format!("{left}px"));
     let _ = panel.style().set_property("top", &format!("{top}px"));
 }

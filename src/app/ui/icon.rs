@@ -13,8 +13,10 @@ pub struct Drawing(pub &'static str);
 
 pub const UP: Drawing = Drawing("M4 9.5 8 5.5 12 9.5");
 pub const DOWN: Drawing = Drawing("M4 6.5 8 10.5 12 6.5");
+pub const LEFT: Drawing = Drawing("M9.5 4 5.5 8 9.5 12");
 pub const RIGHT: Drawing = Drawing("M6.5 4 10.5 8 6.5 12");
 pub const MENU: Drawing = Drawing("M3 4.5h10M3 8h10M3 11.5h10");
+pub const SLIDERS: Drawing = Drawing("M2.5 4.5h11M2.5 11.5h11M6 2.5v4M10 9.5v4");
 pub const PLUS: Drawing = Drawing("M4 8h8M8 4v8");
 pub const CLOSE: Drawing = Drawing("M4 4l8 8M12 4l-8 8");
 pub const MORE: Drawing = Drawing("M3.5 8h.1M8 8h.1M12.5 8h.1");

@@ -10,10 +10,11 @@ use std::{fs, io};
 const EMBEDDED: &[(&str, &[u8])] = include!(concat!(env!("OUT_DIR"), "/page.rs"));
 
 const NO_PAGE: &str = "this program was built without the page. To get one with it, do one of these:
-  - download a release binary, or install the released package
   - rustup target add wasm32-unknown-unknown, then
-    cargo install --locked --features page --git REPOSITORY   (in a checkout: --path .); this takes some minutes
-  - name a folder with a built page: crashpoint open --page dist";
+    cargo install --locked --features page --git URL   (in a checkout: --path .); this takes about 9 minutes
+    URL is the address from which you would clone Crashpoint
+  - take a binary or the package from the releases at that address
+  - in a checkout, run make page, then: crashpoint open --page dist";
 
 const CONTENT_TYPES: [(&str, &str); 6] = [
     (".css", "text/css; charset=utf-8"),

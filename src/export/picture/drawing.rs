@@ -1,7 +1,7 @@
 //! Draws a scene as SVG elements. They have plain attributes, so that slide programs show them as a browser does.
 //!
 //! The page relies on these marks: `data-item` (the items of a row or wire), `data-relation` (a table, queue or outside party), and the
-//! classes `picture-box`, `picture-row`, `breach` and `traveller`.
+//! classes `picture-box`, `picture-row`, `breach`, `refused` and `traveller`.
 
 mod boxes;
 mod pen;

@@ -90,6 +90,11 @@ pub struct Layout {
 
 impl Layout {
     pub fn of(wiring: &Wiring, room: &Room, width: i32) -> Layout {
+        Layout::within(wiring, room, width, HEIGHT_MAX)
+    }
+
+    /// Folds spare rows until the picture is no higher than `height`, as far as they may fold.
+    pub(crate) fn within(wiring: &Wiring, room: &Room, width: i32, height: i32) -> Layout {
         let in_columns = |is_narrow| {
             let mut folded = (0..=ROWS_MAX)
                 .rev()
@@ -97,7 +102,7 @@ impl Layout {
             let mut best = folded.next()??;
             // Folding is worth it only as long as it makes the picture lower.
             for lower in folded.flatten() {
-                if best.height > HEIGHT_MAX && lower.height < best.height {
+                if best.height > height.min(HEIGHT_MAX) && lower.height < best.height {
                     best = lower;
                 }
             }

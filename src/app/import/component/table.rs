@@ -1,7 +1,5 @@
 //! The table of a diagram: the meaning of each party, arrow and promise. The open row shows its choices.
 
-use crate::app::core::command::Command;
-use crate::app::core::session::Tab;
 use crate::app::import::Message;
 use crate::app::import::table::{ChoiceView, ChoicesView, RowView, TableView};
 use crate::app::ui::browser;
@@ -21,7 +19,6 @@ pub struct ReadingProps {
     pub language: Language,
     pub table: Rc<TableView>,
     pub send: Callback<Message>,
-    pub ask: Callback<Command>,
 }
 
 /// Puts the focus on the button that confirms the open row; without a guess, on the button that folds the table.
@@ -39,12 +36,7 @@ pub fn next_guess(language: Language, table: &TableView, send: &Callback<Message
 #[component]
 pub fn Reading(props: &ReadingProps) -> Html {
     let (language, table, send) = (props.language, &props.table, &props.send);
-    let (ask, is_shown) = (props.ask.clone(), table.is_shown);
-    use_effect_with(table.document, move |_| {
-        if is_shown && browser::panel_covers_stage() {
-            ask.emit(Command::SelectTab(Tab::CLOSED));
-        }
-    });
+    let is_shown = table.is_shown;
     let (fold, copy) = (
         if is_shown {
             texts::reading_hide

@@ -1,107 +1,100 @@
-//! The bands above the result: the welcome of a first visit, the stories of the open pattern, title and description.
+//! The band of the story: its place among those of its pattern, its title, and as much of its description as fits one line.
 
 use super::preset_button;
 use crate::app::core::command::{Command, Opening};
 use crate::app::picker::view::{self, PresetChange};
-use crate::app::run_view::Place;
-use crate::app::ui::icon::{self, Icon};
+use crate::app::run_view::sentences::{sentences, split_first};
+use crate::app::ui::band::{optional, use_band};
+use crate::app::ui::icon::{self, Drawing, Icon};
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
 use crate::export::link::learning::{LessonLink, LessonSource};
 use std::rc::Rc;
 use yew::prelude::*;
 
+const STORIES: &str = "story-list";
+
 #[derive(PartialEq, Properties)]
 pub struct TitleProps {
     pub language: Language,
     pub header: Rc<view::Header>,
+    /// Takes the place of the description on the front page.
+    pub greeting: Option<Html>,
     /// Stands at the end of the title's line.
-    #[prop_or_default]
     pub children: Html,
     pub ask: Callback<Command>,
 }
 
 #[component]
-pub fn Title(
-    TitleProps {
-        language,
-        header,
-        children,
-        ask,
-    }: &TitleProps,
-) -> Html {
-    let language = *language;
-    let badge = match header.change {
-        PresetChange::Faults => texts::with_other_faults(language),
-        PresetChange::Program | PresetChange::None => texts::edited(language),
+pub fn Title(props: &TitleProps) -> Html {
+    let (language, header, ask) = (props.language, &props.header, &props.ask);
+    let band = use_band((header.document, language), false);
+    // The band must not grow when the crash is dropped.
+    let (first, rest) = match header.change {
+        PresetChange::Faults => ("", header.about.as_str()),
+        PresetChange::None | PresetChange::Program => split_first(&header.about),
     };
-    let is_changed = header.change != PresetChange::None;
+    let about = html! { <><span>{ first }</span><span>{ for sentences(rest).into_iter().map(optional) }</span></> };
+    let greeting = props
+        .greeting
+        .clone()
+        .filter(|_| header.change != PresetChange::Program);
+    let is_greeting = greeting.is_some();
     html! {
-        <div class="scenario">
+        <div class="scenario" ref={band}>
             { stories(language, &header.stories, ask) }
             <div class="scenario-line">
                 <h2 class="scenario-title">{ &header.title }</h2>
-                <span class="scenario-edited" hidden={!is_changed}>{ badge }</span>
-                <span class="scenario-checked" title={header.checked.clone()} hidden={header.checked.is_empty()}>
-                    { texts::checked_short(language) }
-                </span>
-                { for header.buttons.iter().filter(|button| button.place == Place::Title).map(|predict| html! {
-                    <button type="button" class="link scenario-predict" title={predict.tooltip.clone()} hidden={!predict.enabled}
-                        onclick={sends(ask, Command::Act(predict.id))}>{ predict.label }</button>
-                }) }
-                { children.clone() }
+                <span class="scenario-edited" hidden={header.change != PresetChange::Program}>{ texts::edited(language) }</span>
             </div>
-            <p class="scenario-about">
-                <span>{ &header.about }</span>
+            { props.children.clone() }
+            <p class={classes!("scenario-about", is_greeting.then_some("scenario-greeting"))}>
+                <span>{ greeting.unwrap_or(about) }</span>
                 { " " }
-                <button type="button" class="link scenario-original" hidden={!is_changed}
+                <button type="button" class="link scenario-original" hidden={header.change == PresetChange::None || is_greeting}
                     onclick={sends(ask, Command::Open(Opening::Preset(header.id.clone())))}>{ texts::open_original(language) }</button>
             </p>
         </div>
     }
 }
 
+/// The sentence of a first visit, and the way to the first lesson.
+pub fn welcome(language: Language, ask: &Callback<Command>) -> Html {
+    let first_lesson = Opening::Lesson(LessonLink::start(LessonSource::BuiltIn("outbox".to_owned())));
+    html! {
+        <span class="welcome">
+            { texts::welcome(language) }
+            { " " }
+            <button type="button" class="link welcome-learn" onclick={sends(ask, Command::Open(first_lesson))}>{ texts::learn_invitation(language) }</button>
+        </span>
+    }
+}
+
+/// "‹ 2 of 5 ›". The middle opens the stories by name.
 fn stories(language: Language, stories: &view::Stories, ask: &Callback<Command>) -> Html {
     let story = |(index, story): (usize, &view::PresetButton)| {
         let content = html! {
             <><span class="story-number">{ index + 1 }</span>{ " " }<span class="story-name">{ &story.name }</span></>
         };
-        html! { <li key={story.id}>{ preset_button("story", story, content, ask) }</li> }
+        html! { <li key={story.id}>{ preset_button("story", story, content, Some(STORIES), ask) }</li> }
     };
-    let next = |next: &view::PresetButton| {
-        let content = html! { <><span class="story-next-name">{ &next.name }</span><Icon drawing={icon::RIGHT} /></> };
-        preset_button("story-next", next, content, ask)
+    let neighbour = |class: &'static str, story: Option<&view::PresetButton>, fallback: &str, drawing: Drawing| {
+        let name = story.map_or(fallback, |story| &story.name).to_owned();
+        let open = story.map(|story| sends(ask, Command::Open(Opening::Preset(story.id.into()))));
+        html! {
+            <button type="button" {class} title={name.clone()} aria-label={name} data-opens={story.map(|story| story.id)}
+                disabled={story.is_none()} onclick={open}><Icon {drawing} /></button>
+        }
     };
+    let number = stories.list.iter().position(|story| story.is_current).unwrap_or(0) + 1;
     html! {
         <nav class="stories" aria-label={texts::basic_stories(language)} hidden={stories.list.is_empty()}>
-            <ol>{ for stories.list.iter().enumerate().map(story) }</ol>
-            <div>{ for stories.next.iter().map(next) }</div>
+            { neighbour("story-previous", stories.previous.as_ref(), texts::previous_story(language), icon::LEFT) }
+            <button type="button" class="story-place" popovertarget={STORIES} title={texts::basic_stories(language)}>
+                { texts::story_of(language, &stories.list.len(), &number) }
+            </button>
+            <ol id={STORIES} popover="auto">{ for stories.list.iter().enumerate().map(story) }</ol>
+            { neighbour("story-next", stories.next.as_ref(), texts::next_story(language), icon::RIGHT) }
         </nav>
-    }
-}
-
-#[derive(PartialEq, Properties)]
-pub struct WelcomeProps {
-    pub language: Language,
-    pub ask: Callback<Command>,
-}
-
-#[component]
-pub fn Welcome(WelcomeProps { language, ask }: &WelcomeProps) -> Html {
-    let close = texts::close_greeting(*language);
-    let first_lesson = Opening::Lesson(LessonLink::start(LessonSource::BuiltIn("outbox".to_owned())));
-    html! {
-        <section class="welcome" aria-labelledby="welcome-heading">
-            <div class="welcome-text">
-                <h2 id="welcome-heading">{ texts::welcome(*language) }</h2>
-                <p>{ texts::welcome_about(*language) }</p>
-            </div>
-            <button type="button" class="button welcome-learn" onclick={sends(ask, Command::Open(first_lesson))}>
-                { texts::learn_invitation(*language) }
-            </button>
-            <button type="button" class="tool welcome-close" title={close} aria-label={close} onclick={sends(ask, Command::CloseGreeting)}>
-                <Icon drawing={icon::CLOSE} />
-            </button>
-        </section>
     }
 }

@@ -1,7 +1,7 @@
 //! The patterns in the header, and the basic stories of the open one.
 
 use crate::app::core::session::Session;
-use crate::app::picker::patterns::{PATTERNS, next_story, pattern_of};
+use crate::app::picker::patterns::{PATTERNS, next_story, pattern_of, previous_story};
 use crate::base::texts;
 
 /// A button that opens a preset.
@@ -17,6 +17,7 @@ pub struct Stories {
     pub patterns: Vec<PresetButton>,
     /// Empty unless one of them is open.
     pub list: Vec<PresetButton>,
+    pub previous: Option<PresetButton>,
     pub next: Option<PresetButton>,
 }
 
@@ -49,6 +50,11 @@ pub fn stories(session: &Session, is_learning: bool) -> Stories {
     Stories {
         patterns: patterns.collect(),
         list: list.collect(),
+        previous: previous_story(id).map(|id| PresetButton {
+            id,
+            name: texts::previous_story(language).to_owned(),
+            is_current: false,
+        }),
         next,
     }
 }

@@ -11,7 +11,7 @@ use yew::prelude::*;
 pub fn changes(language: Language, changes: &ChangesView, send: &Callback<Message>) -> Html {
     html! {
         <div class="changes">
-            <p class="changes-remark" hidden={changes.remark.is_empty()}>{ with_code(&changes.remark) }</p>
+            <p class="changes-remark" role="status" hidden={changes.remark.is_empty()}>{ with_code(&changes.remark) }</p>
             <ul>{ for changes.list.iter().enumerate().map(|(index, one)| change(language, index, one, send)) }</ul>
         </div>
     }

@@ -6,6 +6,7 @@ use crate::app::core::command::Command;
 use crate::app::result::Message;
 use crate::app::result::view;
 use crate::app::run_view::component::EventList;
+use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::texts;
 use crate::base::texts::Language;
@@ -16,6 +17,7 @@ use yew::prelude::*;
 pub struct WhyProps {
     pub language: Language,
     pub findings: Rc<view::Findings>,
+    pub verdict: Rc<view::VerdictView>,
     pub send: Callback<Message>,
     pub ask: Callback<Command>,
 }
@@ -25,6 +27,7 @@ pub fn Why(
     WhyProps {
         language,
         findings,
+        verdict,
         send,
         ask,
     }: &WhyProps,
@@ -37,6 +40,8 @@ pub fn Why(
                 Some(finding) => explained(*language, finding, ask),
                 None => survived(*language, findings, ask),
             } }
+            <p class="why-assumptions" hidden={verdict.design.assumptions.is_empty()}>{ with_code(&verdict.design.assumptions) }</p>
+            <p class="why-ended" hidden={verdict.ended.is_none()}>{ verdict.ended.clone().unwrap_or_default() }</p>
             { notes(&findings.notes, send) }
         </div>
     }

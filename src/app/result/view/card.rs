@@ -65,8 +65,6 @@ pub enum CardHold {
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct DesignView {
-    /// The verdict of each crash point, in the order of the run; may be empty.
-    pub dots: Vec<Verdict>,
     /// "1 of 5 crash points fails"; may be empty.
     pub count: String,
     /// "But 3 of 7 crash points fail.", beside a healthy run only.
@@ -92,7 +90,7 @@ pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
         return VerdictView {
             symbol: '?',
             word: texts::covered_word(language).to_owned(),
-            sentence: texts::result_covered(language).to_owned(),
+            sentence: crate::app::core::cover::promised(context.loaded, language),
             hold: None,
             ..undisclosed(language)
         };
@@ -127,6 +125,11 @@ pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
         _ if verdict.is_healthy() => CardAction::FindWeakSpot,
         Some(offer) => CardAction::Accept(offer.clone()),
         None if state.changes.current(session).is_some() => CardAction::ExplainWithoutRepair,
+        None if is_broken(verdict) && state.changes.is_unknown(session) => CardAction::Accept(OfferView {
+            offer: Offer::ShowChanges,
+            label: texts::fix_it(language).to_owned(),
+            text: String::new(),
+        }),
         None => CardAction::Explain,
     };
     let is_unproven = is_covered || !design.warning.is_empty() || matches!(outcome, DesignOutcome::Pending);
@@ -269,7 +272,6 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
     };
     let assumptions: Vec<String> = result.assumptions.iter().map(|one| one.sentence(language)).collect();
     DesignView {
-        dots: design_count::dots(&result.points, without),
         count,
         warning,
         assumptions: assumptions.join(" "),

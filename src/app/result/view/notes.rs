@@ -2,7 +2,6 @@
 
 use super::{NoteView, OfferView};
 use crate::analysis::describe;
-use crate::analysis::edits::OfferKind;
 use crate::analysis::verdict::{self, Note, Verdict};
 use crate::app::result::State;
 use crate::app::result::advice::{Advice, Offer, WeakPlace, missed};
@@ -94,18 +93,12 @@ fn weak_place(advice: &Advice, context: &ViewContext<'_>) -> Option<NoteView> {
     })
 }
 
-/// The result of the search for changes, with a button that names the best one and shows all.
+/// The result of the search for changes, with a button that shows them.
 fn changes(state: &State, context: &ViewContext<'_>) -> Option<NoteView> {
     let (found, language) = (state.changes.current(context.session)?, context.language);
     let best = found.offers.first().map(|best| OfferView {
         offer: Offer::ShowChanges,
-        label: match best.kind {
-            OfferKind::Repair => format!("{}: {} …", best.label(language), best.name(language)),
-            // Beside the timeline, "step" would be read as a step of the run.
-            OfferKind::Step => texts::show_improvement(language, &best.name(language)),
-            OfferKind::Choice => texts::show_choices(language).to_owned(),
-            OfferKind::Sibling => format!("{} …", best.label(language)),
-        },
+        label: texts::fix_it(language).to_owned(),
         text: best.sentence(language),
     });
     Some(NoteView {

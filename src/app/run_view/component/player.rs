@@ -1,8 +1,7 @@
-//! The player: buttons that move the play head, the sentence of its step, the speed, and a range to scrub.
+//! The player: buttons that move the play head, the sentence of its step, and a range to scrub where the axis cannot be used.
 
 use super::{buttons, caption};
 use crate::app::core::command::Command;
-use crate::app::core::play_head::Speed;
 use crate::app::run_view::Button;
 use crate::app::run_view::controls::Controls;
 use crate::app::ui::browser;
@@ -17,6 +16,8 @@ pub struct PlayerProps {
     pub language: Language,
     pub controls: Rc<Controls>,
     pub ask: Callback<Command>,
+    /// Stands at the right end.
+    pub children: Html,
 }
 
 #[component]
@@ -25,6 +26,7 @@ pub fn Player(
         language,
         controls,
         ask,
+        children,
     }: &PlayerProps,
 ) -> Html {
     let scrub = ask.reform(|event: InputEvent| Command::Scrub(browser::chosen_number(&event)));
@@ -38,13 +40,6 @@ pub fn Player(
         },
         _ => buttons([button], ask),
     };
-    let speed = |speed: Speed| {
-        html! {
-            <button type="button" aria-pressed={(speed == controls.speed).to_string()} onclick={sends(ask, Command::SetSpeed(speed))}>
-                { speed.label() }
-            </button>
-        }
-    };
     html! {
         <div class="player" id={browser::PLAYER} role="group" aria-label={texts::player(*language)}>
             <div class="player-row">
@@ -53,10 +48,7 @@ pub fn Player(
                 <p class="caption" aria-live={if controls.is_dragging { "off" } else { "polite" }} aria-atomic="true">
                     { caption(&controls.caption) }
                 </p>
-                <span class="player-step">{ &controls.step }</span>
-                <div class="player-speed" role="group" aria-label={texts::speed(*language)} title={texts::speed(*language)}>
-                    { for Speed::ALL.map(speed) }
-                </div>
+                { children.clone() }
             </div>
             <input class="controls-range" type="range" min="0" max={controls.max.to_string()} value={controls.value.to_string()}
                 aria-label={texts::play_head(*language)} aria-valuetext={controls.step.clone()} oninput={scrub} />

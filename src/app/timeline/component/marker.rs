@@ -92,7 +92,7 @@ pub(super) fn Marker(
                     width={TARGET.to_string()} height={TARGET.to_string()} />
                 <circle class="marker-ring" r={(HANDLE + 3).to_string()} />
                 <circle class="marker-handle" r={HANDLE.to_string()} />
-                <path class="marker-icon" transform="translate(-8 -8)" d={icon::fault(marker.kind).0} />
+                <path class="marker-icon" transform="scale(1.375) translate(-8 -8)" d={icon::fault(marker.kind).0} />
             </g>
             <g class="marker-side" transform={format!("translate({menu} 0)")}>{ beside(texts::change_fault(*language), marker, ask) }</g>
         </g>

@@ -1,4 +1,4 @@
-//! Drawn across the lanes: idle spans and folds under them; arrows, the play head and the markers over them.
+//! Drawn across the lanes: idle spans, folds and the arrows between services under them; the other arrows, the play head and the markers over them.
 
 use super::marker::Marker;
 use super::{Surface, shape};
@@ -14,15 +14,25 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub(super) struct UnderlayProps {
     pub breaks: Rc<[Shape]>,
+    /// They pass behind the steps of other services.
+    pub bent: Vec<Wire>,
     pub width: i32,
     pub height: i32,
 }
 
 #[component]
-pub(super) fn Underlay(UnderlayProps { breaks, width, height }: &UnderlayProps) -> Html {
+pub(super) fn Underlay(
+    UnderlayProps {
+        breaks,
+        bent,
+        width,
+        height,
+    }: &UnderlayProps,
+) -> Html {
     html! {
         <svg class="underlay" width={width.to_string()} height={height.to_string()} aria-hidden="true">
-            { shape::shapes(breaks) }
+            <g>{ shape::shapes(breaks) }</g>
+            <g>{ for bent.iter().enumerate().map(wire) }</g>
         </svg>
     }
 }
@@ -32,12 +42,18 @@ fn wire((key, wire): (usize, &Wire)) -> Html {
     let Wire { x, from, to, .. } = *wire;
     let back = if to > from { -1 } else { 1 };
     let end = if wire.has_tip { to + 4 * back } else { to };
-    let mut path = format!("M{x} {}", from.min(end));
+    let mut path = match wire.source {
+        // There and back, so that the fill of the tip leaves it a line.
+        Some(source) => {
+            let level = end + 3 * back;
+            format!("M{source} {from}V{level}H{x}V{end}V{level}H{source}z")
+        }
+        None => {
+            let gaps = wire.gaps.iter().map(|(top, bottom)| format!("V{top}M{x} {bottom}"));
+            format!("M{x} {}{}V{}", from.min(end), gaps.collect::<String>(), from.max(end))
+        }
+    };
     // Writing to a string cannot fail.
-    for (top, bottom) in &wire.gaps {
-        let _ = write!(path, "V{top}M{x} {bottom}");
-    }
-    let _ = write!(path, "V{}", from.max(end));
     if wire.has_tip {
         let _ = write!(path, "M{x} {}l-2.5 {}h5z", to + back, 4 * back);
     }
@@ -67,7 +83,7 @@ pub(super) fn Overlay(
 ) -> Html {
     html! {
         <svg class="overlay" id={browser::OVERLAY} width={sheet.width.to_string()} height={sheet.height.to_string()}>
-            <g>{ for sheet.wires.iter().enumerate().map(wire) }</g>
+            <g>{ for sheet.wires.iter().filter(|wire| wire.source.is_none()).enumerate().map(wire) }</g>
             <g aria-hidden="true">{ shape::shapes(&sheet.cover) }</g>
             <g class="markers">
                 { for markers.iter().zip(&sheet.markers).filter_map(|(marker, pin)| Some(html! {

@@ -26,6 +26,8 @@ pub(super) struct ToolsProps {
     pub choices: Vec<FaultFilterOption>,
     /// Lane and position of each place for the spare crash.
     pub spare: Vec<(usize, HalfColumns)>,
+    /// The run has no fault at all.
+    pub has_hint: bool,
     pub surface: Surface,
     pub send: Callback<Message>,
 }
@@ -80,6 +82,7 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
             <button type="button" class="fault-spare" hidden={props.spare.is_empty()} title={spare} aria-label={spare} {onpointerdown} {onclick}>
                 <Icon drawing={bolt} />
             </button>
+            <p class="fault-none" hidden={!props.has_hint || props.spare.is_empty()}>{ texts::drag_spare(*language) }</p>
             <div ref={carried} class="fault-carried" aria-hidden="true" hidden=true><Icon drawing={bolt} /></div>
         </div>
     }

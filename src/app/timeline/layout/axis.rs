@@ -1,10 +1,10 @@
 //! Shapes that concern all lanes: times, idle spans, folds, the play head and the hint.
 
 use super::grid::{Grid, Spot};
-use super::rows::{AXIS, HINT, RowPlace};
+use super::rows::{AXIS, RowPlace};
 use super::shape::{Shape, Text, Wire};
 use super::slots::Slot;
-use super::{HANDLE, Pin};
+use super::{HANDLE, Pin, menu_offset};
 use crate::app::run_view::blocks::BlockClass;
 use crate::app::timeline::view::Timeline;
 use crate::base::texts;
@@ -161,22 +161,31 @@ pub fn head_line(timeline: &Timeline, grid: &Grid) -> Option<Wire> {
     })
 }
 
-/// "Drag the crash to another step", under the marker.
-fn hint(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>]) -> Vec<Shape> {
-    let hinted = timeline
-        .markers
-        .iter()
-        .zip(markers)
-        .find(|(marker, _)| timeline.hint == Some(marker.id));
-    let has_room = grid.rows.iter().any(|row| row.has_hint) && !timeline.dragging && !timeline.head.hides_future;
-    let Some(pin) = hinted.and_then(|(_, pin)| *pin).filter(|_| has_room) else {
-        return Vec::new();
-    };
-    let words = texts::drag_crash(timeline.language);
-    let (width, top) = (label::bold_width(words) + 24, pin.y + HANDLE + 8);
-    let left = (pin.x - width / 2).min(grid.width - width - 4).max(grid.names);
-    vec![
-        Shape::line("hint-stem", (pin.x, pin.x), (top - 6, 6)),
-        Shape::new("hint", (left, left + width), (top, HINT - 10)).saying("middle strong", words),
-    ]
+/// Left and right edge of the hint beside the marker at `x`: at its right, if there is room.
+pub fn hint_extent(timeline: &Timeline, grid: &Grid, x: i32) -> (i32, i32) {
+    let has_menu = timeline.markers.iter().any(|marker| marker.selected) && menu_offset(grid.names, x) > 0;
+    let apart = if has_menu { HANDLE + 34 } else { HANDLE + 5 };
+    let width = label::bold_width(texts::drag_crash(timeline.language)) + 20;
+    match x + apart + width <= grid.width {
+        true => (x + apart, x + apart + width),
+        false => (x - apart - width, x - apart),
+    }
+}
+
+/// The marker that has the hint beside it.
+pub fn hinted(timeline: &Timeline) -> Option<usize> {
+    let is_shown = !timeline.dragging && !timeline.head.hides_future && timeline.curtain.is_none();
+    let mut markers = timeline.markers.iter();
+    markers.position(|marker| is_shown && timeline.hint == Some(marker.id))
+}
+
+/// "Drag me", beside the marker.
+fn hint(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>]) -> Option<Shape> {
+    let pin = (*markers.get(hinted(timeline)?)?)?;
+    let shape = Shape::new(
+        "hint",
+        hint_extent(timeline, grid, pin.x),
+        (pin.y - FLAG / 2 - 1, FLAG + 2),
+    );
+    Some(shape.saying("middle strong", texts::drag_crash(timeline.language)))
 }

@@ -2,7 +2,7 @@
 
 use super::grid::Grid;
 use super::rows::RowPlace;
-use super::{HANDLE, Pin, Row};
+use super::{HANDLE, Pin, Row, axis};
 use crate::analysis::verdict::Verdict;
 use crate::app::timeline::view::{Marker, PreviewCell, StripView, Timeline};
 use crate::export::columns::label;
@@ -83,6 +83,10 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
     {
         handles.extend(handles.clone().into_iter().map(|x| x + menu_offset(grid.names, x)));
     }
+    let hinted = axis::hinted(timeline).map(|marker| &timeline.markers[marker]);
+    let current = list.iter().find(|dot| dot.is_current);
+    let hint = current.filter(|_| hinted.is_some_and(|marker| marker.lane == lane));
+    let hint = hint.map(|dot| axis::hint_extent(timeline, grid, dot.x));
     for (index, dot) in list.iter_mut().enumerate() {
         let before = index
             .checked_sub(1)
@@ -92,7 +96,9 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
         dot.reach = (dot.x - reach, dot.x + reach);
         let left = dot.x + if handles.contains(&dot.x) { HANDLE + 7 } else { 8 };
         let right = left + label::bold_width(&dot.cell.word) + 6;
-        let is_free = right <= next && !handles.iter().any(|x| (left - HANDLE..right + HANDLE).contains(x));
+        let is_covered = hint.is_some_and(|(from, to)| left < to && from < right);
+        let is_free =
+            right <= next && !is_covered && !handles.iter().any(|x| (left - HANDLE..right + HANDLE).contains(x));
         let is_wanted =
             place.strip >= WORDY || place.strip >= 16 && dot.cell.verdict.is_some_and(|verdict| !verdict.is_healthy());
         dot.word = (is_free && is_wanted && !dot.is_hollow).then_some(left);
@@ -108,7 +114,11 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
 
 /// Distance from a marker at `x` to the button of its menu: left of it, if there is room.
 pub fn menu_offset(names: i32, x: i32) -> i32 {
-    if x - names < 44 { 30 } else { -30 }
+    if x - names < HANDLE + 32 {
+        HANDLE + 18
+    } else {
+        -HANDLE - 18
+    }
 }
 
 /// The cells that are drawn, each with whether the marker is on it. A fold has one: the first that breaks something.

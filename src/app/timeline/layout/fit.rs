@@ -29,6 +29,7 @@ const ROOMY: Spacing = Spacing {
     shares_columns: false,
     has_minor_blocks: true,
     has_details: true,
+    evens_bars: true,
     is_low: false,
     growth: 0,
 };
@@ -43,9 +44,13 @@ const TIGHT: Spacing = Spacing {
     has_minor_blocks: false,
     ..SHARED
 };
+const UNEVEN: Spacing = Spacing {
+    evens_bars: false,
+    ..TIGHT
+};
 const BARE: Spacing = Spacing {
     has_details: false,
-    ..TIGHT
+    ..UNEVEN
 };
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -121,7 +126,7 @@ impl Fitter<'_> {
             _ if self.room.is_narrow => &[TIGHT],
             ..=-2 => &[BARE],
             -1 => &[TIGHT, BARE],
-            0 => &[ROOMY, SHARED, TIGHT, BARE],
+            0 => &[ROOMY, SHARED, TIGHT, UNEVEN, BARE],
             1.. => &[ROOMY],
         };
         let spacings = || resting.iter().chain(usual);

@@ -4,7 +4,7 @@ use super::fit::{self, MARGIN, Plan};
 use super::rows::{Heights, RowPlace};
 use super::slots::{Extent, Slot};
 use super::{HANDLE, Pin, Room, lines, names};
-use crate::app::timeline::view::{Lane, Timeline};
+use crate::app::timeline::view::{Lane, LaneKind, Timeline};
 use crate::export::columns::HalfColumns;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -71,10 +71,10 @@ impl Grid {
         self.rows.iter().find(|row| row.line == line && row.lane == Some(lane))
     }
 
-    /// Number of the lanes that have something to show and no row. A phone never has a row for each.
+    /// Number of the processes that have steps and no row. A phone never has a row for each.
     pub fn folded_lanes(&self, timeline: &Timeline) -> usize {
         let is_folded = |(index, lane): &(usize, &Lane)| {
-            self.row(0, *index).is_none() && !(lane.blocks.is_empty() && lane.tracks.is_empty())
+            lane.kind == LaneKind::Instance && self.row(0, *index).is_none() && !lane.blocks.is_empty()
         };
         timeline
             .lanes

@@ -4,13 +4,8 @@ use super::{HANDLE, Pin, Room, packing};
 use crate::app::timeline::view::{BarKind, LaneKind, PreviewCell, Timeline, Weight};
 
 pub const AXIS: i32 = 32;
-/// Height of the line under the lanes. It is in sight before lanes get more air.
-const FOOT: i32 = 24;
-/// Room for the hint below the first marker.
-pub const HINT: i32 = 34;
-/// With less room than this the page scrolls anyway, and the lanes then have the second height.
-const ROOM_MIN: i32 = 190;
-const SCROLLED: i32 = 440;
+/// With this much room, lanes of tables and queues stay, and steps lose their second lines first.
+const ROOM_FOR_STORES: i32 = 290;
 /// Tracks of one lane at most.
 const TRACKS_MAX: usize = 4;
 
@@ -27,6 +22,8 @@ pub struct Heights {
     is_ample: bool,
     /// Only the lanes of the decisive events, and the tables.
     is_essential: bool,
+    /// Tables, queues and outside parties have lanes, although the picture shows them, too.
+    has_stores: bool,
 }
 
 const ROOMY: Heights = Heights {
@@ -37,6 +34,7 @@ const ROOMY: Heights = Heights {
     tracks_max: TRACKS_MAX,
     is_ample: true,
     is_essential: false,
+    has_stores: true,
 };
 const USUAL: Heights = Heights {
     step: 34,
@@ -64,6 +62,7 @@ const LOW: Heights = Heights {
     track: 18,
     ..FEW
 };
+const THIN: Heights = Heights { air: 1, ..LOW };
 const ESSENTIAL: Heights = Heights {
     is_essential: true,
     ..LOW
@@ -88,13 +87,12 @@ pub struct RowPlace {
     pub tracks: usize,
     /// Height of the strip below the content.
     pub strip: i32,
-    pub has_hint: bool,
 }
 
 impl RowPlace {
     /// Middle of the strip, within the row.
     pub fn strip_middle(&self) -> i32 {
-        self.height - i32::from(self.has_hint) * HINT - self.strip / 2 - 1
+        self.height - self.strip / 2 - 1
     }
 
     pub fn strip_y(&self) -> i32 {
@@ -111,7 +109,7 @@ impl RowPlace {
 }
 
 impl Heights {
-    /// The largest heights with which all lanes are in sight.
+    /// The largest heights with which the lanes fit their room; if none do, the lanes scroll.
     pub fn fitting(timeline: &Timeline, room: Room) -> Heights {
         if room.is_narrow {
             return Heights {
@@ -123,18 +121,28 @@ impl Heights {
         if timeline.zoom > 0 {
             return USUAL;
         }
-        let room = if room.height < ROOM_MIN { SCROLLED } else { room.height };
         let fits = |heights: &Heights| {
             let last = heights.rows(timeline).last().map_or(0, |row| row.top + row.height);
-            let foot = if heights.air > USUAL.air { FOOT } else { 0 };
-            // The last lane partly out of sight is better than several.
-            let overhang = if *heights == LEAST { LEAST.track } else { 0 };
-            last + foot <= room + overhang && !(heights.is_essential && timeline.is_unfolded)
+            last <= room.height && !(heights.is_essential && timeline.is_unfolded)
         };
-        [ROOMY, AIRY, USUAL, SNUG, FEW, LOW, ESSENTIAL, LEAST]
-            .into_iter()
-            .find(fits)
-            .unwrap_or(SNUG)
+        let low: &[Heights] = if room.height >= ROOM_FOR_STORES {
+            &[LOW, ESSENTIAL, LEAST]
+        } else {
+            &[]
+        };
+        let services = |heights| Heights {
+            has_stores: false,
+            tracks_max: 1,
+            ..heights
+        };
+        let with_stores = [ROOMY, AIRY, USUAL, SNUG, FEW].into_iter().chain(low.iter().copied());
+        let without = [AIRY, USUAL, SNUG, LOW, THIN, ESSENTIAL, LEAST].map(services);
+        let last = if timeline.is_unfolded { LOW } else { LEAST };
+        with_stores.chain(without).find(fits).unwrap_or(services(last))
+    }
+
+    pub fn has_stores(self) -> bool {
+        self.has_stores
     }
 
     pub fn is_low(self) -> bool {
@@ -161,23 +169,25 @@ impl Heights {
 
     fn shows(self, timeline: &Timeline, index: usize) -> bool {
         let lane = &timeline.lanes[index];
-        let is_decisive = |column: u32| {
-            timeline
-                .columns
-                .get(column as usize)
-                .is_some_and(|column| column.weight > Weight::Usual)
+        let weight = |column: u32| {
+            let column = timeline.columns.get(column as usize);
+            column.map_or(Weight::Usual, |column| column.weight)
         };
         let is_idle = match self.is_essential {
             true => {
-                !lane.blocks.iter().any(|block| is_decisive(block.column))
+                !lane.blocks.iter().any(|block| weight(block.column) > Weight::Usual)
                     && !lane.tracks.iter().any(|track| track.is_decisive)
             }
             false => lane.blocks.is_empty() && lane.tracks.is_empty(),
         };
-        let is_needed = lane.kind == LaneKind::Table
+        let has_fault = is_marked(timeline, index)
             || !lane.moments.is_empty()
             || lane.spans.iter().any(|span| span.event.is_some());
-        self.is_ample || !is_idle || is_needed || is_marked(timeline, index)
+        match lane.kind {
+            LaneKind::Instance => has_fault || self.is_ample || !is_idle,
+            _ if self.has_stores => has_fault || self.is_ample || !is_idle || lane.kind == LaneKind::Table,
+            _ => has_fault || lane.blocks.iter().any(|block| weight(block.column) == Weight::Decisive),
+        }
     }
 
     pub fn row(self, timeline: &Timeline, index: usize, is_marked: bool, has_dots: bool) -> RowPlace {
@@ -205,24 +215,18 @@ impl Heights {
             _ => (0, tracks as i32 * self.track), // at most TRACKS_MAX
         };
         let strip = match (is_marked, has_dots) {
-            (true, _) => self.strip.max(2 * HANDLE),
+            (true, _) => self.strip.max(2 * HANDLE + 2),
             // One strip has room for the words that explain the dots.
             (false, true) if index == 0 && timeline.markers.is_empty() => self.strip.max(LABELLED_STRIP),
             (false, true) => self.strip,
             (false, false) => 0,
         };
-        let is_hinted = timeline
-            .markers
-            .iter()
-            .any(|marker| marker.lane == index && timeline.hint == Some(marker.id));
-        let has_hint = is_hinted && is_marked && self.is_ample;
         RowPlace {
             lane: Some(index),
-            height: content + 2 * air + strip + i32::from(has_hint) * HINT,
+            height: content + 2 * air + strip,
             content: (air, content),
             tracks,
             strip,
-            has_hint,
             ..RowPlace::default()
         }
     }

@@ -198,7 +198,7 @@ impl Painter<'_> {
         })
     }
 
-    /// "lease ended (30 s)", on the row of its message.
+    /// "timed out (30 s)", on the row of its message.
     fn queue_event(&self, block: &Block, rows: &[Option<usize>]) -> Option<Shape> {
         let slot = self
             .grid
@@ -238,6 +238,26 @@ impl Painter<'_> {
     }
 }
 
+/// Without the lane of a store, a read has its arrow from the step of the service that wrote the entry. Returns its row and its middle.
+fn writer<'g>(timeline: &Timeline, grid: &'g Grid, read: &Arrow) -> Option<(&'g RowPlace, i32)> {
+    (read.kind == ArrowKind::Read && !grid.is_narrow).then_some(())?;
+    let tracks = &timeline.lanes[read.store].tracks;
+    let track = tracks.iter().find(|track| track.entry == Some(read.entry))?;
+    let mut writes = timeline.arrows.iter().filter(|arrow| arrow.kind == ArrowKind::Write);
+    let is_source = |write: &&Arrow| write.process != read.process && write.event < read.event;
+    let write = writes.rfind(|write| (write.store, write.entry) == (read.store, read.entry) && is_source(write));
+    // A write within a transaction has no arrow, and counts from its commit.
+    let committed = || track.bars.iter().find(|bar| is_first(track, bar))?.event;
+    let written = write.map(|arrow| arrow.event).or_else(committed)?;
+    let others = timeline.lanes.iter().enumerate();
+    let mut others = others.filter(|(index, lane)| *index != read.process && lane.kind == LaneKind::Instance);
+    others.find_map(|(index, lane)| {
+        let is_write = |block: &&Block| block.event == written && block.form != BlockForm::Absent;
+        let slot = grid.slot(lane.blocks.iter().find(is_write)?.column)?;
+        Some((grid.row(0, index).filter(|_| !slot.is_folded)?, slot.own.middle()))
+    })
+}
+
 pub fn wires(timeline: &Timeline, grid: &Grid, packed: &Packed) -> Vec<Wire> {
     let wire = |arrow: &Arrow| {
         let slot = grid.slot(arrow.column).filter(|slot| !slot.is_folded)?;
@@ -245,9 +265,15 @@ pub fn wires(timeline: &Timeline, grid: &Grid, packed: &Packed) -> Vec<Wire> {
             Some((_, start)) if arrow.kind == ArrowKind::Read => (start.line, start.left + 2 * LEAD),
             _ => (slot.own.line, slot.own.middle()),
         };
-        let (process, store) = (grid.row(line, arrow.process)?, grid.row(line, arrow.store)?);
-        let row = row_of(&timeline.lanes[arrow.store], &packed[arrow.store], Some(arrow.entry))?;
-        let (step, bar) = (process.content, down(grid, row));
+        let process = grid.row(line, arrow.process)?;
+        let (store, bar, source) = match grid.row(line, arrow.store).filter(|_| grid.heights.has_stores()) {
+            Some(store) => {
+                let row = row_of(&timeline.lanes[arrow.store], &packed[arrow.store], Some(arrow.entry))?;
+                (store, down(grid, row), None)
+            }
+            None => writer(timeline, grid, arrow).map(|(row, x)| (row, row.content, Some(x)))?,
+        };
+        let step = process.content;
         let (step, bar) = match process.top < store.top {
             true => (process.top + step.0 + step.1, store.top + bar.0),
             false => (process.top + step.0, store.top + bar.0 + bar.1),
@@ -269,6 +295,7 @@ pub fn wires(timeline: &Timeline, grid: &Grid, packed: &Packed) -> Vec<Wire> {
             from,
             to,
             has_tip: true,
+            source,
             gaps: Vec::new(),
             item: arrow.item.clone(),
         })

@@ -224,17 +224,18 @@ fn first_focusable(inside: &Element, selector: &str) -> Option<Element> {
 }
 
 /// The parts of the page that F6 goes through, each with the selector of its preferred element.
-const PARTS: [(&str, &str); 8] = [
+const PARTS: [(&str, &str); 9] = [
     (".header", FOCUSABLE),
     (".lesson", ".lesson-task button"),
-    (".switches", ".switch:not(.switch-hidden), input"),
+    (".scenario", ".switch"),
+    (".switches", ".switch, input"),
     (".verdict", FOCUSABLE),
-    (".reading", ".reading-open .reading-confirm"),
     (
         ".stage",
         ".markers [role=slider], .stage:not(:has(.marker)) .cell[tabindex='0']",
     ),
     (".tabs", "[aria-pressed=true]"),
+    (".reading", ".reading-open .reading-confirm"),
     (".panel-program", "textarea"),
 ];
 

@@ -2,11 +2,12 @@
 //!
 //! Sizes are custom properties of `<html>`, which `styles/layout.css` reads.
 
-use super::{on_resize, set_property};
+use super::{after, elements, on_resize, set_property};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use wasm_bindgen::closure::Closure;
+use web_sys::{Element, HtmlElement, ResizeObserver};
 use yew::prelude::*;
 
 const PANEL_WIDTH: &str = "--chosen-width";
@@ -25,18 +26,40 @@ pub fn announce_resize() {
     super::dispatch("resize", &[]);
 }
 
-/// Returns the room in a row of elements and the width of each, all with the gap that follows; none while the row is not drawn.
-pub fn row_widths(row: &NodeRef) -> Option<(i32, Vec<i32>)> {
-    let row = row.cast::<Element>().filter(|row| row.client_width() > 0)?;
-    let style = window().get_computed_style(&row).ok()??;
-    let gap = js_sys::parse_float(&style.get_property_value("column-gap").ok()?);
-    let children = std::iter::successors(row.first_element_child(), Element::next_element_sibling);
-    let widths = children.map(|child| (child.get_bounding_client_rect().width() + gap).ceil() as i32);
-    Some((row.client_width() + gap as i32, widths.collect()))
+/// Announces a resize whenever one of some elements changes its size, until it is dropped.
+pub struct SizeWatch {
+    observer: Option<ResizeObserver>,
+    _changed: Closure<dyn Fn()>,
+}
+
+impl SizeWatch {
+    pub fn of(selector: &str) -> SizeWatch {
+        // A change of size within the observer's own call would be reported as an error.
+        let changed = Closure::<dyn Fn()>::new(|| {
+            after(0, announce_resize).forget();
+        });
+        let observer = ResizeObserver::new(changed.as_ref().unchecked_ref()).ok();
+        if let (Some(observer), Ok(watched)) = (&observer, document().query_selector_all(selector)) {
+            elements(&watched).for_each(|element| observer.observe(&element));
+        }
+        SizeWatch {
+            observer,
+            _changed: changed,
+        }
+    }
+}
+
+impl Drop for SizeWatch {
+    fn drop(&mut self) {
+        self.observer.iter().for_each(ResizeObserver::disconnect);
+    }
 }
 
 pub fn scroll_to_top() {
     document_element().set_scroll_top(0);
+    if let Ok(parts) = document().query_selector_all(".main, .lesson") {
+        elements(&parts).for_each(|part| part.set_scroll_top(0));
+    }
 }
 
 /// The panel's share of the window's width or, if it is below the stage, of its height.
@@ -125,13 +148,4 @@ pub fn follow_stuck_height(place: NodeRef) -> EventListener {
     };
     measure();
     on_resize(measure)
-}
-
-/// An open panel is a sheet over the stage, not a column beside it (`app/component/style/panels.css`).
-pub fn panel_covers_stage() -> bool {
-    let width = gloo::utils::window()
-        .inner_width()
-        .ok()
-        .and_then(|width| width.as_f64());
-    width.is_some_and(|width| width < 1100.0)
 }

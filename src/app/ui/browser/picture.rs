@@ -1,4 +1,4 @@
-//! The system picture on the screen: its width, and the item that is pointed at.
+//! The system picture on the screen: its room, and the item that is pointed at.
 
 use crate::analysis::journey::ItemId;
 use gloo::events::EventListener;
@@ -16,16 +16,25 @@ pub fn likely_picture_width() -> i32 {
     window - if window < 700 { 24 } else { 32 }
 }
 
-/// Returns the width that the picture has, in pixels of its drawing: on a large window that is enlarged.
-pub fn picture_width(picture: &NodeRef) -> Option<i32> {
-    let sheet = picture.cast::<Element>()?.first_element_child()?;
+/// Returns the width that the picture has and, on a page that is fitted to its window, its height. Both are in pixels of its drawing: on
+/// a large window that is enlarged.
+pub fn picture_room(picture: &NodeRef) -> Option<(i32, Option<i32>)> {
+    let picture = picture.cast::<Element>()?;
+    let sheet = picture.first_element_child()?;
     let style = window().get_computed_style(&sheet.first_element_child()?).ok()??;
     let zoom = style
         .get_property_value("zoom")
         .ok()
         .map(|zoom| js_sys::parse_float(&zoom));
-    let width = f64::from(sheet.client_width() - 2 * OUTLINE) / zoom.filter(|zoom| *zoom > 0.0).unwrap_or(1.0);
-    Some(width as i32).filter(|width| *width > 0)
+    let drawn = |length: f64| (length / zoom.filter(|zoom| *zoom > 0.0).unwrap_or(1.0)) as i32;
+    let position = window()
+        .get_computed_style(&picture)
+        .ok()??
+        .get_property_value("position");
+    // With the scroll bar, which would otherwise change the layout that has caused it.
+    let place = sheet.get_bounding_client_rect();
+    let height = (position.ok()? == "absolute").then(|| drawn(place.height()));
+    Some((drawn(place.width() - f64::from(2 * OUTLINE)), height)).filter(|(width, _)| *width > 0)
 }
 
 /// True for a click on a table or queue. A finger on a row lights its item up instead.

@@ -23,10 +23,18 @@ pub fn reveal_line(panel: &NodeRef, line: u32) {
 
 /// Scrolls the element that a selector names into view within its panel.
 pub fn reveal_within(panel: &NodeRef, selector: &str) {
+    reveal_first_within(panel, &[selector]);
+}
+
+/// The same for the first selector that finds an element.
+pub fn reveal_first_within(panel: &NodeRef, selectors: &[&str]) {
     let Some(panel) = panel.cast::<Element>() else {
         return;
     };
-    let Ok(Some(row)) = panel.query_selector(selector) else {
+    let Some(row) = selectors
+        .iter()
+        .find_map(|selector| panel.query_selector(selector).ok()?)
+    else {
         return;
     };
     let (outer, inner) = (panel.get_bounding_client_rect(), row.get_bounding_client_rect());

@@ -5,7 +5,7 @@
 //!
 //! On a large window the timeline is drawn enlarged. All lengths here are those of the drawing, before that.
 
-use super::{OVERLAY, PLAYER, SCROLLER, TRAY, page_attribute, set_page_attribute};
+use super::{OVERLAY, PLAYER, RUN, SCROLLER, page_attribute, set_page_attribute};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use std::cell::{Cell, RefCell};
@@ -27,29 +27,27 @@ struct Viewport {
     seen: i32,
 }
 
-/// The room for the timeline: its width, the height down to the bar at the bottom of the window, and whether it is narrow.
-pub fn timeline_room() -> (i32, i32, bool) {
+/// The room for the timeline: its width, the height that the window has for it and the picture, the height that the picture asks for,
+/// and whether the page is narrow. An embedded page is as high as its content, so its window gives no height.
+pub fn timeline_room() -> (i32, Option<(i32, i32)>, bool) {
     const NARROW: i32 = 700; // as in the stylesheets
-    const BAR: f64 = 34.0;
-    /// An embedded page is as high as its content, so its window says nothing.
-    const USUAL: i32 = 340;
-    /// Below a tray the lanes stay compact: with less room they would take the height of a page that scrolls anyway.
-    const BELOW_TRAY: i32 = 230;
-    let root = document().document_element();
-    let (width, height) = root.map_or((1280, 860), |root| (root.client_width(), root.client_height()));
     let is_narrow = window().inner_width().ok().and_then(|width| width.as_f64()) < Some(f64::from(NARROW));
     let Some(viewport) = Viewport::measured() else {
-        return (width, USUAL, is_narrow);
+        return (document_element().client_width(), None, is_narrow);
     };
-    let top = viewport.top + window().scroll_y().unwrap_or_default();
-    let below = ((f64::from(height) - top) / viewport.enlarged - BAR) as i32;
-    let tray = document().get_element_by_id(TRAY);
-    let below = tray.map_or(below, |_| below.max(BELOW_TRAY));
-    (
-        viewport.seen,
-        page_attribute("data-embed").map_or(below, |_| USUAL),
-        is_narrow,
-    )
+    let heights = || {
+        let run = document().get_element_by_id(RUN)?;
+        let hidden = |element: Element| element.scroll_height() - element.client_height();
+        let player = document().get_element_by_id(PLAYER)?.client_height();
+        let seen = run.client_height() - hidden(document_element()) - hidden(run.parent_element()?) - player;
+        let picture = run
+            .query_selector("[data-height]")
+            .ok()??
+            .get_attribute("data-height")?;
+        Some(((f64::from(seen) / viewport.enlarged) as i32 - 2, picture.parse().ok()?))
+    };
+    let heights = heights().filter(|_| page_attribute("data-embed").is_none());
+    (viewport.seen, heights, is_narrow)
 }
 
 impl Viewport {
@@ -62,7 +60,8 @@ impl Viewport {
         let enlarged = width.map_or(1.0, |width| inner.width() / width).max(0.1);
         let scrolled = scroller.scroll_left();
         let left = inner.left() + f64::from(scrolled);
-        let seen = (f64::from(scroller.client_width()) + outer.left() - left) / enlarged;
+        // A scroll bar at the right comes and goes with the height of the lanes, and covers only their margin.
+        let seen = (outer.width() + outer.left() - left) / enlarged;
         Some(Viewport {
             left,
             top: inner.top(),
@@ -182,6 +181,15 @@ impl Viewports {
             left + f64::from(x) * viewport.enlarged,
             viewport.top + f64::from(y) * viewport.enlarged,
         ))
+    }
+
+    /// Scrolls the lanes up or down until a stretch of their height is seen. Nothing scrolls under a held pointer.
+    pub fn reveal_lane(&self, top: i32, bottom: i32) {
+        if let Some(viewport) = self.0.borrow().is_none().then(Viewport::measured).flatten() {
+            let [top, bottom] = [top, bottom].map(|y| (f64::from(y) * viewport.enlarged).ceil() as i32);
+            let scroller = viewport.scroller;
+            scroller.set_scroll_top(scroller.scroll_top().min(top).max(bottom - scroller.client_height()));
+        }
     }
 
     /// Scrolls until `x` is seen, with `around` pixels beside it. Nothing scrolls under a held pointer.

@@ -1,0 +1,40 @@
+//! A band of the page that keeps its height: sentences that would make it higher are hidden whole, the last one first.
+
+use super::{elements, set_property};
+use gloo::utils::document_element;
+use web_sys::Element;
+use yew::NodeRef;
+
+/// The sentences that may give way, in the order in which they get room.
+const OPTIONAL: [&str; 2] = ["[data-optional=caveat]", "[data-optional=detail]"];
+
+/// The height that a band has had, and its width and the window's height at that time.
+#[derive(Clone, Copy, Default)]
+pub struct KeptHeight {
+    room: (i32, i32),
+    height: f64,
+}
+
+impl KeptHeight {
+    /// Shows the optional sentences that fit. The band grows for the others if `may_grow`, and shrinks only in a new room.
+    pub fn fit(&mut self, band: &NodeRef, may_grow: bool) {
+        let Some(element) = band.cast::<Element>() else { return };
+        let optional = OPTIONAL.map(|selector| element.query_selector_all(selector));
+        let optional: Vec<Element> = optional.iter().flatten().flat_map(elements).collect();
+        let show = |count: usize| {
+            for (index, sentence) in optional.iter().enumerate() {
+                let _ = sentence.toggle_attribute_with_force("hidden", index >= count);
+            }
+            element.get_bounding_client_rect().height()
+        };
+        let fitting = |height: f64| (0..=optional.len()).rev().find(|count| show(*count) <= height + 0.5);
+        let is_fitted = fitting(self.height).is_some();
+        let room = (element.client_width(), document_element().client_height());
+        if may_grow && (!is_fitted || room != self.room) {
+            set_property(band, "min-height", "");
+            *self = KeptHeight { room, height: show(0) };
+            set_property(band, "min-height", &format!("{}px", self.height));
+            fitting(self.height);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+//! The basic stories fit the window: result, bolt and picture are in sight together, and a drag moves nothing around them.
+
+use crate::page::with_page;
+use crashpoint::app::picker::patterns::PATTERNS;
+use serde_json::json;
+
+const FAULTS_OF_A_STORY: &str = include_str!("one_screen.js");
+
+fn assert_one_screen(width: u32, height: u32) {
+    let script = format!(
+        "const [id, done] = arguments;
+         (\n{FAULTS_OF_A_STORY})(id).then(done, (error) => done([String(error)]));"
+    );
+    let mut faults = Vec::new();
+    for language in ["en-US", "de-DE"] {
+        with_page(async |page| {
+            page.resize(width, height).await;
+            page.language(language).await;
+            page.open("O3").await;
+            page.draw_at_once().await;
+            page.run("document.documentElement.style.setProperty('--sans', 'DejaVu Sans')")
+                .await;
+            for id in PATTERNS.iter().flat_map(|pattern| pattern.stories) {
+                let found = page.run_async(&script, vec![json!(id)]).await;
+                let found = found.as_array().expect("a list of faults");
+                faults.extend(found.iter().map(|fault| format!("{id} {language}: {fault}")));
+            }
+        });
+    }
+    assert!(faults.is_empty(), "{} faults:\n{}", faults.len(), faults.join("\n"));
+}
+
+#[test]
+fn the_stories_fit_a_laptop() {
+    assert_one_screen(1366, 680);
+}
+
+#[test]
+fn the_stories_fit_a_usual_window() {
+    assert_one_screen(1280, 860);
+}
+
+#[test]
+fn the_stories_fit_a_large_screen() {
+    assert_one_screen(1920, 950);
+}
