@@ -13,7 +13,7 @@ learn-done = done
 learn-missed = comes back at the end
 learn-for-class = For a class
 learn-predict = Predict first
-learn-predict-about = Covers the result of the open scenario, and of each example that you open next, until the class has placed its bet. The link opens it covered, too.
+learn-predict-about = Hides the result of the open scenario, and of each example that you open next, until a bet is placed. Its link hides it, too.
 learn-open-own = Open your own lesson
 learn-own-about = A lesson is one text file. You can also drop or paste it on the page; Share then gives the link of each question. `crashpoint lesson outbox --text` prints an example.
 learn-errors = { $count ->
@@ -68,7 +68,7 @@ learn-keys-back = Go to the question before
 ## Page: a covered run
 
 covered-scenario = A scenario to predict
-covered-word = Covered
+covered-word = Hidden
 result-covered = Promised: { $promise }
 point-covered = covered
 what-happens-next = What happens next?

@@ -7,9 +7,9 @@ mod panels;
 mod storage;
 
 use crate::app;
-use crate::app::core::command::Effect;
+use crate::app::core::command::{Command, Effect};
 use crate::app::core::kept;
-use crate::app::core::session::Greeting;
+use crate::app::core::session::{Greeting, Tab};
 use crate::app::fault_search::{self, component::SearchConnection};
 use crate::app::import;
 use crate::app::lesson::component::{Lesson, LessonProgram, card_action, card_reply};
@@ -174,13 +174,18 @@ impl Component for Page {
         }
     }
 
-    fn rendered(&mut self, _: &Context<Self>, _: bool) {
+    fn rendered(&mut self, _: &Context<Self>, is_first: bool) {
         self.undrawn = false;
         self.size_watch
             .get_or_insert_with(|| browser::SizeWatch::of(".run, .picture-place"));
         let document = self.model.session.document;
-        if std::mem::replace(&mut self.document, document) != document {
+        let is_opened = std::mem::replace(&mut self.document, document) != document;
+        if is_opened {
             browser::scroll_to_top();
+        }
+        // A diagram opens its panel, which must not hide the bolt. The result's button leads to it.
+        if (is_opened || is_first) && self.view.tab == import::TAB && browser::panel_covers_stage() {
+            self.send.ask.emit(Command::SelectTab(Tab::CLOSED));
         }
         self.run_effects();
         if let Some(before) = self.focus.take() {

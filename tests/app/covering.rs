@@ -49,7 +49,7 @@ fn assert_run_is_covered(model: &mut Model, place: &str) {
     let card = &shown.verdict;
     assert_eq!(
         (&*card.word, &*card.reason, &*card.numbers, card.chain.len()),
-        ("Covered", "", "", 0),
+        ("Hidden", "", "", 0),
         "{place}"
     );
     assert!(

@@ -326,3 +326,27 @@ fn the_timeline_keeps_its_height_wherever_the_crash_is_put() {
         }
     }
 }
+
+#[test]
+fn a_dropped_marker_stays_under_the_pointer() {
+    for id in ["O1", "O5", "O10", "I2"] {
+        let mut model = preset(id);
+        finish(&mut model);
+        let mut band = Band::of(&view(&model).timeline, LAPTOP, None);
+        let lane = marker(&view(&model)).lane;
+        for position in [0, HalfColumns::MAX] {
+            let mut places = Vec::new();
+            for message in [
+                Timeline::DragStart(0),
+                Timeline::DragOver { lane, position },
+                Timeline::DragEnd,
+            ] {
+                update(&mut model, message);
+                band = Band::of(&view(&model).timeline, LAPTOP, Some(&band));
+                places.push(band.sheet.markers[0].unwrap().x);
+            }
+            assert_ne!(places[0], places[1], "{id}");
+            assert_eq!(places[1], places[2], "{id}");
+        }
+    }
+}

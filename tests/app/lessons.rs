@@ -369,7 +369,7 @@ fn a_lesson_asks_before_it_replaces_typed_text_and_one_undo_returns_to_it() {
         ("scenario mine\nservice half", None)
     );
     act(&mut model, Command::Redo);
-    assert_eq!((&*step(&model).id, &*view(&model).verdict.word), ("lost", "Covered"));
+    assert_eq!((&*step(&model).id, &*view(&model).verdict.word), ("lost", "Hidden"));
 }
 
 #[test]

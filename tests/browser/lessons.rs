@@ -31,7 +31,7 @@ async fn press(page: &Page, hand: Hand, selector: &str) {
 }
 
 async fn bet(page: &Page, hand: Hand, answer: usize) {
-    page.becomes(WORD, "Covered.").await;
+    page.becomes(WORD, "Hidden.").await;
     match hand {
         Some(_) => press(page, hand, &format!("[data-answer='{answer}']")).await,
         None => page.keys(&[["a", "b", "c", "d"][answer]]).await,

@@ -68,6 +68,10 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         (!verdict.draft.is_empty()).then_some("verdict-draft"),
         is_floating.then_some("verdict-floating"),
     );
+    let flag = match verdict.draft.is_empty() {
+        true => String::new(),
+        false => format!("{} ", Draft::word(language)),
+    };
     let (room, design) = (&props.room, &verdict.design);
     let assumption = (!design.assumptions.is_empty() && props.has_why).then(|| design.assumptions.replace('`', ""));
     html! {
@@ -81,11 +85,20 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                         { reason(props) }
                     </div>
                     <div class="verdict-room" aria-hidden="true">
-                        <p data-word={room.word.clone()} data-text={room.sentence.clone()} />
-                        <p data-text={room.cause.clone()} />
+                        <p data-word={format!("{flag}{}", room.word)} data-text={room.sentence.clone()} />
+                        <p data-text={format!("{} {}", room.cause, verdict.draft)} />
                     </div>
                 </div>
                 <div class="verdict-counts">
+                    <div>
+                    </div>
+                    <div class="verdict-room" aria-hidden="true">
+                        <p data-word={format!("{flag}{}", room.word)} data-text={room.sentence.clone()} />
+                        <p data-text={format!("{} {}", room.cause, verdict.draft)} />
+                    </div>
+                </div>
+                <div class="verdict-counts">
+                  <div>
                     { chain(verdict) }
                     <p class="verdict-design">
                         <span class="verdict-warning">{ &design.warning }</span>
@@ -93,6 +106,11 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                         <button type="button" class="link verdict-assumes" hidden={assumption.is_none()} title={assumption.clone()}
                             onclick={sends(&props.ask, Command::SelectTab(TAB))}>{ texts::with_assumption(language) }</button>
                     </p>
+                  </div>
+                    <div class="verdict-room" aria-hidden="true">
+                        <p data-text={room.numbers.clone()} />
+                        <p data-text={room.warning.clone()} />
+                    </div>
                 </div>
                 <div class="verdict-action">{ props.action.clone().unwrap_or_else(|| action(props)) }</div>
             </section>
@@ -155,9 +173,9 @@ fn chain(verdict: &view::VerdictView) -> Html {
             </>
         }
     };
-    let words = verdict.numbers.trim_end_matches('.').split(';').next();
+    let words = Some(view::first_count(&verdict.numbers));
     let words = words.filter(|_| verdict.chain.is_empty()).unwrap_or_default();
-    html! { <p class="verdict-numbers"><span>{ for verdict.chain.iter().enumerate().map(link) }</span>{ words }</p> }
+    html! { <p class="verdict-numbers"><span>{ for view::shown_links(&verdict.chain).into_iter().enumerate().map(link) }</span>{ words }</p> }
 }
 
 fn action(props: &VerdictProps) -> Html {

@@ -16,7 +16,7 @@ use notes::notes;
 use std::rc::Rc;
 
 pub use card::{CardAction, CardHold, DesignView, VerdictView, verdict};
-pub use room::{CardRoom, room};
+pub use room::{CardRoom, first_count, room, shown_links};
 
 /// The explanation of the selected finding.
 pub const TAB: Tab = Tab("why");

@@ -88,13 +88,11 @@ pub fn Timeline(
 ) -> Html {
     let surface = (*use_memo((), |()| Surface::default())).clone();
     let room = use_room(timeline, &surface.viewport);
-    let resting = use_mut_ref(|| None::<Rc<Band>>);
+    let shown = use_mut_ref(|| None::<Rc<Band>>);
     let band = use_memo((timeline.clone(), room), |(timeline, room)| {
-        Band::of(timeline, *room, resting.borrow().as_deref())
+        Band::of(timeline, *room, shown.borrow().as_deref())
     });
-    if !timeline.dragging {
-        *resting.borrow_mut() = Some(band.clone());
-    }
+    *shown.borrow_mut() = Some(band.clone());
     let sheet = band.sheet.clone();
     let options = use_mut_ref(|| OptionsView::of(timeline, controls, sheet.folded_lanes));
     if !timeline.dragging {

@@ -53,9 +53,15 @@ impl Room {
         /// The axis and three services.
         const LEAST: i32 = 152;
         const USUAL_PICTURE: i32 = 256;
+        // A picture that scrolls anyway leaves half.
+        let least = if picture > USUAL_PICTURE.max(both - LEAST) {
+            LEAST.max(both / 2)
+        } else {
+            LEAST
+        };
         (both - picture)
             .max((both - USUAL_PICTURE).min(Room::USUAL_HEIGHT))
-            .max(LEAST)
+            .max(least)
     }
 }
 
@@ -108,7 +114,19 @@ impl Sheet {
     /// `resting` is the sheet as it was before a drag.
     pub fn of(timeline: &Timeline, room: Room, resting: Option<&Sheet>) -> Sheet {
         let resting = resting.filter(|_| timeline.dragging).map(|sheet| &*sheet.grid);
-        let grid = Grid::of(timeline, room, resting);
+        Sheet::on(timeline, Grid::of(timeline, room, resting, None), resting)
+    }
+
+    /// The sheet after a drop. It has the columns from before the drag if they suit, so that the marker stays under the pointer.
+    fn dropped(timeline: &Timeline, room: Room, before: &Sheet) -> Sheet {
+        let grid = Grid::of(timeline, room, None, Some(&before.grid));
+        match grid.suits(timeline, room, &before.grid) {
+            true => Sheet::on(timeline, grid, None),
+            false => Sheet::of(timeline, room, None),
+        }
+    }
+
+    fn on(timeline: &Timeline, grid: Grid, resting: Option<&Grid>) -> Sheet {
         let still = resting.unwrap_or(&grid);
         let packed = tracks::packed(timeline, &grid);
         let row = |place: &RowPlace| {
@@ -152,7 +170,7 @@ impl Sheet {
             names: grid.names,
             breaks: axis::breaks(timeline, &grid).into(),
             wires: wires.map(|wire| behind_texts(wire, &rows)).collect(),
-            cover: axis::cover(timeline, &grid, &markers).into(),
+            cover: axis::cover(timeline, &grid, &markers, &rows).into(),
             spare: spare.collect(),
             head: axis::head(timeline, &grid).x,
             hides_head: grid.hides(timeline.head.position),

@@ -41,7 +41,9 @@ pub use focus::{
 };
 pub use followed_file::on_followed_file;
 pub use forms::{choose, chosen_number, chosen_option, is_checked, typed_line, typed_text};
-pub use frame::{PanelSize, SizeWatch, announce_resize, follow_stuck_height, hold_height, scroll_to_top};
+pub use frame::{
+    PanelSize, SizeWatch, announce_resize, follow_stuck_height, hold_height, panel_covers_stage, scroll_to_top,
+};
 pub use keys::{is_in, key_name, on_find, on_presenter_key, on_shortcut};
 pub use picture::{asks_for_rows, light_pointed_items, likely_picture_width, picture_room};
 pub use pointer::{capture, carry, closest_attribute, closest_number, hit_itself, track_pointer, within};

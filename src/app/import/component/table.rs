@@ -56,6 +56,9 @@ pub fn Reading(props: &ReadingProps) -> Html {
                     <h2 id="reading-heading">{ texts::reading_title(language) }</h2>
                     <p class="reading-note">{ &table.status }</p>
                 </div>
+                <button type="button" class="button reading-all" hidden={table.guesses < 2 || !is_shown} onclick={sends(send, Message::ConfirmAll)}>
+                    { texts::reading_confirm_all(language) }
+                </button>
                 <button type="button" class="button reading-copy" onclick={sends(send, Message::CopyDiagram)}>{ copy(language) }</button>
                 <button type="button" class="button reading-fold" aria-expanded={is_shown.to_string()}
                     onclick={sends(send, Message::ShowTable(!is_shown))}>{ fold(language) }</button>
@@ -88,9 +91,6 @@ fn body(language: Language, table: &TableView, send: &Callback<Message>) -> Html
             </table>
             <div class="reading-foot">
                 <p class="reading-note">{ table.note }<span class="reading-keys">{ " " }{ texts::reading_keys(language) }</span></p>
-                <button type="button" class="button reading-all" hidden={table.guesses < 2} onclick={sends(send, Message::ConfirmAll)}>
-                    { texts::reading_confirm_all(language) }
-                </button>
             </div>
         </div>
     }

@@ -1,11 +1,13 @@
 //! The longest texts that the result card can get from moving the crash. It leaves room for them, so that it keeps its height.
 
+use crate::analysis::journey::ChainLink;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::scenario::JudgedRun;
 use crate::app::core::session::Session;
 use crate::app::result::State;
-use crate::app::result::design::DesignOutcome;
+use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::app::run_view::sentences::split_first;
+use crate::base::texts;
 use crate::export::columns::label;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -14,6 +16,29 @@ pub struct CardRoom {
     pub sentence: String,
     /// The first sentence of a cause.
     pub cause: String,
+    /// The chain, or the count in words.
+    pub numbers: String,
+    /// "But 1 of 5 crash points fails."
+    pub warning: String,
+}
+
+/// Returns the links that the card shows: of a long chain its ends, and those that are wrong.
+pub fn shown_links(chain: &[ChainLink]) -> Vec<&ChainLink> {
+    const LETTERS_MAX: usize = 48;
+    let is_short = chain.iter().map(|link| link.text.chars().count()).sum::<usize>() <= LETTERS_MAX;
+    let is_shown =
+        |(index, link): &(usize, &ChainLink)| is_short || link.is_wrong || [0, chain.len() - 1].contains(index);
+    chain
+        .iter()
+        .enumerate()
+        .filter(is_shown)
+        .map(|(_, link)| link)
+        .collect()
+}
+
+/// Returns the count of the first promise, which stands for a chain where there is none.
+pub fn first_count(numbers: &str) -> &str {
+    numbers.trim_end_matches('.').split(';').next().unwrap_or_default()
 }
 
 /// A covered design gets no room, since the texts would tell the answer.
@@ -35,6 +60,19 @@ pub fn room(state: &State, session: &Session) -> CardRoom {
         keep_longer(&mut room.sentence, &run.assessment.sentence(scenario, &[], language));
         let cause = run.why(scenario).map(|why| why.conclusion(&scenario.program, language));
         keep_longer(&mut room.cause, split_first(&cause.unwrap_or_default()).0);
+        let chain = run.journeys(scenario).chain(&run.trace, &run.assessment, language);
+        let links: Vec<&str> = shown_links(&chain).iter().map(|link| link.text.as_str()).collect();
+        match links.is_empty() {
+            true => keep_longer(
+                &mut room.numbers,
+                first_count(&run.assessment.numbers(scenario, language)),
+            ),
+            false => keep_longer(&mut room.numbers, &links.join(" → ")),
+        }
+    }
+    let failing = result.points.iter().filter(|verdict| is_broken(**verdict)).count();
+    if (1..result.points.len()).contains(&failing) && !session.cover.hides_design() {
+        room.warning = texts::but_design_fails(language, &failing, &result.points.len());
     }
     room
 }

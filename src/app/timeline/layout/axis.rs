@@ -4,11 +4,12 @@ use super::grid::{Grid, Spot};
 use super::rows::{AXIS, RowPlace};
 use super::shape::{Shape, Text, Wire};
 use super::slots::Slot;
-use super::{HANDLE, Pin, menu_offset};
+use super::{Dot, HANDLE, Pin, Row, menu_offset};
 use crate::app::run_view::blocks::BlockClass;
 use crate::app::timeline::view::Timeline;
 use crate::base::texts;
 use crate::export::columns::{Fold, label};
+use std::rc::Rc;
 
 const FLAG: i32 = 20;
 /// Leaves room for half of the play head's label.
@@ -123,13 +124,13 @@ fn flags(timeline: &Timeline, grid: &Grid) -> Vec<Shape> {
     flags
 }
 
-pub fn cover(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>]) -> Vec<Shape> {
+pub fn cover(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>], rows: &[Rc<Row>]) -> Vec<Shape> {
     let mut shapes = if grid.is_narrow {
         Vec::new()
     } else {
         flags(timeline, grid)
     };
-    shapes.extend(hint(timeline, grid, markers));
+    shapes.extend(hint(timeline, grid, markers, rows));
     shapes.extend(curtain(timeline, grid));
     shapes
 }
@@ -161,15 +162,29 @@ pub fn head_line(timeline: &Timeline, grid: &Grid) -> Option<Wire> {
     })
 }
 
-/// Left and right edge of the hint beside the marker at `x`: at its right, if there is room.
-pub fn hint_extent(timeline: &Timeline, grid: &Grid, x: i32) -> (i32, i32) {
-    let has_menu = timeline.markers.iter().any(|marker| marker.selected) && menu_offset(grid.names, x) > 0;
-    let apart = if has_menu { HANDLE + 34 } else { HANDLE + 5 };
+/// Left and right edge of the hint beside the marker at `x`: on the side where it covers less, the right one if they are alike.
+pub fn hint_extent(timeline: &Timeline, grid: &Grid, x: i32, dots: &[Dot]) -> (i32, i32) {
+    let menu = timeline.markers.iter().any(|marker| marker.selected);
+    let apart = |side: i32| {
+        HANDLE
+            + if menu && menu_offset(grid.names, x).signum() == side {
+                34
+            } else {
+                5
+            }
+    };
     let width = label::bold_width(texts::drag_crash(timeline.language)) + 20;
-    match x + apart + width <= grid.width {
-        true => (x + apart, x + apart + width),
-        false => (x - apart - width, x - apart),
-    }
+    let sides = [x + apart(1), x - apart(-1) - width].map(|left| (left, left + width));
+    let cost = |(left, right): &(i32, i32)| {
+        let covered = || dots.iter().filter(|dot| (left - 4..right + 4).contains(&dot.x));
+        let failing = covered().filter(|dot| dot.cell.verdict.is_some_and(|verdict| !verdict.is_healthy()));
+        (
+            *left < grid.names || *right > grid.width,
+            failing.count(),
+            covered().count(),
+        )
+    };
+    sides.into_iter().min_by_key(cost).unwrap_or_default()
 }
 
 /// The marker that has the hint beside it.
@@ -180,12 +195,10 @@ pub fn hinted(timeline: &Timeline) -> Option<usize> {
 }
 
 /// "Drag me", beside the marker.
-fn hint(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>]) -> Option<Shape> {
+fn hint(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>], rows: &[Rc<Row>]) -> Option<Shape> {
     let pin = (*markers.get(hinted(timeline)?)?)?;
-    let shape = Shape::new(
-        "hint",
-        hint_extent(timeline, grid, pin.x),
-        (pin.y - FLAG / 2 - 1, FLAG + 2),
-    );
+    let row = rows.iter().rfind(|row| row.place.top <= pin.y)?;
+    let extent = hint_extent(timeline, grid, pin.x, row.dots.as_ref().map_or(&[], |dots| &dots.list));
+    let shape = Shape::new("hint", extent, (pin.y - FLAG / 2 - 1, FLAG + 2));
     Some(shape.saying("middle strong", texts::drag_crash(timeline.language)))
 }

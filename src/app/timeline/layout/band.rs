@@ -31,14 +31,22 @@ pub struct Band {
     subject: Subject,
     /// Lane and position of each marker; none once one has moved.
     markers: Option<Vec<(usize, HalfColumns)>>,
+    /// The sheet before the last drag, until the run changes in another way.
+    undragged: Option<Rc<Sheet>>,
+    /// Column and label of each step; none during a drag.
+    steps: Option<Vec<(u32, String)>>,
 }
 
 impl Band {
-    /// `before` is the last band that was drawn outside of a drag.
+    /// `before` is the band that the page shows.
     pub fn of(timeline: &Timeline, room: Room, before: Option<&Band>) -> Band {
         if let Some(before) = before.filter(|_| timeline.dragging) {
+            let undragged = before.undragged.as_ref().filter(|_| before.steps.is_none());
+            let undragged = undragged.unwrap_or(&before.sheet);
             return Band {
-                sheet: Rc::new(Sheet::of(timeline, room, Some(&before.sheet))),
+                sheet: Rc::new(Sheet::of(timeline, room, Some(undragged))),
+                undragged: Some(undragged.clone()),
+                steps: None,
                 ..before.clone()
             };
         }
@@ -55,9 +63,19 @@ impl Band {
         let markers = Some(markers.collect());
         let kept = before.filter(|before| before.subject == subject && before.markers != markers);
         let foot = FOOT * i32::from(has_remarks(timeline));
+        let blocks = timeline.lanes.iter().flat_map(|lane| &lane.blocks);
+        let steps = Some(blocks.map(|block| (block.column, block.label.clone())).collect());
+        let is_dropped = |before: &&Band| (before.steps.is_none() || before.steps == steps) && !room.is_narrow;
+        let undragged = kept.filter(is_dropped).and_then(|before| before.undragged.clone());
         let within = |height: i32| {
-            let height = height - foot;
-            Sheet::of(timeline, Room { height, ..room }, None)
+            let room = Room {
+                height: height - foot,
+                ..room
+            };
+            match &undragged {
+                Some(undragged) => Sheet::dropped(timeline, room, undragged),
+                None => Sheet::of(timeline, room, None),
+            }
         };
         let sheet = within(room.height);
         let height = kept.map_or((sheet.height + foot + SLACK).min(room.height), |kept| kept.height);
@@ -67,6 +85,8 @@ impl Band {
             sheet: Rc::new(if is_too_high { within(height) } else { sheet }),
             subject,
             markers: markers.filter(|_| kept.is_none()),
+            undragged,
+            steps,
         }
     }
 }

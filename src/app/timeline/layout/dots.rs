@@ -86,7 +86,7 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
     let hinted = axis::hinted(timeline).map(|marker| &timeline.markers[marker]);
     let current = list.iter().find(|dot| dot.is_current);
     let hint = current.filter(|_| hinted.is_some_and(|marker| marker.lane == lane));
-    let hint = hint.map(|dot| axis::hint_extent(timeline, grid, dot.x));
+    let hint = hint.map(|dot| axis::hint_extent(timeline, grid, dot.x, &list));
     for (index, dot) in list.iter_mut().enumerate() {
         let before = index
             .checked_sub(1)

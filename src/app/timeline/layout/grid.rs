@@ -4,7 +4,7 @@ use super::fit::{self, MARGIN, Plan};
 use super::rows::{Heights, RowPlace};
 use super::slots::{Extent, Slot};
 use super::{HANDLE, Pin, Room, lines, names};
-use crate::app::timeline::view::{Lane, LaneKind, Timeline};
+use crate::app::timeline::view::{Lane, LaneKind, Timeline, Weight};
 use crate::export::columns::HalfColumns;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,7 +25,8 @@ pub struct Spot {
 }
 
 impl Grid {
-    pub fn of(timeline: &Timeline, room: Room, resting: Option<&Grid>) -> Grid {
+    /// `resting` keeps its rows and columns, `columns` only its columns.
+    pub fn of(timeline: &Timeline, room: Room, resting: Option<&Grid>, columns: Option<&Grid>) -> Grid {
         let names = resting.map_or_else(|| names::width(timeline, room), |grid| grid.names);
         let heights = resting.map_or_else(|| Heights::fitting(timeline, room), |grid| grid.heights);
         let plan = fit::plan(
@@ -33,7 +34,7 @@ impl Grid {
             room,
             names + HANDLE + 2,
             heights.is_low(),
-            resting.map(|grid| &grid.plan),
+            resting.or(columns).map(|grid| &grid.plan),
         );
         let needed = plan.width() - if room.is_narrow { MARGIN } else { 0 };
         let rows = match (room.is_narrow, resting) {
@@ -49,6 +50,14 @@ impl Grid {
             plan,
             rows,
         }
+    }
+
+    /// True if the columns of an earlier grid serve this run, too: it fits its room, and no decisive step is folded away.
+    pub fn suits(&self, timeline: &Timeline, room: Room, earlier: &Grid) -> bool {
+        let mut columns = timeline.columns.iter().zip(&self.plan.slots);
+        let hides_point = columns.any(|(column, slot)| column.weight == Weight::Decisive && slot.is_folded);
+        let is_alike = (self.names, self.heights.is_low()) == (earlier.names, earlier.heights.is_low());
+        is_alike && self.width <= room.width && !hides_point
     }
 
     pub fn height(&self) -> i32 {

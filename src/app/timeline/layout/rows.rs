@@ -1,7 +1,7 @@
 //! Heights of the lanes, and the places of their rows.
 
 use super::{HANDLE, Pin, Room, packing};
-use crate::app::timeline::view::{BarKind, LaneKind, PreviewCell, Timeline, Weight};
+use crate::app::timeline::view::{Arrow, ArrowKind, BarKind, LaneKind, PreviewCell, Timeline, Weight};
 
 pub const AXIS: i32 = 32;
 /// With this much room, lanes of tables and queues stay, and steps lose their second lines first.
@@ -183,7 +183,10 @@ impl Heights {
         let has_fault = is_marked(timeline, index)
             || !lane.moments.is_empty()
             || lane.spans.iter().any(|span| span.event.is_some());
+        let reads = |arrow: &Arrow| arrow.kind == ArrowKind::Read && arrow.process == index;
         match lane.kind {
+            // Without the stores, only a service that merely sends may go.
+            LaneKind::Instance if !self.has_stores && timeline.arrows.iter().any(reads) => true,
             LaneKind::Instance => has_fault || self.is_ample || !is_idle,
             _ if self.has_stores => has_fault || self.is_ample || !is_idle || lane.kind == LaneKind::Table,
             _ => has_fault || lane.blocks.iter().any(|block| weight(block.column) == Weight::Decisive),

@@ -149,3 +149,9 @@ pub fn follow_stuck_height(place: NodeRef) -> EventListener {
     measure();
     on_resize(measure)
 }
+
+/// An open panel is a sheet over the stage, not a column beside it (`app/component/style/panels.css`).
+pub fn panel_covers_stage() -> bool {
+    let width = window().inner_width().ok().and_then(|width| width.as_f64());
+    width.is_some_and(|width| width < 1100.0)
+}
