@@ -28,6 +28,7 @@ mod page;
 #[allow(dead_code, reason = "the tests use the rest")]
 mod server;
 
+use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::catalog::scenarios;
 use crashpoint::export::link::{SharedScenario, SharedView, encode};
 use gestures::Point;
@@ -129,6 +130,10 @@ fn all_presets(click: Cost) {
     println!("\ntask time of a step in {} presets, in clicks", costs.len());
     println!("median {:.2}, 95 % {:.2}, largest {:.2}", at(50), at(95), at(100));
     println!("over 3 clicks: {}, over 5 clicks: {}", over(3.0), over(5.0));
+    let is_story = |id: &&str| PATTERNS.iter().any(|pattern| pattern.stories.contains(id));
+    let stories = costs.iter().filter(|(_, id)| is_story(id));
+    let stories: Vec<String> = stories.map(|(cost, id)| format!("{id} {cost:.1}")).collect();
+    println!("basic stories: {}", stories.join(", "));
     for (cost, id) in costs.iter().rev().take(10) {
         println!("{id:<22} {cost:>7.2}");
     }

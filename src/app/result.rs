@@ -13,4 +13,8 @@ pub use advice::Offer;
 pub use alternatives::{AlternativeView, AlternativesView};
 pub use changes::{ChangeView, ChangesView, DIALOG};
 pub use update::{Message, State, update};
-pub use view::TAB;
+
+use crate::app::core::session::Tab;
+
+/// The explanation of the selected finding.
+pub const TAB: Tab = Tab("why");

@@ -62,7 +62,7 @@ fn each_failure_is_explained_by_its_rule() {
         ("kafka-transaction-timeout", "lost", "longer than its timeout"),
         ("kafka-offset-back", "duplicate", "moved the offset in b.q back"),
         ("kafka-killed", "duplicate", "crashed"),
-        ("kafka-slow", "duplicate", "lease"),
+        ("kafka-slow", "duplicate", "poll timeout"),
         ("kafka-auto-commit", "duplicate", "committed automatically only every 5"),
         ("R01", "lost", "had no committed offset"),
     ] {

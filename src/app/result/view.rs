@@ -8,7 +8,6 @@ use super::State;
 use super::advice::Offer;
 use crate::analysis::describe;
 use crate::analysis::verdict::{self, Verdict};
-use crate::app::core::session::Tab;
 use crate::app::run_view::ViewContext;
 use crate::app::run_view::event_lines::{self, EventLine};
 use crate::model::program::FindingKind;
@@ -17,9 +16,6 @@ use std::rc::Rc;
 
 pub use card::{CardAction, CardHold, DesignView, VerdictView, verdict};
 pub use room::{CardRoom, first_count, room, shown_links};
-
-/// The explanation of the selected finding.
-pub const TAB: Tab = Tab("why");
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Findings {

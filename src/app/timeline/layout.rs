@@ -10,6 +10,7 @@ use std::rc::Rc;
 
 mod axis;
 mod band;
+mod beside;
 mod carried;
 mod dots;
 mod fit;
@@ -24,8 +25,9 @@ mod steps;
 mod tracks;
 
 pub use band::Band;
+pub use beside::menu_offset;
 pub use carried::CarriedStep;
-pub use dots::{Dot, Dots, menu_offset};
+pub use dots::{Dot, Dots};
 pub use names::ICON;
 pub use rows::RowPlace;
 pub use shape::{AFTER_NAME, Figure, Shape, Text, Wire};

@@ -1,10 +1,11 @@
 //! Shapes that concern all lanes: times, idle spans, folds, the play head and the hint.
 
+use super::beside::{hint_extent, hinted};
 use super::grid::{Grid, Spot};
 use super::rows::{AXIS, RowPlace};
 use super::shape::{Shape, Text, Wire};
 use super::slots::Slot;
-use super::{Dot, HANDLE, Pin, Row, menu_offset};
+use super::{Dot, Pin, Row};
 use crate::app::run_view::blocks::BlockClass;
 use crate::app::timeline::view::Timeline;
 use crate::base::texts;
@@ -162,43 +163,12 @@ pub fn head_line(timeline: &Timeline, grid: &Grid) -> Option<Wire> {
     })
 }
 
-/// Left and right edge of the hint beside the marker at `x`: on the side where it covers less, the right one if they are alike.
-pub fn hint_extent(timeline: &Timeline, grid: &Grid, x: i32, dots: &[Dot]) -> (i32, i32) {
-    let menu = timeline.markers.iter().any(|marker| marker.selected);
-    let apart = |side: i32| {
-        HANDLE
-            + if menu && menu_offset(grid.names, x).signum() == side {
-                34
-            } else {
-                5
-            }
-    };
-    let width = label::bold_width(texts::drag_crash(timeline.language)) + 20;
-    let sides = [x + apart(1), x - apart(-1) - width].map(|left| (left, left + width));
-    let cost = |(left, right): &(i32, i32)| {
-        let covered = || dots.iter().filter(|dot| (left - 4..right + 4).contains(&dot.x));
-        let failing = covered().filter(|dot| dot.cell.verdict.is_some_and(|verdict| !verdict.is_healthy()));
-        (
-            *left < grid.names || *right > grid.width,
-            failing.count(),
-            covered().count(),
-        )
-    };
-    sides.into_iter().min_by_key(cost).unwrap_or_default()
-}
-
-/// The marker that has the hint beside it.
-pub fn hinted(timeline: &Timeline) -> Option<usize> {
-    let is_shown = !timeline.dragging && !timeline.head.hides_future && timeline.curtain.is_none();
-    let mut markers = timeline.markers.iter();
-    markers.position(|marker| is_shown && timeline.hint == Some(marker.id))
-}
-
 /// "Drag me", beside the marker.
 fn hint(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>], rows: &[Rc<Row>]) -> Option<Shape> {
     let pin = (*markers.get(hinted(timeline)?)?)?;
     let row = rows.iter().rfind(|row| row.place.top <= pin.y)?;
-    let extent = hint_extent(timeline, grid, pin.x, row.dots.as_ref().map_or(&[], |dots| &dots.list));
+    let dots = Dot::places(row.dots.as_ref().map_or(&[], |dots| &dots.list));
+    let extent = hint_extent(timeline, grid, pin.x, &dots);
     let shape = Shape::new("hint", extent, (pin.y - FLAG / 2 - 1, FLAG + 2));
     Some(shape.saying("middle strong", texts::drag_crash(timeline.language)))
 }

@@ -1,8 +1,9 @@
 //! The dots under a lane: the result of the fault at each other place.
 
+use super::beside::{hint_extent, hinted, menu_offset};
 use super::grid::Grid;
 use super::rows::RowPlace;
-use super::{HANDLE, Pin, Row, axis};
+use super::{HANDLE, Pin, Row};
 use crate::analysis::verdict::Verdict;
 use crate::app::timeline::view::{Marker, PreviewCell, StripView, Timeline};
 use crate::export::columns::label;
@@ -38,6 +39,14 @@ pub struct Dot {
     pub is_hollow: bool,
     /// Left edge of its word, if there is room for it.
     pub word: Option<i32>,
+}
+
+impl Dot {
+    /// The place of each dot, and whether it fails.
+    pub(super) fn places(dots: &[Dot]) -> Vec<(i32, bool)> {
+        let fails = |dot: &Dot| dot.cell.verdict.is_some_and(|verdict| !verdict.is_healthy());
+        dots.iter().map(|dot| (dot.x, fails(dot))).collect()
+    }
 }
 
 pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
@@ -83,10 +92,10 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
     {
         handles.extend(handles.clone().into_iter().map(|x| x + menu_offset(grid.names, x)));
     }
-    let hinted = axis::hinted(timeline).map(|marker| &timeline.markers[marker]);
+    let hinted = hinted(timeline).map(|marker| &timeline.markers[marker]);
     let current = list.iter().find(|dot| dot.is_current);
     let hint = current.filter(|_| hinted.is_some_and(|marker| marker.lane == lane));
-    let hint = hint.map(|dot| axis::hint_extent(timeline, grid, dot.x, &list));
+    let hint = hint.map(|dot| hint_extent(timeline, grid, dot.x, &Dot::places(&list)));
     for (index, dot) in list.iter_mut().enumerate() {
         let before = index
             .checked_sub(1)
@@ -110,15 +119,6 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
         height: place.strip,
         list,
     })
-}
-
-/// Distance from a marker at `x` to the button of its menu: left of it, if there is room.
-pub fn menu_offset(names: i32, x: i32) -> i32 {
-    if x - names < HANDLE + 32 {
-        HANDLE + 18
-    } else {
-        -HANDLE - 18
-    }
 }
 
 /// The cells that are drawn, each with whether the marker is on it. A fold has one: the first that breaks something.
