@@ -91,22 +91,14 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                 </div>
                 <div class="verdict-counts">
                     <div>
+                        { chain(verdict) }
+                        <p class="verdict-design">
+                            <span class="verdict-warning">{ &design.warning }</span>
+                            <span class="verdict-count" hidden={!design.warning.is_empty()}>{ &design.count }</span>
+                            <button type="button" class="link verdict-assumes" hidden={assumption.is_none()} title={assumption.clone()}
+                                onclick={sends(&props.ask, Command::SelectTab(TAB))}>{ texts::with_assumption(language) }</button>
+                        </p>
                     </div>
-                    <div class="verdict-room" aria-hidden="true">
-                        <p data-word={format!("{flag}{}", room.word)} data-text={room.sentence.clone()} />
-                        <p data-text={format!("{} {}", room.cause, verdict.draft)} />
-                    </div>
-                </div>
-                <div class="verdict-counts">
-                  <div>
-                    { chain(verdict) }
-                    <p class="verdict-design">
-                        <span class="verdict-warning">{ &design.warning }</span>
-                        <span class="verdict-count" hidden={!design.warning.is_empty()}>{ &design.count }</span>
-                        <button type="button" class="link verdict-assumes" hidden={assumption.is_none()} title={assumption.clone()}
-                            onclick={sends(&props.ask, Command::SelectTab(TAB))}>{ texts::with_assumption(language) }</button>
-                    </p>
-                  </div>
                     <div class="verdict-room" aria-hidden="true">
                         <p data-text={room.numbers.clone()} />
                         <p data-text={room.warning.clone()} />

@@ -170,5 +170,5 @@ fn hint(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>], rows: &[Rc<Ro
     let dots = Dot::places(row.dots.as_ref().map_or(&[], |dots| &dots.list));
     let extent = hint_extent(timeline, grid, pin.x, &dots);
     let shape = Shape::new("hint", extent, (pin.y - FLAG / 2 - 1, FLAG + 2));
-    Some(shape.saying("middle strong", texts::drag_crash(timeline.language)))
+    (shape.right() <= grid.width).then(|| shape.saying("middle strong", texts::drag_crash(timeline.language)))
 }

@@ -31,6 +31,8 @@ struct Viewport {
 /// and whether the page is narrow. An embedded page is as high as its content, so its window gives no height.
 pub fn timeline_room() -> (i32, Option<(i32, i32)>, bool) {
     const NARROW: i32 = 700; // as in the stylesheets
+    /// The picture makes room for a longer caption: the timeline must not change its height from one moment to the next.
+    const PLAYER_HEIGHT: i32 = 50;
     let is_narrow = window().inner_width().ok().and_then(|width| width.as_f64()) < Some(f64::from(NARROW));
     let Some(viewport) = Viewport::measured() else {
         return (document_element().client_width(), None, is_narrow);
@@ -38,13 +40,15 @@ pub fn timeline_room() -> (i32, Option<(i32, i32)>, bool) {
     let heights = || {
         let run = document().get_element_by_id(RUN)?;
         let hidden = |element: Element| element.scroll_height() - element.client_height();
-        let player = document().get_element_by_id(PLAYER)?.client_height();
-        let seen = run.client_height() - hidden(document_element()) - hidden(run.parent_element()?) - player;
+        let seen = run.client_height() - hidden(document_element()) - hidden(run.parent_element()?);
         let picture = run
             .query_selector("[data-height]")
             .ok()??
             .get_attribute("data-height")?;
-        Some(((f64::from(seen) / viewport.enlarged) as i32 - 2, picture.parse().ok()?))
+        Some((
+            (f64::from(seen) / viewport.enlarged) as i32 - PLAYER_HEIGHT,
+            picture.parse().ok()?,
+        ))
     };
     let heights = heights().filter(|_| page_attribute("data-embed").is_none());
     (viewport.seen, heights, is_narrow)
