@@ -31,6 +31,20 @@ fn assert_one_screen(width: u32, height: u32) {
 }
 
 #[test]
+fn the_answers_of_a_bet_get_room_before_its_program() {
+    let in_sight = "[...document.querySelectorAll('.lesson-answer, .marker-handle')].map((one) => {
+        const { x, width, bottom } = one.getBoundingClientRect();
+        return Boolean(document.elementFromPoint(x + width / 2, bottom - 3)?.closest('.lesson-answer, .timeline-sheet'));
+    })";
+    with_page(async |page| {
+        page.resize(1366, 680).await;
+        page.open("predict/O5").await;
+        page.wait_until("document.querySelector('.lesson-program[open]')").await;
+        page.becomes(in_sight, json!([true, true, true, true, true])).await;
+    });
+}
+
+#[test]
 fn the_stories_fit_a_laptop() {
     assert_one_screen(1366, 680);
 }
