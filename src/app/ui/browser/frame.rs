@@ -57,7 +57,7 @@ impl Drop for SizeWatch {
 
 pub fn scroll_to_top() {
     document_element().set_scroll_top(0);
-    if let Ok(parts) = document().query_selector_all(".main, .lesson") {
+    if let Ok(parts) = document().query_selector_all(".main, .lesson-band") {
         elements(&parts).for_each(|part| part.set_scroll_top(0));
     }
 }
