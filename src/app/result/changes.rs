@@ -1,5 +1,5 @@
 //! Changes that the page offers for a design that fails: repairs, steps, choices and other designs. They are searched in slices, and
-//! only on request: the search would otherwise follow every drag, and its code would have to be loaded before the first one.
+//! only on request: the search would otherwise follow every drag.
 
 use crate::analysis::edits::{DiffLine, Offer, OfferKind, OfferSearch};
 use crate::app::core::design_text::scenario_id;

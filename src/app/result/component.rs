@@ -132,7 +132,7 @@ fn reason(props: &VerdictProps) -> Html {
         Some(_) => ("", ""),
         None => split_first(&verdict.reason),
     };
-    // Of the steps that saved a healthy run, the last is the one that the run opens at.
+    // A healthy run shows only its last further sentence, which names the last step that saved it.
     let rest = match verdict.verdict.is_healthy() {
         true => sentences(rest).pop().unwrap_or_default(),
         false => rest,
@@ -165,8 +165,10 @@ fn chain(verdict: &view::VerdictView) -> Html {
             </>
         }
     };
-    let words = Some(view::first_count(&verdict.numbers));
-    let words = words.filter(|_| verdict.chain.is_empty()).unwrap_or_default();
+    let words = match verdict.chain.is_empty() {
+        true => view::first_count(&verdict.numbers),
+        false => "",
+    };
     html! { <p class="verdict-numbers"><span>{ for view::shown_links(&verdict.chain).into_iter().enumerate().map(link) }</span>{ words }</p> }
 }
 

@@ -14,7 +14,7 @@ use std::rc::Rc;
 /// The sweep of a run with at most this number of events begins at once, so that the result opens in its final colour.
 const AT_ONCE_EVENTS_MAX: usize = 200;
 
-/// Events of the runs that are kept for the size of the result card, in all: some 50 ms in Wasm.
+/// Events of the runs that are kept for the size of the result card, in all.
 const SAMPLE_EVENTS_MAX: usize = 1_500;
 
 #[derive(Clone, Debug, Default)]

@@ -36,7 +36,7 @@ pub fn shown_links(chain: &[ChainLink]) -> Vec<&ChainLink> {
         .collect()
 }
 
-/// Returns the count of the first promise, which stands for a chain where there is none.
+/// Returns the count of the first promise. The card shows it if the run has no chain.
 pub fn first_count(numbers: &str) -> &str {
     numbers.trim_end_matches('.').split(';').next().unwrap_or_default()
 }
