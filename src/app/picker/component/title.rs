@@ -93,7 +93,7 @@ fn stories(language: Language, stories: &view::Stories, ask: &Callback<Command>)
             <button type="button" class="story-place" popovertarget={STORIES} title={texts::basic_stories(language)}>
                 { texts::story_of(language, &stories.list.len(), &number) }
             </button>
-            <ol id={STORIES} popover="auto">{ for stories.list.iter().enumerate().map(story) }</ol>
+            <ol id={STORIES} class="dropdown" popover="auto">{ for stories.list.iter().enumerate().map(story) }</ol>
             { neighbour("story-next", stories.next.as_ref(), texts::next_story(language), icon::RIGHT) }
         </nav>
     }

@@ -77,7 +77,7 @@ pub(super) fn Options(props: &OptionsProps) -> Html {
     html! {
         <div class="options-place">
             <button type="button" class="tool options-open" popovertarget={MENU} title={name} aria-label={name}><Icon drawing={icon::SLIDERS} /></button>
-            <div id={MENU} class="options" popover="auto" role="group" aria-label={name}>
+            <div id={MENU} class="dropdown options" popover="auto" role="group" aria-label={name}>
                 { what_if(language, &view.filter, &select, send) }
                 <p class="summaries" hidden={view.is_playing}>{ &view.filter.count }</p>
                 <div class="faults" role="group" aria-label={texts::faults(language)} hidden={view.marker.is_none()}>

@@ -75,7 +75,7 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
                 <Icon drawing={icon::PLUS} />
                 <span>{ texts::fault(*language) }</span>
             </button>
-            <div id={KINDS} class="fault-kinds" popover="auto" role="group" aria-label={texts::add_fault(*language)}>
+            <div id={KINDS} class="dropdown fault-kinds" popover="auto" role="group" aria-label={texts::add_fault(*language)}>
                 <p>{ texts::fault_lands(*language) }</p>
                 <div>{ for choices.iter().map(kind) }</div>
             </div>
