@@ -13,6 +13,7 @@ mod check;
 mod cli;
 mod client;
 mod completion;
+mod connections;
 mod costs;
 mod design_number;
 mod editors;

@@ -118,7 +118,9 @@ service Holder on shop
 service Buyer on shop
   at 1s
 {before}    {statement}
-    on timeout insert into log (text) values ('gave up')
+    on timeout
+      rollback
+      insert into log (text) values ('gave up')
     commit
 "
     )

@@ -279,6 +279,19 @@ impl Database {
         self.sessions = surviving;
     }
 
+    /// A statement fails before it is executed: the transaction is aborted or, if the statement `ends` it, rolled back. Returns the woken
+    /// sessions.
+    pub(crate) fn refuse(&mut self, session: SessionId, ends: bool) -> Vec<SessionId> {
+        match ends {
+            true => self.rollback(session),
+            false => self.abort(session),
+        }
+    }
+
+    pub(crate) fn has_session(&self, session: SessionId) -> bool {
+        self.session(session).is_some()
+    }
+
     /// True from `begin` to the end of the transaction, even if it is aborted, and while a single statement waits.
     pub fn in_transaction(&self, session: SessionId) -> bool {
         self.session(session).is_some_and(|found| found.transaction.is_some())

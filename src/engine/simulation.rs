@@ -13,6 +13,7 @@ mod async_publish;
 mod attempts;
 mod broker_disconnect;
 mod canonical;
+mod connection;
 mod crash;
 mod cut;
 mod disorder;

@@ -272,6 +272,13 @@ pub enum ErrorClass {
     Error,
 }
 
+impl ErrorClass {
+    /// True for a request without an answer, which a client may repeat. A refusal is final.
+    pub(crate) fn is_transient(self) -> bool {
+        matches!(self, ErrorClass::Timeout | ErrorClass::Unreachable)
+    }
+}
+
 /// A failed request or expression: its class, and its message in the log.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Failure {

@@ -11,6 +11,7 @@ mod grammar;
 mod properties;
 mod scenario;
 mod summary;
+mod transactions;
 
 use grammar::Grammar;
 use std::time::Duration;

@@ -3,6 +3,7 @@
 //! The message of a failure begins with the name of its property and a colon: a long run counts failures by this name.
 
 use super::EVENTS_MAX;
+use super::transactions::no_write_leaves_its_transaction;
 use crate::support::{self, random::Random};
 use crate::verdict::claims;
 use crashpoint::analysis::journey::{ItemId, Journeys};
@@ -53,6 +54,7 @@ pub fn check(text: &str, seed: u64) -> (Run, Compared) {
     let run = Run::assessed(traced(text));
     let journeys = Journeys::of(&run.scenario, &run.trace);
     same_trace_twice(text, &run.trace);
+    no_write_leaves_its_transaction(&run.trace);
     let mut compared = Compared {
         duplicates: duplicates_are_on_the_journey(&run, &journeys),
         counterexamples: 0,

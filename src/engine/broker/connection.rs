@@ -26,7 +26,10 @@ impl Broker {
         events: &mut Vec<BrokerEvent>,
     ) {
         let context = &mut Context { schemas, stamp, events };
-        self.discard(broker, except.map(|request| request.broker), receiver);
+        match broker {
+            Some(broker) if except.is_none() => self.discard_with_connection(broker, receiver),
+            _ => self.discard(broker, except.map(|request| request.broker), receiver),
+        }
         let except = except.and_then(|request| request.delivery);
         let ended = |schema: &&QueueSchema| broker.is_none_or(|broker| schema.broker == broker);
         for (queue, schema) in schemas.iter().enumerate().filter(|(_, schema)| ended(schema)) {
@@ -58,7 +61,7 @@ impl Broker {
         events: &mut Vec<BrokerEvent>,
     ) -> Vec<Receiver> {
         let context = &mut Context { schemas, stamp, events };
-        self.discard_all(schemas, broker);
+        self.discard_all(broker);
         let mut cut_off = Vec::new();
         for (queue, schema) in schemas.iter().enumerate().filter(|(_, s)| s.broker == broker) {
             let waiting = std::mem::take(&mut self.queues[queue].receivers);

@@ -49,6 +49,6 @@ impl Broker {
 
     /// True while a timer alone can still change a queue.
     pub fn waits_for_time(&self) -> bool {
-        self.queues.iter().any(|queue| queue.waits_for_time())
+        self.queues.iter().any(|queue| queue.waits_for_time()) || self.has_abandoned_transaction()
     }
 }

@@ -1,6 +1,6 @@
 //! Transactions on a broker: publishes and acknowledgements that take effect together.
 //!
-//! A transaction belongs to one receiver at one broker and ends with its connection, unless it is prepared.
+//! A transaction belongs to one receiver at one broker and ends with its connection, unless it is prepared or durable.
 
 use super::context::Context;
 use super::{Broker, BrokerEvent, HandleOutcome, Receiver, is_refused, stale_handle};
@@ -8,7 +8,7 @@ use crate::base::fact::Stamp;
 use crate::base::fingerprint::Fingerprint;
 use crate::base::value::{Millis, Name, Row};
 use crate::model::expression::{ErrorClass, Failure};
-use crate::model::program::QueueSchema;
+use crate::model::program::{InstanceId, QueueSchema};
 use rpds::{RedBlackTreeMap, Vector};
 use timeout::Clock;
 
@@ -37,6 +37,10 @@ struct BrokerTransaction {
     acknowledged: Vector<(u16, u32)>,
     /// None: it has no timeout.
     clock: Option<Clock>,
+    /// The broker stores it, so it outlasts connections and outages.
+    is_durable: bool,
+    /// The process that has left it open, and no longer has a task for it.
+    abandoned_by: Option<InstanceId>,
 }
 
 #[derive(Clone, Debug, PartialEq)]
@@ -73,6 +77,7 @@ impl BrokerTransaction {
         if let Some(clock) = self.clock {
             print.number(u64::MAX - clock as u64);
         }
+        print.optional(self.abandoned_by, |print, instance| print.number(instance));
         print.count(self.publishes.len());
         for publish in self.publishes.iter() {
             print.number(publish.queue);
@@ -98,9 +103,14 @@ impl Broker {
         open.map(|transaction| transaction.number)
     }
 
-    /// Receivers that have an open transaction.
+    /// Receivers that have an open transaction, and have not abandoned it.
     pub(in crate::engine) fn transaction_owners(&self) -> impl Iterator<Item = Receiver> {
-        self.transactions.open.keys().map(|(_, receiver)| *receiver)
+        let owned = self
+            .transactions
+            .open
+            .iter()
+            .filter(|(_, own)| own.abandoned_by.is_none());
+        owned.map(|((_, receiver), _)| *receiver)
     }
 
     /// Opens a transaction. Refused if one is open.
@@ -149,9 +159,6 @@ impl Broker {
             return None;
         }
         let key = (schema.broker, receiver);
-        if let Err(failure) = self.check_timeout(schema.broker, receiver) {
-            return Some(Err(failure));
-        }
         let valid = self.is_current(queue, delivery);
         let transaction = self.transactions.open.get_mut(&key)?;
         let again = transaction.acks.iter().any(|ack| *ack == (queue, delivery));
@@ -203,7 +210,12 @@ impl Broker {
     /// Ends a receiver's transactions without effect: at one broker, or at all except `but`.
     pub fn discard(&mut self, broker: Option<u16>, but: Option<u16>, receiver: Receiver) {
         let ends = |of: u16| broker.is_none_or(|broker| of == broker) && but != Some(of);
-        self.discard_where(|(of, owner)| *owner == receiver && ends(*of));
+        self.discard_where(|(of, owner), own| *owner == receiver && ends(*of) && own.abandoned_by.is_none());
+    }
+
+    /// Ends a receiver's transaction at a broker without effect, unless it is durable.
+    pub(crate) fn discard_with_connection(&mut self, broker: u16, receiver: Receiver) {
+        self.discard_where(|key, own| *key == (broker, receiver) && !own.is_durable);
     }
 
     /// Moves the open transaction of a receiver to another one.
@@ -214,18 +226,14 @@ impl Broker {
         }
     }
 
-    /// Ends all open transactions at a broker without effect; prepared ones stay. A log also stores those that a timeout ends.
-    pub(super) fn discard_all(&mut self, schemas: &[QueueSchema], broker: u16) {
-        let is_log = schemas
-            .iter()
-            .any(|own| own.broker == broker && own.rules.partitions.is_some());
-        let open = self.transactions.open.clone();
-        self.discard_where(|key| key.0 == broker && open.get(key).is_some_and(|own| !is_log || own.clock.is_none()));
+    /// Ends all open transactions at a broker without effect; prepared and durable ones stay.
+    pub(super) fn discard_all(&mut self, broker: u16) {
+        self.discard_where(|key, own| key.0 == broker && !own.is_durable);
     }
 
-    fn discard_where(&mut self, which: impl Fn(&(u16, Receiver)) -> bool) {
-        let open = self.transactions.open.keys().filter(|key| which(key));
-        let ending: Vec<(u16, Receiver)> = open.copied().collect();
+    fn discard_where(&mut self, which: impl Fn(&(u16, Receiver), &BrokerTransaction) -> bool) {
+        let open = self.transactions.open.iter().filter(|(key, own)| which(key, own));
+        let ending: Vec<(u16, Receiver)> = open.map(|(key, _)| *key).collect();
         for key in ending {
             self.transactions.open.remove_mut(&key);
         }
@@ -236,9 +244,8 @@ impl Broker {
         let Some(transaction) = self.transactions.open.get(&key).cloned() else {
             return Err(refused("no transaction is open"));
         };
-        let in_time = self.check_timeout(broker, receiver);
         self.transactions.open.remove_mut(&key);
-        in_time.map(|()| transaction)
+        Ok(transaction)
     }
 
     /// Handles may have become stale since the acknowledgement.

@@ -10,6 +10,11 @@ use crate::engine::invariant::Asserted;
 use crate::model::sql::LockStrength;
 
 impl Database {
+    /// True if a session holds an advisory lock beyond its transactions.
+    pub(crate) fn has_session_lock(&self, session: SessionId) -> bool {
+        self.session(session).is_some_and(|found| !found.advisory.is_empty())
+    }
+
     /// Sets the advisory locks that a session holds beyond its transactions.
     pub(super) fn set_advisory_locks(&mut self, session: SessionId, held: Vec<u64>) {
         let before = match self.session(session) {

@@ -5,8 +5,10 @@
 //! result, not the request, unless the client has a send buffer (`client`).
 
 mod client;
+mod transaction;
 
 use super::agenda::AgendaEntry;
+use super::connection::ConnectionEnd;
 use super::fault::Arrival;
 use super::kernel::Kernel;
 use super::timing::TRAVEL;
@@ -68,7 +70,7 @@ impl Kernel<'_> {
             line: sent.line,
             sent_at: sent.sent_at,
             row,
-            transaction: self.world.broker.transaction(broker, id),
+            transaction: self.believed_transaction(id, broker),
             cause,
             stage: PublishStage::InFlight,
             sending: Sending::new(self.client(instance, broker), leaves_at, arrives),
@@ -133,16 +135,16 @@ impl Kernel<'_> {
         let party = Party::Broker(publish.broker);
         let now = self.world.now;
         match self.arrival(Some(step), instance, party, sent_at) {
-            Arrival::Lost { fault, broken } => {
-                return self.async_publish_lost(number, StepOutcome::RequestLost { fault }, None, broken);
+            Arrival::Lost { fault } => {
+                return self.async_publish_lost(number, StepOutcome::RequestLost { fault }, None);
             }
             Arrival::Failed { failure, at } => return self.async_publish_failed(number, failure, at),
             Arrival::Arrived => {}
         }
         let done = publish.sending.and_then(|sending| sending.done);
-        let open = self.world.broker.transaction(publish.broker, publish.task);
-        if publish.transaction.is_some_and(|own| Some(own) != open) && publish.has_message() && done.is_none() {
-            let failure = Failure::new(ErrorClass::Refused, "its transaction has ended");
+        if done.is_none()
+            && let Err(failure) = self.admit_sent(&publish)
+        {
             return self.async_publish_failed(number, failure, now + TRAVEL);
         }
         let mut events = Vec::new();
@@ -159,11 +161,8 @@ impl Kernel<'_> {
             (_, Some(fault)) => {
                 self.note_strike(fault, self.world.events);
                 let (event, done) = (self.world.events, answer.is_ok().then_some(Executed { message, held }));
-                self.async_publish_lost(number, StepOutcome::ReplyLost { fault }, done, Some(party));
-                match publish.deadline() {
-                    Some(_) => event,
-                    None => self.stamp_of_last().event,
-                }
+                self.async_publish_lost(number, StepOutcome::ReplyLost { fault }, done);
+                event
             }
             (Err(failure), None) => {
                 let outcome = StepOutcome::Failed(Rc::new(failure.clone()));
@@ -194,10 +193,13 @@ impl Kernel<'_> {
                 };
                 return self.accept(Some(step), within, destination, after, publish.row.clone(), events);
             }
-            Some(Request::Transaction { broker, action }) if self.world.tasks.contains_key(&id) => {
+            Some(Request::Transaction { broker, action }) => {
                 self.transact(id, broker, &action, Payload::Nothing, events)
             }
-            _ => Err(Failure::new(ErrorClass::Refused, "its transaction has ended")),
+            _ => Err(Failure::new(
+                ErrorClass::Error,
+                "the party does not understand the request",
+            )),
         };
         let message = answer.as_ref().ok().copied().flatten();
         (answer.map(|_| Value::Null), message, false)
@@ -208,20 +210,15 @@ impl Kernel<'_> {
         self.async_publish_completed(number, outcome, (None, None), (Err(failure), at));
     }
 
-    /// The reply is lost. With `broken` the connection to that party ends as well.
-    fn async_publish_lost(&mut self, number: u32, outcome: StepOutcome, done: Option<Executed>, broken: Option<Party>) {
+    /// The request or its reply is lost.
+    fn async_publish_lost(&mut self, number: u32, outcome: StepOutcome, done: Option<Executed>) {
         let Some(publish) = self.world.async_publishes.get(&number) else {
             return;
         };
-        // A client that repeats requests connects again without the program.
-        let (task, sent_at, reconnects) = (publish.task, publish.sent_at, publish.deadline().is_some());
         let message = done.filter(|done| !done.held).and_then(|done| done.message);
         let timeout = Failure::new(ErrorClass::Timeout, "no answer");
-        let at = self.timeout_at(sent_at);
+        let at = self.timeout_at(publish.sent_at);
         self.async_publish_completed(number, outcome, (message, done), (Err(timeout), at));
-        if self.world.tasks.get(&task).is_some() && !reconnects {
-            self.break_connection(task, broken);
-        }
     }
 
     /// Records the request's event and schedules the result for the process, or the client's next attempt.
@@ -236,6 +233,7 @@ impl Kernel<'_> {
             return self.stamp_of_last().event;
         };
         let orphan = self.world.instance(publish.instance).life != publish.life;
+        let is_lost = matches!(outcome, StepOutcome::RequestLost { .. } | StepOutcome::ReplyLost { .. });
         let event = self.record_event(Event {
             at: self.world.now,
             sent_at: publish.sent_at,
@@ -251,25 +249,24 @@ impl Kernel<'_> {
                 orphan,
             },
         });
+        if !orphan {
+            self.set_instance_event(publish.instance, event);
+        }
+        if is_lost {
+            self.end_connection(publish.task, ConnectionEnd::NoAnswer(Party::Broker(publish.broker)));
+        }
+        if let Some(class) = result.as_ref().err().map(|failure| failure.class) {
+            if !orphan && self.repeat_later(number, class, done, Some(event)) {
+                return event;
+            }
+            self.abort_after_failure(&publish);
+            if publish.is_overdue(self.world.now) && class.is_transient() {
+                result = Err(Failure::new(ErrorClass::Timeout, "the client has given up"));
+            }
+        }
         if orphan {
             self.world.async_publishes.remove_mut(&number);
             return event;
-        }
-        self.set_instance_event(publish.instance, event);
-        if let Some(class) = result.as_ref().err().map(|failure| failure.class) {
-            if self.repeat_later(number, class, done, Some(event)) {
-                return event;
-            }
-            // A commit must not succeed without a message whose failure the program has not seen.
-            if let Some(transaction) = publish
-                .transaction
-                .filter(|_| publish.sending.is_some() && publish.has_message())
-            {
-                self.world.broker.abort(transaction);
-            }
-            if publish.is_overdue(self.world.now) && client::is_transient(class) {
-                result = Err(Failure::new(ErrorClass::Timeout, "the client has given up"));
-            }
         }
         if let Some(publish) = self.world.async_publishes.get_mut(&number) {
             publish.stage = PublishStage::Completed(event);

@@ -2,6 +2,7 @@
 //! deliveries return, as after a network failure.
 
 use super::agenda::AgendaEntry;
+use super::connection::ConnectionEnd;
 use super::kernel::Kernel;
 use super::trace::{DisconnectReason, EventKind, InstanceId, Party};
 use super::world::TaskId;
@@ -74,20 +75,15 @@ impl Kernel<'_> {
         let of_instance = self.world.tasks.iter().filter(|(_, task)| task.instance == instance);
         let tasks: Vec<TaskId> = of_instance.map(|(id, _)| *id).collect();
         let transacts = |id: &TaskId| self.world.broker.transaction(broker, *id).is_some();
-        if tasks.iter().any(|id| self.receives_from(*id, broker) || transacts(id)) {
+        if tasks
+            .iter()
+            .any(|id| self.received_from(*id, broker).is_some() || transacts(id))
+        {
             self.record_disconnect(instance, broker, DisconnectReason::Silence);
             for id in tasks {
-                self.break_connection(id, Some(Party::Broker(broker)));
+                self.end_connection(id, ConnectionEnd::ClosedByBroker(broker));
             }
         }
-    }
-
-    fn receives_from(&self, id: TaskId, broker: u16) -> bool {
-        let Some(task) = self.world.tasks.get(&id) else {
-            return false;
-        };
-        let of = |queue: u16| self.program.queues[usize::from(queue)].broker;
-        matches!(self.trigger(task.instance, task.trigger), TriggerKind::Receive { queue, .. } if of(*queue) == broker)
     }
 
     pub(super) fn ack_timeout(&mut self, queue: u16, delivery: u32) {
@@ -103,7 +99,7 @@ impl Kernel<'_> {
         if let Some(instance) = self.world.instance_of(receiver) {
             self.record_disconnect(instance, broker, reason);
         }
-        self.break_connection(receiver, Some(Party::Broker(broker)));
+        self.end_connection(receiver, ConnectionEnd::ClosedByBroker(broker));
     }
 
     fn record_disconnect(&mut self, instance: InstanceId, broker: u16, reason: DisconnectReason) {

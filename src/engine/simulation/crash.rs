@@ -1,12 +1,11 @@
 //! A process crashes, ends or freezes.
 
 use super::agenda::AgendaEntry;
+use super::connection::ConnectionEnd;
 use super::kernel::Kernel;
-use super::trace::{EventKind, InstanceId, Party};
+use super::trace::{EventKind, InstanceId};
 use super::world::{TaskId, TaskState};
 use crate::base::value::Millis;
-use crate::engine::broker::PendingRequest;
-use crate::engine::invariant::Asserted;
 use crate::model::program::TriggerKind;
 use rpds::Queue as Fifo;
 
@@ -20,6 +19,9 @@ impl Kernel<'_> {
             self.note_strike(fault, event);
         }
         self.lose_send_buffer(instance);
+        for id in self.world.tasks_where(|task| task.instance == instance) {
+            self.world.broker.abandon_transactions(id, instance);
+        }
         self.end_life(instance, restart_at);
     }
 
@@ -82,8 +84,8 @@ impl Kernel<'_> {
         match task.state {
             TaskState::InFlight | TaskState::Waiting if !is_local => {
                 task.state = TaskState::Orphan;
-                task.renewing = false;
-                self.disconnect_process(id);
+                (task.renewing, task.in_line, task.fetched) = (false, false, Fifo::new());
+                self.end_connection(id, ConnectionEnd::Orphaned);
             }
             TaskState::Orphan => {}
             _ => self.end_task(id),
@@ -94,33 +96,6 @@ impl Kernel<'_> {
         if let Some(caller) = caller {
             self.callee_died(caller);
         }
-    }
-
-    /// Closes the broker connections of an orphan. Its pending request keeps its delivery and its transaction.
-    fn disconnect_process(&mut self, id: TaskId) {
-        let Some(task) = self.world.tasks.get_mut(&id).asserted() else {
-            return;
-        };
-        (task.in_line, task.fetched) = (false, Fifo::new());
-        let delivery = task.delivery;
-        let Some(task) = self.world.tasks.get(&id).asserted() else {
-            return;
-        };
-        let except = match self.party_of(task) {
-            // The request may acknowledge any message of the batch. The connection ends when the request has.
-            Some(Party::Broker(_)) if task.batch.len() > 1 => return,
-            Some(Party::Broker(broker)) => Some(PendingRequest {
-                broker,
-                delivery: delivery.filter(|(queue, _)| self.program.queues[usize::from(*queue)].broker == broker),
-            }),
-            _ => None,
-        };
-        let (stamp, mut events) = (self.stamp_of_last(), Vec::new());
-        let queues = &self.program.queues;
-        self.world
-            .broker
-            .disconnect(queues, None, id, except, stamp, &mut events);
-        self.process_broker_events(events, Some(stamp.event));
     }
 
     pub(super) fn pause(&mut self, instance: InstanceId, fault: u16, time: Millis) {

@@ -15,10 +15,9 @@ use std::rc::Rc;
 /// Outcome of a request on its way to its party.
 pub(super) enum Arrival {
     Arrived,
-    /// No answer comes. `broken`: the party whose connection ends with it.
+    /// No answer comes.
     Lost {
         fault: u16,
-        broken: Option<Party>,
     },
     /// The answer reaches the caller at `at`.
     Failed {
@@ -133,12 +132,11 @@ impl Kernel<'_> {
         let now = self.world.now;
         if let Some(fault) = strikes(self, FaultKind::LoseRequest) {
             self.note_strike(fault, self.world.events);
-            let broken = Some(party);
-            return Arrival::Lost { fault, broken };
+            return Arrival::Lost { fault };
         }
         if let Some(fault) = self.cut_between(instance, party) {
             self.note_strike(fault, self.world.events);
-            return Arrival::Lost { fault, broken: None };
+            return Arrival::Lost { fault };
         }
         if let Some(down) = self.world.down.iter().find(|down| down.party == party) {
             // Sent before the party went down: whether it was handled is unknown to the caller.

@@ -88,8 +88,9 @@ impl World {
             | AgendaEntry::GiveUp { task, request }
             | AgendaEntry::Reply { task, request, .. } => of_task(task, &|task| task.requests == *request),
             AgendaEntry::Deadlock { task, wait } => of_task(task, &|task| task.wait == *wait),
-            AgendaEntry::Continue { task } | AgendaEntry::Ask { task } => of_task(task, &|_| true),
-            AgendaEntry::Deliver { task, message } => of_task(task, &|task| task.connection == message.connection),
+            AgendaEntry::Continue { task } | AgendaEntry::Ask { task } | AgendaEntry::Deliver { task, .. } => {
+                of_task(task, &|_| true)
+            }
             AgendaEntry::Renew(renewal) => of_task(&renewal.task, &|task| task.pass == renewal.pass),
             AgendaEntry::LeaseEnds { queue, delivery } | AgendaEntry::AckTimeout { queue, delivery } => {
                 self.broker.queue(*queue).held(*delivery).is_none()
@@ -278,9 +279,7 @@ impl World {
     }
 
     fn hash_task_into(&self, program: &Program, task: &Task, print: &mut Fingerprint) {
-        for database in &task.lost_transactions {
-            print.number(u64::MAX - u64::from(*database));
-        }
+        task.connections.hash_into(print);
         print.number(task.instance);
         print.number(task.trigger);
         print.number(task.state as u64);
@@ -289,14 +288,7 @@ impl World {
             print.number(task.pc);
             task.locals.iter().for_each(|value| print.value(value));
         }
-        for flag in [
-            task.live,
-            task.begun,
-            task.in_line,
-            task.renewing,
-            task.gave_back,
-            task.sessions,
-        ] {
+        for flag in [task.live, task.begun, task.in_line, task.renewing, task.gave_back] {
             print.flag(flag);
         }
         print.integer(backoff(task.setbacks));

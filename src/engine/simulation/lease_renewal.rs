@@ -99,7 +99,7 @@ impl Kernel<'_> {
         let broker = Party::Broker(self.program.queues[usize::from(queue)].broker);
         let mut happened = Vec::new();
         let outcome = match self.arrival(Some(step), step.instance, broker, sent_at) {
-            Arrival::Lost { fault, .. } => StepOutcome::RequestLost { fault },
+            Arrival::Lost { fault } => StepOutcome::RequestLost { fault },
             Arrival::Failed { failure, .. } => StepOutcome::Failed(Rc::new(failure)),
             Arrival::Arrived => {
                 let now = self.world.now;

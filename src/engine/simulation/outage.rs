@@ -1,11 +1,11 @@
 //! A party goes down and comes back (`down`).
 
 use super::agenda::AgendaEntry;
+use super::connection::ConnectionEnd;
 use super::kernel::Kernel;
 use super::trace::{EventKind, InstanceId, Party};
-use super::world::{DownTime, Task, TaskId, TaskState};
+use super::world::{DownTime, Task, TaskState};
 use crate::base::value::Millis;
-use crate::model::program::TriggerKind;
 use rpds::Vector;
 
 impl Kernel<'_> {
@@ -21,7 +21,7 @@ impl Kernel<'_> {
         });
         match party {
             Party::Service(service) => self.crash_all(service, time),
-            Party::Database(_) | Party::Broker(_) | Party::Outside(_) => self.end_connections(party),
+            Party::Database(_) | Party::Broker(_) | Party::Outside(_) => self.stop_party(party),
         }
         self.world.agenda.add(until, AgendaEntry::Up { party });
     }
@@ -36,11 +36,11 @@ impl Kernel<'_> {
     }
 
     /// Drops the volatile state of a stopped party and notifies its clients.
-    fn end_connections(&mut self, party: Party) {
+    fn stop_party(&mut self, party: Party) {
         let stamp = self.stamp_of_last();
         match party {
             Party::Database(database) => {
-                self.note_lost_transactions(database);
+                self.end_all_connections(party);
                 self.world.databases[usize::from(database)].down();
             }
             Party::Broker(broker) => {
@@ -51,7 +51,7 @@ impl Kernel<'_> {
                     self.set_in_line(receiver, false);
                     self.world.unreached.push_back_mut(receiver);
                 }
-                self.lose_fetched(broker);
+                self.end_all_connections(party);
             }
             Party::Outside(_) | Party::Service(_) => {}
         }
@@ -61,47 +61,9 @@ impl Kernel<'_> {
         self.abandon_async_publishes(party);
     }
 
-    /// A pass with a request at the database learns of the outage by that request, any other one later.
-    fn note_lost_transactions(&mut self, database: u16) {
-        for id in self
-            .world
-            .tasks_where(|task| !self.has_request_at(task, Party::Database(database)))
-        {
-            if self.world.databases[usize::from(database)].in_transaction(id)
-                && let Some(task) = self.world.tasks.get_mut(&id)
-            {
-                task.lost_transactions.push(database);
-            }
-        }
-    }
-
-    /// Returns true once if an outage of the party has ended a transaction of the task.
-    pub(super) fn take_lost_transaction(&mut self, id: TaskId, party: Party) -> bool {
-        let is_own = |database: &u16| party == Party::Database(*database);
-        let is_lost = self
-            .world
-            .tasks
-            .get(&id)
-            .is_some_and(|task| task.lost_transactions.iter().any(is_own));
-        if is_lost && let Some(task) = self.world.tasks.get_mut(&id) {
-            task.lost_transactions.retain(|database| !is_own(database));
-        }
-        is_lost
-    }
-
-    /// Empties the prefetch buffers whose messages have returned to this broker with their connection.
-    fn lose_fetched(&mut self, broker: u16) {
-        let is_bound = |task: &Task| match self.trigger(task.instance, task.trigger) {
-            TriggerKind::Receive { queue, .. } => {
-                let ends_leases = self.program.settings.queue(*queue).lease_ends_with_connection;
-                let queue = &self.program.queues[usize::from(*queue)];
-                queue.broker == broker && (ends_leases || queue.rules.lease.is_none()) && !queue.rules.at_most_once
-            }
-            _ => false,
-        };
-        // A message in flight to an idle receiver still arrives, and is handled as a copy.
-        for id in self.world.tasks_where(|task| task.messages() > 0 && is_bound(task)) {
-            self.drop_fetched(id);
+    fn end_all_connections(&mut self, party: Party) {
+        for id in self.world.tasks_where(|_| true) {
+            self.end_connection(id, ConnectionEnd::Outage(party));
         }
     }
 

@@ -123,6 +123,7 @@ impl Kernel<'_> {
             let kind = if is_first { EventKind::Start } else { EventKind::Restart };
             let event = self.record_for(instance, cause, kind);
             self.world.instance_mut(instance).started_by = Some(event);
+            self.abort_abandoned_transactions(instance);
             self.begin_life(instance, false);
         }
     }

@@ -3,12 +3,14 @@
 //! Cloning is cheap at any size (persistent maps), so branches and time travel are clones.
 
 mod armed_fault;
+mod connection;
 mod instance;
 mod publish;
 mod request;
 mod task;
 
 pub(super) use armed_fault::{ArmedFault, ArmedSite, hash_party_into};
+pub(super) use connection::{Connection, Connections, Role};
 pub use instance::{Instance, Shutdown};
 pub(super) use publish::{AsyncPublish, Executed, PublishResult, PublishStage, Sending};
 pub(super) use request::{BatchEntry, BatchRequest, Payload, SentRequest};

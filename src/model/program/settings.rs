@@ -6,7 +6,7 @@ mod assumed;
 pub(crate) mod table;
 
 use super::product::ProductDefault;
-use super::{Intake, Program, Request};
+use super::{Intake, Program, QueueSchema};
 use crate::base::value::Millis;
 pub(crate) use assumed::caveats;
 pub use assumed::{AssumedSetting, assumed};
@@ -64,19 +64,23 @@ impl Settings {
 }
 
 impl Program {
-    /// The time for which the client of a service repeats an acknowledgement. `None` also if the delivery ends with its connection,
-    /// or if an outage can end a transaction of the service: the repetition would take effect alone.
+    /// True if the deliveries of a queue end with the connection of their receiver.
+    pub(crate) fn is_bound_to_connection(&self, queue: u16) -> bool {
+        self.queues[usize::from(queue)].rules.lease.is_none() || self.settings.queue(queue).lease_ends_with_connection
+    }
+
+    /// True if a broker stores the transactions of a service, so that they outlast connections and outages: with Kafka, and at any
+    /// other broker with partitions if they have a timeout.
+    pub(crate) fn has_durable_transactions(&self, service: u16, broker: u16) -> bool {
+        let is_log = |queue: &QueueSchema| queue.broker == broker && queue.rules.partitions.is_some();
+        let has_timeout = self.settings.client(service, broker).transaction_timeout.is_some();
+        self.settings.broker(broker).transactions_in_log || has_timeout && self.queues.iter().any(is_log)
+    }
+
+    /// The time for which the client of a service repeats an acknowledgement. `None` also if the delivery ends with its connection.
     pub(crate) fn ack_retries(&self, service: u16, queue: u16) -> Option<Millis> {
-        let schema = &self.queues[usize::from(queue)];
-        let is_leased = schema.rules.lease.is_some() && !self.settings.queue(queue).lease_ends_with_connection;
-        let client = self.settings.client(service, schema.broker);
-        let mut requests = self.services[usize::from(service)].requests();
-        let has_transactions = !self.settings.broker(schema.broker).no_transactions
-            && requests.any(|(.., own)| matches!(own, Request::Transaction { broker, .. } if *broker == schema.broker));
-        let outlasts_outage = schema.rules.partitions.is_some() && client.transaction_timeout.is_some();
-        let time = client
-            .retries
-            .filter(|_| is_leased && (!has_transactions || outlasts_outage))?;
+        let client = self.settings.client(service, self.queues[usize::from(queue)].broker);
+        let time = client.retries.filter(|_| !self.is_bound_to_connection(queue))?;
         Some(client.ack_retries_max.map_or(time, |most| time.min(most)))
     }
 }
@@ -123,6 +127,8 @@ pub struct BrokerSettings {
     pub offset_goes_back: bool,
     /// Consumer groups keep their members and generation through an outage of the broker.
     pub keeps_groups: bool,
+    /// A transaction writes its records and offsets at once, and its end decides whether they count.
+    pub(crate) transactions_in_log: bool,
 }
 
 /// Settings of a service as a client of one broker.

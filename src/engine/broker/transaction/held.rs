@@ -25,7 +25,11 @@ pub struct HeldMessage<'a> {
 impl Broker {
     /// Messages of a queue that transactions hold: publishes, and acknowledgements of prepared transactions.
     pub fn held(&self, queue: u16) -> impl Iterator<Item = HeldMessage<'_>> {
-        let open = self.transactions.open.iter();
+        let open = self
+            .transactions
+            .open
+            .iter()
+            .filter(|(_, own)| own.abandoned_by.is_none());
         let open = open.map(|((_, receiver), transaction)| (TransactionOwner::Open(*receiver), transaction));
         let prepared = self.transactions.prepared.iter();
         let prepared =

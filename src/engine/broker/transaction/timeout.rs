@@ -1,24 +1,29 @@
 //! Transaction timeout: the broker aborts a transaction that stays open for too long.
 //!
-//! The time counts from the first publish or acknowledgement, because Kafka's coordinator learns of a transaction only then. An
-//! aborted transaction stays open for its client, so that the rest of it is refused and does not take effect alone.
+//! The time counts from the first publish or acknowledgement, because Kafka's coordinator learns of a transaction only then. It does
+//! not learn of a crash, so the durable transaction of a crashed process stays open until its timeout.
 
-use super::refused;
-use crate::engine::broker::{Broker, HandleOutcome, Receiver};
-use rpds::Vector;
+use crate::engine::broker::{Broker, Receiver};
+use crate::model::program::InstanceId;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Clock {
     NotStarted,
     Running,
-    Expired,
 }
 
 impl Broker {
-    /// Gives the transaction that a receiver has just opened a timeout.
-    pub(crate) fn limit_transaction(&mut self, broker: u16, receiver: Receiver) {
+    /// Gives the transaction that a receiver has just opened the settings of its client.
+    pub(crate) fn configure_transaction(
+        &mut self,
+        broker: u16,
+        receiver: Receiver,
+        has_timeout: bool,
+        is_durable: bool,
+    ) {
         if let Some(transaction) = self.transactions.open.get_mut(&(broker, receiver)) {
-            transaction.clock = Some(Clock::NotStarted);
+            transaction.clock = has_timeout.then_some(Clock::NotStarted);
+            transaction.is_durable = is_durable;
         }
     }
 
@@ -30,32 +35,34 @@ impl Broker {
         Some(transaction.number)
     }
 
-    /// Broker and receiver of a transaction that can still commit.
+    /// Broker and receiver of a transaction that is open.
     pub(crate) fn owner_of_transaction(&self, number: u32) -> Option<(u16, Receiver)> {
         let mut open = self.transactions.open.iter();
-        let (key, _) = open.find(|(_, own)| own.number == number && own.clock != Some(Clock::Expired))?;
+        let (key, _) = open.find(|(_, own)| own.number == number)?;
         Some(*key)
     }
 
-    /// Aborts a transaction. Returns its broker and receiver; none if it has ended.
-    pub(crate) fn abort(&mut self, number: u32) -> Option<(u16, Receiver)> {
-        let key = self.owner_of_transaction(number)?;
-        let transaction = self.transactions.open.get_mut(&key)?;
-        (transaction.publishes, transaction.acks) = (Vector::new(), Vector::new());
-        transaction.clock = Some(Clock::Expired);
-        Some(key)
+    /// Keeps the durable transactions of a receiver open beyond its end, if a timeout will end them. False if it has none.
+    pub(crate) fn abandon_transactions(&mut self, receiver: Receiver, process: InstanceId) -> bool {
+        let open = self.transactions.open.iter();
+        let kept = open.filter(|(key, own)| key.1 == receiver && own.is_durable && own.clock == Some(Clock::Running));
+        let kept: Vec<(u16, Receiver)> = kept.map(|(key, _)| *key).collect();
+        for key in &kept {
+            if let Some(transaction) = self.transactions.open.get_mut(key) {
+                transaction.abandoned_by = Some(process);
+            }
+        }
+        !kept.is_empty()
     }
 
-    /// Refuses a request that belongs to an aborted transaction.
-    pub(crate) fn check_timeout(&self, broker: u16, receiver: Receiver) -> HandleOutcome {
-        match self
-            .transactions
-            .open
-            .get(&(broker, receiver))
-            .and_then(|own| own.clock)
-        {
-            Some(Clock::Expired) => Err(refused("the transaction was aborted")),
-            _ => Ok(()),
-        }
+    /// Numbers of the transactions that a process has abandoned.
+    pub(crate) fn abandoned_by(&self, process: InstanceId) -> Vec<u32> {
+        let open = self.transactions.open.values();
+        let abandoned = open.filter(|own| own.abandoned_by == Some(process));
+        abandoned.map(|own| own.number).collect()
+    }
+
+    pub(in crate::engine::broker) fn has_abandoned_transaction(&self) -> bool {
+        self.transactions.open.values().any(|own| own.abandoned_by.is_some())
     }
 }

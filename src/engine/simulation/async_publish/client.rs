@@ -8,7 +8,7 @@ use super::super::agenda::AgendaEntry;
 use super::super::kernel::Kernel;
 use super::super::timing::{TIMEOUT, TRAVEL};
 use super::super::trace::{ClientChange, EventKind, InstanceId, Party};
-use super::super::world::{AsyncPublish, Executed, Payload, PublishStage, Sending, SentRequest, TaskId};
+use super::super::world::{AsyncPublish, Executed, Payload, PublishStage, Role, Sending, SentRequest, TaskId};
 use crate::base::fact::EventId;
 use crate::base::value::{Millis, Row, Value};
 use crate::model::expression::ErrorClass;
@@ -64,22 +64,26 @@ impl Kernel<'_> {
         let Some(task) = self.world.tasks.get(&id) else {
             return false;
         };
-        let (instance, cause) = (task.instance, task.last_event);
+        let (instance, cause, role) = (task.instance, task.last_event, self.role_of(task));
+        let connection = self.party_of(task).map(|party| task.connections.to(party));
+        if connection.is_some_and(|own| own.failure(role).is_some()) {
+            return false;
+        }
         let produced = task
             .request
             .as_ref()
             .and_then(|sent| Some((sent, self.produced(instance, sent)?)));
         let Some((sent, (broker, row))) = produced else {
-            return is_transient(class) && self.repeat_ack(id, class, done.is_some());
+            return class.is_transient() && self.repeat_ack(id, class, done.is_some());
         };
         let client = self.client(instance, broker);
         let time = client.retries;
         if sent.batch.is_some() {
             let is_known = done.is_some() && (client.idempotent || self.world.broker.transaction(broker, id).is_some());
-            return is_transient(class)
+            return class.is_transient()
                 && time.is_some_and(|time| self.repeat_batch(id, (broker, time), class, is_known));
         }
-        if !is_transient(class) || time.is_none_or(|time| sent.sent_at.saturating_add(time) <= self.world.now) {
+        if !class.is_transient() || time.is_none_or(|time| sent.sent_at.saturating_add(time) <= self.world.now) {
             return false;
         }
         let sent = sent.clone();
@@ -100,10 +104,20 @@ impl Kernel<'_> {
         cause: Option<EventId>,
     ) -> bool {
         let now = self.world.now;
+        let Some(publish) = self.world.async_publishes.get(&number) else {
+            return false;
+        };
+        // Only a durable transaction is still there on the next connection, with all that the broker has executed in it.
+        let service = self.world.instance(publish.instance).service;
+        let is_durable = self.program.has_durable_transactions(service, publish.broker);
+        if !is_durable && self.has_lost_transaction(publish) {
+            return false;
+        }
+        let done = done.filter(|_| is_durable || self.role_of_sent(publish) != Role::Begin);
         let Some(publish) = self.world.async_publishes.get_mut(&number) else {
             return false;
         };
-        let Some(deadline) = publish.deadline().filter(|at| *at > now && is_transient(class)) else {
+        let Some(deadline) = publish.deadline().filter(|at| *at > now && class.is_transient()) else {
             return false;
         };
         let (instance, broker, done) = (
@@ -135,7 +149,7 @@ impl Kernel<'_> {
         self.world.agenda.add(arrives_at, entry);
     }
 
-    fn cancel_arrival(&mut self, number: u32) {
+    pub(super) fn cancel_arrival(&mut self, number: u32) {
         let is_own =
             |entry: &AgendaEntry| matches!(entry, AgendaEntry::AsyncPublish { number: own, .. } if *own == number);
         self.world.agenda.cancel(is_own);
@@ -188,9 +202,4 @@ impl Kernel<'_> {
         }
         self.answer(id, result.map(|()| Value::Null), self.world.now);
     }
-}
-
-/// True for the errors after which a client tries again. A refusal is final.
-pub(super) fn is_transient(class: ErrorClass) -> bool {
-    matches!(class, ErrorClass::Timeout | ErrorClass::Unreachable)
 }

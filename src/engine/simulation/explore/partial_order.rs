@@ -239,7 +239,8 @@ impl PartialOrder {
             // A fault with `+` strikes again without a new entry in `struck`.
             let may_copy = before.armed.iter().any(|armed| armed.kind == FaultKind::DeliverAgain);
             let process = self.process(task.instance);
-            (asked && !process.uses_fresh && !may_copy).then_some(
+            // An answer can abort a transaction at a broker.
+            (asked && !process.uses_fresh && !may_copy && !task.connections.has_aborted()).then_some(
                 match (may_crash, self.stops_several_processes || has_lock_waits(before)) {
                     (false, _) => process.own,
                     (true, false) => process.crash,

@@ -73,18 +73,17 @@ impl Kernel<'_> {
 
     /// A message reaches its receiver with the rest of its batch. They are one reply, so no order of simultaneous events separates them.
     pub(in crate::engine::simulation) fn deliver(&mut self, id: TaskId, message: HandedDelivery) {
-        let here = |task: &&Task| task.state != TaskState::Orphan && task.connection == message.connection;
+        let here = |task: &&Task| task.state != TaskState::Orphan;
         let Some(task) = self.world.tasks.get(&id).filter(here) else {
             return;
         };
-        let (intake, connection, was_empty) = (self.intake(task), task.connection, task.fetched.is_empty());
+        let (intake, was_empty) = (self.intake(task), task.fetched.is_empty());
         let fetches_several = self.prefetch(task) > 1 || intake != Intake::PLAIN;
         let mut batch = vec![message];
         if fetches_several && !self.listens(batch[0].queue) {
             batch.extend(self.take_arriving(id));
             batch.arrange_by_key(|message| message.delivery);
         }
-        batch.retain(|message| message.connection == connection);
         batch
             .into_iter()
             .for_each(|message| self.add_to_buffer(id, message, intake));

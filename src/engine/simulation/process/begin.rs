@@ -4,7 +4,7 @@ use super::super::agenda::AgendaEntry;
 use super::super::kernel::Kernel;
 use super::super::timing::TRAVEL;
 use super::super::trace::{EventKind, InstanceId, Party};
-use super::super::world::{HandedDelivery, Task, TaskId, TaskState};
+use super::super::world::{Connections, HandedDelivery, Task, TaskId, TaskState};
 use crate::base::fact::EventId;
 use crate::base::value::{Row, Value};
 use crate::engine::broker::InFlight;
@@ -70,7 +70,6 @@ impl Kernel<'_> {
             answer: None,
             request: None,
             failed_line: 0,
-            lost_transactions: Vec::new(),
             requests: 0,
             last_event: state.started_by,
             delivery: None,
@@ -82,14 +81,13 @@ impl Kernel<'_> {
             entries_since: None,
             in_line: false,
             fetched: Fifo::new(),
-            connection: 0,
             position: None,
             pass: 1,
             renewing: false,
             gave_back: false,
             setbacks: 0,
             rests_until: 0,
-            sessions: false,
+            connections: Connections::default(),
             caller: None,
             returned: Value::Null,
             wait: 0,
@@ -236,7 +234,7 @@ impl Kernel<'_> {
         self.begin_pass(id, event, change, Value::Row(row), None);
     }
 
-    /// Empties the prefetch buffer, voids deliveries in flight on the present connection, and asks again.
+    /// Empties the prefetch buffer, drops the deliveries on their way, and asks again.
     pub(in crate::engine::simulation) fn drop_fetched(&mut self, id: TaskId) {
         let now = self.world.now;
         if let Some(queue) = self.listens_to(id) {
@@ -246,11 +244,16 @@ impl Kernel<'_> {
             return;
         };
         if task.in_line || !task.fetched.is_empty() {
-            task.connection += 1;
             task.in_line = false;
             task.fetched = Fifo::new();
+            self.cancel_deliveries(id);
             self.world.agenda.add(now + TRAVEL, AgendaEntry::Ask { task: id });
         }
+    }
+
+    fn cancel_deliveries(&mut self, id: TaskId) {
+        let is_own = |entry: &AgendaEntry| matches!(entry, AgendaEntry::Deliver { task, .. } if *task == id);
+        self.world.agenda.cancel(is_own);
     }
 
     /// The queue of a receiver that only listens.
@@ -285,9 +288,7 @@ impl Kernel<'_> {
         if self.cut_between(instance, Party::Broker(broker)).is_none() {
             return;
         }
-        if let Some(task) = self.world.tasks.get_mut(&id).asserted() {
-            task.connection += 1;
-        }
+        self.cancel_deliveries(id);
         let (cause, mut events) = (self.stamp_of_last().event, Vec::new());
         let lost = |held: &InFlight| held.receiver == id && !reached.contains(&held.delivery);
         self.world.broker.drop_deliveries(queue, &mut events, lost);

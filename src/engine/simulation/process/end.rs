@@ -1,6 +1,7 @@
 //! Passes end: open transactions roll back, a failed pass returns its delivery, and the next pass is scheduled.
 
 use super::super::agenda::AgendaEntry;
+use super::super::connection::ConnectionEnd;
 use super::super::kernel::Kernel;
 use super::super::timing::{FOLLOW_AGAIN, TRAVEL, backoff};
 use super::super::trace::{EventKind, InstanceId};
@@ -9,7 +10,7 @@ use super::PassEnd;
 use crate::base::fact::EventId;
 use crate::engine::invariant::Asserted;
 use crate::model::expression::{ErrorClass, Failure};
-use crate::model::program::{Intake, Party, TriggerKind};
+use crate::model::program::{Intake, TriggerKind};
 use std::rc::Rc;
 
 impl Kernel<'_> {
@@ -44,7 +45,7 @@ impl Kernel<'_> {
                 Err(detail)
             }
         };
-        self.close_sessions(id);
+        self.release_connections(id);
         match failed {
             true => self.give_back(id, &deliveries),
             false => {
@@ -164,38 +165,13 @@ impl Kernel<'_> {
         }
     }
 
-    /// Rolls back the pass's open transactions.
-    pub(super) fn close_sessions(&mut self, id: TaskId) {
-        self.world.broker.discard(None, None, id);
-        let Some(task) = self.world.tasks.get_mut(&id).asserted() else {
-            return;
-        };
-        let instance = task.instance;
-        if std::mem::replace(&mut task.sessions, false) {
-            for database in self.service_of(instance).databases.clone() {
-                self.close_session(id, database);
-            }
-        }
-    }
-
-    pub(in crate::engine::simulation) fn close_session(&mut self, id: TaskId, database: u16) {
-        self.take_lost_transaction(id, Party::Database(database));
-        let woken = self.world.databases[usize::from(database)].close(id);
-        self.wake(woken);
-    }
-
     /// Ends a task with its sessions and connections.
     pub(in crate::engine::simulation) fn end_task(&mut self, id: TaskId) {
-        self.close_sessions(id);
+        self.end_connection(id, ConnectionEnd::TaskEnded);
         self.world.tasks.remove_mut(&id);
         if self.world.followers.iter().any(|follower| *follower == id) {
             self.world.followers = self.world.followers.iter().copied().filter(|f| *f != id).collect();
         }
-        let (stamp, mut events) = (self.stamp_of_last(), Vec::new());
-        self.world
-            .broker
-            .disconnect(&self.program.queues, None, id, None, stamp, &mut events);
-        self.process_broker_events(events, Some(stamp.event));
     }
 
     pub(in crate::engine::simulation) fn set_task_event(&mut self, id: TaskId, event: EventId) {

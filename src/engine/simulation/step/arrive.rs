@@ -5,7 +5,7 @@ use super::super::fault::Arrival;
 use super::super::kernel::Kernel;
 use super::super::timing::{DEADLOCK_AFTER, TRAVEL};
 use super::super::trace::{DisconnectReason, InstanceId, Party, StepOutcome};
-use super::super::world::{Payload, SentRequest, Task, TaskId, TaskState};
+use super::super::world::{Payload, Role, SentRequest, Task, TaskId, TaskState};
 use super::{StepAnswer, party_of, row_with_columns, rows_of};
 use crate::base::value::{Millis, Row, Value};
 use crate::engine::broker::BrokerEvent;
@@ -17,7 +17,7 @@ use crate::model::program::{
 };
 
 impl Kernel<'_> {
-    pub(super) fn request_of(&self, task: &Task) -> Option<&'_ Request> {
+    pub(in crate::engine::simulation) fn request_of(&self, task: &Task) -> Option<&'_ Request> {
         let pc = task.request.as_ref()?.pc as usize;
         match self.service_of(task.instance).code.get(pc)? {
             Instruction::Step { request, .. } => Some(request),
@@ -62,14 +62,15 @@ impl Kernel<'_> {
 
     pub(in crate::engine::simulation) fn arrive(&mut self, id: TaskId, request: u32) {
         let Some(task) = self.pending(id, request) else { return };
+        // Its client has taken the request back after an outage.
+        let Some(party) = self.party_of(task) else { return };
+        let role = self.role_of(task);
         if task.batch_request().is_some_and(|batch| batch.current > 0) {
             // The request has arrived with its first entry.
-            return self.handle(id, request);
+            return self.handle(id, request, (party, role));
         }
         let (instance, step) = (task.instance, self.step_for_fault(task, FaultKind::LoseRequest));
         let sent_at = task.request.as_ref().asserted().map_or(0, |sent| sent.sent_at);
-        // Its client has taken the request back after an outage.
-        let Some(party) = self.party_of(task) else { return };
         if let Some(sent) = self
             .world
             .tasks
@@ -79,15 +80,14 @@ impl Kernel<'_> {
         {
             sent.arrived = true;
         }
-        let is_cut_off = self.take_lost_transaction(id, party);
         match self.arrival(step, instance, party, sent_at) {
-            Arrival::Lost { fault, broken } => self.lose(id, broken, fault),
-            Arrival::Failed { failure, at } => self.refuse(id, failure, at),
-            // On a new connection, the rest of the transaction would commit alone.
-            Arrival::Arrived if is_cut_off => {
-                let failure = Failure::new(ErrorClass::Unreachable, "the connection ended when the party went down");
-                self.refuse(id, failure, self.world.now + TRAVEL);
+            Arrival::Lost { fault } => self.lose(id, party, fault),
+            Arrival::Failed { failure, at } if failure.class == ErrorClass::Refused => {
+                let failure = self.connection(id, party).failure(role).unwrap_or(failure);
+                self.abort_after_refusal(id, party, role);
+                self.refuse(id, failure, at);
             }
+            Arrival::Failed { failure, at } => self.refuse(id, failure, at),
             Arrival::Arrived if self.has_too_many_entries(id, party) => {
                 let failure = Failure::new(
                     ErrorClass::Refused,
@@ -95,7 +95,7 @@ impl Kernel<'_> {
                 );
                 self.refuse(id, failure, self.world.now + TRAVEL);
             }
-            Arrival::Arrived => self.handle(id, request),
+            Arrival::Arrived => self.handle(id, request, (party, role)),
         }
     }
 
@@ -113,8 +113,11 @@ impl Kernel<'_> {
             && limit.is_some_and(|limit| batch.entries.len() > limit as usize)
     }
 
-    pub(super) fn handle(&mut self, id: TaskId, request: u32) {
-        if self.refuses_entry(id) {
+    fn handle(&mut self, id: TaskId, request: u32, (party, role): (Party, Role)) {
+        if let Err(failure) = self.admit(id, party, role) {
+            return self.refuse(id, failure, self.world.now + TRAVEL);
+        }
+        if self.refuses_entry(id, party) {
             return;
         }
         let program = self.program;
@@ -308,9 +311,6 @@ impl Kernel<'_> {
             Destination::Topic(topic) => self.program.topics[usize::from(topic)].broker,
         };
         if let Some(id) = within {
-            if let Err(failure) = self.world.broker.check_timeout(broker, id) {
-                return (Err(failure), None, false);
-            }
             self.start_transaction_clock(id, broker);
         }
         let transaction = within.and_then(|id| self.world.broker.transaction(broker, id));

@@ -6,8 +6,8 @@
 use super::super::agenda::AgendaEntry;
 use super::super::fault::FaultOutcome;
 use super::super::kernel::Kernel;
-use super::super::trace::StepOutcome;
-use super::super::world::{ArmedSite, BatchEntry, BatchRequest, Payload, SentRequest, Task, TaskId, TaskState};
+use super::super::trace::{Party, StepOutcome};
+use super::super::world::{ArmedSite, BatchEntry, BatchRequest, Payload, Role, SentRequest, Task, TaskId, TaskState};
 use super::StepAnswer;
 use crate::base::value::{Millis, Value};
 use crate::engine::invariant::Asserted;
@@ -179,13 +179,14 @@ impl Kernel<'_> {
     }
 
     /// Returns true if a fault refuses the current entry of a batch. The other entries go on.
-    pub(super) fn refuses_entry(&mut self, id: TaskId) -> bool {
+    pub(super) fn refuses_entry(&mut self, id: TaskId, party: Party) -> bool {
         let task = self.world.tasks.get(&id).filter(|task| task.batch_request().is_some());
         let step = task.and_then(|task| self.step_of(task));
         let Some(fault) = step.and_then(|step| self.strikes_visit(step, FaultKind::Refuse)) else {
             return false;
         };
         self.note_strike(fault, self.world.events);
+        self.abort_after_refusal(id, party, Role::Work);
         self.effect(id, Err(Failure::new(ErrorClass::Refused, "refused")), None);
         true
     }

@@ -1,6 +1,7 @@
 //! Effects and replies: the event is recorded, and the reply returns, is lost, or times out.
 
 use super::super::agenda::AgendaEntry;
+use super::super::connection::ConnectionEnd;
 use super::super::kernel::Kernel;
 use super::super::timing::{TIMEOUT, TRAVEL};
 use super::super::trace::{Event, EventKind, Injectable, Party, StepOccurrence, StepOutcome};
@@ -38,7 +39,7 @@ impl Kernel<'_> {
         let task = self.world.tasks.get(&id).asserted()?;
         let orphan = task.state == TaskState::Orphan;
         let local = task.request.as_ref().asserted()?.payload.is_local();
-        let place = self.step_of(task);
+        let (place, party) = (self.step_of(task), self.party_of(task));
         // Nor has a sleep a reply that could be lost.
         let replied = self.step_for_fault(task, FaultKind::LoseReply).filter(|_| !local);
         let is_batch = task.batch_request().is_some();
@@ -60,19 +61,9 @@ impl Kernel<'_> {
         if let (Some(fault), Some(event)) = (lost, event) {
             self.note_strike(fault, event);
         }
-        match (orphan, lost) {
+        match (orphan, lost.and(party)) {
             (true, _) => self.end_task(id),
-            (false, Some(_)) if self.client_repeats(id, ErrorClass::Timeout, executed) => {}
-            (false, Some(_)) => {
-                let party = self
-                    .world
-                    .tasks
-                    .get(&id)
-                    .asserted()
-                    .and_then(|task| self.party_of(task));
-                self.break_connection(id, party);
-                self.answer_with_timeout(id, timeout("no answer"));
-            }
+            (false, Some(party)) => self.get_no_answer(id, party, executed),
             (false, None) => self.answer(id, answer, self.world.now + if local { 0 } else { TRAVEL }),
         }
         event
@@ -224,14 +215,19 @@ impl Kernel<'_> {
         self.answer(id, Err(failure), answer_at);
     }
 
-    /// The request never arrives. With `broken` the connection to that party ends as well.
-    pub(super) fn lose(&mut self, id: TaskId, broken: Option<Party>, fault: u16) {
+    /// The request never arrives.
+    pub(super) fn lose(&mut self, id: TaskId, party: Party, fault: u16) {
         self.record_without_effect(id, StepOutcome::RequestLost { fault });
         if self.task_state(id) == Some(TaskState::Orphan) {
             return self.end_task(id);
         }
-        if !self.client_repeats(id, ErrorClass::Timeout, None) {
-            self.break_connection(id, broken);
+        self.get_no_answer(id, party, None);
+    }
+
+    /// The connection ends. The client repeats the request on a new one, or reports a timeout.
+    fn get_no_answer(&mut self, id: TaskId, party: Party, executed: Option<Executed>) {
+        self.end_connection(id, ConnectionEnd::NoAnswer(party));
+        if !self.client_repeats(id, ErrorClass::Timeout, executed) {
             self.answer_with_timeout(id, timeout("no answer"));
         }
     }
@@ -244,36 +240,6 @@ impl Kernel<'_> {
         }
         if !self.client_repeats(id, ErrorClass::Timeout, None) {
             self.answer_with_timeout(id, timeout("the party went down"));
-        }
-    }
-
-    /// Ends one connection: the session rolls back, connection-bound deliveries return.
-    pub(in crate::engine::simulation) fn break_connection(&mut self, id: TaskId, party: Option<Party>) {
-        match party {
-            Some(Party::Database(database)) => self.close_session(id, database),
-            Some(Party::Broker(broker)) => {
-                let (stamp, mut events) = (self.stamp_of_last(), Vec::new());
-                self.world
-                    .broker
-                    .disconnect(&self.program.queues, Some(broker), id, None, stamp, &mut events);
-                self.process_broker_events(events, Some(stamp.event));
-                self.drop_fetched_from(id, broker);
-                // Handlers side by side share the connection of their receiver.
-                if let Some(receiver) = self.world.tasks.get(&id).and_then(|task| task.receiver) {
-                    self.break_connection(receiver, party);
-                }
-            }
-            _ => {}
-        }
-    }
-
-    /// A lost connection empties the receiver's prefetch buffer.
-    fn drop_fetched_from(&mut self, id: TaskId, broker: u16) {
-        let Some(task) = self.world.tasks.get(&id) else { return };
-        let from = |queue: u16| self.program.queues[usize::from(queue)].broker;
-        if matches!(self.trigger(task.instance, task.trigger), TriggerKind::Receive { queue, .. } if from(*queue) == broker)
-        {
-            self.drop_fetched(id);
         }
     }
 
@@ -304,7 +270,9 @@ impl Kernel<'_> {
             }
         }
         let may_give_up = sent.within.is_some();
+        let error = answer.as_ref().err().map(|failure| failure.class);
         task.answer = Some(answer);
+        self.learn_from_answer(id, error);
         if may_give_up {
             self.cancel_give_up(id);
         }

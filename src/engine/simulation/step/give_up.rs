@@ -1,9 +1,10 @@
 //! `within`: a caller stops waiting for the reply. The party does not learn of it and completes the request.
 
 use super::super::agenda::AgendaEntry;
+use super::super::connection::ConnectionEnd;
 use super::super::kernel::Kernel;
 use super::super::trace::{EventKind, Party};
-use super::super::world::{Task, TaskId, TaskState};
+use super::super::world::{Payload, Task, TaskId, TaskState};
 use super::timeout;
 use crate::engine::invariant::Asserted;
 use crate::model::program::ReplyTimeout;
@@ -43,12 +44,17 @@ impl Kernel<'_> {
             visit,
             line,
         });
-        if is_with_party {
-            self.leave_request_behind(id);
-        }
+        let payload = sent.payload.clone();
+        let left = is_with_party.then(|| self.leave_request_behind(id)).flatten();
         if let Some(kind) = gave_up {
             let event = self.record_for(instance, cause, kind);
             self.set_task_event(id, event);
+        }
+        if let Some(end) = left {
+            self.end_connection(id, end);
+        }
+        if let Payload::Queued(number) = payload {
+            self.give_up_queued(id, number);
         }
         if let Some(task) = self.world.tasks.get_mut(&id).asserted() {
             task.state = TaskState::Answered;
@@ -59,11 +65,9 @@ impl Kernel<'_> {
         self.reply(id, request, Err(timeout("no answer in time")));
     }
 
-    /// Moves a request that a party has, and the connection to that party, to a task of its own.
-    fn leave_request_behind(&mut self, id: TaskId) {
-        let Some(task) = self.world.tasks.get(&id).asserted().cloned() else {
-            return;
-        };
+    /// Moves a request that a party has to a task of its own. Returns the end of the connection that follows from it.
+    fn leave_request_behind(&mut self, id: TaskId) -> Option<ConnectionEnd> {
+        let task = self.world.tasks.get(&id).asserted().cloned()?;
         let (request, wait, party) = (task.requests, task.wait, self.party_of(&task));
         let orphan = self.world.next_task;
         self.world.next_task += 1;
@@ -80,17 +84,12 @@ impl Kernel<'_> {
             ..task
         };
         self.world.tasks.insert_mut(orphan, left);
-        match party {
-            Some(Party::Database(database)) => self.world.databases[usize::from(database)].renumber(id, orphan),
-            Some(Party::Broker(broker)) => self.world.broker.renumber_transaction(broker, id, orphan),
-            Some(Party::Service(_)) => {
-                for called in self.world.tasks_where(|task| task.caller == Some(id)) {
-                    if let Some(called) = self.world.tasks.get_mut(&called).asserted() {
-                        called.caller = Some(orphan);
-                    }
+        if let Some(Party::Service(_)) = party {
+            for called in self.world.tasks_where(|task| task.caller == Some(id)) {
+                if let Some(called) = self.world.tasks.get_mut(&called).asserted() {
+                    called.caller = Some(orphan);
                 }
             }
-            Some(Party::Outside(_)) | None => {}
         }
         self.world.agenda.replace(|entry| match entry {
             AgendaEntry::Arrive { task, request: own } if (*task, *own) == (id, request) => {
@@ -107,5 +106,6 @@ impl Kernel<'_> {
             }
             _ => None,
         });
+        party.map(|party| ConnectionEnd::GaveUp { party, orphan })
     }
 }

@@ -159,7 +159,6 @@ impl Kernel<'_> {
             deliveries: held.message.deliveries,
             row: held.message.row.clone(),
             ready_by: held.message.ready_by,
-            connection: self.world.tasks.get(&receiver).map_or(0, |task| task.connection),
             is_behind,
         };
         let arrives = self.arrival_of_delivery(receiver, queue);

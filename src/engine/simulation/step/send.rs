@@ -106,7 +106,6 @@ impl Kernel<'_> {
             return;
         };
         task.live |= visit.is_some();
-        task.sessions |= matches!(sent.payload, Payload::Sql(_));
         task.state = TaskState::InFlight;
         task.requests += 1;
         task.request = Some(sent);

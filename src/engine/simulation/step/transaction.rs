@@ -2,7 +2,7 @@
 
 use super::super::agenda::AgendaEntry;
 use super::super::kernel::Kernel;
-use super::super::trace::{ClientChange, EventKind};
+use super::super::trace::{ClientChange, EventKind, InstanceId, Party};
 use super::super::world::{Payload, TaskId};
 use crate::base::value::{Millis, Name, Value};
 use crate::engine::broker::BrokerEvent;
@@ -37,7 +37,7 @@ impl Kernel<'_> {
     }
 
     /// Schedules the timeout of a task's transaction at its first publish or acknowledgement.
-    pub(super) fn start_transaction_clock(&mut self, id: TaskId, broker: u16) {
+    pub(in crate::engine::simulation) fn start_transaction_clock(&mut self, id: TaskId, broker: u16) {
         if let Some(time) = self.transaction_timeout(id, broker)
             && let Some(number) = self.world.broker.start_clock(broker, id)
         {
@@ -49,11 +49,18 @@ impl Kernel<'_> {
     }
 
     pub(in crate::engine::simulation) fn transaction_times_out(&mut self, number: u32) {
-        if let Some((broker, id)) = self.world.broker.abort(number)
+        if let Some((broker, id)) = self.abort_transaction(number)
             && let Some(task) = self.world.tasks.get(&id)
         {
             let (instance, cause, change) = (task.instance, task.last_event, ClientChange::TransactionTimedOut);
             self.record_for(instance, cause, EventKind::Client { broker, change });
+        }
+    }
+
+    /// A process that starts again has the transactional id of its last life, and so aborts what that has left open.
+    pub(in crate::engine::simulation) fn abort_abandoned_transactions(&mut self, instance: InstanceId) {
+        for number in self.world.broker.abandoned_by(instance) {
+            self.abort_transaction(number);
         }
     }
 
@@ -69,6 +76,7 @@ impl Kernel<'_> {
         let (program, stamp) = (self.program, self.stamp());
         let queues = &program.queues;
         let has_timeout = self.transaction_timeout(id, broker).is_some();
+        let is_durable = self.has_durable_transactions(id, Party::Broker(broker));
         let state = &mut self.world.broker;
         match (action, payload) {
             // Without an open transaction each publish and ack takes effect at once.
@@ -79,9 +87,7 @@ impl Kernel<'_> {
             }
             (TransactionAction::Begin, _) => {
                 state.begin(broker, id)?;
-                if has_timeout {
-                    state.limit_transaction(broker, id);
-                }
+                state.configure_transaction(broker, id, has_timeout, is_durable);
                 Ok(None)
             }
             (TransactionAction::Commit, _) => {

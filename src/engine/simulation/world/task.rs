@@ -1,7 +1,7 @@
 //! The state of a task: one firing of a trigger, or one receiver.
 
 use super::super::trace::InstanceId;
-use super::{BatchEntry, SentRequest};
+use super::{BatchEntry, Connections, SentRequest};
 use crate::base::fact::EventId;
 use crate::base::value::{Millis, Row, Value};
 use crate::model::expression::Failure;
@@ -53,8 +53,6 @@ pub(in crate::engine::simulation) struct Task {
     pub in_line: bool,
     /// Prefetch buffer: messages not yet begun, with the events of their arrival.
     pub fetched: Fifo<(HandedDelivery, EventId)>,
-    /// Number of the receiver's connection; deliveries of an earlier one are void.
-    pub connection: u32,
     /// Handled changes of the followed table.
     pub position: Option<usize>,
     /// Number of the pass; lease renewals of an earlier one are void.
@@ -66,10 +64,7 @@ pub(in crate::engine::simulation) struct Task {
     pub setbacks: u32,
     /// A receiver begins no pass before this time.
     pub rests_until: Millis,
-    /// The pass has used a database session.
-    pub sessions: bool,
-    /// Databases that went down during a transaction of the pass. It learns of that by its next statement there.
-    pub lost_transactions: Vec<u16>,
+    pub connections: Connections,
     /// The task that called this handler and waits for it.
     pub caller: Option<TaskId>,
     pub returned: Value,
@@ -113,8 +108,6 @@ pub(in crate::engine::simulation) struct HandedDelivery {
     pub deliveries: u32,
     pub row: Row,
     pub ready_by: EventId,
-    /// The receiver's connection; the delivery is void if that has ended.
-    pub connection: u32,
     /// Delivered in one batch with an earlier message of its group.
     pub is_behind: bool,
 }

@@ -1,0 +1,96 @@
+//! Requests of a transaction that the client sends later, or again. None of them may outlive its transaction and take effect alone.
+
+use super::super::connection::ConnectionEnd;
+use super::super::kernel::Kernel;
+use super::super::trace::Party;
+use super::super::world::{AsyncPublish, Connection, Role, TaskId};
+use crate::model::expression::{ErrorClass, Failure};
+
+/// Stands for a transaction that has ended; the broker's numbers begin at 1.
+const ENDED: u32 = 0;
+
+impl Kernel<'_> {
+    /// The number of the transaction that a pass believes open.
+    pub(super) fn believed_transaction(&self, id: TaskId, broker: u16) -> Option<u32> {
+        match self.connection(id, Party::Broker(broker)) {
+            Connection::Open => None,
+            Connection::InTransaction => self.world.broker.transaction(broker, id).or(Some(ENDED)),
+            Connection::Aborted | Connection::Broken { .. } => Some(ENDED),
+        }
+    }
+
+    pub(super) fn role_of_sent(&self, publish: &AsyncPublish) -> Role {
+        let request = self.request_at(publish.instance, publish.pc);
+        request.map_or(Role::Independent, |request| Role::of(self.program, request))
+    }
+
+    /// True for a message or a commit whose transaction the broker does not have any more.
+    pub(super) fn has_lost_transaction(&self, publish: &AsyncPublish) -> bool {
+        let open = self.world.broker.transaction(publish.broker, publish.task);
+        let has_ended = publish.transaction.is_some_and(|own| Some(own) != open);
+        has_ended && matches!(self.role_of_sent(publish), Role::Work | Role::Commit)
+    }
+
+    /// As [`Kernel::admit`]. The pass may have gone on to another transaction, or ended.
+    pub(super) fn admit_sent(&mut self, publish: &AsyncPublish) -> Result<(), Failure> {
+        let (id, party, role) = (publish.task, Party::Broker(publish.broker), self.role_of_sent(publish));
+        let is_too_late = role == Role::Begin && !self.world.tasks.contains_key(&id);
+        if is_too_late || self.has_lost_transaction(publish) {
+            let ended = || Failure::new(ErrorClass::Refused, "its transaction has ended");
+            return Err(self.connection(id, party).failure(role).unwrap_or_else(ended));
+        }
+        match (role, publish.transaction) {
+            (Role::Work, None) => Ok(()),
+            _ => self.admit(id, party, role),
+        }
+    }
+
+    /// A commit must not succeed without a message whose failure the program has not seen.
+    pub(super) fn abort_after_failure(&mut self, publish: &AsyncPublish) {
+        let is_durable = self.has_durable_transactions(publish.task, Party::Broker(publish.broker));
+        let aborts = publish.has_message() && (publish.sending.is_some() || is_durable);
+        if let Some(number) = publish.transaction.filter(|_| aborts) {
+            self.abort_transaction(number);
+        }
+    }
+
+    /// `within` has run out for a request that the client has yet to send. It goes on with a message, and with a durable commit.
+    pub(in crate::engine::simulation) fn give_up_queued(&mut self, id: TaskId, number: u32) {
+        let Some(publish) = self.world.async_publishes.get(&number).cloned() else {
+            return;
+        };
+        let (party, role) = (Party::Broker(publish.broker), self.role_of_sent(&publish));
+        let is_durable = self.has_durable_transactions(id, party);
+        if publish.transaction.is_some() && !is_durable {
+            self.end_connection(id, ConnectionEnd::NoAnswer(party));
+        }
+        let goes_on = match role {
+            Role::Commit => is_durable && self.leave_commit_to_client(&publish),
+            _ => publish.has_message(),
+        };
+        if !goes_on {
+            self.world.async_publishes.remove_mut(&number);
+            self.cancel_arrival(number);
+        }
+    }
+
+    /// Moves a transaction and its unsent requests to a number without a task, so that the end of the pass leaves them alone.
+    fn leave_commit_to_client(&mut self, commit: &AsyncPublish) -> bool {
+        let (id, broker, owner) = (commit.task, commit.broker, self.world.next_task);
+        self.world.next_task += 1;
+        self.start_transaction_clock(id, broker);
+        self.world.broker.renumber_transaction(broker, id, owner);
+        if !self.world.broker.abandon_transactions(owner, commit.instance) {
+            self.world.broker.rollback(broker, owner);
+            return false;
+        }
+        let all = self.world.async_publishes.iter();
+        let own = all.filter(|(_, own)| own.transaction == commit.transaction);
+        for number in own.map(|(number, _)| *number).collect::<Vec<u32>>() {
+            if let Some(own) = self.world.async_publishes.get_mut(&number) {
+                own.task = owner;
+            }
+        }
+        true
+    }
+}

@@ -1,0 +1,108 @@
+//! The connection between a task and a database or broker, as the program sees it.
+
+use super::super::trace::Party;
+use super::armed_fault::hash_party_into;
+use crate::base::fingerprint::Fingerprint;
+use crate::model::expression::{ErrorClass, Failure};
+use crate::model::program::{Program, Request, TransactionAction};
+use crate::model::sql::Statement;
+
+/// State of one connection. The party has the transaction itself, the locks and the deliveries.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
+pub(in crate::engine::simulation) enum Connection {
+    /// Each request takes effect alone. The client connects when it needs to.
+    #[default]
+    Open,
+    /// The program has begun a transaction, and has not learned of its end.
+    InTransaction,
+    /// The broker has given up the transaction that the program believes open.
+    Aborted,
+    /// The connection has ended, and with it a transaction or, with `had_lock`, a lock of the session.
+    Broken { had_lock: bool },
+}
+
+/// The part that a request has in a transaction.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(in crate::engine::simulation) enum Role {
+    Begin,
+    /// Takes effect with the transaction, if one is open.
+    Work,
+    Prepare,
+    Commit,
+    Rollback,
+    /// Takes effect at once in any case.
+    Independent,
+}
+
+impl Role {
+    pub fn of(program: &Program, request: &Request) -> Role {
+        match request {
+            Request::Sql { statement, .. } => match statement.main() {
+                Statement::Begin(_) => Role::Begin,
+                Statement::PrepareTransaction(_) => Role::Prepare,
+                Statement::Commit => Role::Commit,
+                Statement::Rollback => Role::Rollback,
+                _ => Role::Work,
+            },
+            Request::Transaction { broker, action } => match action {
+                _ if program.settings.broker(*broker).no_transactions => Role::Independent,
+                TransactionAction::Begin => Role::Begin,
+                TransactionAction::Prepare(_) => Role::Prepare,
+                TransactionAction::Commit => Role::Commit,
+                TransactionAction::Rollback => Role::Rollback,
+                TransactionAction::CommitPrepared(_) | TransactionAction::RollbackPrepared(_) => Role::Independent,
+            },
+            Request::Publish { .. } | Request::Ack(_) => Role::Work,
+            _ => Role::Independent,
+        }
+    }
+}
+
+impl Connection {
+    /// The error of a request that this connection cannot carry. `rollback` gives up all that was lost, and `begin` a transaction.
+    pub fn failure(self, role: Role) -> Option<Failure> {
+        match (self, role) {
+            (_, Role::Rollback) | (Connection::Broken { had_lock: false }, Role::Begin) => None,
+            (Connection::Broken { .. }, _) => Some(Failure::new(ErrorClass::Unreachable, "the connection has ended")),
+            (Connection::Aborted, Role::Work | Role::Prepare | Role::Commit) => {
+                Some(Failure::new(ErrorClass::Refused, "the transaction was aborted"))
+            }
+            _ => None,
+        }
+    }
+}
+
+/// The connections of a pass that are not [`Connection::Open`], ordered by their party.
+#[derive(Clone, Debug, Default)]
+pub(in crate::engine::simulation) struct Connections(Vec<(Party, Connection)>);
+
+impl Connections {
+    pub fn to(&self, party: Party) -> Connection {
+        let found = self.0.iter().find(|(own, _)| *own == party);
+        found.map_or(Connection::Open, |(_, connection)| *connection)
+    }
+
+    pub fn set(&mut self, party: Party, connection: Connection) {
+        self.0.retain(|(own, _)| *own != party);
+        if connection != Connection::Open {
+            let place = self.0.iter().take_while(|(own, _)| *own < party).count();
+            self.0.insert(place, (party, connection));
+        }
+    }
+
+    pub fn are_all_open(&self) -> bool {
+        self.0.is_empty()
+    }
+
+    pub fn has_aborted(&self) -> bool {
+        self.0.iter().any(|(_, connection)| *connection == Connection::Aborted)
+    }
+
+    pub fn hash_into(&self, print: &mut Fingerprint) {
+        print.count(self.0.len());
+        for (party, connection) in &self.0 {
+            hash_party_into(print, *party);
+            print.exact(connection);
+        }
+    }
+}
