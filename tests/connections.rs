@@ -23,7 +23,7 @@ fn every_text_about_a_product_gives_its_stated_result() {
             }
         }
     }
-    assert!(count > 40 && unmet.is_empty(), "{count} texts\n{}", unmet.join("\n"));
+    assert!(count > 60 && unmet.is_empty(), "{count} texts\n{}", unmet.join("\n"));
 }
 
 /// Faults that concern the step `S.second` and the party `p`, each with the end of that step's line.
@@ -123,7 +123,7 @@ fn errors_last_until_the_program_gives_up_what_it_has_lost() {
     assert_eq!(after_loss(READ, &[READ]), ["ok"]);
     assert_eq!(
         after_loss("begin", &[READ, "commit", READ, "rollback", READ]),
-        [GONE, GONE, GONE, "ok", "ok"]
+        [GONE, GONE, GONE, GONE, "ok"]
     );
     assert_eq!(
         after_loss("begin", &[READ, "begin", READ, "commit"]),
@@ -132,7 +132,7 @@ fn errors_last_until_the_program_gives_up_what_it_has_lost() {
     let lock = "select pg_advisory_lock(1)";
     assert_eq!(
         after_loss(lock, &[READ, "begin", "rollback", READ]),
-        [GONE, GONE, "ok", "ok"]
+        [GONE, GONE, GONE, "ok"]
     );
 }
 

@@ -568,7 +568,11 @@ fn every_unsupported_clause_is_noted_with_its_line() {
         assert_eq!(noted, wanted, "{}", product.name);
         for note in &scenario.notes {
             assert!(note.reason.url.starts_with("https://"));
-            assert!(describe::note(note, Language::En).contains("no effect"));
+            let sentence = describe::note(note, Language::En);
+            assert!(
+                sentence.contains("no effect") || sentence.contains("own rule"),
+                "{sentence}"
+            );
         }
         let named = scenario.program.brokers[0].product.map(|product| product.name);
         assert_eq!(named, Some(product.name));

@@ -120,6 +120,7 @@ service Buyer on shop
 {before}    {statement}
     on timeout
       rollback
+      on unreachable closed = true
       insert into log (text) values ('gave up')
     commit
 "

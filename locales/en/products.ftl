@@ -4,6 +4,8 @@
 limit-applies = `{ $clause }` exceeds the limit of { $most } on { $broker } ({ $product }): the run uses { $most }
 # Arguments: $broker, $clause, $most, $product
 limit-refuses = `{ $clause }` exceeds the limit of { $most } on { $broker } ({ $product }): the broker refuses the message
+# Arguments: $broker, $clause, $product, $reason
+clause-replaced = `{ $clause }` follows the product's own rule on { $broker } ({ $product }): { $reason }
 # Arguments: $broker, $product, $reason
 key-missing = `publish` without `key` is refused by { $broker } ({ $product }): { $reason }
 # Arguments: $broker, $evidence, $product, $settings

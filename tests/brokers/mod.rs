@@ -9,5 +9,6 @@ mod limits;
 mod partial_success;
 mod queues;
 mod retries;
+mod rule_borders;
 mod settings;
 mod supports;

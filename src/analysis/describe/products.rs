@@ -46,6 +46,11 @@ pub fn note(note: &Note, language: Language) -> String {
         (None, Clause::PublishWithoutKey) => {
             texts::key_missing(language, broker, &title, &reason.trim_end_matches('.'))
         }
+        (None, Clause::Dedupe | Clause::DedupeWhileQueued)
+            if product.is_some_and(|own| own.dedupe_instead.is_some()) =>
+        {
+            texts::clause_replaced(language, broker, &clause, &title, &reason)
+        }
         (None, _) => texts::clause_without_effect(language, broker, &clause, &title, &reason),
     }
 }

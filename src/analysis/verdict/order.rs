@@ -7,6 +7,7 @@ use super::excuses::Excuses;
 use super::items::{SetItem, items_ever};
 use super::subject::has_serial_key;
 use super::{CheckContext, FindingDetails, Subject, Violation};
+use crate::base::sorting::Sorting;
 use crate::base::value::{Row, Value};
 use crate::model::expression::{Expr, evaluate};
 use crate::model::program::{FindingKind, OWN, Relation, RowSet};
@@ -19,7 +20,11 @@ pub(super) fn judge(
     per: Option<&Expr>,
     excuses: &Excuses<'_>,
 ) -> Vec<Violation> {
-    let items = items_ever(context, set);
+    let mut items = items_ever(context, set);
+    if let Relation::Queue(_) = set.relation {
+        // A record of a transaction has its place in a log from its publish on, and is accepted at the commit.
+        items.arrange_by_key(|item| item.identities.first().copied());
+    }
     let mut sequences: BTreeMap<Option<Value>, KeySequence<'_>> = BTreeMap::new();
     for item in items.iter().filter(|item| !excuses.cover(item.last_row())) {
         let value = |expr: &Expr| value(context, expr, item.row());

@@ -62,8 +62,16 @@ impl Broker {
             context.events.push(BrokerEvent::Copy { queue, message });
             return message;
         }
-        let message = self.store(schema, queue, row, context.stamp);
-        let number = message.number;
+        self.append(queue, row, after, context)
+    }
+
+    /// As [`Broker::enqueue`], also for a duplicate.
+    pub(super) fn append(&mut self, queue: u16, row: Row, after: Option<Millis>, context: &mut Context) -> u32 {
+        let number = self.queues[usize::from(queue)].next_message();
+        let mut message = self.store(context.schema(queue), (queue, number), row, context.stamp);
+        if let Some(after) = after.filter(|_| self.settings.queue(queue).age_begins_when_due) {
+            message.expires_at = message.expires_at.map(|at| at.saturating_add(after));
+        }
         context.events.extend(message.expiry(queue));
         let message = match self.append_to_partition(context.schemas, queue, message) {
             Ok(()) => {
@@ -93,9 +101,15 @@ impl Broker {
     }
 
     /// Records the fact and builds the message; the caller puts it into the queue.
-    fn store(&mut self, schema: &QueueSchema, queue: u16, row: Row, stamp: Stamp) -> Message {
+    pub(super) fn store(
+        &mut self,
+        schema: &QueueSchema,
+        (queue, number): (u16, u32),
+        row: Row,
+        stamp: Stamp,
+    ) -> Message {
+        let id = schema.rules.dedupe.and_then(|_| self.id_of(queue, &row));
         let target = &mut self.queues[usize::from(queue)];
-        let number = target.next_message();
         target.accepted.push(Fact {
             identity: u64::from(number),
             change: Change::Insert,
@@ -103,8 +117,8 @@ impl Broker {
             stamp,
             commit: 0,
         });
-        if let Some(id) = id(&row).filter(|_| schema.rules.dedupe.is_some()) {
-            target.known_ids.insert_mut(id.clone(), (number, stamp.at));
+        if let Some(id) = id {
+            target.known_ids.insert_mut(id, (number, stamp.at));
         }
         Message {
             number,
@@ -121,7 +135,7 @@ impl Broker {
     pub(super) fn duplicate_of(&self, schema: &QueueSchema, queue: u16, row: &Row, now: Millis) -> Option<u32> {
         let rule = schema.rules.dedupe?;
         let state = self.queue(queue);
-        let (number, at) = state.known_ids.get(id(row)?).copied()?;
+        let (number, at) = state.known_ids.get(&self.id_of(queue, row)?).copied()?;
         let counts = match rule {
             Dedupe::Within(window) => now < at.saturating_add(window),
             Dedupe::WhileQueued => state.has(number),
@@ -129,8 +143,15 @@ impl Broker {
         };
         counts.then_some(number)
     }
-}
 
-fn id(row: &Row) -> Option<&Value> {
-    row.get("id").filter(|id| **id != Value::Null)
+    /// The value by which a queue recognises a duplicate.
+    fn id_of(&self, queue: u16, row: &Row) -> Option<Value> {
+        let id = row.get("id").filter(|id| **id != Value::Null).cloned();
+        id.or_else(|| {
+            self.settings
+                .queue(queue)
+                .dedupes_by_content
+                .then(|| Value::Row(row.clone()))
+        })
+    }
 }

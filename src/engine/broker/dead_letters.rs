@@ -4,6 +4,7 @@ use super::context::Context;
 use super::message::group;
 use super::{Broker, BrokerEvent, Message};
 use crate::base::fact::Stamp;
+use crate::base::value::Millis;
 use crate::model::program::{Exhausted, QueueSchema};
 
 /// Reason why a queue removes a message.
@@ -41,7 +42,7 @@ impl Broker {
             if self.has_room(schemas, to) {
                 count += 1;
                 self.queues[usize::from(from)].gone += 1;
-                self.move_to(to, message, context);
+                self.move_to(to, message, 0, context);
             } else {
                 self.queues[usize::from(from)].ready.insert(message);
             }
@@ -108,13 +109,16 @@ impl Broker {
         let Some(target) = target else {
             return context.events.extend(dead.map(|queue| BrokerEvent::Full { queue }));
         };
-        self.move_to(target, message, context);
+        let kept = context.schema(queue).rules.expires.zip(message.expires_at);
+        let kept = kept.filter(|_| self.settings.queue(queue).dead_letters_keep_age);
+        let age = kept.map_or(0, |(time, ends)| context.after(time) - ends);
+        self.move_to(target, message, age, context);
         self.assign(target, context);
         self.drop_overflow(target, context);
     }
 
-    /// Appends a message from another queue. The queue has accepted it then, unless it did so before.
-    fn move_to(&mut self, queue: u16, message: Message, context: &mut Context) {
+    /// Appends a message of this age from another queue. The queue has accepted it then, unless it did so before.
+    fn move_to(&mut self, queue: u16, message: Message, age: Millis, context: &mut Context) {
         let schema = context.schema(queue);
         let target = &mut self.queues[usize::from(queue)];
         let number = target.next_message();
@@ -124,7 +128,7 @@ impl Broker {
             deliveries: 0,
             ready_by: context.stamp.event,
             group: group(schema, &message.row),
-            expires_at: schema.rules.expires.map(|time| context.after(time)),
+            expires_at: schema.rules.expires.map(|time| context.after((time - age).max(0))),
             ..message
         };
         context.events.extend(moved.expiry(queue));

@@ -21,6 +21,8 @@ mod group;
 mod invariants;
 mod membership;
 mod offsets;
+mod pending_offsets;
+mod poll;
 mod rebalance_wait;
 mod retention;
 mod uncommitted;
@@ -35,6 +37,8 @@ pub(super) struct Partitions {
     starts: Vec<u32>,
     /// Messages of open transactions, by their number, with that of the transaction.
     undecided: RedBlackTreeMap<u32, u32>,
+    /// Those of the undecided messages that only hold their place: the queue accepts them at the commit.
+    reserved: RedBlackTreeMap<u32, ()>,
     /// Numbers of the messages of aborted transactions.
     aborted: RedBlackTreeMap<u32, ()>,
     /// By group number of the program.
@@ -71,20 +75,25 @@ impl Partitions {
             logs: vec![Vector::new(); partitions],
             starts: vec![0; partitions],
             undecided: RedBlackTreeMap::new(),
+            reserved: RedBlackTreeMap::new(),
             aborted: RedBlackTreeMap::new(),
             groups: (0..groups).map(|_| ConsumerGroup::new(partitions)).collect(),
             handles: Log::new(),
         }
     }
 
-    /// Messages that some group has not acknowledged; all messages if there is no group. Aborted ones are left out.
+    /// Messages that some group has not acknowledged; all messages if there is no group. Aborted and reserved ones are left out.
     pub fn waiting(&self) -> impl Iterator<Item = &Message> {
         self.logs.iter().enumerate().flat_map(|(partition, log)| {
             let stored = self.groups.iter().map(|group| group.committed[partition]).min();
             let first = stored.unwrap_or(0).max(self.starts[partition]);
             let rest = log.iter().skip(first as usize);
-            rest.filter(|message| !self.aborted.contains_key(&message.number))
+            rest.filter(|message| self.counts(message.number))
         })
+    }
+
+    fn counts(&self, message: u32) -> bool {
+        !self.aborted.contains_key(&message) && !self.reserved.contains_key(&message)
     }
 
     /// Number of messages in the logs, with those that retention has deleted.
@@ -151,11 +160,12 @@ impl Partitions {
         self.groups.iter().position(|group| group.is_member(receiver))
     }
 
-    /// The oldest message that can be delivered to this receiver now.
-    fn next_for(&self, receiver: Receiver) -> Option<(usize, LogPosition)> {
+    /// The oldest message that can be delivered to this receiver now. `pending`: the deliveries whose offsets open transactions hold.
+    fn next_for(&self, receiver: Receiver, pending: &[u32]) -> Option<(usize, LogPosition)> {
         let number = self.group_of(receiver)?;
         let group = &self.groups[number];
         let partitions = (0..self.logs.len()).filter(|partition| group.owner(*partition) == Some(receiver));
+        let partitions = partitions.filter(|partition| !self.awaits_offset(number, *partition, pending));
         let next = partitions.filter_map(|partition| {
             let offset = group.next[partition];
             let position = self.first_readable(LogPosition { partition, offset }, group.rules(receiver))?;

@@ -65,6 +65,7 @@ impl Broker {
             self.drop_deliveries(queue, context.events, |held| held.delivery == delivery);
             return Ok(());
         }
+        self.check_in_flight(queue, delivery)?;
         let state = &mut self.queues[usize::from(queue)];
         let Some(mut held) = state.take_in_flight(delivery) else {
             return if is_refused(context.schema(queue).rules.stale_handle()) {
@@ -105,7 +106,10 @@ impl Broker {
         let Some(lease) = own else {
             return Err(Failure::new(ErrorClass::Refused, "the queue has no lease to extend"));
         };
-        let (state, lease_ends) = (&mut self.queues[usize::from(queue)], now.saturating_add(lease));
+        self.check_in_flight(queue, delivery)?;
+        let lease_ends = now.saturating_add(lease);
+        self.extend_group(queue, delivery, lease_ends, events);
+        let state = &mut self.queues[usize::from(queue)];
         let needs_timer = match schema.rules.stale_handle() {
             _ if state.held(delivery).is_some() => state.move_lease_end(delivery, lease_ends).then_some(delivery),
             StaleHandle::Refused | StaleHandle::Closes => return Err(stale_handle()),
@@ -123,6 +127,36 @@ impl Broker {
             lease_ends,
         }));
         Ok(())
+    }
+
+    fn check_in_flight(&self, queue: u16, delivery: u32) -> HandleOutcome {
+        match self.settings.queue(queue).refuses_late_change && self.queue(queue).held(delivery).is_none() {
+            true => Err(stale_handle()),
+            false => Ok(()),
+        }
+    }
+
+    /// Moves the leases of the other messages of a delivery's group, if they are one lease.
+    fn extend_group(&mut self, queue: u16, extended: u32, lease_ends: Millis, events: &mut Vec<BrokerEvent>) {
+        let (state, is_shared) = (self.queue(queue), self.settings.queue(queue).lease_covers_group);
+        let Some(own) = state
+            .held(extended)
+            .filter(|own| is_shared && own.message.group.is_some())
+        else {
+            return;
+        };
+        let others = state.in_flight().filter(|held| {
+            held.delivery != extended && held.receiver == own.receiver && held.message.group == own.message.group
+        });
+        for delivery in others.map(|held| held.delivery).collect::<Vec<u32>>() {
+            if self.queues[usize::from(queue)].move_lease_end(delivery, lease_ends) {
+                events.push(BrokerEvent::Leased {
+                    queue,
+                    delivery,
+                    lease_ends,
+                });
+            }
+        }
     }
 
     /// End of a delivery's lease; none if the delivery has ended.

@@ -2,9 +2,7 @@
 //!
 //! A transaction belongs to one receiver at one broker and ends with its connection, unless it is prepared or durable.
 
-use super::context::Context;
-use super::{Broker, BrokerEvent, HandleOutcome, Receiver, is_refused, stale_handle};
-use crate::base::fact::Stamp;
+use super::{Broker, HandleOutcome, Receiver, is_refused, stale_handle};
 use crate::base::fingerprint::Fingerprint;
 use crate::base::value::{Millis, Name, Row};
 use crate::model::expression::{ErrorClass, Failure};
@@ -12,6 +10,7 @@ use crate::model::program::{InstanceId, QueueSchema};
 use rpds::{RedBlackTreeMap, Vector};
 use timeout::Clock;
 
+mod commit;
 mod held;
 mod prepared;
 mod timeout;
@@ -33,13 +32,14 @@ struct BrokerTransaction {
     publishes: Vector<Publish>,
     /// Queue and delivery.
     acks: Vector<(u16, u32)>,
+    nacks: Vector<Nack>,
     /// Queue and number of the messages that a prepared transaction has acknowledged.
     acknowledged: Vector<(u16, u32)>,
     /// None: it has no timeout.
     clock: Option<Clock>,
     /// The broker stores it, so it outlasts connections and outages.
     is_durable: bool,
-    /// The process that has left it open, and no longer has a task for it.
+    /// The process that has crashed while it was open.
     abandoned_by: Option<InstanceId>,
 }
 
@@ -48,6 +48,18 @@ struct Publish {
     queue: u16,
     row: Row,
     after: Option<Millis>,
+    /// The queue knew its id at the publish, and the broker holds that against the transaction.
+    is_known: bool,
+    /// The number of its place in a log.
+    reserved: Option<u32>,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+struct Nack {
+    queue: u16,
+    delivery: u32,
+    after: Option<Millis>,
+    dead: bool,
 }
 
 impl BrokerTransactions {
@@ -73,6 +85,12 @@ impl BrokerTransactions {
 }
 
 impl BrokerTransaction {
+    /// Queue and number of the deliveries that it acknowledges or rejects.
+    fn settled(&self) -> impl Iterator<Item = (u16, u32)> {
+        let rejected = self.nacks.iter().map(|nack| (nack.queue, nack.delivery));
+        self.acks.iter().copied().chain(rejected)
+    }
+
     fn hash_into(&self, print: &mut Fingerprint) {
         if let Some(clock) = self.clock {
             print.number(u64::MAX - clock as u64);
@@ -83,6 +101,13 @@ impl BrokerTransaction {
             print.number(publish.queue);
             print.values(&publish.row);
             print.optional(publish.after, Fingerprint::integer);
+            print.flag(publish.is_known);
+        }
+        print.count(self.nacks.len());
+        for nack in self.nacks.iter() {
+            print.delivery(nack.queue, nack.delivery);
+            print.optional(nack.after, Fingerprint::integer);
+            print.flag(nack.dead);
         }
         print.count(self.acks.len());
         for (queue, delivery) in self.acks.iter() {
@@ -137,11 +162,25 @@ impl Broker {
         row: Row,
         after: Option<Millis>,
     ) -> bool {
-        let key = (schemas[usize::from(queue)].broker, receiver);
-        let Some(transaction) = self.transactions.open.get_mut(&key) else {
+        let schema = &schemas[usize::from(queue)];
+        let Some(number) = self.transaction(schema.broker, receiver) else {
             return false;
         };
-        transaction.publishes.push_back_mut(Publish { queue, row, after });
+        let rules = self.settings.broker(schema.broker);
+        let publish = Publish {
+            queue,
+            after,
+            // Brokers with this rule remember a number of ids, so the time plays no part.
+            is_known: rules.duplicate_voids_transaction && self.duplicate_of(schema, queue, &row, 0).is_some(),
+            reserved: rules
+                .transactions_in_log
+                .then(|| self.reserve_record(schemas, (queue, number), &row))
+                .flatten(),
+            row,
+        };
+        if let Some(transaction) = self.transactions.open.get_mut(&(schema.broker, receiver)) {
+            transaction.publishes.push_back_mut(publish);
+        }
         true
     }
 
@@ -154,52 +193,60 @@ impl Broker {
         queue: u16,
         delivery: u32,
     ) -> Option<HandleOutcome> {
+        self.hold_receipt(schemas, receiver, (queue, delivery), |transaction| {
+            transaction.acks.push_back_mut((queue, delivery));
+        })
+    }
+
+    /// As [`Broker::hold_ack`], at a broker whose transactions include negative acknowledgements.
+    pub(crate) fn hold_nack(
+        &mut self,
+        schemas: &[QueueSchema],
+        receiver: Receiver,
+        (queue, delivery): (u16, u32),
+        (after, dead): (Option<Millis>, bool),
+    ) -> Option<HandleOutcome> {
+        let rules = self.settings.broker(schemas[usize::from(queue)].broker);
+        rules.nacks_in_transaction.then_some(())?;
+        self.hold_receipt(schemas, receiver, (queue, delivery), |transaction| {
+            transaction.nacks.push_back_mut(Nack {
+                queue,
+                delivery,
+                after,
+                dead,
+            });
+        })
+    }
+
+    fn hold_receipt(
+        &mut self,
+        schemas: &[QueueSchema],
+        receiver: Receiver,
+        (queue, delivery): (u16, u32),
+        hold: impl FnOnce(&mut BrokerTransaction),
+    ) -> Option<HandleOutcome> {
         let schema = &schemas[usize::from(queue)];
         if schema.rules.at_most_once {
             return None;
         }
-        let key = (schema.broker, receiver);
         let valid = self.is_current(queue, delivery);
-        let transaction = self.transactions.open.get_mut(&key)?;
-        let again = transaction.acks.iter().any(|ack| *ack == (queue, delivery));
-        if is_refused(schema.rules.stale_handle()) && (again || !valid) {
+        let transaction = self.transactions.open.get_mut(&(schema.broker, receiver))?;
+        let again = transaction.settled().any(|own| own == (queue, delivery));
+        // An offset can be sent twice.
+        let is_used_up = again && schema.rules.partitions.is_none();
+        if is_refused(schema.rules.stale_handle()) && (is_used_up || !valid) {
             return Some(Err(stale_handle()));
         }
         if !again {
-            transaction.acks.push_back_mut((queue, delivery));
+            hold(transaction);
         }
         Some(Ok(()))
     }
 
-    /// Publishes and acknowledges everything, or nothing if a handle is stale or a queue is full. A broker that commits in part
-    /// leaves out only the messages without room. Returns the first message published.
-    pub fn commit(
-        &mut self,
-        schemas: &[QueueSchema],
-        broker: u16,
-        receiver: Receiver,
-        stamp: Stamp,
-        events: &mut Vec<BrokerEvent>,
-    ) -> Result<Option<(u16, u32)>, Failure> {
-        let context = &mut Context { schemas, stamp, events };
-        let transaction = self.end_transaction(broker, receiver)?;
-        self.check_acks(schemas, &transaction)?;
-        self.check_duplicates(schemas, broker, &transaction, stamp.at)?;
-        let in_part = self.settings.broker(broker).partial_commit;
-        if !in_part {
-            self.check_publishes(schemas, &transaction)?;
-        }
-        for (queue, delivery) in &transaction.acks {
-            let message = self.queue(*queue).message_of(*delivery);
-            self.acknowledge(*queue, *delivery, context)?;
-            context
-                .events
-                .extend(message.map(|message| BrokerEvent::Acknowledged { queue: *queue, message }));
-        }
-        match in_part {
-            true => self.publish_in_part(&transaction, receiver, context),
-            false => Ok(self.publish_held(&transaction, context)),
-        }
+    /// The acknowledgements that open transactions hold: their receiver, queue and delivery.
+    pub(crate) fn held_acks(&self) -> impl Iterator<Item = (Receiver, u16, u32)> {
+        let open = self.transactions.open.iter();
+        open.flat_map(|((_, receiver), own)| own.acks.iter().map(|(queue, delivery)| (*receiver, *queue, *delivery)))
     }
 
     /// Ends a receiver's transaction without effect, if one is open.
@@ -248,88 +295,12 @@ impl Broker {
         Ok(transaction)
     }
 
-    /// Handles may have become stale since the acknowledgement.
-    fn check_acks(&self, schemas: &[QueueSchema], transaction: &BrokerTransaction) -> HandleOutcome {
-        let counts = |queue: u16| is_refused(schemas[usize::from(queue)].rules.stale_handle());
-        let stale = |(queue, delivery): &(u16, u32)| counts(*queue) && !self.is_current(*queue, *delivery);
-        match transaction.acks.iter().any(stale) {
-            true => Err(stale_handle()),
-            false => Ok(()),
-        }
-    }
-
-    /// Queues may have filled up since the publish. Not repeated at the second phase: a prepared transaction must
-    /// commit.
-    fn check_publishes(&self, schemas: &[QueueSchema], transaction: &BrokerTransaction) -> HandleOutcome {
-        for publish in transaction.publishes.iter() {
-            let queue = publish.queue;
-            let more = transaction
-                .publishes
-                .iter()
-                .filter(|other| other.queue == queue)
-                .count();
-            if !self.has_room_for(schemas, queue, more) {
-                let detail = format!("queue {} is full", schemas[usize::from(queue)].name);
-                return Err(refused(&detail));
-            }
-        }
-        Ok(())
-    }
-
-    /// Artemis marks a transaction for rollback at a known id, and its commit fails with `ActiveMQDuplicateIdException`.
-    fn check_duplicates(
-        &self,
-        schemas: &[QueueSchema],
-        broker: u16,
-        transaction: &BrokerTransaction,
-        now: Millis,
-    ) -> HandleOutcome {
-        let is_known = |Publish { queue, row, .. }: &Publish| {
-            let original = self.duplicate_of(&schemas[usize::from(*queue)], *queue, row, now);
-            original.is_some()
-        };
-        match self.settings.broker(broker).duplicate_voids_transaction && transaction.publishes.iter().any(is_known) {
-            true => Err(Failure::new(ErrorClass::Duplicate, "a message has a known id")),
-            false => Ok(()),
-        }
-    }
-
-    /// Stores the messages that have room, and fails if one has none.
-    fn publish_in_part(
-        &mut self,
-        transaction: &BrokerTransaction,
-        receiver: Receiver,
-        context: &mut Context,
-    ) -> Result<Option<(u16, u32)>, Failure> {
-        let (mut first, mut full) = (None, None);
-        for Publish { queue, row, after } in &transaction.publishes {
-            let checked = self.check_capacity(context.schemas, *queue, row, context.stamp.at);
-            match checked.map(|()| self.enqueue(*queue, row.clone(), *after, context)) {
-                Ok(number) => _ = first.get_or_insert((*queue, number)),
-                Err(_) => _ = full.get_or_insert(*queue),
-            }
-        }
-        let Some(queue) = full else { return Ok(first) };
-        context.events.push(BrokerEvent::CommittedInPart { queue, receiver });
-        let name = &context.schema(queue).name;
-        Err(refused(&format!("committed in part: queue {name} is full")))
-    }
-
     fn is_current(&self, queue: u16, delivery: u32) -> bool {
         let state = self.queue(queue);
         match &state.partitions {
             Some(partitions) => partitions.is_current(delivery),
             None => state.held(delivery).is_some(),
         }
-    }
-
-    fn publish_held(&mut self, transaction: &BrokerTransaction, context: &mut Context) -> Option<(u16, u32)> {
-        let mut first = None;
-        for Publish { queue, row, after } in &transaction.publishes {
-            let number = self.enqueue(*queue, row.clone(), *after, context);
-            first.get_or_insert((*queue, number));
-        }
-        first
     }
 }
 

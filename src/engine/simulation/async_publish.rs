@@ -4,6 +4,7 @@
 //! effect and the target of its faults. The result waits in the process until `confirm` asks for it. A crash loses the
 //! result, not the request, unless the client has a send buffer (`client`).
 
+mod blocking;
 mod client;
 mod transaction;
 
@@ -73,7 +74,7 @@ impl Kernel<'_> {
             transaction: self.believed_transaction(id, broker),
             cause,
             stage: PublishStage::InFlight,
-            sending: Sending::new(self.client(instance, broker), leaves_at, arrives),
+            sending: Sending::new(self.client_for(instance, broker, sent.pc), leaves_at, arrives),
         };
         self.world.async_publishes.insert_mut(number, publish);
         self.world
@@ -183,6 +184,7 @@ impl Kernel<'_> {
         events: &mut Vec<BrokerEvent>,
     ) -> (Result<Value, Failure>, Option<(u16, u32)>, bool) {
         let id = publish.task;
+        self.fetch_metadata(publish.instance, publish.pc);
         let answer = match self.request_at(publish.instance, publish.pc).cloned() {
             Some(Request::Publish { destination, after, .. }) => {
                 let within = publish.transaction.map(|_| id);

@@ -8,6 +8,7 @@ use super::world::{TaskId, TaskState};
 use crate::base::value::Millis;
 use crate::model::program::TriggerKind;
 use rpds::Queue as Fifo;
+use std::rc::Rc;
 
 impl Kernel<'_> {
     /// Kills a process. Its memory is lost; the parties complete the requests that it has sent.
@@ -32,6 +33,7 @@ impl Kernel<'_> {
         state.life += 1;
         state.paused_until = 0;
         state.shutdown = None;
+        state.known_destinations = Rc::default();
         state.end_idling();
         let life = state.life;
         if let Some(at) = restart_at {

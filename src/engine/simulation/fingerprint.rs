@@ -246,6 +246,10 @@ impl World {
                 print.optional(shutdown.restart, Fingerprint::integer);
             });
             instance.memory.iter().for_each(|value| print.value(value));
+            print.count(instance.known_destinations.len());
+            for destination in instance.known_destinations.iter() {
+                print.number(*destination);
+            }
         }
         if program.until.is_none() {
             self.hash_idle_pollers_into(tasks, print);
@@ -288,7 +292,14 @@ impl World {
             print.number(task.pc);
             task.locals.iter().for_each(|value| print.value(value));
         }
-        for flag in [task.live, task.begun, task.in_line, task.renewing, task.gave_back] {
+        for flag in [
+            task.live,
+            task.begun,
+            task.in_line,
+            task.renewing,
+            task.commit_is_due,
+            task.gave_back,
+        ] {
             print.flag(flag);
         }
         print.integer(backoff(task.setbacks));

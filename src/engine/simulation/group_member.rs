@@ -3,11 +3,11 @@
 use super::agenda::AgendaEntry;
 use super::kernel::Kernel;
 use super::trace::{InstanceId, Party};
-use super::world::TaskId;
+use super::world::{TaskId, TaskState};
 use crate::engine::broker::{AutoCommit, BrokerEvent, MemberRules};
 use crate::engine::invariant::Asserted;
 use crate::model::program::settings::ClientSettings;
-use crate::model::program::{Service, TriggerKind};
+use crate::model::program::{Intake, Service, TriggerKind};
 
 impl Kernel<'_> {
     pub(super) fn client(&self, instance: InstanceId, broker: u16) -> ClientSettings {
@@ -21,20 +21,35 @@ impl Kernel<'_> {
             return;
         };
         let (program, mut rules) = (self.program, self.member_rules(instance, queue, group));
-        if self
+        let intake = self
             .world
             .tasks
             .get(&id)
-            .asserted()
-            .is_some_and(|task| self.intake(task).handlers > 1)
-        {
+            .map_or(Intake::PLAIN, |task| self.intake(task));
+        rules.poll_size = rules.poll_size.filter(|_| intake == Intake::PLAIN);
+        if intake.handlers > 1 {
             // The thread that polls is free while the handlers work: it commits what it has handed out, and follows a rebalance at once.
             rules.auto_commit = rules.auto_commit.map(|_| AutoCommit::Received);
             rules.rebalance_waits = false;
+            rules.polls_during_work = program.queues[usize::from(queue)].rules.session.is_some();
+        }
+        let polls = !self.world.broker.is_within_poll(queue, id);
+        if let Some(task) = self.world.tasks.get_mut(&id).filter(|task| polls && task.commit_is_due) {
+            task.commit_is_due = false;
+            self.world.broker.auto_commit(queue, id, events);
         }
         let broker = &mut self.world.broker;
         broker.join_with(&program.queues, (queue, group), id, rules, events);
         self.schedule_auto_commit(id, queue);
+    }
+
+    /// A receiver has waited for a message all along, but the lease of one of its handlers has cost it its membership.
+    pub(super) fn rejoin_group(&mut self, id: TaskId, queue: u16, group: Option<u16>) {
+        if let Some(group) = group.filter(|_| !self.world.broker.is_member(queue, id)) {
+            let mut events = Vec::new();
+            self.join_group(id, queue, group, &mut events);
+            self.process_broker_events(events, None);
+        }
     }
 
     fn member_rules(&self, instance: InstanceId, queue: u16, group: u16) -> MemberRules {
@@ -52,6 +67,8 @@ impl Kernel<'_> {
             }),
             rebalance_waits: of_broker.rebalance_waits,
             offset_goes_back: of_broker.offset_goes_back,
+            poll_size: client.poll_size,
+            polls_during_work: false,
         }
     }
 
@@ -82,7 +99,16 @@ impl Kernel<'_> {
 
     pub(super) fn auto_commit(&mut self, id: TaskId, queue: u16) {
         let Some(task) = self.world.tasks.get(&id) else { return };
-        let broker = Party::Broker(self.program.queues[usize::from(queue)].broker);
+        let broker = self.program.queues[usize::from(queue)].broker;
+        let polls = task.state == TaskState::Idle && !self.world.broker.is_within_poll(queue, id);
+        if !polls && self.client(task.instance, broker).commits_finished {
+            // The Java client looks at its timer only when the program polls.
+            if let Some(task) = self.world.tasks.get_mut(&id) {
+                task.commit_is_due = true;
+            }
+            return;
+        }
+        let broker = Party::Broker(broker);
         let back = self
             .cut_off_until(task.instance, broker)
             .max(self.world.down_until(broker));
@@ -92,7 +118,7 @@ impl Kernel<'_> {
                 .agenda
                 .add(until, AgendaEntry::AutoCommit { task: id, queue });
         }
-        if task.state != super::world::TaskState::Orphan {
+        if task.state != TaskState::Orphan {
             let mut events = Vec::new();
             self.world.broker.auto_commit(queue, id, &mut events);
             self.process_broker_events(events, None);
@@ -108,6 +134,9 @@ impl Kernel<'_> {
         self.world
             .broker
             .decide_records(&self.program.queues, None, stamp, &mut events);
+        self.world
+            .broker
+            .resume_readers(&self.program.queues, stamp, &mut events);
         self.world.broker.resume_rebalances(&mut events);
         self.process_broker_events(events, Some(stamp.event));
     }

@@ -55,6 +55,7 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
                 shutdown: None,
                 visits: Rc::new(vec![0; service.steps.len()]),
                 memory: Rc::new(Vec::new()),
+                known_destinations: Rc::default(),
                 last_event: None,
                 started_by: None,
                 idle: Rc::new(vec![None; service.triggers.len()]),

@@ -107,6 +107,16 @@ pub struct QueueSettings {
     pub delay_max: Option<Millis>,
     /// `expires` is the product's default. It ends messages in a run that lasts so long, but does not prolong a run.
     pub has_default_retention: bool,
+    /// The age of a dead letter counts from its first publish.
+    pub(crate) dead_letters_keep_age: bool,
+    /// The age of a delayed message counts from the end of its delay.
+    pub(crate) age_begins_when_due: bool,
+    /// `dedupe` compares the fields of a message that has no `id`.
+    pub(crate) dedupes_by_content: bool,
+    /// `extend` and `nack` are refused for a delivery that has ended, whatever the rule for `ack` is.
+    pub(crate) refuses_late_change: bool,
+    /// One lease covers all messages of a group that a receiver has.
+    pub(crate) lease_covers_group: bool,
 }
 
 /// Rules of a broker's product that no text can change.
@@ -117,7 +127,7 @@ pub struct BrokerSettings {
     pub no_transactions: bool,
     /// If a queue refuses a message of a transaction, the commit fails and the other parts take effect.
     pub partial_commit: bool,
-    /// A message with a known id makes the broker ignore its whole transaction.
+    /// A message whose id is known at its publish makes the broker ignore its whole transaction. Ids become known at the commit.
     pub duplicate_voids_transaction: bool,
     /// Heartbeat intervals of silence before the broker closes a connection. None: one.
     pub missed_heartbeats: Option<u32>,
@@ -129,6 +139,12 @@ pub struct BrokerSettings {
     pub keeps_groups: bool,
     /// A transaction writes its records and offsets at once, and its end decides whether they count.
     pub(crate) transactions_in_log: bool,
+    /// A `nack` takes effect with its transaction.
+    pub(crate) nacks_in_transaction: bool,
+    /// A transaction that does not commit returns the messages of its pass.
+    pub(crate) rollback_redelivers: bool,
+    /// A consumer group loses its offsets after this time without members.
+    pub(crate) offset_retention: Option<Millis>,
 }
 
 /// Settings of a service as a client of one broker.
@@ -153,6 +169,10 @@ pub struct ClientSettings {
     pub auto_commit: Option<Millis>,
     /// A group that runs from the start has a committed offset already. A text that says where it starts makes it a new group.
     pub offset_stored: bool,
-    /// An automatic commit leaves out the records that are still in work. A text that sets the interval includes them.
+    /// An automatic commit waits for the next poll, so it covers finished records only. A text that sets the interval has a timer.
     pub commits_finished: bool,
+    /// A `receive` without `batch` takes up to this number of records from one poll, whose timeout covers them all.
+    pub(crate) poll_size: Option<u32>,
+    /// The longest wait for the end of a transaction, and for the metadata that the first `begin` and the first publish to a queue need.
+    pub(crate) block_max: Option<Millis>,
 }

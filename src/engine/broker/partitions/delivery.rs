@@ -13,7 +13,7 @@ impl Broker {
     pub(in crate::engine::broker) fn assign_partitioned(&mut self, queue: u16, context: &mut Context) {
         let waiting: Vec<Receiver> = self.queue(queue).receivers.iter().copied().collect();
         for receiver in waiting {
-            while let Some((group, position)) = self.next_for(queue, receiver) {
+            while let Some((group, position)) = self.next_for(context.schemas, queue, receiver) {
                 if self.is_past_retention(queue, position, context.stamp.at) {
                     self.delete_record(queue, position, context);
                 } else if self.is_exhausted(context.schemas, queue, group, position) {
@@ -26,10 +26,6 @@ impl Broker {
         }
     }
 
-    fn next_for(&self, queue: u16, receiver: Receiver) -> Option<(usize, LogPosition)> {
-        self.queue(queue).partitions.as_ref()?.next_for(receiver)
-    }
-
     fn deliver_partitioned(
         &mut self,
         queue: u16,
@@ -38,8 +34,9 @@ impl Broker {
         context: &mut Context,
     ) {
         let lease = context.schema(queue).rules.lease;
-        let lease_ends = lease.map(|lease| context.after(lease));
+        let mut lease_ends = lease.map(|lease| context.after(lease));
         let handed = self.queues[usize::from(queue)].with_partitions(|state, partitions| {
+            lease_ends = lease_ends.and_then(|at| partitions.poll_deadline(group, receiver, context.stamp.at, at));
             let message = partitions.record_delivery(group, position, receiver)?;
             state.receivers = state.receivers.iter().copied().filter(|r| *r != receiver).collect();
             Some(state.deliver(message, receiver, lease_ends, None))

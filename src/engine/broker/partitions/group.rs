@@ -20,6 +20,8 @@ pub(super) struct ConsumerGroup {
     pub has_offset: Vec<bool>,
     /// A member has joined that knew the group as new.
     was_new: bool,
+    /// Time at which the last member left, if the broker then lets the offsets expire.
+    empty_since: Option<Millis>,
     /// Start of the rebalance that waits for members.
     pub waits_since: Option<Millis>,
     /// No rebalance is scheduled before the time limit: the last member that gets ready must ask for one.
@@ -41,6 +43,14 @@ pub(super) struct GroupMember {
     /// Its process is frozen or cut off: requests that were on their way do not count as heartbeats.
     pub unreachable: bool,
     pub rules: MemberRules,
+    pub poll: Option<Poll>,
+}
+
+/// The rest of a poll that has returned several records.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct Poll {
+    pub ends_at: Millis,
+    pub left: u32,
 }
 
 /// Settings of a member's client, and the rules of its broker for groups.
@@ -53,6 +63,10 @@ pub(crate) struct MemberRules {
     pub auto_commit: Option<AutoCommit>,
     pub rebalance_waits: bool,
     pub offset_goes_back: bool,
+    /// Records of one poll, at most. None: each delivery has a lease of its own.
+    pub poll_size: Option<u32>,
+    /// Other threads do the work, so the poll timeout does not limit it.
+    pub polls_during_work: bool,
 }
 
 /// The messages that an automatic commit covers.
@@ -73,6 +87,7 @@ impl ConsumerGroup {
             committed: vec![0; partitions],
             has_offset: vec![true; partitions],
             was_new: false,
+            empty_since: None,
             waits_since: None,
             is_held_up: false,
             next: vec![0; partitions],
@@ -89,7 +104,12 @@ impl ConsumerGroup {
             print.session(member.receiver);
             print.optional(member.silent_since, Fingerprint::instant);
             print.flag(member.unreachable);
+            print.optional(member.poll, |print, poll| {
+                print.instant(poll.ends_at);
+                print.number(poll.left);
+            });
         }
+        print.optional(self.empty_since, Fingerprint::instant);
         print.flag(self.needs_rebalance);
         if self.was_new || self.has_offset.contains(&false) {
             print.flag(self.was_new);
@@ -162,6 +182,7 @@ impl ConsumerGroup {
                     silent_since: None,
                     unreachable: false,
                     rules,
+                    poll: None,
                 });
                 self.needs_rebalance = true;
             }
@@ -199,8 +220,20 @@ impl ConsumerGroup {
         }
     }
 
-    /// Goes back to a message. Never skips forward.
+    /// At a rebalance: forgets the offsets if the group has had no members for the time of their retention.
+    pub fn expire_offsets(&mut self, retention: Millis, now: Millis) {
+        if self.members.is_empty() {
+            self.empty_since.get_or_insert(now);
+        } else if self.empty_since.take().is_some_and(|since| now - since >= retention) {
+            self.has_offset.fill(false);
+        }
+    }
+
+    /// Goes back to a message. Never skips forward. The reader of the partition polls anew.
     pub fn seek(&mut self, position: LogPosition, by: EventId) {
+        if let Some(member) = self.readers[position.partition].and_then(|reader| self.member_mut(reader)) {
+            member.poll = None;
+        }
         let next = &mut self.next[position.partition];
         if position.offset < *next {
             let rewound = &mut self.rewound[position.partition];

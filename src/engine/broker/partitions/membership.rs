@@ -109,9 +109,13 @@ impl Broker {
             return None;
         }
         self.commit_before_rebalance(queue, number, context.events);
+        let retention = self.settings.broker(context.schema(queue).broker).offset_retention;
         let rebalanced = self.queues[usize::from(queue)].with_partitions(|state, partitions| {
             end_deliveries(state, partitions, number);
             let group = partitions.groups.get_mut(number)?;
+            if let Some(retention) = retention {
+                group.expire_offsets(retention, stamp.at);
+            }
             group.start_generation(stamp.event);
             let generation = group.generation;
             partitions.place(queue, number, stamp.event, context.events);

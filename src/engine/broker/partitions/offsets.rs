@@ -10,14 +10,15 @@ impl Partitions {
     /// stored, so the next rebalance chooses again.
     pub(super) fn place(&mut self, queue: u16, number: usize, by: EventId, events: &mut Vec<BrokerEvent>) {
         for partition in 0..self.logs.len() {
-            let group = &mut self.groups[number];
+            let group = &self.groups[number];
             let Some(owner) = group.owner(partition).filter(|_| !group.has_offset[partition]) else {
                 continue;
             };
             let offset = match group.rules(owner).starts_at_end {
-                true => self.logs[partition].len() as u32, // messages have 32-bit numbers
+                true => self.end_for(partition, group.rules(owner)),
                 false => self.starts[partition],
             };
+            let group = &mut self.groups[number];
             let before = std::mem::replace(&mut group.committed[partition], offset);
             group.seek(LogPosition { partition, offset }, by);
             group.next[partition] = offset;
@@ -36,7 +37,7 @@ impl Partitions {
     ) {
         let messages = offsets.filter_map(|offset| self.message(LogPosition { partition, offset }));
         let numbers = messages.map(|message| message.number);
-        let counted = numbers.filter(|number| !self.aborted.contains_key(number));
+        let counted = numbers.filter(|number| self.counts(*number));
         events.extend(counted.map(|message| BrokerEvent::Record { queue, message, change }));
     }
 

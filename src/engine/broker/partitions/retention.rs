@@ -8,12 +8,18 @@ use crate::engine::broker::dead_letters::RemovalReason;
 use crate::engine::invariant::Asserted;
 
 impl Partitions {
-    fn position_of(&self, message: u32) -> Option<LogPosition> {
+    pub(super) fn position_of(&self, message: u32) -> Option<LogPosition> {
         self.logs.iter().enumerate().find_map(|(partition, log)| {
-            let mut offsets = self.starts[partition]..log.len() as u32; // messages have 32-bit numbers
-            let number = |offset: &u32| log.get(*offset as usize).map_or(0, |own| own.number);
-            let offset = offsets.find(|offset| number(offset) >= message)?;
-            (number(&offset) == message).then_some(LogPosition { partition, offset })
+            // The numbers in a log rise. Messages have 32-bit numbers.
+            let (mut offset, mut end) = (self.starts[partition], log.len() as u32);
+            while offset < end {
+                let middle = offset.midpoint(end);
+                match log[middle as usize].number < message {
+                    true => offset = middle + 1,
+                    false => end = middle,
+                }
+            }
+            (log.get(offset as usize)?.number == message).then_some(LogPosition { partition, offset })
         })
     }
 
@@ -60,7 +66,7 @@ impl Broker {
                 .min(position.offset);
             let messages =
                 (first..=position.offset).filter_map(|offset| partitions.message(LogPosition { partition, offset }));
-            let messages: Vec<_> = messages.cloned().collect();
+            let messages: Vec<_> = messages.filter(|own| partitions.counts(own.number)).cloned().collect();
             partitions.truncate(position);
             messages
         });

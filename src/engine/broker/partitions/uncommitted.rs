@@ -1,14 +1,15 @@
 //! Messages of open and aborted transactions in a log (`isolation.level`).
 //!
-//! A queue that has a reader of uncommitted messages appends them at their publish. Its other readers stop at the first message of an
-//! open transaction and pass over those of an aborted one. Without such a reader the transaction holds its messages until the commit.
+//! A queue that has a reader of uncommitted messages accepts them at their publish. Its other readers stop at the first message of an
+//! open transaction and pass over those of an aborted one. Without such a reader it accepts them at the commit; with Kafka they have
+//! their place in the log from their publish on all the same.
 
 use super::{LogPosition, MemberRules, Partitions};
 use crate::base::fact::Stamp;
 use crate::base::fingerprint::Fingerprint;
 use crate::base::value::Row;
 use crate::engine::broker::context::Context;
-use crate::engine::broker::{Broker, BrokerEvent, RecordChange};
+use crate::engine::broker::{Broker, BrokerEvent, Message, RecordChange};
 use crate::model::expression::Failure;
 use crate::model::program::QueueSchema;
 
@@ -22,6 +23,14 @@ impl Partitions {
             position.offset += 1;
         }
         (!self.undecided.contains_key(&self.message(position)?.number)).then_some(position)
+    }
+
+    /// The end of a partition as a member sees it: for committed messages, the first one of an open transaction.
+    pub(super) fn end_for(&self, partition: usize, rules: MemberRules) -> u32 {
+        let open = self.undecided.keys().filter_map(|message| self.position_of(*message));
+        let open = open.filter(|position| position.partition == partition && !rules.reads_uncommitted);
+        let end = self.logs[partition].len() as u32; // messages have 32-bit numbers
+        open.map(|position| position.offset).min().unwrap_or(end)
     }
 }
 
@@ -46,6 +55,51 @@ impl Broker {
         stored
     }
 
+    /// Gives a message of an open transaction its place, and returns its number. None without partitions.
+    pub(in crate::engine::broker) fn reserve_record(
+        &mut self,
+        schemas: &[QueueSchema],
+        (queue, transaction): (u16, u32),
+        row: &Row,
+    ) -> Option<u32> {
+        schemas[usize::from(queue)].rules.partitions?;
+        let number = self.queues[usize::from(queue)].next_message();
+        let place = Message {
+            number,
+            row: row.clone(),
+            deliveries: 0,
+            ready_by: 0,
+            origin: (queue, number),
+            group: None,
+            expires_at: None,
+        };
+        self.append_to_partition(schemas, queue, place).ok()?;
+        self.queues[usize::from(queue)].with_partitions(|_, all| {
+            all.undecided.insert_mut(number, transaction);
+            all.reserved.insert_mut(number, ());
+            number
+        })
+    }
+
+    /// Accepts a message in its reserved place. Returns its number.
+    pub(in crate::engine::broker) fn release_record(
+        &mut self,
+        (queue, number): (u16, u32),
+        row: Row,
+        context: &mut Context,
+    ) -> u32 {
+        let message = self.store(context.schema(queue), (queue, number), row, context.stamp);
+        context.events.extend(message.expiry(queue));
+        self.queues[usize::from(queue)].with_partitions(|_, all| {
+            all.undecided.remove_mut(&number);
+            all.reserved.remove_mut(&number);
+            let LogPosition { partition, offset } = all.position_of(number)?;
+            Some(all.logs[partition].set_mut(offset as usize, message))
+        });
+        self.assign(queue, context);
+        number
+    }
+
     /// Decides the messages whose transaction has ended: those of `committed` count, all others are aborted.
     pub(crate) fn decide_records(
         &mut self,
@@ -63,8 +117,10 @@ impl Broker {
                 partitions.undecided.remove_mut(&message);
                 if committed != Some(transaction) {
                     partitions.aborted.insert_mut(message, ());
-                    let change = RecordChange::Aborted;
-                    context.events.push(BrokerEvent::Record { queue, message, change });
+                    if !partitions.reserved.remove_mut(&message) {
+                        let change = RecordChange::Aborted;
+                        context.events.push(BrokerEvent::Record { queue, message, change });
+                    }
                 }
             });
             self.assign(queue, context);

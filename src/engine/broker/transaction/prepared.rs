@@ -26,8 +26,7 @@ impl Broker {
         }
         self.check_acks(schemas, &transaction)?;
         self.check_publishes(schemas, &transaction)?;
-        // Brokers with this rule remember a number of ids, so the time plays no part.
-        self.check_duplicates(schemas, broker, &transaction, 0)?;
+        transaction.check_duplicates()?;
         if transaction.acks.iter().any(|(queue, _)| self.has_partitions(*queue)) {
             return Err(refused("a position on partitions takes no part in two-phase commit"));
         }

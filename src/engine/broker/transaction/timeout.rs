@@ -42,8 +42,8 @@ impl Broker {
         Some(*key)
     }
 
-    /// Keeps the durable transactions of a receiver open beyond its end, if a timeout will end them. False if it has none.
-    pub(crate) fn abandon_transactions(&mut self, receiver: Receiver, process: InstanceId) -> bool {
+    /// Keeps the durable transactions of a receiver open beyond its end, if a timeout will end them.
+    pub(crate) fn abandon_transactions(&mut self, receiver: Receiver, process: InstanceId) {
         let open = self.transactions.open.iter();
         let kept = open.filter(|(key, own)| key.1 == receiver && own.is_durable && own.clock == Some(Clock::Running));
         let kept: Vec<(u16, Receiver)> = kept.map(|(key, _)| *key).collect();
@@ -52,7 +52,6 @@ impl Broker {
                 transaction.abandoned_by = Some(process);
             }
         }
-        !kept.is_empty()
     }
 
     /// Numbers of the transactions that a process has abandoned.

@@ -76,7 +76,7 @@ impl Kernel<'_> {
         let Some((sent, (broker, row))) = produced else {
             return class.is_transient() && self.repeat_ack(id, class, done.is_some());
         };
-        let client = self.client(instance, broker);
+        let client = self.client_for(instance, broker, sent.pc);
         let time = client.retries;
         if sent.batch.is_some() {
             let is_known = done.is_some() && (client.idempotent || self.world.broker.transaction(broker, id).is_some());

@@ -54,43 +54,18 @@ impl Kernel<'_> {
         }
     }
 
-    /// `within` has run out for a request that the client has yet to send. It goes on with a message, and with a durable commit.
+    /// `within` has run out for a request that the client has yet to send. It goes on only with a message.
     pub(in crate::engine::simulation) fn give_up_queued(&mut self, id: TaskId, number: u32) {
         let Some(publish) = self.world.async_publishes.get(&number).cloned() else {
             return;
         };
-        let (party, role) = (Party::Broker(publish.broker), self.role_of_sent(&publish));
-        let is_durable = self.has_durable_transactions(id, party);
-        if publish.transaction.is_some() && !is_durable {
+        let party = Party::Broker(publish.broker);
+        if publish.transaction.is_some() && !self.has_durable_transactions(id, party) {
             self.end_connection(id, ConnectionEnd::NoAnswer(party));
         }
-        let goes_on = match role {
-            Role::Commit => is_durable && self.leave_commit_to_client(&publish),
-            _ => publish.has_message(),
-        };
-        if !goes_on {
+        if !publish.has_message() {
             self.world.async_publishes.remove_mut(&number);
             self.cancel_arrival(number);
         }
-    }
-
-    /// Moves a transaction and its unsent requests to a number without a task, so that the end of the pass leaves them alone.
-    fn leave_commit_to_client(&mut self, commit: &AsyncPublish) -> bool {
-        let (id, broker, owner) = (commit.task, commit.broker, self.world.next_task);
-        self.world.next_task += 1;
-        self.start_transaction_clock(id, broker);
-        self.world.broker.renumber_transaction(broker, id, owner);
-        if !self.world.broker.abandon_transactions(owner, commit.instance) {
-            self.world.broker.rollback(broker, owner);
-            return false;
-        }
-        let all = self.world.async_publishes.iter();
-        let own = all.filter(|(_, own)| own.transaction == commit.transaction);
-        for number in own.map(|(number, _)| *number).collect::<Vec<u32>>() {
-            if let Some(own) = self.world.async_publishes.get_mut(&number) {
-                own.task = owner;
-            }
-        }
-        true
     }
 }

@@ -5,6 +5,7 @@ use super::super::trace::Party;
 use super::super::world::{Connection, Payload, Role, Task, TaskId};
 use crate::engine::invariant::IS_CHECKED;
 use crate::model::expression::{ErrorClass, Failure};
+use crate::model::program::Request;
 
 impl Kernel<'_> {
     pub(in crate::engine::simulation) fn connection(&self, id: TaskId, party: Party) -> Connection {
@@ -19,8 +20,13 @@ impl Kernel<'_> {
     }
 
     pub(in crate::engine::simulation) fn role_of(&self, task: &Task) -> Role {
-        let request = self.request_of(task);
-        request.map_or(Role::Independent, |request| Role::of(self.program, request))
+        let holds_nacks =
+            |party| matches!(party, Party::Broker(own) if self.program.settings.broker(own).nacks_in_transaction);
+        match self.request_of(task) {
+            Some(Request::Nack { .. }) if self.party_of(task).is_some_and(holds_nacks) => Role::Work,
+            Some(request) => Role::of(self.program, request),
+            None => Role::Independent,
+        }
     }
 
     /// See [`Program::has_durable_transactions`](crate::model::program::Program::has_durable_transactions).
@@ -111,6 +117,7 @@ impl Kernel<'_> {
         let (before, is_open) = (self.connection(id, party), self.has_transaction(id, party));
         let is_unanswered = error.is_some_and(ErrorClass::is_transient);
         match (before, role) {
+            // Also one that fails: the program has given up what it held.
             (_, Role::Rollback) => Connection::Open,
             (Connection::Broken { had_lock: true }, _) => before,
             (_, Role::Begin) if error == Some(ErrorClass::Timeout) => BROKEN,

@@ -84,6 +84,7 @@ impl Kernel<'_> {
             position: None,
             pass: 1,
             renewing: false,
+            commit_is_due: false,
             gave_back: false,
             setbacks: 0,
             rests_until: 0,
@@ -115,8 +116,11 @@ impl Kernel<'_> {
                 let Some(task) = self.world.tasks.get(&id) else { return };
                 // A listener gets every message at once, whether it has room or not.
                 let room = self.room(task) > 0 || self.listens(queue);
-                if task.state == TaskState::Orphan || task.in_line || !room {
+                if task.state == TaskState::Orphan || !room {
                     return;
+                }
+                if task.in_line {
+                    return self.rejoin_group(id, queue, group);
                 }
                 let broker = Party::Broker(self.program.queues[usize::from(queue)].broker);
                 if self.is_down(broker) || self.cut_between(instance, broker).is_some() {

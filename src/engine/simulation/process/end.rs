@@ -45,8 +45,10 @@ impl Kernel<'_> {
                 Err(detail)
             }
         };
+        let is_stored = deliveries.first().is_some_and(|(queue, _)| !self.listens(*queue));
+        let returns = failed || is_stored && self.has_rolled_back(id);
         self.release_connections(id);
-        match failed {
+        match returns {
             true => self.give_back(id, &deliveries),
             false => {
                 for (queue, delivery) in deliveries {

@@ -196,9 +196,14 @@ impl Kernel<'_> {
             (Request::Nack { after, dead, .. }, Payload::Receipt(queue, delivery)) => {
                 let broker = &mut self.world.broker;
                 message = broker.queue(queue).message_of(delivery).map(|number| (queue, number));
-                broker
-                    .nack(queues, queue, delivery, *after, *dead, stamp, &mut events)
-                    .map(|()| Value::Null)
+                let within = broker.hold_nack(queues, id, (queue, delivery), (*after, *dead));
+                held = within.is_some();
+                let answer =
+                    within.unwrap_or_else(|| broker.nack(queues, queue, delivery, *after, *dead, stamp, &mut events));
+                if held {
+                    self.start_transaction_clock(id, queues[usize::from(queue)].broker);
+                }
+                answer.map(|()| Value::Null)
             }
             (Request::Extend { by, .. }, Payload::Receipt(queue, delivery)) => {
                 let broker = &mut self.world.broker;

@@ -94,6 +94,8 @@ impl Kernel<'_> {
             }
             self.deliver_again(id, step, sent.receipt_at(visit));
         }
+        self.fetch_metadata(instance, sent.pc);
+        self.limit_blocking(instance, &mut sent);
         if let Payload::Buffer(row) = &sent.payload {
             sent.payload = Payload::Buffered(self.buffer(id, &sent, row.clone(), delay));
         }

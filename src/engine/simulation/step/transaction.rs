@@ -3,7 +3,7 @@
 use super::super::agenda::AgendaEntry;
 use super::super::kernel::Kernel;
 use super::super::trace::{ClientChange, EventKind, InstanceId, Party};
-use super::super::world::{Payload, TaskId};
+use super::super::world::{Connection, Payload, TaskId};
 use crate::base::value::{Millis, Name, Value};
 use crate::engine::broker::BrokerEvent;
 use crate::model::expression::{ErrorClass, Expr, Failure};
@@ -37,7 +37,7 @@ impl Kernel<'_> {
     }
 
     /// Schedules the timeout of a task's transaction at its first publish or acknowledgement.
-    pub(in crate::engine::simulation) fn start_transaction_clock(&mut self, id: TaskId, broker: u16) {
+    pub(super) fn start_transaction_clock(&mut self, id: TaskId, broker: u16) {
         if let Some(time) = self.transaction_timeout(id, broker)
             && let Some(number) = self.world.broker.start_clock(broker, id)
         {
@@ -66,6 +66,49 @@ impl Kernel<'_> {
 
     /// Executes a statement of a broker transaction. Returns the first message that it published.
     pub(in crate::engine::simulation) fn transact(
+        &mut self,
+        id: TaskId,
+        broker: u16,
+        action: &TransactionAction,
+        payload: Payload,
+        events: &mut Vec<BrokerEvent>,
+    ) -> Result<Option<(u16, u32)>, Failure> {
+        if !self.program.settings.broker(broker).rollback_redelivers {
+            return self.execute_action(id, broker, action, payload, events);
+        }
+        let (queues, stamp) = (&self.program.queues, self.stamp());
+        let acks = self.world.broker.held_acks();
+        let acks = acks.filter(|(own, queue, _)| *own == id && queues[usize::from(*queue)].broker == broker);
+        let acks: Vec<_> = acks.collect();
+        let answer = self.execute_action(id, broker, action, payload, events);
+        let has_failed = answer.is_err() && matches!(action, TransactionAction::Commit | TransactionAction::Prepare(_));
+        if has_failed || matches!(action, TransactionAction::Rollback) {
+            for (_, queue, delivery) in acks {
+                self.world.broker.fail(queues, queue, delivery, stamp, events);
+            }
+            if let Some(task) = self.world.tasks.get_mut(&id) {
+                task.gave_back |= task
+                    .delivery
+                    .is_some_and(|(queue, _)| queues[usize::from(queue)].broker == broker);
+            }
+        }
+        answer
+    }
+
+    /// True at the end of a pass whose broker takes its messages back, because a transaction did not commit. A message that the
+    /// transaction had not acknowledged stays until then: the program may acknowledge it in another session.
+    pub(in crate::engine::simulation) fn has_rolled_back(&self, id: TaskId) -> bool {
+        self.world.tasks.get(&id).is_some_and(|task| {
+            let broker = task
+                .delivery
+                .map(|(queue, _)| self.program.queues[usize::from(queue)].broker);
+            let broker = broker.filter(|broker| self.program.settings.broker(*broker).rollback_redelivers);
+            broker
+                .is_some_and(|broker| task.gave_back || task.connections.to(Party::Broker(broker)) != Connection::Open)
+        })
+    }
+
+    fn execute_action(
         &mut self,
         id: TaskId,
         broker: u16,

@@ -59,10 +59,10 @@ impl Role {
 }
 
 impl Connection {
-    /// The error of a request that this connection cannot carry. `rollback` gives up all that was lost, and `begin` a transaction.
+    /// The error of a request that this connection cannot carry. A new transaction gets a new connection.
     pub fn failure(self, role: Role) -> Option<Failure> {
         match (self, role) {
-            (_, Role::Rollback) | (Connection::Broken { had_lock: false }, Role::Begin) => None,
+            (Connection::Broken { had_lock: false }, Role::Begin) => None,
             (Connection::Broken { .. }, _) => Some(Failure::new(ErrorClass::Unreachable, "the connection has ended")),
             (Connection::Aborted, Role::Work | Role::Prepare | Role::Commit) => {
                 Some(Failure::new(ErrorClass::Refused, "the transaction was aborted"))

@@ -20,6 +20,8 @@ pub struct Instance {
     pub(in crate::engine::simulation) visits: Rc<Vec<u32>>,
     /// The instance's variables; reset at each start.
     pub memory: Rc<Vec<Value>>,
+    /// The destinations whose metadata its clients have, in rising order; see `async_publish::blocking`.
+    pub(in crate::engine::simulation) known_destinations: Rc<Vec<u32>>,
     pub(in crate::engine::simulation) last_event: Option<EventId>,
     /// The restart that began this life; none for the first.
     pub(in crate::engine::simulation) started_by: Option<EventId>,

@@ -121,6 +121,7 @@ impl Sending {
     pub fn hash_into(&self, sent_at: Millis, print: &mut Fingerprint) {
         print.instant(sent_at);
         print.instant(self.leaves_at);
+        print.optional(self.settings.retries, Fingerprint::integer);
         print.flag(self.has_failed);
         print.flag(self.done.is_some());
     }

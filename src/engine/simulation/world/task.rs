@@ -58,6 +58,8 @@ pub(in crate::engine::simulation) struct Task {
     /// Number of the pass; lease renewals of an earlier one are void.
     pub pass: u32,
     pub renewing: bool,
+    /// The receiver's client commits its offsets at the next poll.
+    pub commit_is_due: bool,
     /// The pass has returned its message to the queue, without a delay.
     pub gave_back: bool,
     /// Number of passes in a row that did so.

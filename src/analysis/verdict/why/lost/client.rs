@@ -51,13 +51,14 @@ impl LostItem<'_, '_> {
     /// A failed attempt, which the client had repeated until its deadline.
     pub fn repeated_in_vain(&self) -> Option<Reason> {
         let (trace, (repeats, broker, step)) = (self.trace, self.of_client(ClientChange::WillRepeat)?);
-        let time = trace.client(step, broker)?.retries?;
+        let client = trace.client(step, broker)?;
         let (last, _) = trace
             .since(repeats)
             .find(|(id, event)| event.cause == Some(step) && *id != repeats)?;
         let waited = trace.event(last)?.at - trace.event(step)?.sent_at;
-        let gave_up =
-            say!(trace, [last] => why_client_gave_up(duration(time), who(step))).filter(|_| waited >= time)?;
+        let limits = [client.retries, client.block_max].into_iter().flatten();
+        let time = limits.filter(|time| *time <= waited).max()?;
+        let gave_up = say!(trace, [last] => why_client_gave_up(duration(time), who(step)))?;
         Some(self.attempted()?.and(Some(gave_up)))
     }
 
