@@ -11,11 +11,13 @@ pub use crate::former_names::simulation::*;
 mod agenda;
 mod async_publish;
 mod attempts;
+mod branch;
 mod broker_disconnect;
 mod canonical;
 mod connection;
 mod crash;
 mod cut;
+mod decisions;
 mod disorder;
 mod explore;
 mod fault;
@@ -45,6 +47,7 @@ mod world;
 pub use crate::engine::broker::{GroupState, HeldMessage, Message, TransactionOwner};
 pub use crate::engine::database::UnmetCondition;
 pub use attempts::Attempts;
+pub(crate) use branch::{Branch, Lookup, MemoryContent, Read};
 pub use explore::{
     ExplorationControl, ExplorationCounts, ExplorationPlan, ExploredSet, Explorer, KEPT_MAX, Reordering, sweep,
 };

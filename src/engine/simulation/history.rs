@@ -7,6 +7,7 @@ mod builder;
 mod handlers;
 mod used_statements;
 
+use super::branch::Lookup;
 use super::trace::InstanceId;
 use super::world::World;
 use crate::base::fact::EventId;
@@ -26,6 +27,8 @@ pub struct RunHistory {
     steps: BTreeMap<EventId, StepDetail>,
     /// The last use of each statement, also by polls that found no work.
     statements: BTreeMap<(InstanceId, Pc), (Parameters, Millis)>,
+    /// The values of the statement of each step.
+    parameters: BTreeMap<EventId, Parameters>,
     /// The deliveries of each batch of several messages, by the first one.
     batches: BTreeMap<EventId, Vec<EventId>>,
     /// Steps that are entries of a request with `for each`: their number, from 1, and that of all its entries.
@@ -144,6 +147,14 @@ impl RunHistory {
 
     pub fn steps(&self) -> impl Iterator<Item = (EventId, &StepDetail)> {
         self.steps.iter().map(|(event, detail)| (*event, detail))
+    }
+
+    /// The values that a statement was sent with.
+    pub(crate) fn parameters(&self, lookup: Lookup) -> Option<&Parameters> {
+        match lookup.event {
+            Some(event) => self.parameters.get(&event),
+            None => Some(&self.statements.get(&(lookup.instance, lookup.pc))?.0),
+        }
     }
 
     /// Selects, updates and deletes on the table of a row that exists at the end of the run.

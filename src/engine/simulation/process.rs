@@ -8,7 +8,7 @@ mod end;
 mod instructions;
 mod scope;
 
-pub(super) use scope::LifeScope;
+pub(super) use scope::{LifeScope, TaskScope};
 
 /// Result of a pass.
 enum PassEnd {

@@ -1,5 +1,6 @@
 //! A complete run and its trace, with the world at any event.
 
+use super::branch::Decisions;
 use super::history::RunHistory;
 use super::kernel::{Budget, Kernel};
 use super::recorder::{NullRecorder, Recorder};
@@ -50,6 +51,7 @@ pub struct Trace {
     checkpoints: Vec<World>,
     budget: u32,
     pub(super) history: OnceCell<Rc<RunHistory>>,
+    pub(super) decisions: OnceCell<Rc<Decisions>>,
 }
 
 /// Runs a program under faults until it is quiescent, reaches its `until`, or has used its budget.
@@ -144,6 +146,7 @@ impl RunInProgress {
             checkpoints: self.checkpoints,
             budget: self.events_max,
             history: OnceCell::new(),
+            decisions: OnceCell::new(),
         }
     }
 }

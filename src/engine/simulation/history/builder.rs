@@ -241,6 +241,8 @@ impl HistoryBuilder<'_> {
             _ => None,
         };
         let found = used.iter().rfind(|now| now.session == session);
+        let parameters = found.map(|now| (id, now.parameters.clone()));
+        self.history.parameters.extend(parameters);
         let changed = self.changed(id, session, world);
         let detail = StepDetail {
             pc: request.pc,

@@ -34,6 +34,18 @@ fn me(program: &Program, world: &World, instance: InstanceId) -> Value {
     Value::text(format!("{service}#{}", state.number))
 }
 
+impl<'a> TaskScope<'a> {
+    /// `task` has the variables.
+    pub fn of(program: &'a Program, world: &'a World, task: &'a Task) -> TaskScope<'a> {
+        TaskScope {
+            task,
+            world,
+            program,
+            fresh: RefCell::new(world.fresh.clone()),
+        }
+    }
+}
+
 impl Scope for TaskScope<'_> {
     fn local(&self, slot: Slot) -> Value {
         self.task.locals.get(usize::from(slot)).cloned().unwrap_or(Value::Null)
@@ -93,13 +105,7 @@ impl Kernel<'_> {
         let gone = || Failure::new(ErrorClass::Error, "the process has ended");
         let owner = self.world.owner_of_variables(task);
         let task = self.world.tasks.get(&owner).ok_or_else(gone)?;
-        let fresh = RefCell::new(self.world.fresh.clone());
-        let scope = TaskScope {
-            task,
-            world: self.world,
-            program: self.program,
-            fresh,
-        };
+        let scope = TaskScope::of(self.program, self.world, task);
         let answer = ask(&scope);
         let fresh = scope.fresh.into_inner();
         self.world.fresh = fresh;

@@ -1,0 +1,88 @@
+//! Branches and reads, as data.
+
+use crate::base::fact::EventId;
+use crate::base::value::{Millis, Value};
+use crate::model::expression::Slot;
+use crate::model::program::{InstanceId, Pc};
+use std::cell::Cell;
+use std::collections::BTreeMap;
+use std::rc::Rc;
+
+/// One execution of an instruction that has no event of its own.
+#[derive(Clone, Debug)]
+pub(crate) struct Execution {
+    pub instance: InstanceId,
+    pub pc: Pc,
+    /// The number of events before it.
+    pub events: EventId,
+    pub at: Millis,
+    /// The event before it in its pass.
+    pub(super) after: Option<EventId>,
+    /// The first step of its pass, which may come later.
+    pub(super) first_step: Rc<Cell<Option<EventId>>>,
+}
+
+impl Execution {
+    /// The nearest event of its pass. `None` for a pass without events, such as a poll without work.
+    pub fn event(&self) -> Option<EventId> {
+        self.after.or(self.first_step.get())
+    }
+}
+
+/// One execution of a step.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub(crate) struct Lookup {
+    pub instance: InstanceId,
+    pub pc: Pc,
+    /// `None` in a poll without work. It then stands for the last execution of the step.
+    pub event: Option<EventId>,
+}
+
+/// The origin of a value.
+#[derive(Clone, Debug)]
+pub(crate) enum Read {
+    Result(Lookup),
+    Memory {
+        slot: Slot,
+        content: MemoryContent,
+        /// `None`: the variable has its initial value.
+        write: Option<Execution>,
+    },
+}
+
+#[derive(Clone, Debug)]
+pub(crate) enum MemoryContent {
+    Value(Value),
+    /// A list that has this value, which was looked for.
+    Member(Value),
+    /// Any other list or row.
+    Other,
+}
+
+/// An `if`, or an error that an `on` line handled.
+#[derive(Clone, Debug)]
+pub(crate) struct Branch {
+    pub execution: Execution,
+    pub taken: Pc,
+    pub not_taken: Pc,
+    /// Of `a and b` only those of the part that was false, of `a or b` those of the part that was true.
+    pub reads: Vec<Read>,
+}
+
+/// The decisions of one run.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Decisions {
+    /// In the order of the run. Of equal branches without an event between them, the last one.
+    pub branches: Vec<Branch>,
+    /// Each `break` or `done` that ended a `for` before its last item.
+    pub loop_exits: Vec<Execution>,
+    /// The reads behind each parameter of a statement.
+    pub(super) parameters: BTreeMap<Lookup, Vec<Vec<Read>>>,
+}
+
+impl Decisions {
+    /// Returns the reads behind each parameter of a statement.
+    pub fn parameters(&self, lookup: Lookup) -> &[Vec<Read>] {
+        self.parameters.get(&lookup).map_or(&[], Vec::as_slice)
+    }
+}
