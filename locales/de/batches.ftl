@@ -15,9 +15,9 @@ story-side-by-side = Ihr Handler läuft parallel zu dem einer früheren Nachrich
 
 ## Erklärungen
 
-why-whole-batch-again = { $cause }, und zwar bei einer anderen Nachricht. Damit scheiterte der ganze Batch von { $count } Nachrichten, und die Queue stellte auch diese unbestätigte erneut zu.
+why-whole-batch-again = An einer anderen Nachricht scheiterte der ganze Batch von { $count } Nachrichten, deshalb kam auch diese erneut. { $cause }.
 why-leases-of-batch = Die { $lease } lief für alle { $count } Nachrichten des Batches gleichzeitig.
-why-succeeded-in-part = { $cause }, aber nur mit einem Teil der Anfrage: Eintrag { $number } von { $count } schlug fehl, andere gelangen. Diesen Eintrag sendete nichts noch einmal.
-why-batch-went-on = { $cause }. { $who } machte mit der nächsten Nachricht desselben Batches weiter, und die gescheiterte kam erst später wieder.
-why-overtaken-side-by-side = { $who } verarbeitet mehrere Nachrichten parallel. Die frühere war noch in Arbeit ({ $step }), als die spätere verarbeitet wurde.
+why-succeeded-in-part = Eine Anfrage gelang nur zum Teil, und Eintrag { $number } von { $count } wurde nicht noch einmal gesendet. { $cause }.
+why-batch-went-on = { $who } machte nach einem Fehler mit der nächsten Nachricht desselben Batches weiter. { $cause }, und diese Nachricht kam erst später wieder.
+why-overtaken-side-by-side = { $who } verarbeitet mehrere Nachrichten parallel, und die spätere war schneller. Die frühere war noch in Arbeit ({ $step }).
 why-offset-passed-side-by-side = { $who } verarbeitet mehrere Nachrichten parallel und bestätigte eine spätere, während diese noch in Arbeit war. In einer Partition bestätigt das auch alle früheren.

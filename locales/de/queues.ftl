@@ -29,5 +29,5 @@ why-delivered-again = { $place } stellte die Nachricht ein zweites Mal zu, obwoh
 why-reordered = { $place } garantiert keine Reihenfolge und stellte die spätere Nachricht zuerst zu.
 why-overflowed = { $place } war voll, bestätigte eine neuere Nachricht und entfernte dafür diese, die älteste.
 why-committed-in-part = Der Commit von { $who } schlug fehl, weil die Queue für die Nachricht ({ $step }) voll war. Der Rest der Transaktion wirkte, und nichts schickte diese Nachricht erneut.
-why-transaction-ignored = Eine Nachricht in der Transaktion von { $who } hatte eine Id, die der Broker schon kannte. Deshalb ignorierte er die ganze Transaktion, auch diese Nachricht ({ $step }).
+why-transaction-ignored = Der Broker ignorierte die ganze Transaktion von { $who }, weil er die Id einer ihrer Nachrichten schon kannte. Diese Nachricht ({ $step }) gehörte dazu.
 why-connection-closed-in-pause = { $who } war so lange angehalten, dass der Broker die Verbindung schloss und die Nachricht erneut zustellte.

@@ -22,13 +22,13 @@ story-side-by-side = Its handler runs beside that of an earlier message.
 ## Explanations
 
 # Arguments: $cause, $count
-why-whole-batch-again = { $cause } for another message. That failed the whole batch of { $count }, so the queue delivered this unacknowledged message again, too.
+why-whole-batch-again = Another message failed the whole batch of { $count }, so the queue delivered this one again, too. { $cause }.
 # Arguments: $count, $lease
 why-leases-of-batch = The { $lease } had run for all { $count } messages of the batch at the same time.
 # Arguments: $cause, $count, $number
-why-succeeded-in-part = { $cause }, but only for a part of the request: entry { $number } of { $count } failed, and others succeeded. Nothing sent that entry again.
+why-succeeded-in-part = A request succeeded only in part, and nothing sent entry { $number } of { $count } again. { $cause }.
 # Arguments: $cause, $who
-why-batch-went-on = { $cause }. { $who } went on with the next message of the same batch, and the failed one came again only later.
+why-batch-went-on = { $who } went on with the next message of the same batch after a failure. { $cause }, and that message came again only later.
 # Arguments: $step, $who
-why-overtaken-side-by-side = { $who } handles several messages side by side. It was still working on the earlier one ({ $step }) when it processed the later one.
+why-overtaken-side-by-side = { $who } handles several messages side by side, and the later one was faster. It was still working on the earlier one ({ $step }).
 why-offset-passed-side-by-side = { $who } handles several messages side by side, and acknowledged a later one while this one was still in progress. In a partition that acknowledges all earlier ones too.

@@ -29,20 +29,20 @@ block-transaction-timed-out = timed out
 
 # Arguments: $step, $who
 why-went-on-unconfirmed = { $who } executed { $step } before the broker had confirmed the message.
-why-send-buffer-lost = { $cause }. The message was still in its send buffer, and a crash empties that buffer.
+why-send-buffer-lost = The message was still in the send buffer, and a crash empties that buffer. { $cause }.
 # Arguments: $broker, $time, $who
-why-transaction-timed-out = The transaction of { $who } was open for longer than its timeout of { $time }, so { $broker } aborted it.
+why-transaction-timed-out = { $broker } aborted the transaction of { $who }, which was open for longer than its timeout of { $time }.
 # Arguments: $time, $who
 why-client-gave-up = Before that, the client of { $who } had repeated the request by itself for { $time }.
-why-auto-committed = { $cause }. The offset behind the message was committed automatically, so it is not delivered again.
+why-auto-committed = The offset behind the message was committed automatically before the work was done. { $cause }, and the message is not delivered again.
 # Arguments: $group, $place
 why-began-at-end = Group { $group } had no committed offset, so it began at the end of { $place }, behind this message.
 # Arguments: $place, $who
 why-read-aborted = The transaction of a message in { $place } was aborted. { $who } processed it all the same, because its client reads uncommitted messages.
 # Arguments: $cause, $who
-why-client-repeated = { $cause }, so the client of { $who } sent the message again by itself. Without idempotence the broker stores both.
+why-client-repeated = The client of { $who } sent the message again by itself, and without idempotence the broker stores both. { $cause }.
 # Arguments: $place, $who
 why-offset-went-back = { $who } acknowledged an earlier message after this one. That moved the offset in { $place } back, so this message was delivered again.
 # Arguments: $cause, $time
-why-before-auto-commit = { $cause }. The offset is committed automatically only every { $time }, so the message was delivered again.
+why-before-auto-commit = The offset is committed automatically only every { $time }, so the message was delivered again. { $cause }.
 survived-retry-recognised = The client is idempotent, so { $place } recognised its retry and stored the message once.

@@ -9,11 +9,15 @@ why-crashed = { $who } crashed { $place }
 # Arguments: $after, $before, $who
 why-crashed-between = { $who } crashed after { $after } and before { $before }
 # Arguments: $place, $who
+why-went-down = { $who } went down { $place }
+# Arguments: $place, $who
 why-stopped = { $who } stopped { $place }
 # Arguments: $place, $who
 why-killed = { $who } was killed at the end of its grace period, { $place }
 # Arguments: $place, $who
 why-gave-up = { $who } gave up with `fail` { $place }
+# Arguments: $error, $line, $who
+why-failed-in-line = { $who } failed in line { $line } ({ $error })
 # Arguments: $error, $step, $who
 why-step-failed = { $who } failed at { $step } ({ $error })
 # Arguments: $step, $who
@@ -29,15 +33,56 @@ why-cut = { $one } and { $other } could not reach each other for { $time }
 # Arguments: $time, $who
 why-paused = { $who } was paused for { $time }
 why-asked-to-stop = { $who } was asked to stop
+why-other-pass = another pass of { $who }
+# The deciding read. `$write` is one of the next seven main clauses.
+# Arguments: $place, $step, $who
+why-wrote-row = { $who } wrote the row in { $place } ({ $step })
+# Arguments: $column, $place, $step, $value, $who
+why-set-cell = { $who } set { $column } = { $value } in { $place } ({ $step })
+# Arguments: $column, $place, $step, $who
+why-set-time = { $who } set { $column } in { $place } ({ $step })
+# Arguments: $place, $step, $who
+why-deleted-row = { $who } deleted the row in { $place } ({ $step })
+# Arguments: $line, $name, $value, $who
+why-set-variable = { $who } set { $name } = { $value } in its memory (line { $line })
+# Arguments: $line, $name, $value, $who
+why-appended = { $who } added { $value } to { $name } in its memory (line { $line })
+# Arguments: $line, $name, $who
+why-changed-variable = { $who } changed { $name } in its memory (line { $line })
+why-written-earlier = Earlier, { $write }.
+why-written-later = { $write } only after that.
+# Arguments: $time, $write
+why-last-written = { $write }, { $time } before that.
+why-written-for = That was for { $item }.
+# Arguments: $step, $who, $write
+why-never-reset = { $write }, and nothing undid that. So { $who } leaves out { $step } in each pass.
+# Arguments: $column, $value
+why-missed = The condition misses the row, which has { $column } = { $value }.
+why-missed-since = Earlier, { $write }, so the condition missed the row.
+# Arguments: $place, $step, $who
+why-mark-missed = { $who } changed 0 rows with { $step }, so the row in { $place } stayed open.
+# Arguments: $step, $who
+why-went-on-unchanged = { $who } went on although { $step } had changed 0 rows.
+# Arguments: $step, $who, $write
+why-did-again = { $write }, so { $who } executed { $step } again.
+why-still-at-work = The first attempt of { $who } was still in progress.
+# Arguments: $item, $who, $write
+why-no-longer-found = { $write }, so { $who } does not find { $item } any more.
+why-written-too-late = { $write }, and nothing looked for such rows after that.
+# Arguments: $step, $who
+why-last-looked = { $who } had executed { $step } for the last time before that.
+# Arguments: $look, $who, $word
+why-left-loop = { $who } found the row ({ $look }), but `{ $word }` ended the loop before its turn.
 # Which faults a finding needs.
 why-incident = { $cause }.
+why-trigger = The trigger: { $reason }
 why-for-good = { $cause }, and did not restart.
 # Arguments: $step, $time, $who
 why-delayed = The request of { $who } ({ $step }) was delayed by { $time }.
 why-not-without = Without that, this does not happen.
 why-also-without-faults = This also happens without any fault.
-why-without-faults = This also happens without any fault: { $reason }
-why-with-fewer-faults = This also happens with fewer faults: { $reason }
+why-without-faults = { $reason } This is how it happens without any fault.
+why-with-fewer-faults = { $reason } This is how it happens with fewer faults.
 why-others-play-no-part = { $count ->
     [one] It does not need the other fault.
    *[other] It does not need the other faults.
@@ -55,7 +100,7 @@ why-redelivered = { $cause }, so the queue delivered the unacknowledged message 
 why-ack-lost = The acknowledgement of { $who } was lost, so the queue delivered the message again.
 why-stopped-before-ack = { $who } stopped before it had acknowledged the message, so the queue delivered it again.
 why-returned = { $who } returned the message to the queue, which delivered it again.
-why-returned-after-failure = { $cause } and returned the message to the queue, which delivered it again.
+why-returned-after-failure = { $cause } and returned the message to the queue. The queue delivered it again.
 # Arguments: $party, $who
 why-broker-down = { $party } went down while { $who } was still working on the message. That ended the connection, so the message was delivered again.
 # Arguments: $lease, $who
@@ -65,9 +110,9 @@ why-partition-lost-in-pause = { $who } was paused for so long that the broker ga
 # Arguments: $lease, $who
 why-lease-expired-at-work = The { $lease } of the message ended while { $who } was still working on it, so the queue delivered it again.
 # Arguments: $lease, $who
-why-lease-expired-prefetched = { $who } had fetched the message in advance. Its { $lease } ended before its turn came, so the queue delivered it again.
+why-lease-expired-prefetched = { $who } had fetched the message in advance, and its { $lease } ended before its turn came. So the queue delivered it again.
 # Arguments: $lease, $time, $who
-why-lease-expired-after-waiting = { $who } had fetched the message in advance and began it { $time } later. Its { $lease } ended during the work, so the queue delivered it again.
+why-lease-expired-after-waiting = { $who } had fetched the message in advance, and its { $lease } ended during the work. The work began { $time } after the fetch, and the queue delivered the message again.
 # Arguments: $place, $who
 why-rebalanced = The partitions of { $place } were assigned anew before { $who } had committed its offset, so the message was delivered again.
 why-not-acknowledged = { $who } finished without acknowledging the message, so the queue delivered it again.
@@ -88,35 +133,37 @@ why-position-not-stored = { $cause }, and the position in { $place } was still t
 why-position-too-old = { $who } crashed before it had stored its latest position in { $place }, so it executed { $step } again.
 # Arguments: $step, $who
 why-executed-twice = { $who } executed { $step } twice.
+# Arguments: $step, $who
+why-twice-in-pass = { $who } executed { $step } twice in one pass.
+# Arguments: $again, $step, $who
+why-both-in-pass = { $who } executed both { $step } and { $again } in one pass.
 # Arguments: $other, $step, $who
 why-done-by-each = { $who } and { $other } both execute { $step }, and nothing keeps one of them from it.
 # Arguments: $again, $other, $step, $who
 why-done-by-both = { $who } executed { $step }, and { $other } executed { $again } for the same cause.
 # Arguments: $other, $place, $who
-why-released-at-work = { $who } released the row in { $place } while { $other } was still working on it, so another process took it.
-# Arguments: $other, $place, $who
 why-taken-over = { $who } took over the row in { $place } while { $other } was still at work.
-# Arguments: $other, $place, $step, $who
-why-found-before-mark = { $who } read the row in { $place } before { $other } had marked it ({ $step }).
-# Arguments: $place, $step, $who
-why-found-before-own-mark = { $who } read the row in { $place } again while it was still working on it, before { $step } had marked it.
+# Arguments: $other, $place, $who
+why-found-before-mark = { $who } read the row in { $place } before { $other } had marked it.
 # Arguments: $other, $place, $who
 why-found-at-work = { $who } read the row in { $place } while { $other } was still working on it.
+# Arguments: $again, $step
+why-both-steps = Both did the work, one with { $step } and one with { $again }.
 # Arguments: $place, $step, $who
 why-never-marked = Nothing marks the row in { $place } as done, so { $who } repeats { $step }.
+# Arguments: $place, $step, $who
+why-stayed-open = The row in { $place } stayed open, so { $who } executed { $step } again.
 # Arguments: $mark, $place, $step, $who
 why-found-despite-mark = The row in { $place } still meets the condition of { $who } after its change ({ $mark }), so it repeats { $step }.
-# Arguments: $other, $place, $step, $who
-why-opened-again = { $who } changed the row in { $place } after the work was done ({ $step }), and { $other } took it again.
-# Arguments: $cause, $step
-why-position-forgotten = { $cause }. Only its memory knew how far it had got, so it executed { $step } again.
+# Arguments: $cause, $step, $who
+why-position-forgotten = Only the memory of { $who } knew how far it had got, so it executed { $step } again after a restart. { $cause }.
 # Arguments: $change, $other, $place, $step, $who
 why-each-change = { $who } follows every change of { $place }, not only inserts. So it executed { $step } again when { $other } changed the row ({ $change }).
 # Arguments: $other, $place, $step, $who
 why-two-queues = The message of { $who } ({ $step }) went to { $place } and to { $other }, and each copy led to the effect.
 # The second attempt was not recognised as one.
 why-new-key = Each attempt had a new { $key }, so nothing recognised the repetition.
-why-id-forgotten = { $place } remembers the id of a message only for a time, and that was over.
+why-id-forgotten = { $place } remembers the id of a message only for a time, and that was over when the copy came.
 # Arguments: $other, $place, $who
 why-other-group = { $who } is in another consumer group than { $other }, and each group reads all of { $place } from the start.
 # Arguments: $lease, $who
@@ -124,29 +171,33 @@ why-renewal-failed = { $who } could not renew the { $lease } of the message whil
 # Arguments: $other, $place, $step, $who
 why-lock-not-held = { $who } locked the row in { $place } outside a transaction ({ $step }), so the lock ended at once and { $other } read the same row.
 # Arguments: $place, $step, $who
-why-closed-unread = { $who } also closed a row in { $place } that was committed after its read: the statement ({ $step }) is not limited to the rows that were read.
+why-closed-unread = { $who } also closed a row in { $place } that was committed after its read. The statement ({ $step }) is not limited to the rows that were read.
+why-closed-after-change = { $write }, although the row had changed since its read.
 # Arguments: $cause, $place, $step
 why-closed-after-failure = { $cause }, and { $step } closed the row in { $place } anyway.
 # Arguments: $place, $who
-why-record-deleted = { $who } deleted the row in { $place } by which the duplicate could have been recognised.
-# Arguments: $place, $who
 why-checked-too-early = { $who } checked { $place } before the first attempt had written to it.
+why-checked-once = Both came after one check of { $place }.
 # Arguments: $other, $place, $who
 why-race = { $who } and { $other } both looked in { $place } before either had written to it.
 # Arguments: $place, $who
 why-record-missing = { $who } had not yet written to { $place }, so the second attempt found nothing there.
+# Arguments: $look, $place, $who
+why-record-missed = { $who } did not find the row of the first attempt in { $place } ({ $look }).
 # Arguments: $place, $who
 why-effect-not-rolled-back = The row in { $place } was rolled back, but the effect of { $who } outside the database was not.
 why-no-record = { $who } did not recognise the duplicate before it took effect.
 why-memory-lost = Only the memory of { $who } knew of the first attempt, and a restart clears the memory.
+# Arguments: $other, $who
+why-memory-of-other = Only the memory of { $other } knew of the first attempt, and { $who } has its own.
 why-memory-too-late = { $who } began the second attempt before it had noted the first one in its memory.
 # Something was never done.
 why-not-retried = { $cause }, and nothing tried it again.
 # Arguments: $cause, $who
-why-retry-forgotten = { $cause }. Only the memory of { $who } knew that it had to try again, and a crash clears the memory.
+why-retry-forgotten = Only the memory of { $who } knew that it had to try again, and a crash clears the memory. { $cause }.
 why-nobody-listened = Nobody was listening to { $place } when the message was sent, and { $place } does not store messages.
 # Arguments: $cause, $place
-why-only-copy-lost = { $cause }. { $place } does not store messages, so this was the only copy.
+why-only-copy-lost = { $place } does not store messages, so the receiver had the only copy. { $cause }.
 # Arguments: $cause, $done, $step, $who
 why-not-awaited = { $who } executed { $done } before the broker had confirmed { $step }. { $cause }.
 # Arguments: $cause, $step, $who
@@ -158,10 +209,12 @@ why-failed-and-rolled-back = { $cause }, so the transaction was rolled back, and
 why-rolled-back-after-commit = { $cause }, so { $step } was rolled back. The row in { $place } was already committed, so nothing does it again.
 # Arguments: $rollback, $step, $who
 why-rolled-back-by = { $who } rolled back { $step } ({ $rollback }), and nothing did it again.
-# Arguments: $key, $place, $step, $who
-why-deduplicated = { $place } discarded the message of { $who } ({ $step }) as a duplicate: an earlier message had the same id ({ $key }).
-# Arguments: $cause, $who
-why-taken-for-failed = { $cause }. { $who } went on as if the request had failed, but it had taken effect.
+# Arguments: $key, $place, $who
+why-deduplicated = { $place } discarded the message of { $who } as a duplicate: an earlier message had the same id ({ $key }).
+# Arguments: $step, $who
+why-id-used-by = { $who } had sent that one ({ $step }).
+# Arguments: $cause, $step, $who
+why-taken-for-failed = { $who } went on as if { $step } had failed, but it had taken effect. { $cause }.
 # Arguments: $step, $who
 why-unroutable = No queue takes the message of { $who } ({ $step }), and the broker confirmed it all the same.
 # Arguments: $place, $step, $who
@@ -180,10 +233,8 @@ why-left-in-memory = { $who } kept the rest of the work only in its memory, and 
 why-still-waits = { $who } still waits in { $step }. Only its memory knows what else is to do.
 # Arguments: $cause, $step, $who
 why-still-waits-after = { $cause }, and { $who } still waits in { $step }. Only its memory knows what else is to do.
-# Arguments: $cause, $place, $step
-why-marked-before = { $cause }. The row in { $place } was already marked ({ $step }), so nothing does it again.
-# Arguments: $cause, $place
-why-deleted-before = { $cause }. The row in { $place } was already deleted, so nothing does it again.
+# Arguments: $cause, $write
+why-closed-before = { $write } before the work was done. { $cause }, and nothing does it again.
 # Arguments: $other, $place, $who
 why-closed-for-other = { $who } marked the row in { $place } as done while { $other } was still working on it.
 # Arguments: $place, $who
@@ -192,17 +243,15 @@ why-closed-without-effect = { $who } marked the row in { $place } as done withou
 why-deleted-at-work = { $who } deleted the row in { $place } ({ $step }) while { $other } was still working on it.
 # Arguments: $place, $who
 why-deleted-unsent = { $who } deleted the row in { $place } before it was processed.
-why-acked-before = { $cause }. It had already acknowledged the message, so the queue does not deliver it again.
+# Arguments: $cause, $who
+why-acked-before = { $who } acknowledged the message before its work was done. { $cause }, and the queue does not deliver it again.
 why-acked-after-failure = { $cause } and acknowledged the message all the same.
 # Arguments: $lease, $other, $who
 why-stale-ack = { $who } acknowledged the message after its { $lease } had ended, and the queue accepted that. So the message was deleted while { $other } was still working on it.
 # Arguments: $other, $who
 why-ack-of-duplicate = { $who } took the message for a duplicate and acknowledged it while { $other } was still working on it.
-why-noted-before-work = { $cause }. Its memory already knew the message, so the next delivery was taken for a duplicate.
-# Arguments: $cause, $place
-why-recorded-alone = { $cause }. The row in { $place } was already committed, so the next delivery was taken for a duplicate.
-# Arguments: $place, $who
-why-found-record = { $who } found a row in { $place } and took the message for a duplicate.
+# Arguments: $cause, $place, $who
+why-recorded-alone = { $who } committed the row in { $place } before the work was done. { $cause }, so the next delivery was taken for a duplicate.
 # Arguments: $other, $place, $who
 why-key-taken = { $other } had stored the same key in { $place }, so { $who } took its first delivery for a duplicate.
 # Arguments: $place, $who
@@ -219,15 +268,21 @@ why-no-route = { $who } wrote it to { $place } ({ $step }), and no service takes
 # Arguments: $place, $step, $who
 why-key-exists = { $who } executed { $step }, but { $place } already had a row with the same key, so nothing was written.
 # Arguments: $place, $step, $who
-why-wrote-no-row = { $who } executed { $step }, but its condition matched no row, so nothing changed in { $place }.
+why-wrote-no-row = { $who } executed { $step }, but it changed 0 rows in { $place }.
 # Arguments: $line, $step, $who
 why-left-out = { $who } left out { $step }: the `if` in line { $line } took the other branch.
 # Arguments: $look, $place, $step, $who
 why-left-out-without-row = { $who } found no matching row in { $place } ({ $look }), so it left out { $step }.
 # Arguments: $look, $place, $step, $who
 why-left-out-for-row = { $who } found a row in { $place } ({ $look }), so it left out { $step }.
-# Arguments: $step, $who
-why-row-written-by = { $who } wrote that row ({ $step }).
+# Arguments: $column, $place, $step, $value, $who
+why-left-out-for-cell = { $who } left out { $step }, because the row in { $place } had { $column } = { $value }.
+# Arguments: $look, $step, $who
+why-left-out-unchanged = { $who } left out { $step }, because { $look } changed 0 rows.
+# Arguments: $name, $step, $value, $who
+why-left-out-for-value = { $who } left out { $step }, because its memory had { $name } = { $value }.
+# Arguments: $name, $step, $value, $who
+why-left-out-for-member = { $who } left out { $step }, because { $name } in its memory already had { $value }.
 # Arguments: $place, $who
 why-began-behind = { $who } began to follow { $place } at a position behind this row, so it never read it.
 # Arguments: $place, $step, $who
@@ -243,17 +298,17 @@ why-expired-unread = No receiver took the message from { $place } before it expi
 # Arguments: $place, $step, $who
 why-effect-before-commit = { $who } executed { $step } before the row in { $place } was committed.
 # Arguments: $cause, $place, $step, $who
-why-effect-before-rollback = { $cause }, so the row in { $place } was rolled back. { $who } had already executed { $step } before, which cannot be rolled back.
+why-effect-before-rollback = { $who } executed { $step } before the commit, and that cannot be rolled back. { $cause }, so the row in { $place } was rolled back.
 # Arguments: $place, $step, $who
-why-effect-of-rolled-back = The row in { $place } was rolled back. { $who } had already executed { $step } before, which cannot be rolled back.
+why-effect-of-rolled-back = { $who } executed { $step } before the row in { $place } was rolled back, and that cannot be undone.
 # Arguments: $place, $step, $who
 why-effect-after-rollback = The row in { $place } was rolled back, but { $who } executed { $step } all the same.
-# Arguments: $cause, $place
-why-cause-missing = { $cause }, so the row in { $place } was never written. Its effect had already happened before.
 # Arguments: $cause, $place, $step, $who
-why-effect-after-failure = { $cause }, so { $place } has no row for it. { $who } executed { $step } all the same.
+why-cause-missing = { $who } executed { $step } before the row in { $place } was written. { $cause }, so that row was never written.
+# Arguments: $cause, $place, $step, $who
+why-effect-after-failure = { $who } executed { $step } although { $place } has no row for it. { $cause }.
 # Arguments: $place, $step, $who, $write
-why-effect-without-row = { $who } executed { $step } although its statement ({ $write }) changed no row in { $place }.
+why-effect-without-row = { $who } executed { $step } although its statement ({ $write }) changed 0 rows in { $place }.
 # Arguments: $place, $step, $who
 why-cause-outside-promise = { $who } executed { $step } although the row in { $place } never met the condition of the promise.
 # Arguments: $place, $step, $who
@@ -264,7 +319,7 @@ why-overtaken = { $who } was still working on the earlier item ({ $step }) while
 why-overtaken-in-pause = { $who } was paused with the earlier item while { $other } processed the later one.
 # Arguments: $other, $place, $who
 why-skipped-locked = { $who } skipped the rows in { $place } that { $other } had locked, and processed later ones first.
-why-retried-later = { $cause }. It was tried again later, and the next items were processed in the meantime.
+why-retried-later = The earlier item was tried again later, and the next items were processed in the meantime. { $cause }.
 # Arguments: $duration, $step, $who
 why-arrived-later = The request of { $who } ({ $step }) arrived { $duration } late, so the later item came first.
 # Arguments: $step, $who
@@ -304,36 +359,27 @@ why-skipped-without-ack = { $who } does not acknowledge the message, which was d
    *[other] { $count } times
 }.
 # Arguments: $head, $reason
-why-behind-other = { $reason } This one waits behind { $head }.
+why-behind-other = The item waits behind { $head }, which does not get through. { $reason }
 why-blocks-others = { $reason } The rows behind it wait.
 # Arguments: $place, $step, $who
 why-row-in-the-way = A row in { $place } is in the way of { $who } ({ $step }), and nothing deletes it.
-# Arguments: $other, $place, $step, $who, $written
-why-row-in-the-way-of = A row in { $place } is in the way of { $who } ({ $step }). { $other } wrote it ({ $written }), and nothing deletes it.
 # Arguments: $cause, $place, $step, $who
-why-left-in-the-way = { $cause }. Its row in { $place } is still in the way of { $who } ({ $step }), and nothing deletes it.
-# Arguments: $cause, $place, $step, $who
-why-found-own-attempt = { $cause }. Since then { $who } finds the row in { $place } that its first attempt wrote ({ $step }), and does not acknowledge the message.
+why-found-own-attempt = { $who } finds the row in { $place } that its first attempt wrote ({ $step }), and does not acknowledge the message. { $cause }.
 # Arguments: $place, $step, $who
-why-own-row-in-the-way = The reply to { $who } was lost at { $step }. Now { $who } finds its own row in { $place } and takes it for that of another process.
+why-own-row-in-the-way = { $who } finds its own row in { $place } and takes it for that of another process. The reply to { $who } was lost at { $step }.
 # Arguments: $place, $step, $who
 why-renewed-row-in-the-way = { $who } renews a row in { $place } again and again ({ $step }), so that row stays in the way.
 # Arguments: $column, $place, $value
 why-nobody-asks = The row in { $place } has { $column } = { $value }, and no service looks for such rows.
-# Arguments: $column, $place, $step, $value, $who
-why-nobody-asks-since = { $who } set { $column } = { $value } in { $place } ({ $step }), and no service looks for such rows.
-# Arguments: $cause, $column, $place, $value
-why-owner-stopped = { $cause }. The row in { $place } has { $column } = { $value }, and no service looks for such rows.
+why-nobody-asks-since = { $write }, and no service looks for such rows.
 # Arguments: $cause, $column, $place, $step, $value, $who
-why-retried-in-vain = { $cause }. The row in { $place } still has { $column } = { $value }, so { $who } gives up each new attempt ({ $step }).
+why-retried-in-vain = The row in { $place } still has { $column } = { $value }, so { $who } gives up each new attempt ({ $step }). { $cause }.
 # Arguments: $cause, $place
 why-no-recovery = { $cause }, and no service looks for such rows in { $place }.
-why-not-restarted = { $cause }. It does not restart, and no other process does its work.
+why-not-restarted = { $cause }, and does not restart. No other process does its work.
 why-no-service = No service looks for the row in { $place }.
 # Arguments: $place, $step, $who
 why-needs-row = { $who } takes the row only if { $place } has a matching one ({ $step }), and it has none.
-# Arguments: $other, $place, $step, $who, $written
-why-needs-row-since = { $who } takes the row only if { $place } has a matching one ({ $step }), and it has none since { $other } changed it ({ $written }).
 # Arguments: $place, $step, $who
 why-old-snapshot = { $who } reads from the snapshot of { $step }, taken before the row in { $place } was committed. So it never sees that row.
 # Arguments: $number, $other, $place, $who
@@ -346,17 +392,17 @@ why-offset-skips = The row in { $place } meets the condition of { $who } ({ $ste
 why-waits = { $who } still waits for { $step } and does not finish.
 # Arguments: $lease, $step, $who
 why-waits-and-renews = { $who } still waits for { $step } and renews its { $lease }, so no other receiver gets the message.
-why-held-by-dead = { $cause }. The queue still counts the message as being processed, so no other receiver gets it.
+why-held-by-dead = The queue still counts the message as being processed, so no other receiver gets it. { $cause }.
 why-no-receiver = No process receives messages from { $place }.
 # Arguments: $cause, $place
-why-receiver-ended = { $cause }. It does not restart, and no other process receives from { $place }.
+why-receiver-ended = { $cause }, and does not restart. No other process receives from { $place }.
 # Arguments: $lease, $who
 why-last-lease-expired = The { $lease } of the message ended while { $who } was still working on it, and no delivery attempt was left.
 # Arguments: $lease, $who
-why-lease-too-short = The { $lease } of the message ends while { $who } is still working on it, so the queue refuses its acknowledgement and delivers it again.
+why-lease-too-short = The { $lease } of the message ends while { $who } is still working on it. So the queue refuses its acknowledgement and delivers it again.
 # Arguments: $place, $who
 why-lock-held = The transaction of { $who } on { $place } is still open, and others wait for its lock.
-why-in-doubt = { $cause }. The prepared transaction keeps its locks until somebody commits it or rolls it back.
+why-in-doubt = A prepared transaction keeps its locks, because nothing commits it or rolls it back. { $cause }.
 why-moved-to-dead = { $who } sent the message to the dead-letter queue.
 why-never-deleted = Nothing deletes rows from { $place }.
 # Arguments: $column, $place, $step, $value, $who
@@ -372,25 +418,29 @@ why-never-changed = Nothing changed { $place } in this run.
 ## Why a fault broke no promise
 
 survived-nothing-failed = Nothing failed in this run.
+survived-course = What happened: { $reason }
 survived-paused = { $who } was paused and then went on.
-survived-delivered-again = The queue delivered the message again.
+survived-delivered-again = The message was not yet acknowledged, so the queue delivered it again.
+survived-given-up = { $place } gave the message up after its last attempt, which the promises allow.
 # Arguments: $place, $step, $who
 survived-row-still-open = The row in { $place } was still open, so { $who } processed it later ({ $step }).
 survived-read-again = { $who } read the change again.
 # Arguments: $step, $who
 survived-tried-again = { $who } tried { $step } again.
+# Arguments: $step, $who
+survived-handled = { $who } caught the error and went on with { $step }.
 survived-not-needed = No request went to { $party } during the outage, so it changed nothing.
 survived-idle-when-down = The outage of { $party } interrupted none of its work.
 survived-waited = { $place } kept the messages until a receiver was back.
 # Arguments: $other, $place, $who
 survived-waited-for-lock = { $who } waited for the lock of { $other } on { $place }.
 survived-rolled-back = The whole transaction was rolled back, so nothing was left half done.
-survived-finished = { $who } had already finished its work.
-survived-not-begun = { $cause }. It had not yet begun this work, so nothing was left half done.
-survived-no-request-lost = No request was lost by that.
+survived-finished = { $who } had already finished its work, so nothing was left half done.
+survived-not-begun = { $who } had not yet begun its work, so nothing was left half done.
+survived-no-request-lost = No request was lost.
 survived-lease-ended = The { $lease } of a message ended before its acknowledgement, and no promise broke by that.
-# Arguments: $other, $place, $step, $who
-survived-row-released = { $who } released the row in { $place } ({ $step }), and { $other } processed it then.
+# Arguments: $who, $write
+survived-row-released = { $write }, so { $who } processed the row after all.
 # Arguments: $place, $step, $who
 survived-condition-not-met = The row in { $place } no longer met the condition of { $who } ({ $step }), so it changed nothing.
 survived-finished-before-stop = { $who } finished its work before it stopped.
@@ -400,8 +450,12 @@ survived-row-not-added = { $place } already had the row, so { $step } added no s
 survived-copy-refused = { $place } already had the row, so it refused the copy ({ $step }).
 # Arguments: $place, $step, $who
 survived-copy-found = { $who } found the row in { $place } ({ $step }) and did not do the work again.
+# Arguments: $place, $step, $who
+survived-same-values = { $who } wrote the same values to { $place } again ({ $step }), so the repetition changed nothing.
 survived-call-recognised = { $place } recognised the key of the repeated call and did nothing again.
 survived-copy-discarded = { $place } already knew the id and discarded the copy.
 # Arguments: $place, $step, $who
 survived-claim-outdated = The row in { $place } no longer belonged to { $who }, so it changed nothing ({ $step }).
+# Arguments: $step, $who
+survived-commit-refused = The outdated transaction of { $who } was refused at { $step }, so it had no effect.
 survived-late-ack-refused = The queue refused the late acknowledgement of { $who }.

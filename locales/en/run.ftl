@@ -73,7 +73,11 @@ step-noun = { $kind ->
     [insert] the insert into { $target }
     [update] the update of { $target }
     [delete] the delete from { $target }
-   *[label] { $target }
+    [begin] begin
+    [commit] commit
+    [rollback] rollback
+    [ack] ack
+   *[label] step “{ $target }”
 }
 # After a verb.
 # Arguments: $kind, $target
@@ -85,7 +89,11 @@ step-object = { $kind ->
     [insert] the insert into { $target }
     [update] the update of { $target }
     [delete] the delete from { $target }
-   *[label] { $target }
+    [begin] begin
+    [commit] commit
+    [rollback] rollback
+    [ack] ack
+   *[label] step “{ $target }”
 }
 before-noun = before { $noun }
 during-noun = during { $noun }

@@ -14,7 +14,7 @@ pub use products::{assumed_names, assumed_settings, broker_label, evidence, igno
 pub use steps::{StepWords, beside_noun};
 
 use crate::base::texts::{self, Language};
-use crate::model::program::{FindingKind, Point, Side};
+use crate::model::program::{FindingKind, Point, Program, Side};
 
 /// The name of a broken promise: "Lost".
 pub fn finding_kind(kind: FindingKind, language: Language) -> &'static str {
@@ -33,10 +33,20 @@ pub fn finding_kind(kind: FindingKind, language: Language) -> &'static str {
 
 /// "after publish-events", "nach dem Senden an events".
 pub fn place(point: &Point, language: Language) -> String {
+    place_with(point, StepWords::of(&point.step.step), language)
+}
+
+/// As [`place`], but never takes a label for the name of a table.
+pub(crate) fn place_in(program: &Program, point: &Point, language: Language) -> String {
+    let step = program.step_id(&point.step);
+    let words = step.and_then(|id| StepWords::in_program(program, program.service_of(id.instance)?, id.step));
+    place_with(point, words.unwrap_or(StepWords::of(&point.step.step)), language)
+}
+
+fn place_with(point: &Point, words: StepWords<'_>, language: Language) -> String {
     let (name, visit) = (&point.step.step, point.step.visit);
     if texts::fault_step_style(language) == "words" {
-        let noun = StepWords::of(name).noun(language);
-        return beside_noun(point.side, &step(&noun, visit, language), language);
+        return beside_noun(point.side, &step(&words.noun(language), visit, language), language);
     }
     beside(point.side, &step(name, visit, language), language)
 }

@@ -1,6 +1,6 @@
 //! Explanations name the model-labelled cause of each failure (`causes.txt`).
 
-use super::judged;
+use super::{deciding, judged};
 use crashpoint::analysis::{describe, verdict};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
@@ -138,6 +138,9 @@ fn every_reason_is_reached() {
     let mut known = include_str!("../golden/explanations.txt").to_owned();
     for cause in &causes() {
         known.extend(explain(cause).map(|found| found.conclusion + "\n"));
+    }
+    for (_, text) in deciding::texts() {
+        known += &(deciding::explanation(&text, Language::En) + "\n");
     }
     let messages = [
         include_str!("../../locales/en/run.ftl"),

@@ -48,7 +48,7 @@ const SEND: &str = "      publish events (id = row.id)\n";
 fn a_relay_that_marks_an_initial_row_before_sending_it_loses_the_message() {
     assert_cause(
         &relay(&format!("{MARK}{SEND}"), "crash after Relay.update-outbox.1"),
-        "Relay crashed after the update of outbox and before publish. The row in shop.outbox was already marked",
+        "Relay set sent_at in shop.outbox (update-outbox) before the work was done. Relay crashed after the update of outbox",
     );
 }
 
@@ -58,7 +58,7 @@ fn a_row_that_only_a_dead_process_would_take_is_stuck_because_it_does_not_restar
     let waiting = format!("{text}  waiting in shop.outbox where id = cause.id and sent_at is null\n");
     assert_cause(
         &waiting,
-        "Relay crashed after the select from outbox and before publish. It does not restart",
+        "Relay crashed after the select from outbox and before publish, and does not restart",
     );
 }
 
@@ -150,11 +150,11 @@ fn a_receiver_that_is_paused_before_its_first_step_loses_its_lease() {
 #[test]
 fn a_crash_before_the_first_step_of_a_delivery_is_survived_by_a_redelivery() {
     let found = cause(&parcels("lease 20s", "crash before Ship.call-carrier.1"));
+    assert!(found.ends_with("Ship#1 crashed before the call to carrier."), "{found}");
     assert!(
-        found.starts_with("Ship#1 crashed before the call to carrier."),
+        found.starts_with("The message was not yet acknowledged, so the queue delivered it again."),
         "{found}"
     );
-    assert!(found.contains("The queue delivered the message again."), "{found}");
 }
 
 #[test]

@@ -2,6 +2,7 @@
 
 mod causes;
 pub mod claims;
+mod deciding;
 mod excuses;
 mod gaps;
 mod incidents;

@@ -83,7 +83,7 @@ fn an_inbox_row_committed_without_its_effect_loses_the_message() {
     let found = explained(&receiver("", &service, "crash after Reader.commit.1"));
     assert_eq!(
         found.conclusion,
-        "Reader crashed after commit and before begin. The row in d.seen was already committed, so the next delivery was taken for a duplicate."
+        "Reader committed the row in d.seen before the work was done. Reader crashed after commit and before begin, so the next delivery was taken for a duplicate."
     );
     assert_eq!(
         found.signature,
@@ -98,7 +98,7 @@ fn an_inbox_clean_up_between_two_deliveries_allows_a_duplicate() {
     let found = explained(&receiver("lease 30s", &service, "lose request Reader.ack.1"));
     assert_eq!(
         found.conclusion,
-        "Sweeper deleted the row in d.seen by which the duplicate could have been recognised. The acknowledgement of Reader was lost, so the queue delivered the message again."
+        "Sweeper deleted the row in d.seen (delete-seen), so Reader executed the insert into deeds again. The acknowledgement of Reader was lost, so the queue delivered the message again."
     );
     assert!(found.steps().contains(&"Sweeper.delete-seen.1".to_string()));
     // Deleted at 20.001 s; the lease ends at 30.001 s, and the second commit is four steps later.
@@ -166,7 +166,7 @@ service Reader on d
     let found = explained(&receiver("", service, "crash after Reader.ack.1"));
     assert_eq!(
         found.conclusion,
-        "Reader crashed after ack and before the insert into deeds. It had already acknowledged the message, so the queue does not deliver it again."
+        "Reader acknowledged the message before its work was done. Reader crashed after ack and before the insert into deeds, and the queue does not deliver it again."
     );
     // Published at 1 ms, delivered at 2 ms, acknowledged at 3 ms.
     assert!(
@@ -253,7 +253,7 @@ fn a_retry_with_a_new_message_id_defeats_deduplication() {
     let found = explained(&sender("'m-' || n"));
     assert_eq!(
         found.conclusion,
-        "The reply to Source was lost at publish, so Source executed publish again. Each attempt had a new id, so nothing recognised the repetition."
+        "Each attempt had a new id, so nothing recognised the repetition. The reply to Source was lost at publish, so Source executed publish again."
     );
     assert!(
         found
@@ -266,7 +266,7 @@ fn a_retry_with_a_new_message_id_defeats_deduplication() {
     assert!(
         found
             .conclusion
-            .ends_with("Each attempt had a new id, so nothing recognised the repetition."),
+            .starts_with("Each attempt had a new id, so nothing recognised the repetition."),
         "{}",
         found.conclusion
     );
@@ -297,7 +297,7 @@ expect duplicate
 ";
     assert_eq!(
         explained(text).conclusion,
-        "Source executed publish twice. Reader#1 and Reader#2 both looked in d.seen before either had written to it."
+        "Reader#1 and Reader#2 both looked in d.seen before either had written to it. The trigger: Source executed publish twice."
     );
 }
 
@@ -374,7 +374,7 @@ fn a_relay_crash_loses_or_duplicates_depending_on_the_order_of_mark_and_publish(
     let found = explained(&outbox(mark, &format!("second: {send}")));
     assert_eq!(
         found.conclusion,
-        "Mover crashed after the update of outbox and before second. The row in d.outbox was already marked (update-outbox), so nothing does it again."
+        "Mover set sent = true in d.outbox (update-outbox) before the work was done. Mover crashed after the update of outbox and before step “second”, and nothing does it again."
     );
     assert!(
         found.signature.starts_with("d.outbox has 'evt-7' with sent = true; "),
@@ -384,7 +384,7 @@ fn a_relay_crash_loses_or_duplicates_depending_on_the_order_of_mark_and_publish(
     let found = explained(&outbox(send, &format!("second: {mark}")));
     assert_eq!(
         found.conclusion,
-        "Mover crashed after publish and before second, so it executed publish again."
+        "Mover crashed after publish and before step “second”, so it executed publish again."
     );
 }
 
@@ -404,7 +404,10 @@ promise one d.deeds for each d.things matching effect.thing = cause.id
 expect duplicate
 ";
     let found = explained(text);
-    assert_eq!(found.conclusion, "Doer executed the insert into deeds twice.");
+    assert_eq!(
+        found.conclusion,
+        "Doer executed the insert into deeds twice in one pass."
+    );
     assert_eq!(found.signature, "d.deeds has 2 entries (1, 2) for 7 of d.things");
 }
 
@@ -580,7 +583,7 @@ expect lost
     let found = explained(text);
     assert_eq!(
         found.conclusion,
-        "The request of Intake was lost at ack. Intake marked the row in d.box as done while Worker was still working on it. Worker crashed after work and before the insert into deeds."
+        "Intake marked the row in d.box as done while Worker was still working on it. Worker crashed after step “work” and before the insert into deeds. The trigger: The request of Intake was lost at ack."
     );
     assert!(
         found.signature.starts_with("d.box has 'm1' with state = 'done'; "),
@@ -592,7 +595,7 @@ expect lost
     assert_eq!(found.finding.kind.name(), "stuck");
     assert_eq!(
         found.conclusion,
-        "Worker crashed after work and before the insert into deeds. The row in d.box has state = 'busy', and no service looks for such rows."
+        "Worker set state = 'busy' in d.box (update-box), and no service looks for such rows. Worker crashed after step “work” and before the insert into deeds."
     );
     assert!(
         found

@@ -1,6 +1,6 @@
 //! An event of the trace in one sentence.
 
-use super::{place, step};
+use super::{place_in, step};
 use crate::base::texts::{self, Language, duration, time_of_run};
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::Trace;
@@ -50,9 +50,12 @@ pub fn event_in(trace: &Trace, event: &Event, faults: &[Fault], language: Langua
 
 /// Returns the [`key_or_first_value`] of a message; without any, its number in the queue.
 pub fn message_name(trace: &Trace, queue: u16, number: u64) -> String {
-    let mut facts = trace.last.facts(Relation::Queue(queue)).iter();
-    let key = facts
-        .find(|fact| fact.identity == number)
+    let facts = trace.last.facts(Relation::Queue(queue));
+    // The facts are usually in the order of their numbers, and a long trace asks for each.
+    let direct = facts.get(facts.partition_point(|fact| fact.identity < number));
+    let key = direct
+        .filter(|fact| fact.identity == number)
+        .or_else(|| facts.iter().find(|fact| fact.identity == number))
         .map(|fact| key_or_first_value(&message_key(&fact.row), &fact.row));
     key.filter(|key| *key != Value::Null)
         .map_or_else(|| number.to_string(), |key| key.to_string())
@@ -92,7 +95,7 @@ fn sentence(
     let until = |at: &i64| time_of_run(*at, language);
     let later = |at: &i64| duration(at - event.at, language);
     let place_of = |fault: u16| match faults.get(usize::from(fault)) {
-        Some(Fault::Crash(point, _) | Fault::Pause(point, _)) => Some(place(point, language)),
+        Some(Fault::Crash(point, _) | Fault::Pause(point, _)) => Some(place_in(program, point, language)),
         _ => None,
     };
     let step_of = |index: u16, visit: u32| {

@@ -1,6 +1,6 @@
 //! Faults and their places.
 
-use super::{beside, place, step};
+use super::{beside, place_in, step};
 use crate::base::texts::{self, Language, duration, instant, time_of_run};
 use crate::engine::simulation::{FaultFilter, InjectionSite};
 use crate::model::program::{
@@ -15,21 +15,23 @@ pub fn fault(fault: &Fault, program: &Program, language: Language) -> String {
         FaultTime::At(at) => texts::place_at(language, &time_of_run(*at, language)),
         FaultTime::Point(point) => texts::place_of(
             language,
-            &place(point, language),
+            &place_in(program, point, language),
             &process(&point.step.process(), program),
         ),
     };
     let text = match fault {
-        Fault::Crash(point, _) => texts::crash_at(language, &place(point, language), who),
+        Fault::Crash(point, _) => texts::crash_at(language, &place_in(program, point, language), who),
         Fault::Stop(process, at, grace, _) => {
             let is_own = matches!(at, FaultTime::Point(point) if point.step.process() == *process);
             let place = match at {
-                FaultTime::Point(point) if is_own => place(point, language),
+                FaultTime::Point(point) if is_own => place_in(program, point, language),
                 _ => moment(at),
             };
             texts::stop_at(language, &lasts(grace), &place, who)
         }
-        Fault::Pause(point, time) => texts::event_pause(language, &lasts(time), &place(point, language), who),
+        Fault::Pause(point, time) => {
+            texts::event_pause(language, &lasts(time), &place_in(program, point, language), who)
+        }
         Fault::LoseRequest(visits) => texts::request_lost(language, &request(visits, language), who),
         Fault::LoseReply(visits) => texts::reply_lost(language, &request(visits, language), who),
         Fault::Refuse(visits) => texts::request_refused(language, &request(visits, language), who),

@@ -1,7 +1,8 @@
-//! Steps in words: `call-bank` is "the call to bank". A step with a label of its own keeps it.
+//! Steps in words: `call-bank` is "the call to bank". A step with a label of its own is "step “mark”".
 
 use crate::base::texts::{self, Language};
-use crate::model::program::Side;
+use crate::model::program::{Destination, Program, Relation, Request, Service, Side};
+use crate::model::sql::Statement;
 
 /// The name of a step, taken apart.
 #[derive(Clone, Copy, Debug)]
@@ -16,12 +17,64 @@ pub struct StepWords<'a> {
 impl<'a> StepWords<'a> {
     pub fn of(name: &'a str) -> StepWords<'a> {
         let (kind, target) = match name.split_once('-') {
+            // Only the name of a handler has a second hyphen.
+            Some((verb, target)) if target.matches('-').count() > usize::from(verb == "call") => ("label", name),
             Some(("publish", queue)) => ("publish-to", queue),
             Some((verb @ ("call" | "select" | "insert" | "update" | "delete"), target)) => (verb, target),
             None if matches!(name, "begin" | "commit" | "rollback" | "ack" | "mark") => (name, name),
             _ => ("label", name),
         };
         StepWords { name, kind, target }
+    }
+
+    /// As [`StepWords::of`], but knows a label that looks like the name of a statement: `insert-order` before `insert into orders`.
+    pub(crate) fn in_program(program: &Program, service: &'a Service, step: u16) -> Option<StepWords<'a>> {
+        let words = StepWords::of(service.steps.get(usize::from(step))?);
+        let mut requests = service.requests().filter(|(own, ..)| *own == step);
+        if words.target == words.name || requests.all(|(.., request)| words.describe(program, request)) {
+            return Some(words);
+        }
+        let (name, kind) = (words.name, "label");
+        Some(StepWords {
+            name,
+            kind,
+            target: name,
+        })
+    }
+
+    /// True if the verb and the target are those of a request.
+    fn describe(self, program: &Program, request: &Request) -> bool {
+        let is_target = |relation| program.short_relation_name(relation) == self.target;
+        match (self.kind, request) {
+            ("publish-to", Request::Publish { destination, .. }) => match *destination {
+                Destination::Queue(queue) => is_target(Relation::Queue(queue)),
+                Destination::Topic(topic) => *program.topics[usize::from(topic)].name == *self.target,
+            },
+            ("call", Request::CallOutside { outside, .. }) => is_target(Relation::Outside(*outside)),
+            ("call", Request::CallService { service, .. }) => {
+                self.target.split_once('-').map(|(name, _)| name)
+                    == Some(&*program.services[usize::from(*service)].name)
+            }
+            (
+                verb,
+                Request::Sql {
+                    database, statement, ..
+                },
+            ) => {
+                let tables = match (verb, statement.main()) {
+                    ("select", Statement::Select(_)) => statement.tables_read(),
+                    ("insert", Statement::Insert(insert)) => vec![insert.table],
+                    ("update", Statement::Update(update)) => vec![update.table],
+                    ("delete", Statement::Delete(delete)) => vec![delete.table],
+                    _ => Vec::new(),
+                };
+                let database = *database;
+                tables
+                    .into_iter()
+                    .any(|table| is_target(Relation::Table { database, table }))
+            }
+            _ => false,
+        }
     }
 
     /// Leaves out the queue of a publish if the service has no other publish.
@@ -79,8 +132,13 @@ mod tests {
                 "den Aufruf von Payment.pay",
             ),
             ("insert-paid", "the insert into paid", "das Schreiben in paid"),
-            ("ack-copy", "ack-copy", "den Schritt „ack-copy“"),
-            ("select", "select", "den Schritt „select“"),
+            (
+                "insert-new-order",
+                "step “insert-new-order”",
+                "den Schritt „insert-new-order“",
+            ),
+            ("ack-copy", "step “ack-copy”", "den Schritt „ack-copy“"),
+            ("select", "step “select”", "den Schritt „select“"),
         ] {
             let words = Language::ALL.map(|language| StepWords::of(name).object(language));
             assert_eq!(words, [english, german]);

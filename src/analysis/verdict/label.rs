@@ -7,9 +7,16 @@ use crate::base::value::Value;
 use crate::model::program::{Program, Relation};
 use std::fmt::Display;
 
-/// The name of a subject in reports. Baselines store it, so it keeps a key that is null.
+/// The name of a subject in reports. Baselines store it, so it keeps a key that is null, and the name of a dead-letter queue.
 pub fn subject_label(subject: &Subject, program: &Program) -> String {
-    named(subject, &subject.key, program, Language::En)
+    match (&subject.row, &subject.name) {
+        (Some(_), None) => format!(
+            "{} {}",
+            singular(program.short_relation_name(subject.relation)),
+            subject.key
+        ),
+        _ => named(subject, &subject.key, program, Language::En),
+    }
 }
 
 /// The [`entry_name`] of a subject: `order 1001`. A relation as a whole has its full name.
@@ -37,12 +44,29 @@ impl Subject {
 
 /// Returns the noun for an entry of a relation, and its key: "order 1001", "Bestellung 1001".
 pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, language: Language) -> String {
+    let relation = origin(program, relation);
+    let own = program.short_relation_name(relation);
     let noun = match nouns::noun(program, relation, language) {
         Some(noun) => noun.one.to_owned(),
-        None if nouns::is_translated(language) => texts::entry_noun(language, nouns::kind(relation)).to_owned(),
-        None => singular(program.short_relation_name(relation)),
+        // A participle such as `failed` or `shipped` is the state of an entry, not its name.
+        None if nouns::is_translated(language) || own.ends_with("ed") => {
+            texts::entry_noun(language, nouns::kind(relation)).to_owned()
+        }
+        None => singular(own),
     };
     format!("{noun} {key}")
+}
+
+/// A dead letter keeps the name that it had in its queue, if only one queue moves its messages there.
+fn origin(program: &Program, relation: Relation) -> Relation {
+    let Relation::Queue(queue) = relation else {
+        return relation;
+    };
+    let mut sources = program.sources_of_dead_letters(queue);
+    match (sources.next(), sources.next()) {
+        (Some(source), None) => Relation::Queue(source),
+        _ => relation,
+    }
 }
 
 /// Returns "1 order", "2 orders"; a relation without a noun gives "2 rows in outbox".

@@ -1,9 +1,12 @@
-//! Explains a finding: the cause in one or two sentences, and the events behind it.
+//! Explains a finding: the cause in a few sentences, and the events behind it.
 //!
-//! The cause is read off the journey of the finding's item (`way`): where it ends, forks, crosses another or rests. `table` ranks the
-//! reasons that can say what happened there. A reason is given only if it passes two checks:
+//! The first sentence is short, stands alone and names the decisive link, because the page shows only that one at first.
+//!
+//! The cause is read off the journey of the finding's item (`way`): where it ends, forks, crosses another or rests. `deciding` finds
+//! the read that made a process act there as it did, and the last write of what it read. `table` ranks the reasons. A reason is given
+//! only if it passes two checks:
 //! 1. each fault that it names is in a smallest set of faults that gives this finding (`counterfactual`);
-//! 2. each service that it names is on the journey, or should by the program have taken the item next.
+//! 2. each service that it names is on the journey, should by the program have taken the item next, or made the deciding write.
 //!
 //! If none passes, the explanation says how far the item got. Reasons must not depend on a scenario's names.
 
@@ -15,6 +18,7 @@ mod case;
 mod changes;
 mod client;
 mod counterfactual;
+mod deciding;
 mod duplicate;
 mod faults;
 mod growth;
@@ -28,6 +32,7 @@ mod phantom;
 mod symptom;
 mod table;
 mod trace_query;
+mod unread;
 mod way;
 mod wrong_value;
 
@@ -123,7 +128,7 @@ impl<'a> Explainer<'a> {
 
     pub fn why(&self, finding: &Finding) -> Explanation {
         let trace = self.query();
-        let case = Case::new(&trace, self.scenario, finding);
+        let case = Case::new(&trace, &self.counterfactuals, finding);
         let reason = self.reason(&case);
         let decisive = reason.events.first().copied();
         let others = case.way.shown_with(&reason.events, &finding.facts);
@@ -161,8 +166,9 @@ impl<'a> Explainer<'a> {
         let needed = blame.smallest();
         let (other, finding) = self.counterfactuals.run_with(needed, case.finding)?;
         let journeys = Journeys::of(self.scenario, &other);
+        let counterfactuals = Counterfactuals::new(self.scenario, &other);
         let other = TraceQuery::new(&other, &journeys);
-        let found = table::reasons(&Case::new(&other, self.scenario, &finding)).next()?;
+        let found = table::reasons(&Case::new(&other, &counterfactuals, &finding)).next()?;
         let found = other.led_by_faults(found, &Vec::from_iter(0..needed.len()));
         let last = case.way.events.last().copied();
         match needed {

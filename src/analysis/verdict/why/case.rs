@@ -1,11 +1,13 @@
 //! A finding with its run and its journey: the input of every reason.
 
+use super::counterfactual::Counterfactuals;
+use super::deciding::Write;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use super::way::Way;
 use crate::analysis::verdict::{Finding, FindingDetails};
-use crate::base::fact::EventId;
-use crate::model::program::{FindingKind, PromiseKind, Relation, Scenario};
+use crate::base::fact::{Change, EventId};
+use crate::model::program::{FindingKind, PromiseKind, Relation};
 
 /// A finding with its run and its journey.
 pub(super) struct Case<'a, 's> {
@@ -13,17 +15,27 @@ pub(super) struct Case<'a, 's> {
     pub finding: &'a Finding,
     pub promise: Option<&'a PromiseKind>,
     pub way: Way<'a, 's>,
+    counterfactuals: &'a Counterfactuals<'a>,
 }
 
 impl<'a, 's> Case<'a, 's> {
-    pub fn new(trace: &'a TraceQuery<'s>, scenario: &'a Scenario, finding: &'a Finding) -> Case<'a, 's> {
-        let promise = scenario.promises.get(finding.promise).map(|promise| &promise.kind);
+    pub fn new(
+        trace: &'a TraceQuery<'s>,
+        counterfactuals: &'a Counterfactuals<'a>,
+        finding: &'a Finding,
+    ) -> Case<'a, 's> {
+        let promise = counterfactuals
+            .scenario
+            .promises
+            .get(finding.promise)
+            .map(|promise| &promise.kind);
         let way = Way::of_finding(trace, finding, &attempts_at_effect(trace, finding, promise));
         let mut case = Case {
             trace,
             finding,
             promise,
             way,
+            counterfactuals,
         };
         if let Some(change) = case.change_not_copied() {
             case.way.start_at(change);
@@ -42,6 +54,13 @@ impl<'a, 's> Case<'a, 's> {
         let sources = sources.filter(|entry| entry.relation == cause.relation.source());
         let last = sources.flat_map(|entry| self.trace.commits(*entry)).max()?;
         (effect.as_ref().and_then(|copy| copy.made) < Some(last)).then_some(last)
+    }
+
+    /// True if the finding goes away without the instruction of a write. In a run that is too long to try, a deletion counts.
+    pub fn needs(&self, write: &Write) -> bool {
+        let service = self.trace.program.process(write.instance).map(|(service, ..)| service);
+        let stays = service.and_then(|own| self.counterfactuals.occurs_without((own, write.pc), self.finding));
+        stays.map_or(write.is(Change::Delete), |stays| !stays)
     }
 
     /// The relation of the missing or wrong effect.

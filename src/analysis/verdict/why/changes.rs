@@ -196,7 +196,7 @@ impl<'a> TraceQuery<'a> {
             .statements_on(self.program, &self.trace.last, row.relation, row.identity)
     }
 
-    /// The value of a row that keeps it from these statements and says most about its state: a text before a flag before a number.
+    /// The value of a row that keeps it from these statements and says most about its state.
     pub fn excluding_cell<'u>(
         &self,
         row: Entry,
@@ -205,12 +205,7 @@ impl<'a> TraceQuery<'a> {
         let last = &self.versions(row).last()?.row;
         let columns = statements.into_iter().flat_map(unmet_columns);
         let cells = columns.filter_map(|column| last.fields().nth(usize::from(column)));
-        let (name, value) = cells.min_by_key(|(_, value)| match value {
-            Value::Text(_) => 0,
-            Value::Bool(_) => 1,
-            Value::Null => 2,
-            _ => 3,
-        })?;
+        let (name, value) = cells.min_by_key(|(_, value)| rank_of_value(value))?;
         Some((name.clone(), value.clone()))
     }
 
@@ -231,7 +226,9 @@ impl<'a> TraceQuery<'a> {
         let (events, by) = ([id, wanted.stamp.event], self.last_change(entry_of(table, wanted))?);
         match wanted.change {
             Change::Insert => say!(self, events => why_changed_too_early(place(table), step(id), who(id))),
-            _ => say!(self, events => why_changed_before_state(label(by), who(by), place(table), step(id), who(id))),
+            _ => {
+                say!(self, events => why_changed_before_state(label(by), rival(by, id), place(table), step(id), who(id)))
+            }
         }
     }
 }
@@ -240,6 +237,16 @@ pub(super) fn entry_of(relation: Relation, fact: &Fact) -> Entry {
     Entry {
         relation: relation.source(),
         identity: fact.identity,
+    }
+}
+
+/// A text says more about the state of a row than a flag, and a flag more than a number.
+pub(super) fn rank_of_value(value: &Value) -> u8 {
+    match value {
+        Value::Text(_) => 0,
+        Value::Bool(_) => 1,
+        Value::Null => 2,
+        _ => 3,
     }
 }
 

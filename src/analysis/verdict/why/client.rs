@@ -7,8 +7,8 @@ use super::trace_query::{MessageRef, TraceQuery};
 use crate::base::fact::EventId;
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::{ClientChange, EventKind, RecordChange};
-use crate::model::program::Relation;
 use crate::model::program::settings::ClientSettings;
+use crate::model::program::{Party, Relation};
 
 /// A receiver got a message of the journey whose transaction was aborted.
 pub(super) fn read_aborted(case: &Case<'_, '_>) -> Option<Reason> {
@@ -34,6 +34,19 @@ impl TraceQuery<'_> {
     pub fn client(&self, id: EventId, broker: u16) -> Option<ClientSettings> {
         let (service, ..) = self.program.process(self.who(id)?)?;
         Some(self.program.settings.client(service, broker))
+    }
+
+    /// The event is that of a broker which aborts a transaction after its timeout.
+    pub fn transaction_timed_out(&self, id: EventId) -> Option<Reason> {
+        let EventKind::Client {
+            broker,
+            change: ClientChange::TransactionTimedOut,
+        } = *self.kind(id)?
+        else {
+            return None;
+        };
+        let time = self.client(id, broker)?.transaction_timeout?;
+        say!(self, [id] => why_transaction_timed_out(party(Party::Broker(broker)), duration(time), who(id)))
     }
 
     /// The client, not the program, sent a request again after this failure.

@@ -1,4 +1,4 @@
-//! Finds the faults that a finding needs, by running the scenario with fewer faults.
+//! Finds the faults and the writes that a finding needs, by running the scenario without them.
 //!
 //! It compares one finding about one item, not the verdict: another item may break for another reason.
 
@@ -6,9 +6,10 @@ use crate::analysis::verdict::{Finding, FindingDetails, judge};
 use crate::base::limits::COUNTERFACTUAL_EVENTS;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{self, Trace};
-use crate::model::program::{Fault, Scenario};
+use crate::model::program::{Fault, Instruction, Pc, Program, Scenario};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 /// Faults of which every subset is tried. Of more, one after the other is left out.
 const EXHAUSTIVE_MAX: usize = 5;
@@ -35,11 +36,13 @@ impl Blame {
 }
 
 pub(super) struct Counterfactuals<'a> {
-    scenario: &'a Scenario,
+    pub scenario: &'a Scenario,
     trace: &'a Trace,
     struck: FaultSet,
     /// `None`: the run reached its bound.
     findings: RefCell<BTreeMap<FaultSet, Option<Vec<Finding>>>>,
+    /// By the service and the place of the instruction that was left out.
+    without: RefCell<BTreeMap<(u16, Pc), Option<Vec<Finding>>>>,
 }
 
 impl<'a> Counterfactuals<'a> {
@@ -49,6 +52,7 @@ impl<'a> Counterfactuals<'a> {
             trace,
             struck: struck(trace),
             findings: RefCell::default(),
+            without: RefCell::default(),
         }
     }
 
@@ -97,12 +101,29 @@ impl<'a> Counterfactuals<'a> {
             return Some(true);
         }
         let mut known = self.findings.borrow_mut();
-        let findings = known.entry(set.to_vec()).or_insert_with(|| {
-            let (world, ended) = simulation::end_of(&self.trace.program, &faults(self.trace, set), limit(self.trace));
-            // At the bound, much is still on its way. Only a run that ended there, too, can be compared with that.
-            (ended != Ended::Bound || self.trace.ended == Ended::Bound).then(|| judge(self.scenario, &world))
+        let findings = known.entry(set.to_vec());
+        let findings = findings.or_insert_with(|| self.findings_of(&self.trace.program, &faults(self.trace, set)));
+        Some(findings.as_ref()?.iter().any(|other| is_same(other, finding)))
+    }
+
+    /// True if the finding also occurs when a service skips an instruction. `None` if that cannot be tried.
+    pub fn occurs_without(&self, (service, pc): (u16, Pc), finding: &Finding) -> Option<bool> {
+        let mut known = self.without.borrow_mut();
+        let has_room = self.trace.cost() * (known.len() + 1) <= COUNTERFACTUAL_EVENTS;
+        let findings = known.entry((service, pc)).or_insert_with(|| {
+            let mut program = Program::clone(&self.trace.program);
+            let own = &mut program.services[usize::from(service)];
+            (has_room && !own.is_batch_entry(pc)).then_some(())?;
+            own.code[pc as usize] = Instruction::Jump(pc + 1);
+            self.findings_of(&Rc::new(program), self.trace.faults())
         });
         Some(findings.as_ref()?.iter().any(|other| is_same(other, finding)))
+    }
+
+    fn findings_of(&self, program: &Rc<Program>, faults: &[Fault]) -> Option<Vec<Finding>> {
+        let (world, ended) = simulation::end_of(program, faults, limit(self.trace));
+        // At the bound, much is still on its way. Only a run that ended there, too, can be compared with that.
+        (ended != Ended::Bound || self.trace.ended == Ended::Bound).then(|| judge(self.scenario, &world))
     }
 
     /// The run with only these faults, and the finding in it. `None` if that is the run itself.

@@ -1,6 +1,7 @@
 //! Reasons for a journey that forks: why there was a second attempt, and why nothing recognised it.
 
 mod found_again;
+mod let_through;
 mod redelivery;
 mod unrecognised;
 
@@ -22,12 +23,22 @@ use crate::model::program::{Relation, Request};
 
 /// Two effects of one item.
 pub(super) struct Fork<'a, 's> {
+    pub case: &'a Case<'a, 's>,
     pub trace: &'a TraceQuery<'s>,
     pub relation: Relation,
     /// The steps that made the two effects.
     pub first: EventId,
     pub second: EventId,
     pub rows: Option<(&'a Row, &'a Row)>,
+}
+
+/// Two passes that did the same work, in the order in which they began, with the steps of that work.
+#[derive(Clone, Copy)]
+struct Attempts<'s> {
+    first: &'s Pass,
+    second: &'s Pass,
+    one: EventId,
+    other: EventId,
 }
 
 /// The first two effects that events of the run have made.
@@ -41,9 +52,10 @@ pub(super) fn first_two(finding: &Finding) -> Option<(&Subject, &Subject)> {
 }
 
 impl<'a, 's> Fork<'a, 's> {
-    pub fn of(case: &Case<'a, 's>) -> Option<Fork<'a, 's>> {
+    pub fn of(case: &'a Case<'a, 's>) -> Option<Fork<'a, 's>> {
         let (first, second) = first_two(case.finding)?;
         Some(Fork {
+            case,
             trace: case.trace,
             relation: first.relation,
             first: case.trace.maker(first)?,
@@ -52,22 +64,34 @@ impl<'a, 's> Fork<'a, 's> {
         })
     }
 
+    /// The best reason for a finding that has only one rule for forks.
+    pub fn reason(&self) -> Option<Reason> {
+        let reason = self.let_through().or_else(|| self.whole());
+        reason.or_else(|| self.repetition())
+    }
+
     /// The second attempt, and why nothing recognised it.
     pub fn whole(&self) -> Option<Reason> {
         let unrecognised = self.unrecognised()?;
-        // Without the deletion the repetition would have done no harm.
-        if matches!(unrecognised.signs[..], [Sign::RecordDeleted { .. }]) {
-            return Some(unrecognised.and(self.repetition()));
-        }
         Some(match self.repeated() {
+            Some(repeated) if unrecognised.signs.contains(&Sign::Leads) => repeated.led_by(Some(unrecognised)),
             Some(repeated) => repeated.and(Some(unrecognised)),
-            // Two starts explain less than the missing check, and two passes of the receiver itself nothing.
-            None => unrecognised.after(self.started_twice().filter(|_| self.top().0 != self.first)),
+            None => {
+                // Two passes of the receiver itself explain nothing.
+                let twice = self
+                    .taken_from_storer()
+                    .or_else(|| self.started_twice().filter(|_| self.top().0 != self.first));
+                match unrecognised.signs.contains(&Sign::Leads) {
+                    true => unrecognised.after(twice),
+                    false => unrecognised.led_by(twice),
+                }
+            }
         })
     }
 
     pub fn repetition(&self) -> Option<Reason> {
-        self.repeated().or_else(|| self.started_twice())
+        let reason = self.repeated().or_else(|| self.taken_from_storer());
+        reason.or_else(|| self.started_twice())
     }
 
     /// True if the trace shows that the second step repeats the first: they have one message, call, row or change behind them.
@@ -84,13 +108,19 @@ impl<'a, 's> Fork<'a, 's> {
 
     /// The two steps at which the journey forks: further back, both have the same step behind them, or none.
     fn top(&self) -> (EventId, EventId) {
-        let trace = self.trace;
+        self.pairs().pop().unwrap_or((self.first, self.second))
+    }
+
+    /// The two steps of each hand-over, from the effects back to the fork.
+    fn pairs(&self) -> Vec<(EventId, EventId)> {
+        let (trace, mut pairs) = (self.trace, Vec::new());
         let (mut one, mut other) = (self.first, self.second);
         for _ in 0..HAND_OVERS_MAX {
             (one, other) = (
                 trace.gave_up_on(one).unwrap_or(one),
                 trace.gave_up_on(other).unwrap_or(other),
             );
+            pairs.push((one, other));
             let is_called = |step| trace.pass_at(step).is_some_and(|pass| trace.call_of(pass).is_some());
             (one, other) = match (trace.handed_by(one), trace.handed_by(other)) {
                 (Some(first), Some(second)) if first != second && !self.is_same_row(one, other) => (first, second),
@@ -99,7 +129,7 @@ impl<'a, 's> Fork<'a, 's> {
                 _ => break,
             };
         }
-        (one, other)
+        pairs
     }
 
     /// True if two steps follow changes of one row.
@@ -128,9 +158,14 @@ impl<'a, 's> Fork<'a, 's> {
                 say!(trace, [sent] => why_two_queues(place(queues[1]), place(queues[0]), label(sent), who(sent)))
             }
             (Some(_), Some(_)) => self.redriven(second),
-            _ => self
-                .each_change(first, second, other)
-                .or_else(|| self.found_again(first, second, one, other)),
+            _ => self.each_change(first, second, other).or_else(|| {
+                self.found_again(Attempts {
+                    first,
+                    second,
+                    one,
+                    other,
+                })
+            }),
         }
     }
 
@@ -167,7 +202,7 @@ impl<'a, 's> Fork<'a, 's> {
             Some(failure) if let Some(reason) = trace.repeated_by_client(failure) => Some(reason.and_shows(other)),
             Some(failure) => Some(self.again_after(failure, other)?.and_shows(other)),
             None if trace.is_same_step(one, other) => {
-                say!(trace, [one, other] => why_executed_twice(step(other), who(other)))
+                say!(trace, [one, other] => why_twice_in_pass(step(other), who(other)))
             }
             None => None,
         }
@@ -183,26 +218,33 @@ impl<'a, 's> Fork<'a, 's> {
         }
     }
 
+    /// A pass stored the item and worked on it, and another process took it from there: the sender has no part in that.
+    fn taken_from_storer(&self) -> Option<Reason> {
+        let attempts = self.attempts(self.first, self.second)?;
+        let (_, row) = self.trace.row_taken(attempts.other)?;
+        attempts
+            .first
+            .steps
+            .contains(&self.trace.inserter(row)?)
+            .then_some(())?;
+        self.found_again(attempts)
+    }
+
     /// Two steps without a common origin did the same.
     fn started_twice(&self) -> Option<Reason> {
         let (trace, (one, other)) = (self.trace, self.top());
-        // A pass stored the item and worked on it, and another process took it from there: the sender has no part in that.
-        let passes = trace.pass_at(one).zip(trace.pass_at(self.second));
-        let is_taken_over = one != self.first
-            && passes.is_some_and(|(storing, working)| std::ptr::eq(storing, working))
-            && trace.is_same_step(self.first, self.second)
-            && trace.who(self.first) != trace.who(self.second);
-        let (one, other) = match is_taken_over {
-            true => (self.first, self.second),
-            false => (one, other),
-        };
         let has_origin = trace.handed_by(one).is_some() && trace.handed_by(one) == trace.handed_by(other);
         match (trace.is_same_step(one, other), trace.who(one) == trace.who(other)) {
             _ if one == other => None,
             (true, _) if has_origin => None,
             (true, true) => say!(trace, [one, other] => why_executed_twice(step(one), who(one))),
             (true, false) => say!(trace, [one, other] => why_done_by_each(who(other), step(one), who(one))),
-            (false, _) => say!(trace, [one, other] => why_done_by_both(step(other), who(other), step(one), who(one))),
+            (false, _) if trace.is_same_pass(one, other) => {
+                say!(trace, [one, other] => why_both_in_pass(step(other), step(one), who(one)))
+            }
+            (false, _) => {
+                say!(trace, [one, other] => why_done_by_both(step(other), rival(other, one), step(one), who(one)))
+            }
         }
     }
 }

@@ -107,10 +107,11 @@ impl TraceQuery<'_> {
         Some(self.incident(own))
     }
 
-    /// Adds a sentence for each of these faults, before or after the reason as in the run, unless the reason names it.
+    /// Adds a sentence for each of these faults, unless the reason names it or a failure like it.
     pub fn led_by_faults(&self, reason: Reason, faults: &[usize]) -> Reason {
         let named: FaultSet = reason.incidents.iter().filter_map(|id| self.fault_at(*id)).collect();
         let unnamed = faults.iter().copied().filter(|fault| !named.contains(fault));
+        let unnamed = unnamed.filter(|fault| self.state_fault(*fault).is_some_and(|own| !reason.says(&own)));
         let last = reason.events.iter().copied().max().unwrap_or(EventId::MAX);
         let (before, later): (FaultSet, FaultSet) = unnamed.partition(|fault| self.trace.struck[*fault] <= Some(last));
         reason.after(self.state_faults(&before)).and(self.state_faults(&later))

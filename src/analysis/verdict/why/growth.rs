@@ -18,7 +18,7 @@ pub(super) fn repeated(case: &Case<'_, '_>) -> Option<Reason> {
     let forks = repeated_inserts(case);
     let fork = forks.first();
     let fork = fork.filter(|_| found.saturating_sub(forks.len()) as i64 <= allowed)?;
-    fork.whole().or_else(|| fork.repetition())
+    fork.reason()
 }
 
 pub(super) fn not_received(case: &Case<'_, '_>) -> Option<Reason> {

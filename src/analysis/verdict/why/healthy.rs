@@ -1,19 +1,18 @@
-//! Explains why a run kept its promises: the fault that changed a journey, how the work went on, and the step that prevented a
-//! second effect.
+//! Explains why a run kept its promises: first what saved it, then the fault that changed a journey and how the work went on.
 
 mod absorbed;
 
 use super::Explanation;
 use super::counterfactual::{run_without, struck};
 use super::incident::Incident;
-use super::reason::Reason;
+use super::reason::{Reason, Sign};
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
 use crate::base::sorting::Sorting;
 use crate::base::value::Millis;
-use crate::engine::simulation::Pass;
-use crate::engine::simulation::trace::EventKind;
+use crate::engine::simulation::trace::{EventKind, StepOutcome};
+use crate::engine::simulation::{Lookup, Pass, PassOutcome, Read};
 use crate::model::program::{FaultKind, Party, Relation, Request, TriggerKind};
 use std::cmp::Reverse;
 
@@ -31,14 +30,16 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
     // The first of the faults that changed a journey, and that the design had to do most about.
     let is_on_journey = |part: &Reason| !trace.items_of(part.events.iter().copied()).is_empty();
     let best = stories.min_by_key(|parts| Reverse((parts.iter().any(is_on_journey), parts.len())));
-    let parts = best.unwrap_or_else(|| without_faults(trace));
-    // The last sentence names the protection.
+    let mut parts = best.unwrap_or_else(|| without_faults(trace));
+    // The last part names the protection.
     let mut events = Vec::from_iter(parts.iter().rev().flat_map(|part| part.events.clone()));
     if let Some((_, others)) = events.split_first_mut() {
         others.arrange();
     }
     events.dedup();
-    let whole = parts.into_iter().map(Some).fold(Reason::default(), Reason::and);
+    let protection = parts.pop().unwrap_or_default();
+    let course = parts.into_iter().reduce(|first, next| first.and(Some(next)));
+    let whole = protection.and(course.and_then(|course| say!(trace, [] => survived_course(reason(&course)))));
     Explanation {
         events,
         sentences: whole.sentences,
@@ -61,19 +62,40 @@ fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
         (has_interrupted && trace.fault_behind(id) == Some(fault)).then_some(incident)
     });
     let parts = match (hit, trace.kind(strike.event)?) {
-        (Some(hit), _) => [
-            trace.state(Some(hit)),
-            went_on(trace, hit).or_else(|| finished(trace, hit)),
-            absorbed,
-        ],
-        (None, EventKind::Pause { .. }) => {
-            let paused = say!(trace, [strike.event] => survived_paused(who(strike.event)));
-            [paused, waited_for_lock(trace, strike.event), absorbed]
-        }
+        (Some(hit), _) => recovery(trace, hit, absorbed),
+        (None, EventKind::Pause { .. }) => match (waited_for_lock(trace, strike.event), absorbed) {
+            (None, None) => [
+                say!(trace, [strike.event] => survived_paused(who(strike.event))),
+                None,
+                None,
+            ],
+            (waited, absorbed) => [trace.state(Some(strike)), waited, absorbed],
+        },
         (None, _) if absorbed.is_some() => [trace.state(Some(strike)), None, absorbed],
-        (None, _) => [harmless(trace, strike), None, None],
+        (None, EventKind::Copied { .. } | EventKind::HeldBack { .. }) => [trace.state(Some(strike)), None, None],
+        (None, EventKind::Down { .. } | EventKind::StopRequested { .. }) => [harmless(trace, strike), None, None],
+        (None, _) => [trace.state(Some(strike)), harmless(trace, strike), None],
     };
     Some(parts.into_iter().flatten().collect::<Vec<_>>()).filter(|parts| !parts.is_empty())
+}
+
+/// The incident, how the work went on, and last what prevented the damage.
+fn recovery(trace: &TraceQuery<'_>, incident: Incident, absorbed: Option<Reason>) -> [Option<Reason>; 3] {
+    let again = went_on(trace, incident);
+    let undone = || rolled_back(trace, trace.pass_at(incident.pass?)?, incident);
+    let parts = match (again, absorbed) {
+        (Some(again), Some(absorbed)) if !absorbed.signs.contains(&Sign::Leads) => [Some(absorbed), Some(again)],
+        (again, Some(absorbed)) => [again, Some(absorbed)],
+        (Some(again), None) => [undone(), Some(again)],
+        (None, None) => [
+            None,
+            undone()
+                .or_else(|| finished(trace, incident))
+                .or_else(|| handled(trace, incident)),
+        ],
+    };
+    let [before, last] = parts;
+    [trace.state(Some(incident)), before, last]
 }
 
 /// A run without faults can still have a failed attempt, or a copy.
@@ -94,7 +116,7 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
         matches!(event.kind, EventKind::LeaseEnded { .. })
     });
     let parts = match (incident, lease) {
-        (Some(incident), _) => [trace.state(Some(incident)), went_on(trace, incident), absorbed],
+        (Some(incident), _) => recovery(trace, incident, absorbed),
         (None, _) if absorbed.is_some() => [absorbed, None, None],
         (None, Some(lease)) => [say!(trace, [lease] => survived_lease_ended(lease())), None, None],
         (None, None) => [say!(trace, [] => survived_nothing_failed()), None, None],
@@ -106,8 +128,7 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
 fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
     let (id, event) = (strike.event, trace.event(strike.event)?);
     match event.kind {
-        EventKind::Crash { .. } => say!(trace, [id] => survived_not_begun(clause(strike))),
-        EventKind::Copied { .. } | EventKind::HeldBack { .. } => trace.state(Some(strike)),
+        EventKind::Crash { .. } => say!(trace, [id] => survived_not_begun(who(id))),
         EventKind::StopRequested { .. } => say!(trace, [id] => survived_finished_before_stop(who(id))),
         EventKind::Down {
             party: party @ Party::Service(service),
@@ -129,7 +150,7 @@ fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
             }
         }
         EventKind::Down { party, .. } => say!(trace, [id] => survived_not_needed(party(party))),
-        _ => Some(say!(trace, [] => survived_no_request_lost())?.after(trace.state(Some(strike)))),
+        _ => say!(trace, [] => survived_no_request_lost()),
     }
 }
 
@@ -156,7 +177,11 @@ fn went_on(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reason> {
         let moved = redrive
             .filter(|_| is_dead)
             .and_then(|moved| say!(trace, [moved] => why_redriven(who(moved))));
-        if let Some(reason) = moved.or_else(|| say!(trace, [later?] => survived_delivered_again())) {
+        let mut events = trace.events_of(message);
+        let end = events.find(|(_, kind)| matches!(kind, EventKind::Exhausted { .. }));
+        let given_up = || say!(trace, [end?.0] => survived_given_up(place(Relation::Queue(message.0))));
+        let again = || say!(trace, [later?] => survived_delivered_again());
+        if let Some(reason) = moved.or_else(given_up).or_else(again) {
             return Some(reason);
         }
     }
@@ -174,8 +199,7 @@ fn went_on(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reason> {
     // A failure that its pass handled is made up for only by the same step.
     let is_redone =
         trace.failure(at).is_none() || trace.is_unanswered(at) || trace.ids_from(at).any(|id| is_again(&id));
-    let later = row_still_open(trace, pass, at).filter(|_| is_redone);
-    later.or_else(|| rolled_back(trace, pass))
+    row_still_open(trace, pass, at).filter(|_| is_redone)
 }
 
 /// A later pass took a row that the interrupted one had found or written.
@@ -201,7 +225,8 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
             return say!(trace, [work] => survived_row_still_open(place(table), label(work), who(work)));
         }
     };
-    say!(trace, [released, work] => survived_row_released(who(work), place(table), label(released), who(released)))
+    let write = trace.last_write(row, &[], trace.took_effect_at(released) + 1)?;
+    say!(trace, [released, work] => survived_row_released(who(work), write(&write)))
 }
 
 fn finished(trace: &TraceQuery<'_>, end: Incident) -> Option<Reason> {
@@ -211,10 +236,26 @@ fn finished(trace: &TraceQuery<'_>, end: Incident) -> Option<Reason> {
     say!(trace, [] => survived_finished(who(last)))
 }
 
-fn rolled_back(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
-    let is_committed = pass.steps.iter().any(|id| !trace.facts_of(*id).is_empty());
-    say!(trace, [] => survived_rolled_back())
-        .filter(|_| !is_committed && pass.steps.last().is_some_and(|last| trace.is_in_transaction(*last)))
+/// The pass had made changes in a transaction, and none of them stayed.
+fn rolled_back(trace: &TraceQuery<'_>, pass: &Pass, end: Incident) -> Option<Reason> {
+    let is_committed = pass.has_step(|id| !trace.facts_of(id).is_empty());
+    let is_open =
+        pass.has_step(|id| id <= end.event && trace.is_in_transaction(id) && trace.changed(id).next().is_some());
+    let is_held = pass.has_step(|id| trace.outcome(id) == Some(&StepOutcome::Held));
+    say!(trace, [] => survived_rolled_back()).filter(|_| !is_committed && (is_open || is_held))
+}
+
+/// An `on` line caught the error.
+fn handled(trace: &TraceQuery<'_>, failure: Incident) -> Option<Reason> {
+    let pass = trace.pass_at(trace.failure(failure.event)?.event)?;
+    let is_error =
+        |read: &Read| matches!(read, Read::Result(Lookup { event: Some(own), .. }) if trace.failure(*own).is_some());
+    let mut later = trace
+        .branches(pass)
+        .filter(|branch| branch.execution.events > failure.event);
+    let caught = later.find(|branch| branch.reads.iter().any(is_error))?;
+    let next = pass.first_step(|id| *id >= caught.execution.events && !trace.is_same_step(*id, failure.event))?;
+    say!(trace, [next] => survived_handled(noun(next), who(next))).filter(|_| pass.end == PassOutcome::Done)
 }
 
 /// Another process waited for the lock of a paused one.

@@ -4,11 +4,11 @@ use super::reason::{Reason, Words};
 use super::trace_query::TraceQuery;
 use crate::analysis::describe::{self, beside_noun};
 use crate::base::fact::EventId;
-use crate::base::texts;
+use crate::base::texts::{self, Language};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
-use crate::model::expression::ErrorClass;
-use crate::model::program::{Fault, InstanceId, Relation, Request, Side};
+use crate::model::expression::{ErrorClass, Failure};
+use crate::model::program::{Fault, InstanceId, Instruction, Relation, Request, Side};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Incident {
@@ -30,6 +30,11 @@ impl Words<'_, '_> {
     /// An incident as a main clause: "Relay crashed after publish and before mark".
     pub fn clause(&self, incident: Incident) -> String {
         self.note_incident(incident.event);
+        if let Some(EventKind::Crash { fault: None, .. }) = self.trace.kind(incident.event)
+            && let Some(outage) = self.trace.outage_behind(incident.event)
+        {
+            self.note_incident(outage);
+        }
         self.needed(incident.clause(self))
     }
 }
@@ -70,7 +75,7 @@ impl Incident {
         let place = match (noun(around.during), noun(around.after), noun(around.before)) {
             (Some(step), ..) => beside_noun(Side::During, &step, language),
             (None, Some(after), Some(before)) => {
-                if matches!(kind, EventKind::Crash { .. }) && !words.trace.is_kill(kind) {
+                if matches!(kind, EventKind::Crash { fault: Some(_), .. }) && !words.trace.is_kill(kind) {
                     return texts::why_crashed_between(language, &after, &before, &who);
                 }
                 texts::place_between(language, &after, &before)
@@ -81,8 +86,14 @@ impl Incident {
         };
         match kind {
             kind if words.trace.is_kill(kind) => texts::why_killed(language, &place, &who),
+            EventKind::Crash { fault: None, .. } => texts::why_went_down(language, &place, &who),
             EventKind::Crash { .. } => texts::why_crashed(language, &place, &who),
-            EventKind::PassFailed { .. } => texts::why_gave_up(language, &place, &who),
+            EventKind::PassFailed { line, .. } if words.trace.has_fail(instance, *line) => {
+                texts::why_gave_up(language, &place, &who)
+            }
+            EventKind::PassFailed { line, failure } => {
+                texts::why_failed_in_line(language, &error_words(failure, language), line, &who)
+            }
             _ => texts::why_stopped(language, &place, &who),
         }
     }
@@ -95,19 +106,29 @@ fn step_clause(words: &Words<'_, '_>, id: EventId, outcome: &StepOutcome) -> Opt
         StepOutcome::RequestLost { .. } => texts::why_request_lost(language, &step, &who),
         StepOutcome::ReplyLost { .. } => texts::why_reply_lost(language, &step, &who),
         StepOutcome::Failed(failure) => {
-            let error = match (trace.crash_of_callee(id), failure.class) {
-                (Some(crash), _) => words.clause(crash),
-                // The last class says nothing, its detail does.
-                (None, ErrorClass::Error) if !failure.detail.is_empty() => failure.detail.to_string(),
-                (None, class) => describe::error(class, language).to_owned(),
-            };
+            let crash = trace.crash_of_callee(id);
+            let error = crash.map_or_else(|| error_words(failure, language), |crash| words.clause(crash));
             texts::why_step_failed(language, &error, &step, &who)
         }
         StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held => return None,
     })
 }
 
+fn error_words(failure: &Failure, language: Language) -> String {
+    match failure.class {
+        // The last class says nothing, its detail does.
+        ErrorClass::Error if !failure.detail.is_empty() => failure.detail.to_string(),
+        class => describe::error(class, language).to_owned(),
+    }
+}
+
 impl TraceQuery<'_> {
+    /// True if a line of a service has the statement `fail`.
+    fn has_fail(&self, instance: InstanceId, line: u32) -> bool {
+        let service = self.service(instance);
+        service.is_some_and(|service| service.code.contains(&Instruction::Fail { line }))
+    }
+
     /// An incident as a sentence of its own.
     pub fn state(&self, incident: Option<Incident>) -> Option<Reason> {
         let incident = incident?;

@@ -4,7 +4,7 @@ mod excluded;
 mod obstacle;
 mod row;
 
-pub(super) use excluded::is_by_key;
+pub(super) use obstacle::fails;
 pub(super) use row::row_left;
 
 use super::case::Case;

@@ -203,6 +203,7 @@ pub(super) fn taken_for_failed(case: &Case<'_, '_>) -> Option<Reason> {
             .iter()
             .any(|id| *id > made && is_own(*id) && trace.failure(*id).is_none());
         let events = [failure.event, made];
-        say!(trace, events => why_taken_for_failed(clause(failure), who(made))).filter(|_| went_on && !is_repeated)
+        say!(trace, events => why_taken_for_failed(clause(failure), noun(made), who(made)))
+            .filter(|_| went_on && !is_repeated)
     })
 }

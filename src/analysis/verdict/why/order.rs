@@ -173,7 +173,7 @@ impl Crossing<'_, '_> {
         if trace.are_side_by_side(self.slow, self.fast) {
             return say!(trace, [longest, self.early] => why_overtaken_side_by_side(label(longest), who(longest)));
         }
-        say!(trace, [longest, self.early] => why_overtaken(who(self.early), label(longest), who(longest)))
+        say!(trace, [longest, self.early] => why_overtaken(rival(self.early, longest), label(longest), who(longest)))
     }
 
     /// Both rows were there, and a statement returned the later one first.

@@ -1,6 +1,7 @@
 //! Reasons for effects without a cause: the cause was committed later, was rolled back, or was never written.
 
 use super::case::Case;
+use super::changes::entry_of;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::analysis::journey::Entry;
@@ -118,9 +119,10 @@ impl<'a, 's> Phantom<'a, 's> {
                     say!(trace, [end.event, sent] =>
                         why_effect_after_failure(clause(end), place(table), step(sent), who(sent)))
                 }
-                (Some(end), _) => say!(trace, [end.event, sent] => why_cause_missing(clause(end), place(table))),
+                (Some(end), _) => say!(trace, [end.event, sent] => why_cause_missing(clause(end), place(table), step(sent), who(sent))),
                 (None, Some(id)) if trace.rows(id) == Some(0) => {
-                    say!(trace, [id, sent] => why_effect_without_row(place(table), step(sent), who(sent), label(id)))
+                    let reason = say!(trace, [id, sent] => why_effect_without_row(place(table), step(sent), who(sent), label(id)))?;
+                    Some(reason.and(trace.state_miss(trace.miss(trace.lookup(id)?, None))))
                 }
                 _ => None,
             }
@@ -142,8 +144,8 @@ impl<'a, 's> Phantom<'a, 's> {
         let origin = self.first_step();
         let reason =
             say!(trace, [origin, self.made] => why_cause_outside_promise(place(table), step(origin), who(origin)))?;
-        let by = trace.writer(table, row);
-        Some(reason.and(by.and_then(|by| say!(trace, [by] => why_row_written_by(label(by), who(by))))))
+        let write = trace.last_write(entry_of(table, row), &[], EventId::MAX);
+        Some(reason.and(write.and_then(|write| say!(trace, write.event => why_incident(write(&write))))))
     }
 
     /// The journey begins at a step that has no cause behind it.

@@ -4,7 +4,7 @@
 
 use super::trace_query::TraceQuery;
 use crate::analysis::describe::StepWords;
-use crate::analysis::journey::Entry;
+use crate::analysis::journey::{Entry, ItemId};
 use crate::analysis::verdict::label::{entry_name, quoted};
 use crate::base::fact::EventId;
 use crate::base::texts::{self, Language};
@@ -55,6 +55,8 @@ pub(super) enum Sign {
     },
     /// A step fails each time.
     Fails,
+    /// The reason says more than the others that it is given with, so it comes first.
+    Leads,
 }
 
 impl Reason {
@@ -85,7 +87,10 @@ impl Reason {
     pub fn and(mut self, next: Option<Reason>) -> Reason {
         let Some(next) = next else { return self };
         for (own, more) in self.sentences.iter_mut().zip(&next.sentences) {
-            *own = [own.as_str(), more].join(" ").trim().to_owned();
+            // Two reasons can rest on the same failure, which is said once.
+            if !own.contains(more.trim_end_matches('.')) {
+                *own = [own.as_str(), more].join(" ").trim().to_owned();
+            }
         }
         self.events.extend(next.events);
         self.instances.extend(next.instances);
@@ -96,13 +101,29 @@ impl Reason {
     }
 
     /// Puts the sentences of another reason first. The decisive event stays.
-    pub fn after(self, before: Option<Reason>) -> Reason {
-        let Some(before) = before else { return self };
-        let events = [self.events.as_slice(), &before.events].concat();
+    pub fn led_by(self, first: Option<Reason>) -> Reason {
+        let Some(first) = first else { return self };
+        let events = [self.events.as_slice(), &first.events].concat();
         Reason {
             events,
-            ..before.and(Some(self))
+            ..first.and(Some(self))
         }
+    }
+
+    /// Appends what came before the cause and set it off.
+    pub fn after(self, before: Option<Reason>) -> Reason {
+        let Some(mut before) = before else { return self };
+        let has_trigger = self.sentences[0].contains(texts::why_trigger(Language::ALL[0], &"").as_str());
+        if !self.says(&before) && !has_trigger {
+            let trigger = |language: Language| texts::why_trigger(language, &before.sentences[language as usize]);
+            before.sentences = Language::ALL.map(trigger);
+        }
+        self.and(Some(before))
+    }
+
+    /// True if its sentences have the words of another reason.
+    pub fn says(&self, other: &Reason) -> bool {
+        self.sentences[0].contains(other.sentences[0].trim_end_matches('.'))
     }
 
     /// Notes an incident that the fixed words of the sentence speak of: "was paused".
@@ -165,6 +186,23 @@ impl Words<'_, '_> {
         self.needed(instance.map(|instance| self.trace.program.instance_name(instance)))
     }
 
+    /// As [`Words::who`], for the subject of a clause about another pass than that of `beside`.
+    pub fn rival(&self, actor: impl Actor, beside: impl Actor) -> String {
+        match actor.resolve(self.trace).0 == beside.resolve(self.trace).0 {
+            true => texts::why_other_pass(self.language, &self.who(actor)),
+            false => self.who(actor),
+        }
+    }
+
+    /// The process that wrote what the journey ran into. That shows its part, although it may be on no journey.
+    pub fn writer(&self, event: EventId) -> String {
+        self.needed(self.trace.who(event).map(|who| self.trace.program.instance_name(who)))
+    }
+
+    pub fn item(&self, item: ItemId) -> String {
+        self.trace.journeys.name(item, self.language)
+    }
+
     pub fn place(&self, relation: Relation) -> String {
         self.trace.program.relation_name(relation)
     }
@@ -191,9 +229,10 @@ impl Words<'_, '_> {
     fn of_step(&self, step: impl Actor, word: impl Fn(&str, StepWords<'_>) -> String) -> String {
         let (instance, step) = step.resolve(self.trace);
         self.needed(instance.zip(step).and_then(|(instance, step)| {
-            let steps = &self.trace.service(instance)?.steps;
-            let name = steps.get(usize::from(step))?;
-            Some(word(name, StepWords::of(name).among(steps.iter().map(|step| &**step))))
+            let service = self.trace.service(instance)?;
+            let words = StepWords::in_program(self.trace.program, service, step)?;
+            let steps = service.steps.iter().map(|step| &**step);
+            Some(word(&service.steps[usize::from(step)], words.among(steps)))
         }))
     }
 

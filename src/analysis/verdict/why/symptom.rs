@@ -102,7 +102,7 @@ fn of_sign(trace: &TraceQuery<'_>, finding: &Finding, sign: Sign) -> Option<Symp
             time(ack)?,
         )),
         Sign::OwnerStopped { at } => Some(Symptom::OwnerStopped(trace.who(at)?, time(at)?)),
-        Sign::Fails => None,
+        Sign::Fails | Sign::Leads => None,
     }
 }
 

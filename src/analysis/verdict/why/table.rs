@@ -42,6 +42,9 @@ const TABLE: &[(Shape, Rule)] = &[
     (Shape::Ends, |case| LostItem::of(case).offset_moved()),
     // A request that succeeds in part looks like a success, which explains all that followed.
     (Shape::Ends, batches::entry_refused),
+    // A reader that no longer comes to the row makes every failure before it final.
+    (Shape::Ends, |case| LostItem::of(case).turned_away()),
+    (Shape::Ends, |case| LostItem::of(case).out_of_reach()),
     // An attempt in vain says more than the acknowledgement or mark that followed it.
     (Shape::Ends, |case| LostItem::of(case).attempted()),
     // A closed row ends the journey before any message; a message that is gone ends it before any unfinished pass.
@@ -59,6 +62,8 @@ const TABLE: &[(Shape, Rule)] = &[
     (Shape::Ends, |case| LostItem::of(case).left_out()),
     (Shape::Ends, |case| LostItem::of(case).not_taken()),
     (Shape::Ends, |case| LostItem::of(case).no_route()),
+    // Without the write or the ignored result, the second attempt would have done no harm.
+    (Shape::Forks, |case| Fork::of(case)?.let_through()),
     // A duplicate needs a second attempt and a receiver that does not recognise it. One half is better than nothing.
     (Shape::Forks, |case| Fork::of(case)?.whole()),
     (Shape::Forks, |case| Fork::of(case)?.repetition()),
@@ -87,6 +92,7 @@ const TABLE: &[(Shape, Rule)] = &[
     // Something that never arrived, then something that arrived and should not have.
     (Shape::WrongSum, wrong_value::unfinished),
     (Shape::WrongSum, wrong_value::item_lost),
+    (Shape::WrongSum, wrong_value::update_missed),
     (Shape::WrongSum, wrong_value::overwritten),
     (Shape::WrongSum, |case| LostItem::of(case).no_maker()),
     // Entries that should not exist come before those that should have been removed.

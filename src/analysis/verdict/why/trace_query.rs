@@ -12,7 +12,7 @@ use crate::engine::simulation::trace::{Event, EventKind, InstanceId, StepOutcome
 use crate::engine::simulation::{Pass, RunHistory, Source, Trace};
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::Block;
-use crate::model::program::{Program, Relation, Request, Service};
+use crate::model::program::{Instruction, Pc, Program, Relation, Request, Service};
 use crate::model::sql::{NO_TABLE, Statement};
 
 /// A queue and the number of a message in it.
@@ -39,6 +39,30 @@ pub(super) enum TableAccess {
     Reads,
     Inserts,
     Changes,
+}
+
+impl TableAccess {
+    /// The table of a statement, and what it does there.
+    pub fn of(request: &Request) -> Option<(Relation, TableAccess)> {
+        let Request::Sql {
+            database, statement, ..
+        } = request
+        else {
+            return None;
+        };
+        let access = |statement: &Statement| match statement {
+            Statement::Select(select) if select.table != NO_TABLE => Some((select.table, TableAccess::Reads)),
+            Statement::Insert(insert) => Some((insert.table, TableAccess::Inserts)),
+            Statement::Update(update) => Some((update.table, TableAccess::Changes)),
+            Statement::Delete(delete) => Some((delete.table, TableAccess::Changes)),
+            _ => None,
+        };
+        // A `with` is about the table that it changes, even if its last statement only selects.
+        let steps = statement.steps();
+        let (table, touch) = access(statement.main()).or_else(|| steps.into_iter().find_map(access))?;
+        let database = *database;
+        Some((Relation::Table { database, table }, touch))
+    }
 }
 
 impl<'a> TraceQuery<'a> {
@@ -68,6 +92,10 @@ impl<'a> TraceQuery<'a> {
 
     pub fn service(&self, instance: InstanceId) -> Option<&'a Service> {
         self.program.service_of(instance)
+    }
+
+    pub fn instruction(&self, instance: InstanceId, pc: Pc) -> Option<&'a Instruction> {
+        self.service(instance)?.code.get(pc as usize)
     }
 
     pub fn is_same_service(&self, one: InstanceId, other: InstanceId) -> bool {
@@ -182,24 +210,7 @@ impl<'a> TraceQuery<'a> {
 
     /// The table of a step's statement.
     pub fn touches(&self, id: EventId) -> Option<(Relation, TableAccess)> {
-        let Request::Sql {
-            database, statement, ..
-        } = self.request(id)?
-        else {
-            return None;
-        };
-        let access = |statement: &Statement| match statement {
-            Statement::Select(select) if select.table != NO_TABLE => Some((select.table, TableAccess::Reads)),
-            Statement::Insert(insert) => Some((insert.table, TableAccess::Inserts)),
-            Statement::Update(update) => Some((update.table, TableAccess::Changes)),
-            Statement::Delete(delete) => Some((delete.table, TableAccess::Changes)),
-            _ => None,
-        };
-        // A `with` is about the table that it changes, even if its last statement only selects.
-        let steps = statement.steps();
-        let (table, touch) = access(statement.main()).or_else(|| steps.into_iter().find_map(access))?;
-        let database = *database;
-        Some((Relation::Table { database, table }, touch))
+        TableAccess::of(self.request(id)?)
     }
 
     pub fn reads(&self, id: EventId, table: Relation) -> bool {

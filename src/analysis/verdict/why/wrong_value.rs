@@ -6,7 +6,7 @@ use super::duplicate::Fork;
 use super::lost::LostItem;
 use super::order::out_of_order;
 use super::reason::Reason;
-use super::trace_query::TraceQuery;
+use super::trace_query::{TableAccess, TraceQuery};
 use super::way::Way;
 use crate::analysis::journey::{Entry, ItemId};
 use crate::analysis::verdict::FindingDetails;
@@ -71,8 +71,9 @@ fn pairs<'s>(case: &Case<'_, 's>) -> Vec<(CommittedChange<'s>, CommittedChange<'
     pairs.collect()
 }
 
-fn fork<'a, 's>(case: &Case<'a, 's>, (first, second): (CommittedChange<'s>, CommittedChange<'s>)) -> Fork<'a, 's> {
+fn fork<'a, 's>(case: &'a Case<'a, 's>, (first, second): (CommittedChange<'s>, CommittedChange<'s>)) -> Fork<'a, 's> {
     Fork {
+        case,
         trace: case.trace,
         relation: case.effect(),
         first: first.step,
@@ -82,7 +83,7 @@ fn fork<'a, 's>(case: &Case<'a, 's>, (first, second): (CommittedChange<'s>, Comm
 }
 
 /// For each row that repeats an earlier one: the two differ in their unique keys only, or one request led to both.
-pub(super) fn repeated_inserts<'a, 's>(case: &Case<'a, 's>) -> Vec<Fork<'a, 's>> {
+pub(super) fn repeated_inserts<'a, 's>(case: &'a Case<'a, 's>) -> Vec<Fork<'a, 's>> {
     let trace = case.trace;
     let Some(schema) = trace.program.table_schema(case.effect()) else {
         return Vec::new();
@@ -106,7 +107,7 @@ pub(super) fn repeated_insert(case: &Case<'_, '_>) -> Option<Reason> {
     matches!(&case.finding.details, FindingDetails::Values { found, promised } if found > promised).then_some(())?;
     let forks = repeated_inserts(case);
     let fork = forks.iter().find(|fork| fork.is_repetition())?;
-    fork.whole().or_else(|| fork.repetition())
+    fork.reason()
 }
 
 /// Two changes of one row by the same step, the second one because of a redelivery or a retry: a balance that was raised twice.
@@ -117,7 +118,7 @@ pub(super) fn repeated_change(case: &Case<'_, '_>) -> Option<Reason> {
         first.row == second.row && first.fact.row != second.fact.row && trace.is_same_step(first.step, second.step)
     });
     let fork = again.find_map(|pair| Some(fork(case, pair)).filter(Fork::is_repetition))?;
-    fork.whole().or_else(|| fork.repetition())
+    fork.reason()
 }
 
 /// The step by which the pass of the second write read the table before the first write was committed.
@@ -141,7 +142,7 @@ fn race(
     let events = [read, first.fact.stamp.event, second.fact.stamp.event];
     // "Both" needs a read of the first pass, too.
     trace.up_to(first.step).find(|id| trace.reads(*id, table))?;
-    say!(trace, events => why_race(who(second.step), place(table), who(first.step)))
+    say!(trace, events => why_race(rival(second.step, first.step), place(table), who(first.step)))
 }
 
 /// Two passes read a row before either had changed it.
@@ -189,7 +190,7 @@ pub(super) fn old_value(case: &Case<'_, '_>) -> Option<Reason> {
                 .find(|at| (read..write).contains(at) && !trace.is_same_pass(*at, write))?;
             let by = trace.changer(commit, row)?;
             say!(trace, [write, read, by] =>
-                why_old_value(label(by), who(by), place(row.relation), label(write), who(write)))
+                why_old_value(label(by), rival(by, write), place(row.relation), label(write), who(write)))
         })
     })
 }
@@ -198,6 +199,27 @@ pub(super) fn old_value(case: &Case<'_, '_>) -> Option<Reason> {
 pub(super) fn changed_nothing(case: &Case<'_, '_>) -> Option<Reason> {
     let mut steps = case.trace.history.steps();
     steps.find_map(|(id, _)| case.trace.changed_too_early(id, case.effect(), None))
+}
+
+/// An update missed its row because another pass had changed it, such as after a version check, and its pass did not try again.
+pub(super) fn update_missed(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, table) = (case.trace, case.effect().source());
+    let is_idle =
+        |id: &EventId| trace.touches(*id) == Some((table, TableAccess::Changes)) && trace.rows(*id) == Some(0);
+    let is_repeated = |id: EventId| {
+        trace
+            .pass(id)
+            .iter()
+            .any(|later| *later > id && trace.is_same_step(*later, id))
+    };
+    let idle = trace.ids_from(0).rev().filter(is_idle).take(COMPARED_MAX);
+    idle.filter(|id| !is_repeated(*id)).find_map(|step| {
+        let miss = trace
+            .miss(trace.lookup(step)?, None)
+            .filter(|miss| miss.write.is_some())?;
+        let is_wrong = wrong_rows(case).is_none_or(|rows| rows.is_empty() || rows.contains(&miss.row.identity));
+        trace.changed_no_row(step, Some(miss)).filter(|_| is_wrong)
+    })
 }
 
 /// An instance changed a row that another one had changed and was still working with.

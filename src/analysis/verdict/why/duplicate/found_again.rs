@@ -1,18 +1,26 @@
 //! Reasons why two passes found the same row, or followed the same change.
 
 use super::super::reason::Reason;
-use super::Fork;
+use super::super::trace_query::TableAccess;
+use super::{Attempts, Fork};
 use crate::analysis::journey::Entry;
-use crate::base::fact::EventId;
+use crate::base::fact::{Change, EventId};
 use crate::engine::simulation::{Pass, PassOutcome};
-use crate::model::program::Relation;
+use crate::model::program::{Relation, Request};
 use crate::model::sql::Statement;
 
-impl Fork<'_, '_> {
-    /// `first` began before `second`; `one` and `other` are the steps with their effects.
-    pub(super) fn found_again(&self, first: &Pass, second: &Pass, one: EventId, other: EventId) -> Option<Reason> {
-        let trace = self.trace;
-        let shared = self.shared_row(first, second, one, other);
+impl<'s> Fork<'_, 's> {
+    pub(super) fn found_again(&self, attempts: Attempts<'s>) -> Option<Reason> {
+        let (
+            trace,
+            Attempts {
+                first,
+                second,
+                one,
+                other,
+            },
+        ) = (self.trace, attempts);
+        let shared = self.shared_row(attempts);
         let is_same_change = trace.followed(first).is_some() && trace.followed(first) == trace.followed(second);
         let looked = shared
             .map(|(looked, _)| looked)
@@ -20,7 +28,9 @@ impl Fork<'_, '_> {
         let last = first.steps.last().copied().unwrap_or(one);
         let is_at_work = last > looked || matches!(first.end, PassOutcome::Running(_));
         if let Some((_, row)) = shared.filter(|_| is_at_work) {
-            return self.found_at_work(first, second, row, looked, one);
+            let both = say!(trace, [] => why_both_steps(noun(other), noun(one)));
+            let both = both.filter(|_| !trace.is_same_step(one, other));
+            return Some(self.found_at_work(attempts, row, looked)?.and(both));
         }
         if let Some(end) = trace.interruption(one) {
             let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
@@ -46,7 +56,7 @@ impl Fork<'_, '_> {
                 Some(say!(trace, [end] => why_position_too_old(place(position), step(other), who(other)))?.naming(end))
             }
             (Some(end), None, _) if !trace.service(first.instance)?.memory.is_empty() || is_same_change => {
-                say!(trace, [end] => why_position_forgotten(clause(trace.incident(end)), step(other)))
+                say!(trace, [end] => why_position_forgotten(clause(trace.incident(end)), step(other), who(other)))
             }
             (.., Some((_, row))) => self.still_open(first, row, looked, other),
             _ => None,
@@ -54,48 +64,81 @@ impl Fork<'_, '_> {
     }
 
     /// The first pass had ended without an incident, and the second one found the row all the same.
-    fn still_open(&self, first: &Pass, row: Entry, looked: EventId, again: EventId) -> Option<Reason> {
+    fn still_open(&self, first: &'s Pass, row: Entry, looked: EventId, again: EventId) -> Option<Reason> {
         let (trace, table) = (self.trace, row.relation);
-        let last = trace.commit_before(row, looked);
-        let change = last.filter(|commit| *commit > first.began_at());
-        let change = change.and_then(|commit| trace.changer(commit, row));
-        match change {
-            Some(by) if !first.steps.contains(&by) => {
-                say!(trace, [by, looked] => why_opened_again(who(again), place(table), label(by), who(by)))
-            }
+        // The work may have gone on in another pass, to which the first one had handed it.
+        let working = trace.pass_at(self.first).filter(|pass| pass.outlasts(looked));
+        if working.is_some_and(|pass| trace.had_row(pass, row)) {
+            return say!(trace, [looked, self.first] => why_found_at_work(rival(self.first, again), place(table), who(again)));
+        }
+        let is_own = |id: &EventId| first.steps.contains(id) || trace.is_same_pass(*id, self.first);
+        let asked = trace.columns_of_condition(looked, row);
+        let reopening = trace.last_write(row, &asked, looked).and_then(|write| write.event);
+        let updates = trace
+            .writes_of(row, &[], looked)
+            .filter(|write| write.is(Change::Update));
+        match updates.filter_map(|write| write.event).find(is_own) {
+            Some(mark) if reopening > Some(mark) => None,
             Some(mark) => say!(trace, [looked, mark] =>
                 why_found_despite_mark(label(mark), place(table), step(again), who(again))),
+            None => self.not_marked(first, row, looked, again),
+        }
+    }
+
+    /// The row was as before: a branch left out the mark, another pass marks it later, or nothing does.
+    fn not_marked(&self, first: &'s Pass, row: Entry, looked: EventId, again: EventId) -> Option<Reason> {
+        let (trace, table, items) = (self.trace, row.relation, self.trace.journeys.of_entry(row));
+        let closes = |_, request: &Request| TableAccess::of(request) == Some((table, TableAccess::Changes));
+        if let Some((branch, mark)) = trace.branch_without(first, items, closes) {
+            let stayed = say!(trace, [looked] => why_stayed_open(place(table), step(again), who(again)));
+            return Some(trace.skip(branch, mark, items)?.reason.and(stayed));
+        }
+        let asked = trace.columns_of_condition(looked, row);
+        let marks = trace
+            .writes_of(row, &asked, EventId::MAX)
+            .filter_map(|write| write.event);
+        match marks.filter(|mark| trace.took_effect_at(*mark) > looked).last() {
+            Some(mark) if !trace.is_same_pass(mark, looked) => self.found_before_mark(looked, mark, row),
+            Some(_) => say!(trace, [looked] => why_stayed_open(place(table), step(again), who(again))),
             None => say!(trace, [looked] => why_never_marked(place(table), step(again), who(again))),
         }
     }
 
     /// The second pass found the row at `looked`, while the first one was still at work.
-    fn found_at_work(&self, first: &Pass, second: &Pass, row: Entry, looked: EventId, one: EventId) -> Option<Reason> {
-        let (trace, table) = (self.trace, row.relation);
+    fn found_at_work(&self, attempts: Attempts<'s>, row: Entry, looked: EventId) -> Option<Reason> {
+        let (trace, table, Attempts { first, second, one, .. }) = (self.trace, row.relation, attempts);
         let (holder, by) = (first.instance, second.instance);
-        // Somebody else made the row available again, such as a job that rescues orphaned rows.
-        let is_third = |at: &EventId| !first.steps.contains(at) && !second.steps.contains(at);
-        if let Some(at) = trace
-            .commits(row)
-            .find(|at| (first.began_at() + 1..looked).contains(at) && is_third(at))
-        {
-            return say!(trace, [at, looked] => why_released_at_work(who(holder), place(table), who(at)));
-        }
         if let Some(lock) = self.lock_outside_transaction(first, table) {
-            return say!(trace, [looked, lock] => why_lock_not_held(who(by), place(table), label(lock), who(holder)));
+            return say!(trace, [looked, lock] => why_lock_not_held(rival(by, holder), place(table), label(lock), who(holder)));
         }
         let mark = first.first_step(|id| *id > looked && trace.changes_row(*id, row));
         let events = [looked, one];
-        match (self.taken_over(first, second), mark) {
-            (Some((at, table)), _) => say!(trace, [at, one] => why_taken_over(who(holder), place(table), who(by))),
-            (_, None) => say!(trace, events => why_found_at_work(who(holder), place(table), who(by))),
-            (_, Some(mark)) if by == holder => {
-                say!(trace, events => why_found_before_own_mark(place(table), noun(mark), who(by)))
+        match (self.taken_over(attempts), mark) {
+            (Some((at, row)), _) => {
+                let reason = say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))?;
+                Some(reason.and(self.age_of_claim(at, row)))
             }
-            (_, Some(mark)) => {
-                say!(trace, events => why_found_before_mark(who(holder), place(table), label(mark), who(by)))
-            }
+            (_, None) => say!(trace, events => why_found_at_work(rival(holder, by), place(table), who(by))),
+            (_, Some(mark)) => Some(self.found_before_mark(looked, mark, row)?.and_shows(one)),
         }
+    }
+
+    fn found_before_mark(&self, looked: EventId, mark: EventId, row: Entry) -> Option<Reason> {
+        let trace = self.trace;
+        let reason =
+            say!(trace, [looked] => why_found_before_mark(rival(mark, looked), place(row.relation), who(looked)))?;
+        let write = trace
+            .writes_of(row, &[], EventId::MAX)
+            .find(|write| write.event == Some(mark));
+        Some(reason.and(write.and_then(|write| say!(trace, [mark] => why_written_later(write(&write))))))
+    }
+
+    /// The last write of a row before a step took it over: a lease in a table ends by its age.
+    fn age_of_claim(&self, taken: EventId, row: Entry) -> Option<Reason> {
+        let trace = self.trace;
+        let write = trace.last_write(row, &trace.columns_of_condition(taken, row), taken)?;
+        let age = trace.event(taken)?.at - trace.event(write.event?)?.at;
+        say!(trace, write.event => why_last_written(duration(age), write(&write)))
     }
 
     /// A `select … for update` of a table outside a transaction.
@@ -108,12 +151,17 @@ impl Fork<'_, '_> {
     }
 
     /// A row that the first pass had written, such as a lock, and that the second one changed before its own effect.
-    fn taken_over(&self, first: &Pass, second: &Pass) -> Option<(EventId, Relation)> {
-        let (trace, effect) = (self.trace, self.first.max(self.second));
-        let steps = second.steps.iter().copied().filter(|id| *id < effect);
+    fn taken_over(&self, attempts: Attempts<'s>) -> Option<(EventId, Entry)> {
+        let (
+            trace,
+            Attempts {
+                first, second, other, ..
+            },
+        ) = (self.trace, attempts);
+        let steps = second.steps.iter().copied().filter(|id| *id < other);
         let mut taken = steps.flat_map(|id| trace.changed(id).map(move |row| (id, row)));
         let (at, row) = taken.find(|(at, row)| first.steps.iter().any(|id| id < at && trace.changes_row(*id, *row)))?;
-        (*first.steps.last()? > at).then_some((at, row.relation))
+        (*first.steps.last()? > at).then_some((at, row))
     }
 
     /// The step that marked the row as done after the effect, if that was rolled back.
@@ -127,8 +175,16 @@ impl Fork<'_, '_> {
     }
 
     /// The event at which the second pass found a row that the first one had before its effect, and that row.
-    fn shared_row(&self, first: &Pass, second: &Pass, one: EventId, other: EventId) -> Option<(EventId, Entry)> {
-        let trace = self.trace;
+    pub(super) fn shared_row(&self, attempts: Attempts<'s>) -> Option<(EventId, Entry)> {
+        let (
+            trace,
+            Attempts {
+                first,
+                second,
+                one,
+                other,
+            },
+        ) = (self.trace, attempts);
         let before = |pass: &Pass, until: EventId| -> Vec<EventId> {
             let steps = pass.steps.iter().copied();
             steps

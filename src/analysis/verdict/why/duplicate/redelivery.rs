@@ -4,15 +4,17 @@ use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{MessageRef, TraceQuery};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
-use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::{EventKind, Party};
-use crate::model::program::Relation;
+use crate::engine::simulation::{Pass, PassOutcome, Read};
+use crate::model::program::{Relation, Request};
 
 type Rule = fn(&EndedDelivery<'_, '_>) -> Option<Reason>;
 
-/// A copy needs no end of the delivery. Immediate ends rank next, then the causes of a lease expiry, then the expiry itself.
-const RULES: [Rule; 11] = [
+/// `deliver again` comes first: the first delivery is still open. A pass without an `ack` is next, whatever ended its delivery later.
+/// Then come immediate ends, the causes of a lease expiry, and the expiry itself.
+const RULES: [Rule; 12] = [
     |delivery| delivery.copied(),
+    |delivery| delivery.left_unacknowledged(),
     |delivery| delivery.process_ended(),
     |delivery| delivery.acknowledgement_lost(),
     |delivery| delivery.failed(),
@@ -74,6 +76,19 @@ impl EndedDelivery<'_, '_> {
         let copy = trace.event(self.again)?.cause?;
         matches!(trace.kind(copy)?, EventKind::Copied { .. }).then_some(())?;
         Some(say!(trace, [copy] => why_delivered_again(place(queue)))?.naming(copy))
+    }
+
+    /// The pass came to its end on a branch without `ack`.
+    fn left_unacknowledged(&self) -> Option<Reason> {
+        let (trace, pass) = (self.trace, self.pass);
+        let answers = |id| (trace.is_ack(id) || trace.is_nack(id)) && trace.concerns(id, self.message);
+        (pass.end == PassOutcome::Done && !pass.outlasts(self.until) && !pass.has_step(answers)).then_some(())?;
+        let (branch, ack) = trace.branch_without(pass, &[], |_, request| matches!(request, Request::Ack(_)))?;
+        // A counter in memory leaves the acknowledgement to a later pass.
+        (!branch.reads.iter().any(|read| matches!(read, Read::Memory { .. }))).then_some(())?;
+        let reason = say!(trace, pass.last_event() => why_not_acknowledged(who(pass.instance)))?;
+        let failure = trace.state(trace.failures(pass).next_back());
+        Some(reason.and(trace.skip(branch, ack, &[]).map(|skip| skip.reason).or(failure)))
     }
 
     /// The process crashed or stopped before the acknowledgement, which can be in a later pass.

@@ -1,14 +1,15 @@
-//! Reasons why the second attempt was not recognised: no record of the first one, or one that came too late, was deleted or has
+//! Reasons why the second attempt was not recognised: no record of the first one, or one that came too late, was missed or has
 //! another key.
 
+use super::super::deciding::Write;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::TableAccess;
 use super::Fork;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Row, Value};
-use crate::model::expression::Expr;
-use crate::model::program::{Instruction, Relation};
+use crate::engine::simulation::{PassOutcome, Read};
+use crate::model::program::{AssignTarget, Instruction, Relation};
 use crate::model::sql::{Default as ColumnDefault, Unique};
 
 impl Fork<'_, '_> {
@@ -16,18 +17,34 @@ impl Fork<'_, '_> {
     pub(super) fn unrecognised(&self) -> Option<Reason> {
         let trace = self.trace;
         if let Some(column) = &self.different_key() {
-            return say!(trace, [self.second] => why_new_key(plain(column)));
+            return Some(say!(trace, [self.second] => why_new_key(plain(column)))?.showing(Sign::Leads));
         }
         if let Some(queue) = self.forgetful_filter() {
-            return say!(trace, [self.second] => why_id_forgotten(place(queue)));
+            return Some(say!(trace, [self.second] => why_id_forgotten(place(queue)))?.showing(Sign::Leads));
         }
         // A sender or poller is explained by its repetition.
         let handles = |id| trace.is_in_handler(id);
         (handles(self.first) && handles(self.second)).then_some(())?;
         match self.checked()[..] {
-            [] => self.no_record(),
+            // One check cannot tell two effects of its own pass apart.
+            [(table, check), ..] if trace.is_same_pass(self.first, self.second) && !self.is_checked_between() => {
+                say!(trace, [check] => why_checked_once(place(table)))
+            }
+            [] if trace.is_same_pass(self.first, self.second) && !self.is_batch() => None,
+            [] => self
+                .not_remembered()
+                .or_else(|| say!(trace, [self.first] => why_no_record(who(self.second)))),
             ref checked => self.record_not_found(checked),
         }
+    }
+
+    fn is_checked_between(&self) -> bool {
+        self.checked().iter().any(|(_, check)| *check > self.first)
+    }
+
+    /// True if the two effects are those of two deliveries.
+    fn is_batch(&self) -> bool {
+        self.trace.received(self.first) != self.trace.received(self.second)
     }
 
     fn record_not_found(&self, checked: &[(Relation, EventId)]) -> Option<Reason> {
@@ -37,52 +54,78 @@ impl Fork<'_, '_> {
             fact.change != Change::Delete && checked.iter().any(|(table, _)| *table == row.relation)
         });
         let recorded: Vec<(Entry, EventId)> = recorded.map(|(row, fact)| (row, fact.stamp.event)).collect();
-        for (row, _) in &recorded {
-            let last = trace.versions(*row).last()?;
-            let (by, table) = (last.stamp.event, row.relation);
-            if last.change == Change::Delete && by < self.second {
-                let reason = say!(trace, [by] => why_record_deleted(place(table), who(by)))?;
-                return Some(reason.showing(Sign::RecordDeleted { by, row: *row }));
-            }
-        }
         checked.iter().find_map(
             |&(table, looked)| match recorded.iter().find(|(row, _)| row.relation == table) {
-                Some(&(_, written)) if written < looked => None,
+                Some(&(row, written)) if written < looked => {
+                    self.is_guarded_by_absence(looked).then_some(())?;
+                    let miss = trace
+                        .miss(trace.lookup(looked)?, Some(row))
+                        .filter(|_| !trace.finds(looked, row));
+                    let reason = say!(trace, [looked] => why_record_missed(label(looked), place(table), who(looked)))?;
+                    Some(reason.and(Some(trace.state_miss(miss)?)).showing(Sign::Leads))
+                }
                 Some(&(_, written)) if trace.who(written) == trace.who(looked) => {
                     say!(trace, [looked, written] => why_checked_too_early(place(table), who(looked)))
                 }
                 Some(&(_, written)) => {
-                    say!(trace, [looked, written] => why_race(who(looked), place(table), who(written)))
+                    let race = say!(trace, [looked, written] => why_race(who(looked), place(table), who(written)))?;
+                    // A redelivery during the work says more than the check that it overtook.
+                    let message = |step| Some(trace.received(step)?.1);
+                    let is_redelivery = message(looked).is_some() && message(looked) == message(written);
+                    Some(if is_redelivery { race } else { race.showing(Sign::Leads) })
                 }
                 None => self.record_missing(table),
             },
         )
     }
 
-    fn no_record(&self) -> Option<Reason> {
-        let (trace, who) = (self.trace, self.trace.who(self.second)?);
-        let began = *trace.pass(self.second).first()?;
-        let remembers = !trace.service(who)?.memory.is_empty() && trace.who(self.first) == Some(who);
-        // Without a redelivery, the first effect is what the second attempt did not know of.
-        match trace.process_end(who, self.first, self.second) {
-            Some(_) if remembers && self.asks_memory() => say!(trace, [self.first] => why_memory_lost(who(who))),
-            None if remembers && began < self.first => say!(trace, [self.first] => why_memory_too_late(who(who))),
-            _ => say!(trace, [self.first] => why_no_record(who(who))),
-        }
+    /// True if a statement found no row, and a branch chose the second effect for that reason.
+    fn is_guarded_by_absence(&self, look: EventId) -> bool {
+        let trace = self.trace;
+        let (Some(pass), Some(effect)) = (trace.pass_at(look), trace.history.step(self.second)) else {
+            return false;
+        };
+        let is_own = |read: &Read| matches!(read, Read::Result(own) if own.event == Some(look));
+        let mut guards = trace.branches(pass).filter(|branch| trace.guards(branch, effect.pc));
+        trace.found(look).next().is_none() && guards.any(|branch| branch.reads.iter().any(is_own))
     }
 
-    /// True if a condition in the service of the second effect compares the item with its memory.
-    fn asks_memory(&self) -> bool {
-        let service = self.trace.who(self.second).and_then(|who| self.trace.service(who));
-        let mut code = service.into_iter().flat_map(|service| &service.code);
-        code.any(|instruction| {
-            let (mut of_memory, mut of_item) = (false, false);
-            if let Instruction::Unless { condition, .. } = instruction {
-                condition.visit(&mut |part| of_memory |= matches!(part, Expr::Memory(_)));
-                condition.visit(&mut |part| of_item |= matches!(part, Expr::Local(_)));
+    /// A branch compared the item with a variable in memory that its own block writes, and let it pass.
+    fn not_remembered(&self) -> Option<Reason> {
+        let (trace, first, who) = (self.trace, self.first, self.trace.who(self.second)?);
+        let (pass, pc) = (trace.pass_at(self.second)?, trace.history.step(self.second)?.pc);
+        let place_of_note = |pass, slot| {
+            trace.block(pass)?.range(trace.program).find(|pc| {
+                matches!(trace.instruction(who, *pc), Some(Instruction::Set { place, .. } | Instruction::Append { place, .. }) if *place == AssignTarget::Memory(slot))
+            })
+        };
+        let guards = trace.branches(pass).filter(|branch| trace.guards(branch, pc));
+        let mut reads = guards.flat_map(|branch| branch.reads.iter().map(move |read| (branch, read)));
+        let (branch, read, slot) = reads.find_map(|(branch, read)| match *read {
+            Read::Memory { slot, .. } => place_of_note(pass, slot).map(|_| (branch, read, slot)),
+            Read::Result(_) => None,
+        })?;
+        let earlier = trace
+            .pass_at(first)
+            .filter(|own| trace.is_same_service(own.instance, who))?;
+        let note = place_of_note(earlier, slot)?;
+        let is_behind_note = |id| trace.history.step(id).is_some_and(|step| step.pc > note);
+        (earlier.end == PassOutcome::Done || earlier.has_step(is_behind_note)).then_some(())?;
+        let is_between =
+            |write: &Write| write.after > first && write.event.is_none_or(|own| !trace.is_same_pass(own, first));
+        let reason = match Write::of_memory(read).filter(is_between) {
+            _ if trace.who(first) != Some(who) => say!(trace, [first] => why_memory_of_other(who(first), who(who))),
+            _ if trace.process_end(who, first, self.second).is_some() => {
+                say!(trace, [first] => why_memory_lost(who(who)))
             }
-            of_memory && of_item
-        })
+            Some(write) => say!(trace, write.event => why_did_again(step(self.second), who(who), write(&write)))
+                .map(|reason| reason.and(trace.written_for_other(&write, Some(self.second)))),
+            None if earlier.outlasts(branch.execution.events) => {
+                say!(trace, [first] => why_memory_too_late(who(who)))
+            }
+            None => None,
+        };
+        Some(reason?.showing(Sign::Leads))
     }
 
     /// A key by which a repetition could be recognised, and which both attempts have with different values: of the effects, or of

@@ -1,14 +1,19 @@
-//! Finds the step that prevented a second effect: an inbox, an idempotency key, a duplicate filter, an outdated claim.
+//! Finds the step that prevented a second effect: an inbox, an idempotency key, a duplicate filter, an outdated claim or
+//! transaction, a note in memory.
 
-use super::super::reason::Reason;
+use super::super::leftover::fails;
+use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
-use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
+use crate::engine::simulation::{Branch, ChangedRow, PassOutcome, Trace};
 use crate::model::expression::ErrorClass;
-use crate::model::program::{Destination, Program, Relation, Request};
+use crate::model::program::{Destination, Program, Relation, Request, TransactionAction};
 use std::collections::BTreeMap;
+
+/// Branches whose reads are looked at.
+const SKIPS_MAX: usize = 64;
 
 /// The first such step from an event on. With `other`, the run without the fault, only a step that ends like this less often there.
 pub(super) fn after(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>) -> Option<Reason> {
@@ -23,16 +28,73 @@ pub(super) fn after(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>
             .get(&likeness(&trace.events[*id as usize], trace.program))
             .is_none_or(|count| *count > 0)
     };
-    trace
-        .ids_from(from)
-        .filter(is_new)
-        .find_map(|id| absorbs(trace, id, other.is_some()))
+    let mut weaker = None;
+    for id in trace.ids_from(from).filter(is_new) {
+        if let Some(reason) = absorbs(trace, id, other.is_some()) {
+            return Some(reason.showing(Sign::Leads));
+        }
+        weaker = weaker.or_else(|| goes_on(trace, id));
+    }
+    let noted = skipped(trace, from, other).map(|reason| reason.showing(Sign::Leads));
+    noted.or(weaker)
+}
+
+/// A step that had no effect, but did not keep its pass from the work.
+fn goes_on(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
+    if trace.is_ack(id) && trace.error_class(id) == Some(ErrorClass::Refused) && trace.fault_behind(id).is_none() {
+        return say!(trace, [id] => survived_late_ack_refused(who(id)));
+    }
+    let (table, _) = trace.touches(id).filter(|_| is_refused_insert(trace, id))?;
+    say!(trace, [id] => survived_row_not_added(place(table), noun(id), who(id)))
+}
+
+/// A branch left out the work for an item, because of a write of another pass: for the same item, or one that only the fault put first.
+fn skipped(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>) -> Option<Reason> {
+    let is_new = |branch: &Branch| {
+        let side = |own: &Branch| {
+            (
+                trace
+                    .program
+                    .process(own.execution.instance)
+                    .map(|(service, ..)| service),
+                own.execution.pc,
+                own.taken,
+            )
+        };
+        let count = |run: &Trace| {
+            run.decisions()
+                .branches
+                .iter()
+                .filter(|own| side(own) == side(branch))
+                .count()
+        };
+        other.map(|other| count(trace.trace) > count(other))
+    };
+    let skips = trace.trace.decisions().branches.iter().filter_map(|branch| {
+        let event = branch
+            .execution
+            .event()
+            .filter(|_| branch.execution.events > from && !branch.reads.is_empty())?;
+        let work = trace.work_left_out(branch)?;
+        let is_idle = !trace
+            .pass_at(event)?
+            .has_step(|id| id >= branch.execution.events && !trace.facts_of(id).is_empty());
+        (is_idle && !trace.journeys.of_event(event).is_empty()).then_some((branch, event, work))
+    });
+    skips.take(SKIPS_MAX).find_map(|(branch, event, work)| {
+        let items = trace.journeys.of_event(event);
+        let skip = trace.skip_alone(branch, work, items)?;
+        let write = skip.write?.event.filter(|write| !trace.is_same_pass(*write, event))?;
+        let is_repetition = || trace.is_in_handler(event) && trace.journeys.of_event(write) == items;
+        Some(skip.reason).filter(|_| is_new(branch).unwrap_or_else(is_repetition))
+    })
 }
 
 /// Service and step of an event, and whether it failed or found no row. Equal for all discarded messages.
 fn likeness(event: &Event, program: &Program) -> Option<(u16, u16, bool)> {
     match &event.kind {
         EventKind::Discarded { .. } => Some((u16::MAX, 0, false)),
+        EventKind::Client { change, .. } => Some((u16::MAX, 1 + *change as u16, false)),
         EventKind::Step { step, outcome, .. } => {
             let is_empty = matches!(outcome, StepOutcome::Failed(_) | StepOutcome::Rows(0));
             Some((program.process(event.instance?)?.0, *step, is_empty))
@@ -52,15 +114,36 @@ fn absorbs(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Option<Rea
         }
         return say!(trace, [id] => survived_copy_discarded(place(Relation::Queue(queue))));
     }
+    if let Some(reason) = trace.transaction_timed_out(id) {
+        return Some(reason);
+    }
     match trace.request(id)? {
+        _ if is_outdated_transaction(trace, id) => {
+            let reason = say!(trace, [id] => survived_commit_refused(noun(id), who(id)));
+            failing_for_good(trace, id).or(reason)
+        }
         Request::CallOutside { outside, .. } if trace.failure(id).is_none() && trace.facts_of(id).is_empty() => {
             say!(trace, [id] => survived_call_recognised(place(Relation::Outside(*outside))))
         }
-        Request::Ack(_) if trace.error_class(id) == Some(ErrorClass::Refused) && trace.fault_behind(id).is_none() => {
-            say!(trace, [id] => survived_late_ack_refused(who(id)))
-        }
         Request::Sql { .. } => absorbed_by_row(trace, id, is_compared),
         _ => None,
+    }
+}
+
+/// True for a serialization failure, and for a commit on a broker with an acknowledgement whose delivery has ended.
+fn is_outdated_transaction(trace: &TraceQuery<'_>, id: EventId) -> bool {
+    let is_commit = matches!(
+        trace.request(id),
+        Some(Request::Transaction {
+            action: TransactionAction::Commit,
+            ..
+        })
+    );
+    match trace.error_class(id) {
+        Some(ErrorClass::Refused) => {
+            is_commit && trace.fault_behind(id).is_none() && trace.before(id).any(|own| trace.is_ack(own))
+        }
+        class => class == Some(ErrorClass::Serialization),
     }
 }
 
@@ -72,16 +155,11 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
         .next()
         .filter(|row| trace.commits(*row).next().is_some());
     let is_empty = trace.rows(id) == Some(0);
-    let is_known = row.is_some() || trace.found(id).next().is_none() && trace.written(table).next().is_some();
     let works = |step: &EventId| *step > id && !trace.is_ack(*step) && !trace.facts_of(*step).is_empty();
     let goes_on_working = pass.steps.iter().any(works);
     match access {
-        // An insert that waited for another transaction has found no row.
-        TableAccess::Inserts if is_known && (is_empty || trace.error_class(id) == Some(ErrorClass::Duplicate)) => {
-            match goes_on_working {
-                true => say!(trace, [id] => survived_row_not_added(place(table), label(id), who(id))),
-                false => say!(trace, [id] => survived_copy_refused(place(table), label(id))),
-            }
+        TableAccess::Inserts if is_refused_insert(trace, id) && !goes_on_working => {
+            failing_for_good(trace, id).or_else(|| say!(trace, [id] => survived_copy_refused(place(table), label(id))))
         }
         // The handler found the record of an earlier attempt and did nothing else.
         TableAccess::Reads if !is_empty && is_record(trace, id, row?) => {
@@ -91,14 +169,58 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
             let mut earlier = trace.up_to(id).flat_map(|step| trace.changed(step));
             // Only the other run tells a guard that worked from a poll without work.
             let is_guard = is_compared && trace.handed_by(id).is_some();
-            match earlier.any(|claim| claim.relation == table) {
+            let reason = match earlier.any(|claim| claim.relation == table) {
                 true => say!(trace, [id] => survived_claim_outdated(place(table), label(id), who(id))),
                 false => say!(trace, [id] => survived_condition_not_met(place(table), label(id), who(id)))
                     .filter(|_| is_guard),
-            }
+            };
+            Some(reason?.and(trace.state_write(trace.miss(trace.lookup(id)?, None).and_then(|miss| miss.write))))
+        }
+        TableAccess::Changes if is_compared && writes_same_values(trace, id) => {
+            say!(trace, [id] => survived_same_values(place(table), label(id), who(id)))
         }
         _ => None,
     }
+}
+
+/// True for an insert whose row was there already. One that waited for another transaction has found no row.
+fn is_refused_insert(trace: &TraceQuery<'_>, id: EventId) -> bool {
+    let Some((table, TableAccess::Inserts)) = trace.touches(id) else {
+        return false;
+    };
+    let is_known = match trace.found(id).next() {
+        Some(row) => trace.commits(row).next().is_some(),
+        None => trace.written(table).next().is_some(),
+    };
+    is_known && (trace.rows(id) == Some(0) || trace.error_class(id) == Some(ErrorClass::Duplicate))
+}
+
+/// A step whose error ends its pass each time saves nothing.
+fn failing_for_good(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
+    let pass = trace
+        .pass_at(id)
+        .filter(|pass| matches!(pass.end, PassOutcome::Failed(_)))?;
+    let is_like = |other: &EventId| {
+        let is_same_message = trace.pass_at(*other).is_some_and(|own| own.message == pass.message);
+        trace.is_same_step(*other, id) && is_same_message
+    };
+    let attempts: Vec<EventId> = trace.ids_from(id).filter(is_like).collect();
+    let is_failure = |own: &EventId| trace.error_class(*own) == trace.error_class(id);
+    (attempts.len() > 1 && attempts.iter().all(is_failure)).then_some(())?;
+    fails(trace, id, attempts.len())
+}
+
+/// True for an update in a redelivery that set a row to the values which the same step had given it before.
+fn writes_same_values(trace: &TraceQuery<'_>, id: EventId) -> bool {
+    let mut changed = trace.history.step(id).into_iter().flat_map(|step| &step.changed);
+    let is_same = |changed: &ChangedRow| {
+        let (relation, identity) = (changed.relation, changed.identity);
+        let last = trace.versions_before(Entry { relation, identity }, id).pop();
+        let last = last.filter(|last| Some(&last.row) == changed.row.as_ref());
+        last.and_then(|last| trace.writer(relation, last))
+            .is_some_and(|by| trace.is_same_step(by, id))
+    };
+    trace.is_in_handler(id) && changed.next().is_some_and(is_same)
 }
 
 /// True if another pass of the same block wrote the row for the same message or item.

@@ -1,15 +1,15 @@
 //! Rows that no statement finds: other rows exclude them, no service asks for their values, or the one that does has ended.
 
+use super::super::changes::entry_of;
+use super::super::deciding::{Write, is_by_key};
 use super::super::incident::Incident;
 use super::super::reason::{Reason, Sign};
-use super::super::trace_query::TraceQuery;
 use super::obstacle::row_reason;
 use super::row::LeftRow;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::Sorting;
 use crate::engine::simulation::{UnmetCondition, UsedStatement};
-use crate::model::expression::{Expr, Operator};
 use crate::model::program::Relation;
 use crate::model::program::routes::Block;
 use crate::model::sql::Statement;
@@ -33,27 +33,38 @@ impl LeftRow<'_, '_> {
         if let Some(used) = asking.iter().find(|used| used.unmet.is_empty()) {
             return self.no_longer_asked(used, change);
         }
-        let cell = trace.excluding_cell(self.row, asking.iter().copied());
-        match (&cell, end, change) {
-            (Some((column, value)), Some(end), _) => {
-                let reason = say!(trace, [end.event, change?] =>
-                    why_owner_stopped(clause(end), plain(column), place(table), value(value)))?;
-                Some(reason.showing(Sign::OwnerStopped { at: end.event }))
+        if let Some(reason) = asking.iter().find_map(|used| trace.out_of_reach(used, self.row)) {
+            return Some(reason);
+        }
+        if let Some(write) = trace.excluding_write(self.row, asking.iter().copied()) {
+            return self.not_asked_for(&write);
+        }
+        match (&trace.excluding_cell(self.row, asking.iter().copied()), end) {
+            (Some((column, value)), _) => {
+                let reason = say!(trace, [] => why_nobody_asks(plain(column), place(table), value(value)))?;
+                Some(reason.and(trace.state(end)))
             }
-            (Some((column, value)), None, Some(by)) => {
-                let reason = say!(trace, [by] =>
-                    why_nobody_asks_since(plain(column), place(table), label(by), value(value), who(by)))?;
-                Some(reason.after(trace.state(trace.failures(trace.pass_at(by)?).next_back())))
-            }
-            (Some((column, value)), None, None) => {
-                say!(trace, [] => why_nobody_asks(plain(column), place(table), value(value)))
-            }
-            (None, Some(end), _) => say!(trace, [end.event, change?] => why_no_recovery(clause(end), place(table))),
-            (None, None, _) => {
+            (None, Some(end)) => say!(trace, [end.event, change?] => why_no_recovery(clause(end), place(table))),
+            (None, None) => {
                 let is_read = Block::all(trace.program).any(|block| block.inputs(trace.program).contains(&table));
                 say!(trace, change => why_no_service(place(table))).filter(|_| !is_read)
             }
         }
+    }
+
+    /// A write gave the row a state that no statement asks for. Its pass ended before it could change that, or had failed before.
+    fn not_asked_for(&self, write: &Write) -> Option<Reason> {
+        let (trace, by) = (self.trace, write.event?);
+        let Some(end) = trace.end_after(write) else {
+            let reason = say!(trace, [by] => why_nobody_asks_since(write(write)))?;
+            return Some(reason.after(trace.state(trace.failures(trace.pass_at(by)?).next_back())));
+        };
+        let reason = say!(trace, [end.event, by] => why_nobody_asks_since(write(write)))?;
+        Some(
+            reason
+                .and(trace.state(Some(end)))
+                .showing(Sign::OwnerStopped { at: end.event }),
+        )
     }
 
     /// The row meets the condition of a statement, which is not executed any more or skips it.
@@ -62,9 +73,9 @@ impl LeftRow<'_, '_> {
         if let Some(end) = trace.final_end(used.instance) {
             return say!(trace, [end] => why_not_restarted(clause(trace.incident(end))));
         }
-        let (table, is_earlier) = (self.row.relation, used.at < trace.versions(self.row).last()?.stamp.at);
+        let table = self.row.relation;
         match used.statement {
-            _ if is_earlier => say!(trace, change => why_read_before(place(table), step(step), who(used.instance))),
+            _ if let Some(reason) = trace.written_too_late(used, self.row) => Some(reason),
             Statement::Select(select) if select.offset.is_some() => {
                 say!(trace, change => why_offset_skips(place(table), label(step), who(used.instance)))
             }
@@ -98,36 +109,12 @@ impl LeftRow<'_, '_> {
             UnmetCondition::NoRows(table) => {
                 let table = Relation::Table { database, table };
                 let last = trace.written(table).last().filter(|fact| fact.change != Change::Insert);
-                match last.map(|fact| fact.stamp.event) {
-                    Some(by) => say!(trace, [by] =>
-                        why_needs_row_since(who(by), place(table), label(step), who(step.0), label(by))),
-                    None => say!(trace, change => why_needs_row(place(table), label(step), who(step.0))),
-                }
+                let write = last.and_then(|fact| trace.last_write(entry_of(table, fact), &[], EventId::MAX));
+                let events = write.as_ref().and_then(|write| write.event).or(change);
+                let reason = say!(trace, events => why_needs_row(place(table), label(step), who(step.0)))?;
+                Some(reason.and(trace.state_write(write)))
             }
             UnmetCondition::Columns(_) => None,
         })
     }
-}
-
-/// True for statements such as `update … where id = :row.id`. They belong to a pass that has the row already.
-pub(in super::super) fn is_by_key(trace: &TraceQuery<'_>, table: Relation, statement: &Statement) -> bool {
-    let filter = match statement {
-        Statement::Select(select) => select.filter.as_ref(),
-        Statement::Update(update) => update.filter.as_ref(),
-        Statement::Delete(delete) => delete.filter.as_ref(),
-        _ => None,
-    };
-    let Some((filter, schema)) = filter.zip(trace.program.table_schema(table)) else {
-        return false;
-    };
-    let mut by_key = false;
-    filter.visit(&mut |part| {
-        if let Expr::Binary(Operator::Equal, column, value) = part
-            && let Expr::Column { depth: 0, column } = &**column
-            && matches!(**value, Expr::Parameter(_))
-        {
-            by_key |= schema.uniques.iter().any(|unique| unique.columns.contains(column));
-        }
-    });
-    by_key
 }

@@ -1,5 +1,6 @@
 //! Finds the obstacle that kept a pass from finishing its work: a step that fails, a row that is in the way, or an old snapshot.
 
+use super::super::deciding::Skip;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
@@ -7,11 +8,11 @@ use crate::base::fact::EventId;
 use crate::engine::simulation::trace::StepOutcome;
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
-use crate::model::program::InstanceId;
+use crate::model::program::{InstanceId, Request};
 use crate::model::sql::{Isolation, Statement};
 
 /// `times` is the number of passes that have tried it.
-pub(super) fn obstacle(trace: &TraceQuery<'_>, pass: &Pass, times: usize) -> Option<Reason> {
+pub(super) fn obstacle<'s>(trace: &TraceQuery<'s>, pass: &'s Pass, times: usize) -> Option<Reason> {
     let own = old_snapshot(trace, pass).or_else(|| failing_step(trace, pass));
     own.or_else(|| match pass.end {
         PassOutcome::Failed(at) => gave_up(trace, pass, at, times),
@@ -48,7 +49,7 @@ fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
     }
 }
 
-fn fails(trace: &TraceQuery<'_>, step: EventId, times: usize) -> Option<Reason> {
+pub(in super::super) fn fails(trace: &TraceQuery<'_>, step: EventId, times: usize) -> Option<Reason> {
     let incident = trace.failure(step).or_else(|| trace.interruption(step))?;
     let reason = match times {
         0 | 1 => trace.state(Some(incident)),
@@ -71,7 +72,7 @@ fn gave_up(trace: &TraceQuery<'_>, pass: &Pass, at: EventId, times: usize) -> Op
 }
 
 /// The handler ended without an acknowledgement.
-fn left_alone(trace: &TraceQuery<'_>, pass: &Pass, times: usize) -> Option<Reason> {
+fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass, times: usize) -> Option<Reason> {
     let look = last_look(trace, pass).filter(|look| trace.changed(*look).next().is_none());
     if let Some((look, row)) = look.and_then(|look| Some((look, trace.found(look).next()?))) {
         return row_in_the_way(trace, look, row);
@@ -82,7 +83,20 @@ fn left_alone(trace: &TraceQuery<'_>, pass: &Pass, times: usize) -> Option<Reaso
     }
     let mut steps = trace.attempts(pass.message?).flat_map(|other| &other.steps).copied();
     let lost = steps.find(|id| trace.is_ack(*id) && trace.failure(*id).is_some());
-    say!(trace, lost.or(pass.began_by) => why_skipped_without_ack(plain(times), who(pass.instance)))
+    let reason = say!(trace, lost.or(pass.began_by) => why_skipped_without_ack(plain(times), who(pass.instance)))?;
+    let branch = trace.branch_without(pass, &[], |_, request| matches!(request, Request::Ack(_)));
+    let branch = branch.filter(|_| !pass.has_step(|id| trace.is_ack(id)));
+    // A handler that returns the message does so instead of its work.
+    let wanted = |branch, ack| trace.work_left_out(branch).filter(|_| nack.is_some()).unwrap_or(ack);
+    Some(
+        match branch.and_then(|(branch, ack)| trace.skip(branch, wanted(branch, ack), &[])) {
+            Some(Skip {
+                reason: skip,
+                write: Some(_),
+            }) => reason.led_by(Some(skip)),
+            skip => reason.and(skip.map(|skip| skip.reason)),
+        },
+    )
 }
 
 /// A row that makes a step fail, or from which its handler concludes that there is nothing to do.
@@ -116,18 +130,15 @@ pub(super) fn row_reason(trace: &TraceQuery<'_>, step: (InstanceId, u16), row: E
             say!(trace, [insert] => why_own_row_in_the_way(place(table), noun(insert), who(who)))?.naming(insert),
         );
     }
-    if let Some(end) = trace.interruption_after(change) {
-        return say!(trace, [end.event] => why_left_in_the_way(clause(end), place(table), label(step), who(who)));
+    let end = trace.interruption_after(change);
+    let is_like = |id: &&EventId| trace.who(**id) == trace.who(change) && trace.is_same_step(**id, change);
+    if end.is_none() && writers.iter().filter(is_like).count() > 2 {
+        return say!(trace, [change] => why_renewed_row_in_the_way(place(table), label(change), who(change)));
     }
-    match writers
-        .iter()
-        .filter(|id| trace.who(**id) == trace.who(change) && trace.is_same_step(**id, change))
-        .count()
-    {
-        0..=2 => say!(trace, [change] =>
-            why_row_in_the_way_of(who(change), place(table), label(step), who(who), label(change))),
-        _ => say!(trace, [change] => why_renewed_row_in_the_way(place(table), label(change), who(change))),
-    }
+    let first = end.map_or(change, |end| end.event);
+    let reason = say!(trace, [first] => why_row_in_the_way(place(table), label(step), who(who)))?;
+    let write = trace.last_write(row, &[], EventId::MAX);
+    Some(reason.and(trace.state_write(write)).and(trace.state(end)))
 }
 
 /// A transaction that reads a snapshot older than the row it looks for.

@@ -2,21 +2,23 @@
 
 use super::super::changes::entry_of;
 use super::super::reason::{Reason, Sign};
-use super::super::trace_query::TraceQuery;
+use super::super::trace_query::{TableAccess, TraceQuery};
 use super::obstacle::obstacle;
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::subject;
 use crate::base::fact::EventId;
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
-use crate::model::program::Relation;
+use crate::model::program::routes::Block;
+use crate::model::program::{Relation, Request};
 use crate::model::sql::Default as ColumnDefault;
 
 type Rule = fn(&LeftRow<'_, '_>) -> Option<Reason>;
 
 /// From the rule that knows most about who wants the row to the one that knows least.
-const RULES: [Rule; 5] = [
+const RULES: [Rule; 6] = [
     |row| row.locked(),
+    |row| row.turned_away(),
     |row| row.asked_too_early(),
     |row| row.found(),
     |row| row.behind(),
@@ -50,6 +52,10 @@ impl<'s> LeftRow<'_, 's> {
         let change =
             running.find_map(|pass| pass.steps.iter().copied().rfind(|id| trace.changes_row(*id, self.row)))?;
         say!(trace, [change] => why_lock_held(place(self.row.relation), who(change)))
+    }
+
+    fn turned_away(&self) -> Option<Reason> {
+        Block::all(self.trace.program).find_map(|block| self.trace.turned_away(block, self.row))
     }
 
     /// The statement that would change the row was executed before the row was ready, and not again.
@@ -97,10 +103,34 @@ impl<'s> LeftRow<'_, 's> {
             }
             (_, Some(end)) => say!(trace, [end.event] => why_no_recovery(clause(end), place(table))),
             (_, None) if pass.steps.iter().any(|id| trace.changes_row(*id, self.row)) => None,
-            (_, None) => self
-                .after_gap(pass)
-                .or_else(|| say!(trace, [look] => why_leaves_it(place(table), label(look), who(look)))),
+            (_, None) => self.after_gap(pass).or_else(|| self.left_as_it_is(pass, look)),
         }
+    }
+
+    /// A pass found the row and came to its end without changing it.
+    fn left_as_it_is(&self, pass: &'s Pass, look: EventId) -> Option<Reason> {
+        let (trace, table, items) = (self.trace, self.row.relation, self.trace.journeys.of_entry(self.row));
+        let mut later = pass.steps.iter().filter(|id| **id > look);
+        if let Some(reason) = later.find_map(|mark| trace.mark_missed(*mark, self.row)) {
+            return Some(reason);
+        }
+        let closes = |_, request: &Request| TableAccess::of(request) == Some((table, TableAccess::Changes));
+        let skip = || {
+            let (branch, _) = trace.branch_without(pass, items, closes)?;
+            Some(trace.skip(branch, trace.work_left_out(branch)?, items)?.reason)
+        };
+        let is_changed = self
+            .finders()
+            .any(|(pass, _)| pass.has_step(|id| trace.changes_row(id, self.row)));
+        let unchanged =
+            || say!(trace, [look] => why_leaves_it(place(table), label(look), who(look))).filter(|_| !is_changed);
+        Some(
+            trace
+                .left_loop(look, self.row)
+                .or_else(skip)
+                .or_else(unchanged)?
+                .and_shows(look),
+        )
     }
 
     /// True if a later row is asked for and was never found.

@@ -180,7 +180,8 @@ impl LostItem<'_, '_> {
             self.sent(step)?.get("id").unwrap_or(&Value::Null),
             Relation::Queue(queue),
         );
-        say!(trace, [step, id] => why_deduplicated(value(key), place(queue), label(step), who(step)))
+        let reason = say!(trace, [step, id] => why_deduplicated(value(key), place(queue), who(step)))?;
+        Some(reason.and(say!(trace, [accepted] => why_id_used_by(label(accepted), writer(accepted)))))
     }
 
     /// An outside party answered without an effect, because an earlier call had the same idempotency key.
@@ -225,7 +226,7 @@ impl LostItem<'_, '_> {
         let by = trace
             .writer(table, deleted)
             .filter(|by| !trace.is_same_pass(*by, step))?;
-        say!(trace, [by, step] => why_deleted_at_work(who(step), place(table), label(by), who(by)))
+        say!(trace, [by, step] => why_deleted_at_work(rival(step, by), place(table), label(by), who(by)))
     }
 
     /// Why the transaction of a step was rolled back.

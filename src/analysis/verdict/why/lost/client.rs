@@ -5,7 +5,7 @@ use super::super::trace_query::MessageRef;
 use super::LostItem;
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{ClientChange, EventKind, RecordChange};
-use crate::model::program::{Party, Relation, TriggerKind};
+use crate::model::program::{Relation, TriggerKind};
 use crate::model::sql::Statement;
 
 impl LostItem<'_, '_> {
@@ -35,17 +35,16 @@ impl LostItem<'_, '_> {
             .first_step(|id| *id > sent && ends(id) && trace.failure(*id).is_none());
         let done = done.and_then(|done| say!(trace, [done] => why_went_on_unconfirmed(step(done), who(done))));
         let reason = say!(trace, [crash, lost, sent] => why_send_buffer_lost(clause(trace.incident(crash))))?;
-        Some(reason.after(done))
+        Some(reason.led_by(done))
     }
 
     pub fn transaction_timed_out(&self) -> Option<Reason> {
-        let (trace, (aborted, broker, step)) = (self.trace, self.of_client(ClientChange::TransactionTimedOut)?);
-        let time = trace.client(step, broker)?.transaction_timeout?;
+        let (trace, (aborted, _, step)) = (self.trace, self.of_client(ClientChange::TransactionTimedOut)?);
         // After a redelivery, the later attempt explains the loss.
         let pass = trace.pass_at(step)?;
         let last = pass.message.and_then(|message| trace.attempts(message).next_back());
         last.is_none_or(|last| std::ptr::eq(last, pass)).then_some(())?;
-        say!(trace, [aborted] => why_transaction_timed_out(party(Party::Broker(broker)), duration(time), who(step)))
+        trace.transaction_timed_out(aborted)
     }
 
     /// A failed attempt, which the client had repeated until its deadline.

@@ -145,7 +145,7 @@ impl LostItem<'_, '_> {
             .interruption_after(ack)
             .filter(|end| self.had_work_left(ack, end.event))
         {
-            let reason = say!(trace, [end.event, ack] => why_acked_before(clause(end)))?;
+            let reason = say!(trace, [end.event, ack] => why_acked_before(clause(end), who(ack)))?;
             return Some(reason.showing(Sign::AcknowledgedBeforeWork { ack }));
         }
         let (queue, block) = (Relation::Queue(message.0), trace.block(trace.pass_at(ack)?)?);
@@ -155,12 +155,10 @@ impl LostItem<'_, '_> {
         {
             return say!(trace, [trace.delivery(ack)?.0, ack] => why_other_receiver(place(queue), who(ack)));
         }
-        // An earlier attempt was interrupted after the process had noted the message in its memory.
-        let first = trace.attempts(message).next()?;
-        let end = trace.interruption(first.began_by?).filter(|end| end.event < ack)?;
-        let has_memory = !block.service(trace.program).memory.is_empty() && trace.who(ack) == Some(first.instance);
-        let is_same_life = trace.process_end(first.instance, first.began_by?, ack).is_none();
-        say!(trace, [end.event, ack] => why_noted_before_work(clause(end))).filter(|_| has_memory && is_same_life)
+        // A write of this pass belongs to its work, such as the count of a buffer.
+        let skip = self.left_out_in(trace.pass_at(ack)?)?;
+        let is_earlier = skip.write?.event.is_none_or(|write| !trace.is_same_pass(write, ack));
+        Some(skip.reason).filter(|_| is_earlier)
     }
 
     /// False if the process ended when the pass of a step had done all its work.
@@ -179,7 +177,10 @@ impl LostItem<'_, '_> {
         let mut later = trace.attempts(message).filter_map(|pass| pass.began_by);
         let again = later.find(|began| (delivered + 1..ack).contains(began))?;
         let end = trace.interruption(again)?;
-        Some(say!(trace, [ack, again] => why_stale_ack(lease(), who(again), who(ack)))?.and(trace.state(Some(end))))
+        Some(
+            say!(trace, [ack, again] => why_stale_ack(lease(), rival(again, ack), who(ack)))?
+                .and(trace.state(Some(end))),
+        )
     }
 
     /// A statement found a row from which its handler concluded that the message was a duplicate.
@@ -209,15 +210,17 @@ impl LostItem<'_, '_> {
             .is_some_and(|(_, other)| self.is_copy(other, message))
         {
             let insert = trace.changer(written, row).unwrap_or(written);
-            return match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
+            let reason = match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
                 true => say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id))),
                 false => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
             };
+            let write = trace.last_write(row, &[], id);
+            return Some(reason?.and(write.and_then(|write| trace.written_for_other(&write, Some(id)))));
         }
         let end = trace.interruption(written);
         if trace.pass(written).iter().any(|later| *later > id) {
             return Some(
-                say!(trace, [id, written] => why_ack_of_duplicate(who(written), who(id)))?.and(trace.state(end)),
+                say!(trace, [id, written] => why_ack_of_duplicate(rival(written, id), who(id)))?.and(trace.state(end)),
             );
         }
         let failure = || {
@@ -225,10 +228,8 @@ impl LostItem<'_, '_> {
                 .failures(trace.pass_at(written)?)
                 .rfind(|failure| failure.event > written)
         };
-        match end.or_else(failure) {
-            Some(end) => say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table))),
-            None => say!(trace, [id, written] => why_found_record(place(table), who(id))),
-        }
+        let end = end.or_else(failure)?;
+        say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table), who(written)))
     }
 
     /// True if the block of a select inserts into its table, too: it keeps a record of its work there.

@@ -33,7 +33,7 @@ impl<'s> LostItem<'_, 's> {
     fn has_passed(&self, read: EventId, row: Entry) -> bool {
         let trace = self.trace;
         let own = trace.who(read).zip(trace.step_of(read));
-        let statements = self.asking(row);
+        let statements = trace.asking(row);
         let used = statements.iter().find(|used| Some((used.instance, used.step)) == own);
         let is_state = matches!(
             trace.excluding_cell(row, used),
@@ -101,7 +101,7 @@ impl<'s> LostItem<'_, 's> {
                     instances.contains(&used.instance)
                         && block.steps(trace.program).any(|(_, step, _)| step == used.step)
                 };
-                let asking = self.asking(row);
+                let asking = trace.asking(row);
                 self.not_read(asking.iter().filter(is_of_block).max_by_key(|used| used.at)?, row)
             }
         }
@@ -125,31 +125,24 @@ impl<'s> LostItem<'_, 's> {
 
     /// Why the last use of a statement did not find the row.
     fn not_read(&self, used: &UsedStatement<'s>, row: Entry) -> Option<Reason> {
-        let (trace, table, step) = (self.trace, row.relation, (used.instance, used.step));
-        let first = trace
-            .versions(row)
-            .next()
-            .filter(|first| first.change == Change::Insert)?;
-        let change = trace.last_change(row);
-        if used.at < first.stamp.at {
-            return say!(trace, change => why_read_before(place(table), step(step), who(used.instance)));
+        let trace = self.trace;
+        if let Some(reason) = trace.written_too_late(used, row) {
+            return Some(reason);
         }
         if unmet_columns(used).next().is_none() {
             return leftover::row_left(trace, row);
         }
-        let (column, value) = trace.excluding_cell(row, [used])?;
-        let column = &column;
-        let reason = say!(trace, change =>
-            why_condition_misses(plain(column), place(table), label(step), value(&value), who(used.instance)))?;
-        let by = change.filter(|_| trace.versions(row).nth(1).is_some());
-        Some(reason.and(by.and_then(|by| say!(trace, [] => why_row_written_by(label(by), who(by))))))
-    }
-
-    /// The statements that look for rows like this one. One that takes a row by its key belongs to a pass that has it already.
-    fn asking(&self, row: Entry) -> Vec<UsedStatement<'s>> {
-        let mut asking = self.trace.statements_on(row);
-        asking.retain(|used| !leftover::is_by_key(self.trace, row.relation, used.statement));
-        asking
+        match trace
+            .excluding_write(row, [used])
+            .filter(|write| write.is(Change::Update))
+        {
+            Some(write) => Some(
+                trace
+                    .no_longer_found(&write, used, row)?
+                    .and(trace.state(trace.end_after(&write))),
+            ),
+            None => trace.condition_misses(used, row),
+        }
     }
 
     /// No step after the last write of the item, and no other block, leads from there to the effect.

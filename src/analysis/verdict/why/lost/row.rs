@@ -18,10 +18,8 @@ impl LostItem<'_, '_> {
         }
         let is_taker = self.is_taker(mark, row);
         if let Some(end) = trace.interruption_after(by).filter(|_| is_taker) {
-            return match is_deleted {
-                true => say!(trace, [end.event, by] => why_deleted_before(clause(end), place(table))),
-                false => say!(trace, [end.event, by] => why_marked_before(clause(end), place(table), label(mark))),
-            };
+            let write = trace.last_write(row, &[], by + 1)?;
+            return say!(trace, [end.event, by] => why_closed_before(clause(end), write(&write)));
         }
         let updates = trace.versions(row).filter(|fact| fact.change == Change::Update);
         let claim = updates.map(|fact| fact.stamp.event).filter(|at| *at < by).last();
@@ -30,10 +28,13 @@ impl LostItem<'_, '_> {
                 let reason = say!(trace, [by, claim] => why_closed_for_other(who(claim), place(table), who(by)))?;
                 return Some(reason.and(trace.state(trace.interruption(claim))));
             }
-            if let Some((column, value)) = trace.excluding_cell(row, &trace.statements_on(row)) {
-                let column = &column;
-                return say!(trace, [by, claim] =>
-                    why_nobody_asks_since(plain(column), place(table), label(by), value(&value), who(by)));
+            if let Some(read) = trace.before(mark).find(|id| *id < claim && trace.finds(*id, row)) {
+                let write = trace.last_write(row, &[], by + 1)?;
+                let reason = say!(trace, [by, claim, read] => why_closed_after_change(write(&write)))?;
+                return Some(reason.and(trace.state_write(trace.last_write(row, &[], claim + 1))));
+            }
+            if let Some(write) = trace.excluding_write(row, &trace.statements_on(row)) {
+                return say!(trace, [by, claim] => why_nobody_asks_since(write(&write)));
             }
         }
         match self.read_before_insert(by, row) {

@@ -1,0 +1,13 @@
+//! The deciding read: the read that made a process take a branch, miss a row or repeat work, and the last write of what it read.
+//!
+//! A journey says where an item went. This says why. The reasons for each kind of finding choose the branch or statement; the
+//! sentences about it are the same for all of them.
+
+mod branches;
+mod conditions;
+mod misses;
+mod writes;
+
+pub(super) use branches::Skip;
+pub(super) use conditions::{condition_columns, is_by_key};
+pub(super) use writes::{Write, Written};

@@ -1,0 +1,240 @@
+//! Branches that left out a step: the value that they read, and its last write.
+
+use super::super::reason::Reason;
+use super::super::trace_query::{TableAccess, TraceQuery};
+use super::writes::Write;
+use crate::analysis::journey::{Entry, ItemId};
+use crate::base::fact::EventId;
+use crate::engine::simulation::{Branch, Lookup, MemoryContent, Pass, Read};
+use crate::model::expression::{ErrorClass, Expr};
+use crate::model::program::routes::Block;
+use crate::model::program::{InstanceId, Instruction, Pc, Request, Service, TriggerKind};
+
+/// A step that a branch left out.
+pub(in super::super) struct Skip {
+    /// Begins with the step and the value that decided.
+    pub reason: Reason,
+    pub write: Option<Write>,
+}
+
+impl<'a> TraceQuery<'a> {
+    /// The branches of a pass, in their order.
+    pub fn branches(&self, pass: &'a Pass) -> impl DoubleEndedIterator<Item = &'a Branch> + use<'a> {
+        let (trace, all) = (*self, &self.trace.decisions().branches);
+        let from = all.partition_point(|branch| branch.execution.events < pass.received_at().saturating_sub(1));
+        // The branches before the first step of a pass can be earlier than the events of other passes.
+        let from = if pass.message.is_some() { from } else { 0 };
+        all[from..].iter().filter(move |branch| {
+            let own = branch.execution.event().and_then(|event| trace.pass_at(event));
+            branch.execution.instance == pass.instance && own.is_some_and(|own| std::ptr::eq(own, pass))
+        })
+    }
+
+    pub fn block_of_branch(&self, branch: &Branch) -> Option<Block> {
+        let service = self.program.process(branch.execution.instance)?.0;
+        Block::at(self.program, service, branch.execution.pc)
+    }
+
+    /// True if only the other side of a branch leads to an instruction.
+    pub fn leaves_out(&self, branch: &Branch, wanted: Pc) -> bool {
+        self.sides_towards(branch, wanted) == (false, true)
+    }
+
+    /// True if only the side that was taken leads to an instruction.
+    pub fn guards(&self, branch: &Branch, wanted: Pc) -> bool {
+        self.sides_towards(branch, wanted) == (true, false)
+    }
+
+    fn sides_towards(&self, branch: &Branch, wanted: Pc) -> (bool, bool) {
+        let service = self.service(branch.execution.instance);
+        let leads = |from| service.is_some_and(|service| leads_to(service, from, wanted));
+        (leads(branch.taken), leads(branch.not_taken))
+    }
+
+    /// The last branch of a pass that left out such a step for these items, and the place of that step.
+    pub fn branch_without(
+        &self,
+        pass: &'a Pass,
+        items: &[ItemId],
+        is_wanted: impl Fn(u16, &Request) -> bool,
+    ) -> Option<(&'a Branch, Pc)> {
+        let found = self.branches(pass).filter_map(|branch| {
+            let mut steps = self.block_of_branch(branch)?.steps(self.program);
+            let (pc, ..) = steps.find(|(pc, step, own)| is_wanted(*step, own) && self.leaves_out(branch, *pc))?;
+            Some((branch, pc))
+        });
+        // A round of a loop without steps has the event of the round before.
+        found.max_by_key(|(branch, _)| {
+            let own = branch.execution.event().map(|event| self.journeys.of_event(event));
+            own.unwrap_or_default().iter().any(|item| items.contains(item))
+        })
+    }
+
+    /// The place of the first step that a branch left out and that would have written or sent something.
+    pub fn work_left_out(&self, branch: &Branch) -> Option<Pc> {
+        let mut steps = self.block_of_branch(branch)?.steps(self.program);
+        let is_work = |request| !self.program.written_by(request).is_empty();
+        Some(
+            steps
+                .find(|(pc, _, own)| is_work(own) && self.leaves_out(branch, *pc))?
+                .0,
+        )
+    }
+
+    /// As [`TraceQuery::skip_alone`], with the item and the end of the pass that made the write.
+    pub fn skip(&self, branch: &Branch, wanted: Pc, items: &[ItemId]) -> Option<Skip> {
+        let (mut skip, event) = (self.skip_alone(branch, wanted, items)?, branch.execution.event());
+        let is_earlier = |write: &&Write| write.event.zip(event).is_none_or(|(a, b)| !self.is_same_pass(a, b));
+        if let Some(write) = skip.write.as_ref().filter(is_earlier) {
+            let reason = skip.reason.and(self.written_for_other(write, event));
+            skip.reason = reason.and(self.state(self.end_after(write)));
+        }
+        Some(skip)
+    }
+
+    /// Explains why a branch left out the step at `wanted`. Of several rows that it read, that of these items counts.
+    pub fn skip_alone(&self, branch: &Branch, wanted: Pc, items: &[ItemId]) -> Option<Skip> {
+        let (instance, event) = (branch.execution.instance, branch.execution.event());
+        let Instruction::Step { step, .. } = *self.instruction(instance, wanted)? else {
+            return None;
+        };
+        let skips = branch.reads.iter().filter_map(|read| match read {
+            Read::Result(lookup) => self.skip_for_result(branch, *lookup, (instance, step), items),
+            Read::Memory { .. } => self.skip_for_memory(read, event, (instance, step)),
+        });
+        let best = skips.max_by_key(|skip| skip.write.as_ref().map(|write| write.after));
+        best.or_else(|| {
+            let Instruction::Unless { line, .. } = *self.instruction(instance, branch.execution.pc)? else {
+                return None;
+            };
+            let reason = say!(self, event => why_left_out(plain(line), step((instance, step)), who(instance)))?;
+            Some(Skip { reason, write: None })
+        })
+    }
+
+    fn skip_for_memory(&self, read: &Read, event: Option<EventId>, step: (InstanceId, u16)) -> Option<Skip> {
+        let (Read::Memory { slot, content, .. }, who, write) = (read, step.0, Write::of_memory(read)) else {
+            return None;
+        };
+        let reason = match content {
+            MemoryContent::Value(value) => {
+                say!(self, event => why_left_out_for_value(variable(who, *slot), step(step), value(value), who(who)))
+            }
+            MemoryContent::Member(value) => {
+                say!(self, event => why_left_out_for_member(variable(who, *slot), step(step), value(value), who(who)))
+            }
+            MemoryContent::Other => None,
+        };
+        let reason = reason?.and(self.state_write(write.clone()));
+        Some(Skip { reason, write })
+    }
+
+    fn skip_for_result(
+        &self,
+        branch: &Branch,
+        read: Lookup,
+        step: (InstanceId, u16),
+        items: &[ItemId],
+    ) -> Option<Skip> {
+        let (name, request) = self.step_at(read)?;
+        let ((table, access), look, who) = (TableAccess::of(request)?, (read.instance, name), step.0);
+        let error = read.event.and_then(|event| self.error_class(event));
+        let is_empty = read.event.is_none_or(|event| self.rows(event) == Some(0));
+        (error == Some(ErrorClass::Duplicate) || read.event.and_then(|own| self.failure(own)).is_none())
+            .then_some(())?;
+        let found = self.found_by(read);
+        if found.is_empty() && access != TableAccess::Inserts || is_empty && access == TableAccess::Changes {
+            let miss = self.miss(read, None);
+            let reason = match access {
+                TableAccess::Changes => {
+                    say!(self, read.event => why_left_out_unchanged(noun(look), step(step), who(who)))
+                }
+                _ => {
+                    say!(self, read.event => why_left_out_without_row(label(look), place(table), step(step), who(who)))
+                }
+            };
+            let write = miss.as_ref().and_then(|miss| miss.write.clone());
+            let reason = reason?.and(self.state_miss(miss));
+            return Some(Skip { reason, write });
+        }
+        let is_own = |row: &&Entry| self.journeys.of_entry(**row).iter().any(|item| items.contains(item));
+        let own = found.iter().find(is_own);
+        let row = *own.or(found.first())?;
+        // A statement that changes the row returns its own values.
+        let before = read.event.map_or(EventId::MAX, |event| event + 1);
+        let columns = self.columns_asked(branch, row);
+        // Of several rows, the run does not say which one the branch was about.
+        (columns.is_empty() || columns.len() == 1 && (own.is_some() || found.len() == 1)).then_some(())?;
+        let (write, last) = (
+            self.last_write(row, &columns, before),
+            self.versions_before(row, before).pop(),
+        );
+        let cell = last.and_then(|last| last.row.fields().nth(usize::from(*columns.first()?)));
+        let table = row.relation;
+        let reason = match cell {
+            Some((column, value)) => say!(self, read.event =>
+                why_left_out_for_cell(plain(column), place(table), step(step), value(value), who(who))),
+            None => say!(self, read.event => why_left_out_for_row(label(look), place(table), step(step), who(who))),
+        };
+        let reason = reason?.and(self.state_write(write.clone()));
+        Some(Skip { reason, write })
+    }
+
+    /// The columns of a row that the condition of a branch names.
+    fn columns_asked(&self, branch: &Branch, row: Entry) -> Vec<u16> {
+        let instruction = self.instruction(branch.execution.instance, branch.execution.pc);
+        let (schema, mut columns) = (self.program.table_schema(row.relation), Vec::new());
+        let message = match self.block_of_branch(branch).map(|block| block.kind(self.program)) {
+            Some(TriggerKind::Receive { message: slot, .. } | TriggerKind::Follow { change: slot, .. }) => Some(*slot),
+            _ => None,
+        };
+        if let (Some(Instruction::Unless { condition, .. }), Some(schema)) = (instruction, schema) {
+            condition.visit(&mut |part| {
+                let Expr::Field(of, name) = part else { return };
+                if matches!(**of, Expr::Local(slot) if Some(slot) == message) {
+                    return;
+                }
+                let column = (0..).zip(schema.names.iter()).find(|(_, own)| *own == name);
+                columns.extend(column.map(|(column, _)| column).filter(|own| !columns.contains(own)));
+            });
+        }
+        columns
+    }
+
+    /// The pass that found a row left its loop before it had executed a step for that row.
+    pub fn left_loop(&self, look: EventId, row: Entry) -> Option<Reason> {
+        let (pass, items) = (self.pass_at(look)?, self.journeys.of_entry(row));
+        let is_begun = |id: EventId| {
+            id > look && self.journeys.sources_of(id).contains(&row) && self.journeys.of_event(id) == items
+        };
+        (!pass.has_step(is_begun) && self.found(look).next() != Some(row)).then_some(())?;
+        let is_own = |event: EventId| event >= look && self.is_same_pass(event, look);
+        let mut exits = self.trace.decisions().loop_exits.iter();
+        let exit = exits.find(|exit| exit.event().is_some_and(is_own))?;
+        let word = match self.instruction(exit.instance, exit.pc)? {
+            Instruction::Done => "done",
+            _ => "break",
+        };
+        say!(self, [look] => why_left_loop(label(look), who(look), plain(word)))
+    }
+}
+
+/// True if `wanted` can follow `from` without an error and without another round of a loop.
+fn leads_to(service: &Service, from: Pc, wanted: Pc) -> bool {
+    let mut is_reached = vec![false; wanted as usize + 1];
+    let mut next = vec![from];
+    while let Some(pc) = next.pop() {
+        if pc > wanted || std::mem::replace(&mut is_reached[pc as usize], true) {
+            continue;
+        }
+        match &service.code[pc as usize] {
+            Instruction::Unless { otherwise: other, .. } | Instruction::ForNext { end: other, .. } => {
+                next.extend([pc + 1, *other].into_iter().filter(|to| *to > pc));
+            }
+            Instruction::Jump(to) => next.extend(Some(*to).filter(|to| *to > pc)),
+            Instruction::Done | Instruction::Fail { .. } | Instruction::Return { .. } | Instruction::Exit { .. } => {}
+            _ => next.push(pc + 1),
+        }
+    }
+    is_reached[wanted as usize]
+}

@@ -1,0 +1,212 @@
+//! Statements that miss a row: the column that fails their condition, and the last write of that column or of the value beside it.
+
+use super::super::changes::{entry_of, rank_of_value};
+use super::super::reason::Reason;
+use super::super::trace_query::{TableAccess, TraceQuery};
+use super::conditions::visit_conditions;
+use super::writes::Write;
+use crate::analysis::journey::Entry;
+use crate::base::fact::{Change, EventId};
+use crate::base::value::{Name, Value};
+use crate::engine::simulation::{Lookup, Read, UnmetCondition, World};
+use crate::model::expression::Expr;
+use crate::model::program::{Instruction, Relation, Request};
+use std::borrow::Cow;
+
+/// Rows of a table that are compared with a statement: the last ones.
+const ROWS_MAX: usize = 64;
+
+/// A row that a statement was meant for and did not find.
+pub(in super::super) struct Miss {
+    pub row: Entry,
+    /// The value that fails the condition. `None`: the row was deleted.
+    cell: Option<(Name, Value)>,
+    /// The update or deletion that took the row out of the statement's reach.
+    pub write: Option<Write>,
+}
+
+impl<'a> TraceQuery<'a> {
+    pub fn lookup(&self, step: EventId) -> Option<Lookup> {
+        let (instance, pc, event) = (self.who(step)?, self.history.step(step)?.pc, Some(step));
+        Some(Lookup { instance, pc, event })
+    }
+
+    /// The name and the request of a step.
+    pub fn step_at(&self, lookup: Lookup) -> Option<(u16, &'a Request)> {
+        match self.instruction(lookup.instance, lookup.pc)? {
+            Instruction::Step { step, request, .. } => Some((*step, request)),
+            _ => None,
+        }
+    }
+
+    fn world_of(&self, lookup: Lookup) -> Cow<'a, World> {
+        let at_event = |event| Cow::Owned(self.trace.world_at(event));
+        lookup.event.map_or(Cow::Borrowed(&self.trace.last), at_event)
+    }
+
+    /// As [`TraceQuery::found`], also for a poll without work.
+    pub fn found_by(&self, lookup: Lookup) -> Vec<Entry> {
+        if let Some(step) = lookup.event {
+            return self.found(step).collect();
+        }
+        let (
+            Some((
+                _,
+                Request::Sql {
+                    database, statement, ..
+                },
+            )),
+            Some(parameters),
+        ) = (self.step_at(lookup), self.history.parameters(lookup))
+        else {
+            return Vec::new();
+        };
+        let (database, last) = (*database, &self.trace.last);
+        let schema = &self.program.databases[usize::from(database)].tables;
+        let rows = last.database(database);
+        let rows = rows.found_rows(schema, !0, statement, parameters, last.now());
+        let entry = |(table, identity)| Entry {
+            relation: Relation::Table { database, table },
+            identity,
+        };
+        rows.into_iter().map(entry).collect()
+    }
+
+    /// Why a statement did not find a row: this one, or else the one that it was meant for.
+    pub fn miss(&self, lookup: Lookup, row: Option<Entry>) -> Option<Miss> {
+        let world = self.world_of(lookup);
+        if let Some(row) = row {
+            return Some(self.miss_in(&world, lookup, row)?.0);
+        }
+        let (table, _) = TableAccess::of(self.step_at(lookup)?.1)?;
+        let mut rows: Vec<Entry> = Vec::new();
+        for fact in self.facts(table).collect::<Vec<_>>().into_iter().rev() {
+            if rows.len() < ROWS_MAX && !rows.contains(&entry_of(table, fact)) {
+                rows.push(entry_of(table, fact));
+            }
+        }
+        let misses = rows.into_iter().filter_map(|row| self.miss_in(&world, lookup, row));
+        let mut misses: Vec<Miss> = misses.filter(|(_, by_key)| !by_key).map(|(miss, _)| miss).collect();
+        let is_own = |miss: &Miss| {
+            lookup.event.is_some_and(|step| {
+                let is_had = self.pass_at(step).is_some_and(|pass| self.had_row(pass, miss.row));
+                let items = self.journeys.of_event(step);
+                let is_same_item = self.journeys.of_entry(miss.row).iter().any(|item| items.contains(item));
+                is_same_item || is_had && items.is_empty()
+            })
+        };
+        if let Some(own) = misses.iter().position(is_own) {
+            return Some(misses.swap_remove(own));
+        }
+        misses.retain(|miss| miss.cell.is_some());
+        misses.pop().filter(|_| misses.is_empty())
+    }
+
+    /// Also returns true if a column of a unique key fails the condition: then the statement was probably meant for another row.
+    fn miss_in(&self, world: &World, lookup: Lookup, row: Entry) -> Option<(Miss, bool)> {
+        let before = lookup.event.unwrap_or(EventId::MAX);
+        let last = *self.versions_before(row, before).last()?;
+        if last.change == Change::Delete {
+            let (cell, write) = (None, self.last_write(row, &[], before));
+            return Some((Miss { row, cell, write }, false));
+        }
+        let (Request::Sql { statement, .. }, Relation::Table { database, table }) =
+            (self.step_at(lookup)?.1, row.relation)
+        else {
+            return None;
+        };
+        let (database, parameters) = (world.database(database), self.history.parameters(lookup)?);
+        let unmet = database.unmet_conditions(statement, parameters, world.now(), (table, row.identity))?;
+        let columns = unmet.into_iter().flat_map(|condition| match condition {
+            UnmetCondition::Columns(columns) => columns,
+            _ => Vec::new(),
+        });
+        let columns: Vec<u16> = columns.collect();
+        let cells = columns
+            .iter()
+            .filter_map(|own| last.row.fields().nth(usize::from(*own)));
+        let (name, value) = cells.min_by_key(|(_, value)| rank_of_value(value))?;
+        let cell = Some((name.clone(), value.clone()));
+        let write = self.last_write(row, &columns, before);
+        let keys = &self.program.table_schema(row.relation)?.uniques;
+        let by_key = keys
+            .iter()
+            .flat_map(|key| &key.columns)
+            .any(|own| columns.contains(own));
+        let write = write.filter(|write| !write.is(Change::Insert) && !by_key);
+        Some((Miss { row, cell, write }, by_key))
+    }
+
+    pub fn state_miss(&self, miss: Option<Miss>) -> Option<Reason> {
+        match miss? {
+            Miss { write: Some(write), .. } => say!(self, write.event => why_missed_since(write(&write))),
+            Miss { cell, .. } => {
+                let (column, value) = &cell?;
+                say!(self, [] => why_missed(plain(column), value(value)))
+            }
+        }
+    }
+
+    /// A write that should have had an effect.
+    pub fn changed_no_row(&self, step: EventId, miss: Option<Miss>) -> Option<Reason> {
+        let (table, _) = self.touches(step)?;
+        Some(say!(self, [step] => why_wrote_no_row(place(table), step(step), who(step)))?.and(self.state_miss(miss)))
+    }
+
+    /// An update or delete that left the row as it was, although its pass had found that row.
+    pub fn mark_missed(&self, mark: EventId, row: Entry) -> Option<Reason> {
+        let is_idle = self.touches(mark) == Some((row.relation, TableAccess::Changes)) && self.rows(mark) == Some(0);
+        let (items, own) = (self.journeys.of_event(mark), self.journeys.of_entry(row));
+        (is_idle && (items.is_empty() || own.is_empty() || items.iter().any(|item| own.contains(item))))
+            .then_some(())?;
+        let reason = say!(self, [mark] => why_mark_missed(place(row.relation), noun(mark), who(mark)))?;
+        Some(reason.and(self.state_miss(self.miss(self.lookup(mark)?, Some(row)))))
+    }
+
+    /// The last write of a value that a statement compares these columns with, such as the position of a reader.
+    pub fn write_of_bound(&self, lookup: Lookup, table: Relation, columns: &[u16]) -> Option<Write> {
+        let Request::Sql {
+            database, statement, ..
+        } = self.step_at(lookup)?.1
+        else {
+            return None;
+        };
+        let (reads, mut writes) = (self.trace.decisions().parameters(lookup), Vec::new());
+        let mut add = |part: &Expr| match part {
+            Expr::Parameter(slot) => {
+                let reads = reads.get(usize::from(*slot)).into_iter().flatten();
+                writes.extend(reads.filter_map(|read| self.write_behind(read)));
+            }
+            Expr::Scalar(select) => {
+                let (database, table) = (*database, select.table);
+                let table = Relation::Table { database, table };
+                let last = self
+                    .program
+                    .table_schema(table)
+                    .and_then(|_| self.written(table).last());
+                writes.extend(last.and_then(|fact| self.last_write(entry_of(table, fact), &[], EventId::MAX)));
+            }
+            _ => {}
+        };
+        visit_conditions(statement, table, &mut |part| {
+            if let Expr::Binary(_, one, other) | Expr::InValue(one, other) = part {
+                for (own, bound) in [(one, other), (other, one)] {
+                    if matches!(**own, Expr::Column { depth: 0, column } if columns.contains(&column)) {
+                        bound.visit(&mut add);
+                    }
+                }
+            }
+        });
+        writes.into_iter().max_by_key(|write| write.after)
+    }
+
+    /// The last write of the variable or of the rows that a value was read from.
+    pub fn write_behind(&self, read: &Read) -> Option<Write> {
+        let Read::Result(lookup) = read else {
+            return Write::of_memory(read);
+        };
+        let rows = self.found_by(*lookup).into_iter().take(ROWS_MAX);
+        let writes = rows.filter_map(|row| self.last_write(row, &[], lookup.event.unwrap_or(EventId::MAX)));
+        writes.max_by_key(|write| write.after)
+    }
+}

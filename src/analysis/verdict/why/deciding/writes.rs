@@ -1,0 +1,182 @@
+//! The last write of a row or of a variable in memory, and what became of the pass that made it.
+
+use super::super::changes::rank_of_value;
+use super::super::incident::Incident;
+use super::super::reason::{Reason, Words};
+use super::super::trace_query::TraceQuery;
+use crate::analysis::journey::Entry;
+use crate::base::fact::{Change, EventId, Fact, INITIAL};
+use crate::base::texts;
+use crate::base::value::{Name, Value};
+use crate::engine::simulation::trace::EventKind;
+use crate::engine::simulation::{MemoryContent, Read};
+use crate::model::expression::Slot;
+use crate::model::program::{InstanceId, Instruction, Pc};
+
+#[derive(Clone, Debug)]
+pub(in super::super) struct Write {
+    pub instance: InstanceId,
+    pub pc: Pc,
+    /// Its step; for a variable, the nearest event of its pass.
+    pub event: Option<EventId>,
+    /// The number of events before it.
+    pub after: EventId,
+    pub written: Written,
+}
+
+#[derive(Clone, Debug)]
+pub(in super::super) enum Written {
+    Row {
+        row: Entry,
+        change: Change,
+        /// The column that matters to the reader, with its new value.
+        cell: Option<(Name, Value)>,
+    },
+    Memory {
+        slot: Slot,
+        content: MemoryContent,
+    },
+}
+
+impl Write {
+    /// The write behind a read of the memory. `None` for an initial value.
+    pub fn of_memory(read: &Read) -> Option<Write> {
+        let Read::Memory { slot, content, write } = read else {
+            return None;
+        };
+        let (write, slot, content) = (write.as_ref()?, *slot, content.clone());
+        Some(Write {
+            instance: write.instance,
+            pc: write.pc,
+            event: write.event(),
+            after: write.events,
+            written: Written::Memory { slot, content },
+        })
+    }
+
+    pub fn is(&self, kind: Change) -> bool {
+        matches!(self.written, Written::Row { change, .. } if change == kind)
+    }
+}
+
+impl Words<'_, '_> {
+    /// A write as a main clause: "Rescuer set state = 'ready' in app.jobs (rescue)". The read shows that its process has a part.
+    pub fn write(&self, write: &Write) -> String {
+        let (language, who) = (self.language, self.trace.program.instance_name(write.instance));
+        let instruction = self.trace.instruction(write.instance, write.pc);
+        match &write.written {
+            Written::Row { row, change, cell } => {
+                let place = self.place(row.relation);
+                let step = self.needed(write.event.map(|step| self.label(step)));
+                match (change, cell) {
+                    (Change::Delete, _) => texts::why_deleted_row(language, &place, &step, &who),
+                    (_, Some((column, Value::Time(_)))) => texts::why_set_time(language, column, &place, &step, &who),
+                    (_, Some((column, value))) => {
+                        texts::why_set_cell(language, column, &place, &step, &self.value(value), &who)
+                    }
+                    (_, None) => texts::why_wrote_row(language, &place, &step, &who),
+                }
+            }
+            Written::Memory { slot, content } => {
+                let (name, line) = (self.variable(write.instance, *slot), line_of(instruction));
+                match (content, instruction) {
+                    (MemoryContent::Value(value), _) => {
+                        texts::why_set_variable(language, &line, &name, &self.value(value), &who)
+                    }
+                    (MemoryContent::Member(value), Some(Instruction::Append { .. })) => {
+                        texts::why_appended(language, &line, &name, &self.value(value), &who)
+                    }
+                    _ => texts::why_changed_variable(language, &line, &name, &who),
+                }
+            }
+        }
+    }
+
+    /// The name of a variable in memory.
+    pub fn variable(&self, instance: InstanceId, slot: Slot) -> String {
+        let service = self.trace.service(instance);
+        self.needed(service.and_then(|own| Some(own.memory.get(usize::from(slot))?.0.to_string())))
+    }
+}
+
+fn line_of(instruction: Option<&Instruction>) -> u32 {
+    match instruction {
+        Some(Instruction::Set { line, .. } | Instruction::Append { line, .. } | Instruction::Step { line, .. }) => {
+            *line
+        }
+        _ => 0,
+    }
+}
+
+impl<'a> TraceQuery<'a> {
+    /// The versions of a row that were committed before an event.
+    pub fn versions_before(&self, row: Entry, before: EventId) -> Vec<&'a Fact> {
+        let versions = self.versions(row);
+        let earlier = versions.take_while(|fact| fact.stamp == INITIAL || fact.stamp.event < before);
+        earlier.collect()
+    }
+
+    /// The committed writes of a row before an event, the last one first. With columns, only those that gave one of them its value.
+    pub fn writes_of(&self, row: Entry, columns: &[u16], before: EventId) -> impl Iterator<Item = Write> + use<'a> {
+        let (trace, versions, columns) = (*self, self.versions_before(row, before), columns.to_vec());
+        (0..versions.len()).rev().filter_map(move |index| {
+            let (fact, earlier) = (versions[index], index.checked_sub(1).map(|index| versions[index]));
+            let cells = (0..)
+                .zip(fact.row.fields())
+                .filter(|(column, (name, value))| match earlier {
+                    Some(earlier) if earlier.row.get(name) == Some(value) => false,
+                    _ => columns.contains(column) || columns.is_empty() && earlier.is_some(),
+                });
+            let cell = cells
+                .map(|(_, cell)| cell)
+                .min_by_key(|(_, value)| rank_of_value(value));
+            (cell.is_some() || fact.change != Change::Update).then_some(())?;
+            let step = trace.writer(row.relation, fact)?;
+            let (change, cell) = (fact.change, cell.map(|(name, value)| (name.clone(), value.clone())));
+            Some(Write {
+                instance: trace.who(step)?,
+                pc: trace.history.step(step)?.pc,
+                event: Some(step),
+                after: step,
+                written: Written::Row { row, change, cell },
+            })
+        })
+    }
+
+    /// See [`TraceQuery::writes_of`]. `None` for initial values.
+    pub fn last_write(&self, row: Entry, columns: &[u16], before: EventId) -> Option<Write> {
+        self.writes_of(row, columns, before).next()
+    }
+
+    /// A write as a sentence behind the one about its read.
+    pub fn state_write(&self, write: Option<Write>) -> Option<Reason> {
+        let write = write?;
+        say!(self, write.event => why_written_earlier(write(&write)))
+    }
+
+    /// The crash, failure or `exit` that ended the pass of a write after it. A write whose reply was lost counts, too.
+    pub fn end_after(&self, write: &Write) -> Option<Incident> {
+        let (event, pass) = (write.event?, self.pass_at(write.event?)?);
+        let exit = || {
+            let exit = self.first_between(event, EventId::MAX, |later| {
+                matches!(later.kind, EventKind::Exit { line: Some(_), .. }) && later.cause == pass.last_event()
+            });
+            let pass = pass.last_event();
+            exit.map(|event| Incident { event, pass })
+        };
+        let end = self.interruption(event).filter(|end| end.event >= write.after);
+        end.or_else(|| self.failure(event).filter(|own| own.event == write.after))
+            .or_else(exit)
+    }
+
+    /// Says that a write was made for another item than the one of its reader.
+    pub fn written_for_other(&self, write: &Write, reader: Option<EventId>) -> Option<Reason> {
+        let (written, read) = (self.journeys.of_event(write.event?), self.journeys.of_event(reader?));
+        let ([item], [own, ..]) = (written, read) else {
+            return None;
+        };
+        let name = |item| self.journeys.name(item, texts::Language::En);
+        (!read.contains(item) && name(*item) != name(*own)).then_some(())?;
+        say!(self, [] => why_written_for(item(*item)))
+    }
+}

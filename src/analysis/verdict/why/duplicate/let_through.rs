@@ -1,0 +1,215 @@
+//! Reasons why the reads of the second attempt let it through: a write of the first one changed no row, a process went on after such a
+//! write, or another pass had changed what the first one had left.
+
+use super::super::deciding::{Write, Written, is_by_key};
+use super::super::reason::{Reason, Sign};
+use super::super::trace_query::TableAccess;
+use super::{Attempts, Fork};
+use crate::analysis::journey::Entry;
+use crate::base::fact::{Change, EventId};
+use crate::base::sorting::Sorting;
+use crate::engine::simulation::{Pass, Read};
+use crate::model::expression::ErrorClass;
+use crate::model::program::Relation;
+
+/// Rows of the first attempt whose writes are looked at, and writes that are tried by a run without them.
+const ROWS_MAX: usize = 8;
+const WRITES_MAX: usize = 4;
+
+impl<'s> Fork<'_, 's> {
+    /// The deciding read nearest to the two effects.
+    pub fn let_through(&self) -> Option<Reason> {
+        let pairs = self.pairs().into_iter();
+        let mut attempts = pairs.filter_map(|(one, other)| self.attempts(one, other));
+        attempts.find_map(|attempts| {
+            let reason = self.left_open(attempts).or_else(|| self.went_on(attempts));
+            reason.or_else(|| self.reopened(attempts))
+        })
+    }
+
+    pub(super) fn attempts(&self, one: EventId, other: EventId) -> Option<Attempts<'s>> {
+        let mut both = [(self.trace.pass_at(one)?, one), (self.trace.pass_at(other)?, other)];
+        both.arrange_by_key(|(pass, _)| pass.received_at());
+        let [(first, one), (second, other)] = both;
+        (!std::ptr::eq(first, second)).then_some(Attempts {
+            first,
+            second,
+            one,
+            other,
+        })
+    }
+
+    /// The first attempt had tried to close the row before the second one found it.
+    fn left_open(&self, attempts: Attempts<'s>) -> Option<Reason> {
+        let (trace, Attempts { first, one, .. }) = (self.trace, attempts);
+        let (looked, row) = self.shared_row(attempts)?;
+        let later = || first.steps.iter().copied().filter(|id| (one + 1..looked).contains(id));
+        let is_closed = later().any(|id| trace.changes_row(id, row));
+        // After an interruption, the step that would have closed the row may not have come.
+        (!is_closed && !first.outlasts(looked) && trace.interruption(one).is_none()).then_some(())?;
+        let reason = later().find_map(|mark| trace.mark_missed(mark, row))?;
+        Some(reason.and_shows(looked).and(self.came_again(attempts)))
+    }
+
+    /// A claim or record succeeded in one attempt and changed no row in the other, and no branch asked.
+    fn went_on(&self, attempts: Attempts<'s>) -> Option<Reason> {
+        let (trace, Attempts { one, other, .. }) = (self.trace, attempts);
+        let found = [(other, one), (one, other)].into_iter().find_map(|(work, rival)| {
+            let is_own = |id| [&[], trace.journeys.of_event(work)].contains(&trace.journeys.of_event(id));
+            let claim = trace.before(work).rfind(|id| self.is_idle_write(*id) && is_own(*id))?;
+            let pc = trace.history.step(work)?.pc;
+            let mut branches = trace.branches(trace.pass_at(work)?);
+            let is_asked = branches
+                .any(|branch| (claim + 1..=work).contains(&branch.execution.events) && trace.guards(branch, pc));
+            let won = trace.before(rival).rfind(|id| trace.is_same_step(*id, claim));
+            let row = trace.changed(won?).next().filter(|_| !is_asked)?;
+            // A later statement that chooses its rows by a condition is the one that decided.
+            let chooses = |id| {
+                trace.finds(id, row)
+                    && trace
+                        .statement(id)
+                        .is_some_and(|own| !is_by_key(trace, row.relation, own))
+            };
+            (!trace.before(work).any(|id| id > claim && chooses(id))).then_some(())?;
+            let cause = match trace.touches(claim)?.1 {
+                TableAccess::Inserts if !trace.finds(claim, row) => return None,
+                TableAccess::Inserts => trace.state_write(trace.last_write(row, &[], claim)),
+                _ => {
+                    let miss = trace.miss(trace.lookup(claim)?, Some(row));
+                    Some(trace.state_miss(miss.filter(|miss| miss.write.is_some()))?)
+                }
+            };
+            Some(say!(trace, [claim] => why_went_on_unchanged(noun(claim), who(claim)))?.and(cause))
+        });
+        Some(found?.and(self.came_again(attempts)))
+    }
+
+    fn is_idle_write(&self, id: EventId) -> bool {
+        let trace = self.trace;
+        let is_write = matches!(
+            trace.touches(id),
+            Some((_, TableAccess::Changes | TableAccess::Inserts))
+        );
+        is_write && (trace.rows(id) == Some(0) || trace.error_class(id) == Some(ErrorClass::Duplicate))
+    }
+
+    /// Another pass changed a row or variable between the two attempts, and without that step there is no second effect.
+    fn reopened(&self, attempts: Attempts<'s>) -> Option<Reason> {
+        let (trace, Attempts { first, one, other, .. }) = (self.trace, attempts);
+        let mut writes = self.writes_read_by(attempts);
+        writes.retain(|write| self.is_foreign(write, first));
+        writes.dedup_by_key(|write| (write.instance, write.pc));
+        let needed = writes.into_iter().take(WRITES_MAX).find(|write| self.case.needs(write));
+        let write = &needed.or_else(|| self.mark_undone(attempts))?;
+        let mut reason = say!(trace, write.event.into_iter().chain([other]) =>
+            why_did_again(step(other), who(other), write(write)))?;
+        if let (Written::Row { row, .. }, Some(by), true) = (&write.written, write.event, write.is(Change::Delete)) {
+            let by = trace.took_effect_at(by);
+            reason = reason.showing(Sign::RecordDeleted { by, row: *row });
+        }
+        let at_work = say!(trace, [one] => why_still_at_work(who(one))).filter(|_| first.outlasts(write.after));
+        let reason = reason.and(at_work);
+        let is_sender = |step| write.event.is_some_and(|by| trace.is_same_pass(by, step));
+        Some(match self.came_again(attempts) {
+            Some(again) if !trace.upstream(other).skip(1).any(is_sender) => reason.and(Some(again)),
+            _ => {
+                let end = trace
+                    .interruption(one)
+                    .or_else(|| trace.failures(first).find(|own| own.event >= one));
+                reason.after(trace.state(end.filter(|end| end.event <= write.after)))
+            }
+        })
+    }
+
+    /// A repetition of the step that had stored the row took back the mark of the first attempt, as an upsert does. A run without that
+    /// step shows nothing, because it has no row.
+    fn mark_undone(&self, attempts: Attempts<'s>) -> Option<Write> {
+        let (trace, (looked, row)) = (self.trace, self.shared_row(attempts)?);
+        let mut writes = trace.writes_of(row, &trace.columns_of_condition(looked, row), looked);
+        let (last, mark) = (writes.next()?, writes.next()?.event?);
+        let is_storer = trace.is_same_step(last.event?, trace.inserter(row)?);
+        Some(last).filter(|_| is_storer && attempts.first.steps.contains(&mark))
+    }
+
+    /// Why the second attempt got its message or call. A poller needs only its row.
+    fn came_again(&self, attempts: Attempts<'s>) -> Option<Reason> {
+        let is_handler = self.trace.is_in_handler(attempts.other) || self.trace.followed(attempts.second).is_some();
+        let is_own = self.top().0 == attempts.one || self.top().0 == attempts.other;
+        let twice = || self.started_twice().filter(|_| !is_own);
+        is_handler.then(|| self.repeated().or_else(twice)).flatten()
+    }
+
+    /// The writes since the first attempt of what the second one read, the latest first.
+    fn writes_read_by(&self, attempts: Attempts<'s>) -> Vec<Write> {
+        let (trace, Attempts { first, other, .. }) = (self.trace, attempts);
+        let items = trace.journeys.of_event(other);
+        let had = first.steps.iter().flat_map(|id| {
+            let rows = trace.found(*id).chain(trace.changed(*id));
+            rows.map(|row| (row, *id))
+        });
+        let mut had: Vec<(Entry, EventId)> = had.collect();
+        had.arrange_by_key(|(row, _)| {
+            (
+                !trace.journeys.of_entry(*row).iter().any(|own| items.contains(own)),
+                *row,
+            )
+        });
+        had.dedup_by_key(|(row, _)| *row);
+        had.truncate(ROWS_MAX);
+        let mut writes = Vec::new();
+        for (row, since) in had {
+            let Some(read) = trace.up_to(other).find(|id| *id > since && self.asks_for(*id, row)) else {
+                continue;
+            };
+            let asked = trace.columns_of_condition(read, row);
+            let mut own: Vec<Write> = trace.writes_of(row, &asked, read).take(WRITES_MAX).collect();
+            own.extend(trace.writes_of(row, &[], read).take(WRITES_MAX));
+            writes.extend(own.into_iter().filter(|write| write.after > since));
+        }
+        let branches = trace
+            .branches(attempts.second)
+            .filter(|own| own.execution.events <= other);
+        let lookups = trace.before(other).filter_map(|id| trace.lookup(id));
+        let bounds = lookups.flat_map(|lookup| trace.trace.decisions().parameters(lookup).iter().flatten());
+        let reads: Vec<&Read> = branches.flat_map(|branch| &branch.reads).chain(bounds).collect();
+        let of_memory = reads.into_iter().filter_map(Write::of_memory);
+        writes.extend(of_memory.filter(|write| write.after > first.received_at()));
+        writes
+    }
+
+    /// True if a statement found a row, or may have looked for it in vain.
+    fn asks_for(&self, id: EventId, row: Entry) -> bool {
+        let trace = self.trace;
+        let is_read = match (trace.statement(id), row.relation) {
+            (Some(statement), Relation::Table { table, .. }) => statement.tables_read().contains(&table),
+            _ => false,
+        };
+        let is_own = trace.touches(id).is_some_and(|(table, _)| table == row.relation);
+        let is_gone = trace.versions_before(row, id).last().map(|last| last.change) == Some(Change::Delete);
+        match is_own {
+            true => trace.finds(id, row) || is_gone || trace.reads(id, row.relation) && trace.rows(id) == Some(0),
+            false => is_read,
+        }
+    }
+
+    /// False for the writes that belong to the first effect. Without them nothing happens at all.
+    fn is_foreign(&self, write: &Write, first: &Pass) -> bool {
+        let trace = self.trace;
+        let chain = trace.upstream(self.first).filter_map(|step| trace.pass_at(step));
+        !chain.chain([first]).any(|pass| {
+            let is_own = |id: EventId| {
+                trace
+                    .history
+                    .step(id)
+                    .is_some_and(|step| step.pc == write.pc && !step.changed.is_empty())
+            };
+            let is_same = match write.written {
+                Written::Row { .. } => pass.has_step(is_own),
+                Written::Memory { .. } => trace
+                    .block(pass)
+                    .is_some_and(|own| own.range(trace.program).contains(&write.pc)),
+            };
+            is_same && trace.is_same_service(pass.instance, write.instance)
+        })
+    }
+}

@@ -1,0 +1,134 @@
+//! Reasons why a row that is still there is not read: a branch keeps its reader from the statement, or the reader's position has moved.
+
+use super::changes::unmet_columns;
+use super::deciding::{Write, condition_columns, is_by_key};
+use super::reason::Reason;
+use super::trace_query::{TableAccess, TraceQuery};
+use crate::analysis::journey::Entry;
+use crate::analysis::verdict::subject;
+use crate::base::fact::{Change, EventId};
+use crate::engine::simulation::{Branch, Lookup, Read, UsedStatement};
+use crate::model::program::routes::Block;
+use crate::model::program::{Pc, Request};
+
+impl<'a> TraceQuery<'a> {
+    /// The statements that look for rows like this one. One that takes a row by its key belongs to a pass that has it already.
+    pub fn asking(&self, row: Entry) -> Vec<UsedStatement<'a>> {
+        let mut asking = self.statements_on(row);
+        asking.retain(|used| !is_by_key(self, row.relation, used.statement));
+        asking
+    }
+
+    /// A block would find the row, but each of its passes now turns back before the statement.
+    pub fn turned_away(&self, block: Block, row: Entry) -> Option<Reason> {
+        let is_asking = |request: &Request| {
+            let is_on_table = matches!(TableAccess::of(request), Some((table, access)) if table == row.relation && access != TableAccess::Inserts);
+            is_on_table
+                && matches!(request, Request::Sql { statement, .. } if !is_by_key(self, row.relation, statement))
+        };
+        let (pc, step, _) = block.steps(self.program).find(|(.., request)| is_asking(request))?;
+        let last = self.versions(row).last().filter(|last| last.change != Change::Delete)?;
+        let branch = self.last_branch_without(block, pc)?;
+        let (instance, at) = (branch.execution.instance, branch.execution.at);
+        let mut uses = self.statements_on(row);
+        uses.retain(|used| used.step == step && self.is_same_service(used.instance, instance));
+        let is_last = uses.iter().all(|used| used.at <= at && used.unmet.is_empty());
+        (is_last && self.commits(row).last().is_none_or(|_| last.stamp.at <= at)).then_some(())?;
+        self.never_again(branch, pc)
+    }
+
+    /// The branch that left out a step in the last pass of a block, if that is so in each running instance.
+    pub fn last_branch_without(&self, block: Block, wanted: Pc) -> Option<&'a Branch> {
+        let (.., instances) = self.program.processes().nth(usize::from(block.service))?;
+        let (range, all) = (block.range(self.program), &self.trace.decisions().branches);
+        let last_of = |instance| {
+            let mut own = all.iter().rev().filter(|branch| {
+                branch.execution.instance == instance && (range.start..wanted).contains(&branch.execution.pc)
+            });
+            let last = own.find(|branch| self.leaves_out(branch, wanted) || self.guards(branch, wanted));
+            last.filter(|branch| self.leaves_out(branch, wanted))
+        };
+        let running = instances.filter(|instance| self.trace.last.instance(*instance).up);
+        let branches: Vec<&Branch> = running.map(last_of).collect::<Option<_>>()?;
+        // The instance that holds a lock says more than those that wait for it.
+        let reads_memory = |branch: &Branch| branch.reads.iter().any(|read| matches!(read, Read::Memory { .. }));
+        branches
+            .into_iter()
+            .max_by_key(|branch| (reads_memory(branch), branch.execution.at))
+    }
+
+    /// Explains a branch that is taken until the end of the run, if a write of the run decides it.
+    pub fn never_again(&self, branch: &Branch, wanted: Pc) -> Option<Reason> {
+        let write = self.skip_alone(branch, wanted, &[])?.write?;
+        let (instance, event, pc) = (branch.execution.instance, None, wanted);
+        let (step, end) = (
+            (instance, self.step_at(Lookup { instance, pc, event })?.0),
+            self.end_after(&write),
+        );
+        let events = end.map(|end| end.event).into_iter().chain(write.event);
+        let reason = say!(self, events => why_never_reset(step(step), who(instance), write(&write)))?;
+        Some(reason.after(self.state(end)))
+    }
+
+    /// The row is as it was, but the value that a statement compares it with has moved past it.
+    pub fn out_of_reach(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
+        let columns: Vec<u16> = unmet_columns(used).collect();
+        let own = self.last_write(row, &columns, EventId::MAX);
+        (!columns.is_empty() && own.is_none_or(|write| write.is(Change::Insert))).then_some(())?;
+        let bound = self.write_of_bound(self.lookup_of(used)?, row.relation, &columns)?;
+        Some(
+            self.no_longer_found(&bound, used, row)?
+                .and(self.condition_misses(used, row)),
+        )
+    }
+
+    /// The last write of the value that keeps a row from these statements.
+    pub fn excluding_write<'u>(
+        &self,
+        row: Entry,
+        statements: impl IntoIterator<Item = &'u UsedStatement<'u>>,
+    ) -> Option<Write> {
+        let (name, _) = self.excluding_cell(row, statements)?;
+        let column = self
+            .program
+            .table_schema(row.relation)?
+            .names
+            .iter()
+            .position(|own| *own == name)?;
+        self.last_write(row, &[column as u16], EventId::MAX)
+    }
+
+    pub fn no_longer_found(&self, write: &Write, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
+        let key = subject::shown_key(self.program, row.relation, &self.versions(row).last()?.row);
+        say!(self, write.event => why_no_longer_found(entry(row.relation, &key), who(used.instance), write(write)))
+    }
+
+    pub fn condition_misses(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
+        let ((column, value), step) = (&self.excluding_cell(row, [used])?, (used.instance, used.step));
+        say!(self, self.last_change(row) =>
+            why_condition_misses(plain(column), place(row.relation), label(step), value(value), who(step.0)))
+    }
+
+    /// The row meets the condition of a statement only since its last execution.
+    pub fn written_too_late(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
+        let (step, first) = ((used.instance, used.step), self.commits(row).next());
+        let is_late = |event: EventId| self.event(event).is_some_and(|own| used.at < own.at);
+        if self.inserter(row).is_some() && first.is_some_and(is_late) {
+            return say!(self, self.last_change(row) => why_read_before(place(row.relation), step(step), who(step.0)));
+        }
+        let write = self.last_write(row, &condition_columns(used.statement, row.relation), EventId::MAX);
+        let write = write.filter(|_| used.unmet.is_empty())?;
+        is_late(self.took_effect_at(write.event?)).then_some(())?;
+        let reason = say!(self, write.event => why_written_too_late(write(&write)))?;
+        let reason = reason.and(self.state(self.end_after(&write)));
+        Some(reason.and(say!(self, [] => why_last_looked(step(step), who(step.0)))))
+    }
+
+    fn lookup_of(&self, used: &UsedStatement<'_>) -> Option<Lookup> {
+        let (instance, event) = (used.instance, None);
+        let mut lookups = (0..self.service(instance)?.code.len() as Pc).map(|pc| Lookup { instance, pc, event });
+        lookups.find(|lookup| {
+            matches!(self.step_at(*lookup), Some((_, Request::Sql { statement, .. })) if std::ptr::eq(statement, used.statement))
+        })
+    }
+}
