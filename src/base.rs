@@ -5,6 +5,7 @@
 //! | `value` | values of cells, variables and message fields |
 //! | `fact` | a committed row, an accepted message, an outside call |
 //! | `texts` | the sentences of `locales`, as functions |
+//! | `sentences` | splits a text into its sentences |
 //! | `limits` | every limit of size, nesting and work |
 //! | `fingerprint` | the hash by which a search recognises a state |
 //! | `copy_on_write` | a value that clones share until one changes it |
@@ -17,6 +18,7 @@ pub mod fact;
 pub mod fingerprint;
 pub mod limits;
 pub(crate) mod printable;
+pub(crate) mod sentences;
 pub mod sorting;
 pub mod texts;
 pub mod value;

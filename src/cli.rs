@@ -28,6 +28,7 @@ mod trace;
 // Shared by the commands
 mod address;
 mod arguments;
+mod causes;
 mod crash_points;
 mod options;
 mod output;

@@ -11,7 +11,6 @@ pub mod design_count;
 pub mod event_lines;
 pub mod icons;
 pub mod items;
-pub mod sentences;
 
 use crate::analysis::describe;
 use crate::analysis::journey::Journeys;

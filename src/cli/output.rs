@@ -1,16 +1,15 @@
 //! Prints the results of the commands.
 
+use super::causes;
 use super::terminal::{painted, style_of};
-use crate::analysis::describe;
 use crate::analysis::search::{Assumption, KEPT_MAX};
 use crate::analysis::verdict::{self, Assessment, Verdict};
-use crate::base::fact::EventId;
 use crate::base::texts::{self, Language, instant};
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::Ended;
 use crate::export::json::{SearchReport, SetReport};
 use crate::model::draft::Draft;
-use crate::model::program::{Fault, Scenario};
+use crate::model::program::Scenario;
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -108,24 +107,7 @@ pub(super) fn run(
     if let Some(unmet) = verdict::unmet_expectation(scenario, assessment, language) {
         writeln!(out, "  {unmet}")?;
     }
-    let explainer = verdict::Explainer::new(scenario, trace);
-    for finding in &assessment.findings {
-        writeln!(
-            out,
-            "  {}: {}",
-            painted(style_of(Verdict::Broken(finding.kind)), finding.kind.name()),
-            verdict::sentence(finding, scenario, language)
-        )?;
-        let why = explainer.why(finding);
-        writeln!(out, "    signature: {}", why.signature(finding, scenario, language))?;
-        writeln!(out, "    why: {}", why.conclusion(&scenario.program, language))?;
-        explaining(out, scenario, trace, &why.events)?;
-    }
-    if assessment.verdict.is_healthy() {
-        let why = explainer.why_healthy();
-        writeln!(out, "  why: {}", why.conclusion(&scenario.program, language))?;
-        explaining(out, scenario, trace, &why.events)?;
-    }
+    causes::print(out, scenario, trace, assessment)?;
     for note in &assessment.notes {
         let sentence = note.sentence(scenario, &faults, language);
         if !headline.ends_with(&sentence) {
@@ -227,60 +209,8 @@ fn broken(out: &mut impl Write, id: &str, verdict: Verdict, set: &SetReport) -> 
     writeln!(out, "  {}", set.message)
 }
 
-/// Events of an explanation that are printed before and after those that are left out.
-const SHOWN_FIRST: usize = 16;
-const SHOWN_LAST: usize = 4;
-
-/// Prints the events of an explanation in the order of the run, and marks its first, the decisive one. The middle of a long list is
-/// left out: what repeats for hours hides the rest.
-fn explaining(out: &mut impl Write, scenario: &Scenario, trace: &Trace, shown: &[EventId]) -> io::Result<()> {
-    let decisive = shown.first().copied();
-    let mut sorted = shown.to_vec();
-    sorted.sort_unstable();
-    let is_long = sorted.len() > SHOWN_FIRST + SHOWN_LAST + 1;
-    let mut left_out = 0;
-    for (index, &id) in sorted.iter().enumerate() {
-        let is_decisive = Some(id) == decisive;
-        if is_long && !is_decisive && (SHOWN_FIRST..sorted.len() - SHOWN_LAST).contains(&index) {
-            left_out += 1;
-            continue;
-        }
-        if left_out > 0 {
-            writeln!(out, "{:>8} {} more: see `trace`", "…", std::mem::take(&mut left_out))?;
-        }
-        events(
-            out,
-            scenario,
-            trace,
-            [id],
-            if is_decisive { "  ← decisive" } else { "" },
-        )?;
-    }
-    Ok(())
-}
-
 /// Prints every event, as the page lists them.
 pub(super) fn trace(out: &mut impl Write, scenario: &Scenario, trace: &Trace) -> io::Result<()> {
-    events(out, scenario, trace, 0..trace.events.len() as u32, "")?;
+    causes::events(out, scenario, trace, 0..trace.events.len() as u32, "")?;
     writeln!(out, "{} {}", scenario.id, end(trace))
-}
-
-/// Prints one line for each event: number, time, description, mark.
-fn events(
-    out: &mut impl Write,
-    scenario: &Scenario,
-    trace: &Trace,
-    shown: impl IntoIterator<Item = EventId>,
-    mark: &str,
-) -> io::Result<()> {
-    let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
-    for id in shown {
-        let Some(event) = trace.events.get(id as usize) else {
-            continue;
-        };
-        let at = instant(event.at, Language::En);
-        let said = describe::event_with_handler(trace, event, &faults, Language::En);
-        writeln!(out, "{id:>8} {at:>14}  {said}{mark}")?;
-    }
-    Ok(())
 }

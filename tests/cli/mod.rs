@@ -1,6 +1,7 @@
 //! The command line: exit status, standard output, standard error, the JSON.
 
 mod bounds;
+mod causes;
 mod conventions;
 mod files;
 mod lesson;

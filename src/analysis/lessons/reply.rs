@@ -12,6 +12,7 @@ use crate::analysis::journey::{HopKind, Journeys};
 use crate::analysis::story::{Decisive, Story};
 use crate::analysis::verdict::{self, Explainer, Verdict};
 use crate::base::fact::EventId;
+use crate::base::sentences::split_first;
 use crate::base::texts;
 use crate::model::program::FindingKind;
 
@@ -67,12 +68,12 @@ pub(super) fn cause(run: &LessonRun) -> Option<Wording> {
     let explanation = Decisive::explanation(&Explainer::new(&run.design.scenario, &run.trace), &run.assessment)?;
     let is_duplicate = run.assessment.verdict == Verdict::Broken(FindingKind::Duplicate);
     Some(Wording::of(|language| {
-        let mut cause = explanation.conclusion(&run.trace.program, language);
-        // Keeps the reply short: the first sentence says where the copy came from.
-        if let Some(stop) = cause.find(". ").filter(|_| is_duplicate) {
-            cause.truncate(stop + 1);
+        let cause = explanation.conclusion(&run.trace.program, language);
+        // Keeps the reply short: the first sentence names the decisive link.
+        match is_duplicate {
+            true => split_first(&cause).0.to_owned(),
+            false => cause,
         }
-        cause
     }))
 }
 

@@ -8,7 +8,12 @@ use super::undisturbed::{changes, unchecked};
 use super::{CheckContext, Note};
 use crate::base::sorting::Inserting;
 use crate::engine::simulation::World;
-use crate::model::program::{Exhausted, PromiseScope, Relation, Scenario};
+use crate::model::expression::ErrorClass;
+use crate::model::program::routes::Block;
+use crate::model::program::{
+    Exhausted, Handler, Instruction, Pc, Program, PromiseScope, Relation, Request, Scenario, TriggerKind,
+};
+use crate::model::sql::Statement;
 use std::collections::BTreeSet;
 
 fn is_outside(relation: &Relation) -> bool {
@@ -37,7 +42,7 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
         let calls = changes(world, relation);
         if !mentioned.contains(&relation) {
             // The fault may have prevented the only one.
-            if calls > 0 || usual(&relation) > 0 {
+            if (calls > 0 || usual(&relation) > 0) && !is_inbox(&scenario.program, relation, &limited) {
                 notes.push(Note::Unmentioned(relation));
             }
         } else if is_outside(&relation) && !limited.contains(&relation) && calls > 1 {
@@ -61,6 +66,31 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
         notes.extend_from_slice(&runs.undisturbed(scenario).ambiguous);
     }
     notes
+}
+
+/// True for a table that only guards promised effects: each block that inserts into it handles a message or call, asks whether the
+/// row is there already, and makes such an effect.
+fn is_inbox(program: &Program, table: Relation, promised: &BTreeSet<Relation>) -> bool {
+    let inserts = |request: &Request| {
+        let is_insert =
+            matches!(request, Request::Sql { statement, .. } if matches!(statement.main(), Statement::Insert(_)));
+        is_insert && program.written_by(request).contains(&table)
+    };
+    let guards = |block: Block, pc: Pc| {
+        let service = block.service(program);
+        let catches = |own: &Handler| (own.from..own.to).contains(&pc) && own.classes.contains(&ErrorClass::Duplicate);
+        let is_asked = matches!(&service.code[pc as usize], Instruction::Step { into: Some(_), request: Request::Sql { statement, .. }, .. }
+            if matches!(statement.main(), Statement::Insert(insert) if insert.on_conflict.is_some()));
+        let has_effect = |request| program.written_by(request).iter().any(|own| promised.contains(own));
+        matches!(
+            block.kind(program),
+            TriggerKind::Receive { .. } | TriggerKind::Handle { .. } | TriggerKind::Follow { .. }
+        ) && (is_asked || service.handlers.iter().any(catches) || block.inputs(program).contains(&table))
+            && block.steps(program).any(|(.., request)| has_effect(request))
+    };
+    let steps = Block::all(program).flat_map(|block| block.steps(program).map(move |(pc, _, own)| (block, pc, own)));
+    let mut writers = steps.filter(|(.., request)| inserts(request)).peekable();
+    writers.peek().is_some() && writers.all(|(block, pc, _)| guards(block, pc))
 }
 
 /// Returns a note for each promise that holds only through an earlier version of a row.

@@ -8,11 +8,11 @@ use crate::app::core::command::Command;
 use crate::app::core::kept::DocumentId;
 use crate::app::result::view::{self, CardAction, CardHold, NoteView, OfferView};
 use crate::app::result::{Message, Offer, TAB};
-use crate::app::run_view::sentences::{sentences, split_first};
 use crate::app::ui::band::{caveat, optional, use_band};
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
+use crate::base::sentences::{sentences, split_first};
 use crate::base::texts::{self, Language};
 use crate::model::draft::Draft;
 use std::rc::Rc;
@@ -132,9 +132,9 @@ fn reason(props: &VerdictProps) -> Html {
         Some(_) => ("", ""),
         None => split_first(&verdict.reason),
     };
-    // A healthy run shows only its last further sentence, which names the last step that saved it.
+    // A healthy run shows only one further sentence: the fault that it survived.
     let rest = match verdict.verdict.is_healthy() {
-        true => sentences(rest).pop().unwrap_or_default(),
+        true => split_first(rest).0,
         false => rest,
     };
     // A caveat stays whole if no panel repeats it.

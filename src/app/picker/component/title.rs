@@ -3,10 +3,10 @@
 use super::preset_button;
 use crate::app::core::command::{Command, Opening};
 use crate::app::picker::view::{self, PresetChange};
-use crate::app::run_view::sentences::{sentences, split_first};
 use crate::app::ui::band::{optional, use_band};
 use crate::app::ui::icon::{self, Drawing, Icon};
 use crate::app::ui::send::sends;
+use crate::base::sentences::{sentences, split_first};
 use crate::base::texts::{self, Language};
 use crate::export::link::learning::{LessonLink, LessonSource};
 use std::rc::Rc;

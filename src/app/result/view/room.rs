@@ -6,7 +6,7 @@ use crate::app::core::scenario::JudgedRun;
 use crate::app::core::session::Session;
 use crate::app::result::State;
 use crate::app::result::design::{DesignOutcome, is_broken};
-use crate::app::run_view::sentences::split_first;
+use crate::base::sentences::split_first;
 use crate::base::texts;
 use crate::export::columns::label;
 

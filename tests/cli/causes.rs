@@ -1,0 +1,49 @@
+//! The causes that `run` prints.
+
+use super::{File, out};
+
+const TWO_LOST: &str = "\
+scenario two
+database shop
+  table orders (id int primary key)
+broker bus
+  queue events
+service Shop on shop
+  at 0s
+    insert into orders (id) values (1), (2)
+    publish events (id = 1)
+    publish events (id = 2)
+crash after Shop.insert-orders.1
+promise one bus.events for each shop.orders matching effect.id = cause.id
+";
+
+#[test]
+fn items_with_the_same_cause_share_one_why_and_the_headline_comes_once() {
+    let file = File::new("two-lost.crash", TWO_LOST.as_bytes());
+    let printed = out(&["run", file.path()]);
+    for once in [
+        "Order 1 is committed",
+        "Order 2 is committed",
+        "why: ",
+        "what an operator would find: ",
+    ] {
+        assert_eq!(printed.matches(once).count(), 1, "{once} in\n{printed}");
+    }
+}
+
+#[test]
+fn a_message_has_its_own_name() {
+    let printed = out(&["run", "I2"]);
+    assert!(printed.contains("receives message n-9921 of claims"), "{printed}");
+}
+
+#[test]
+fn an_inbox_that_guards_a_promised_effect_needs_no_promise() {
+    for preset in ["O10", "I2"] {
+        let printed = out(&["run", preset]);
+        assert!(
+            !printed.contains("Nothing is promised") && !printed.contains("suggested"),
+            "{printed}"
+        );
+    }
+}
