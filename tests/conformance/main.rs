@@ -1,13 +1,16 @@
 //! Conformance tests: compare the engine with real servers. `make conformance`, or with the servers installed
 //! `cargo test --test conformance -- [PART] [OPTION]...`.
 //!
-//! It has its own `main`, because each part starts its servers once. Without a part all parts run.
+//! It has its own `main`, because each part starts its servers once. Without a part the first three run.
 //!
 //! | part | compared | options |
 //! |---|---|---|
 //! | `database` | SQL histories of two and three sessions, with PostgreSQL | `--seed N`, `--from N`, `--histories N`, `--only TEXT`, `--trace` |
 //! | `specs` | PostgreSQL's own isolation tests | `--specs FOLDER`, `--only TEXT`, `--trace` |
 //! | `scenarios` | scenarios with real processes and fault injection, with PostgreSQL and RabbitMQ, NATS JetStream or Core NATS | `--only O1,I*`, `--file PATH`, `--system rabbitmq`, `--kinds pause,down`, `--all`, `--journal FILE`, `--trace` |
+//! | `java` | scenarios in real time with Kafka, Artemis and RabbitMQ and their Java clients: `make conformance-java` | as `scenarios`; faults are added only with `--all` |
+//!
+//! With `--programs N` the last two run generated programs instead, from `--seed N` on; `--shrink` shortens those that disagree.
 //!
 //! All parts take `--report`, and `--servers FOLDER` for the PostgreSQL and RabbitMQ of a conda environment in place of Debian's.
 //!
@@ -19,6 +22,8 @@
 #![allow(clippy::disallowed_types, clippy::disallowed_methods)]
 
 mod database;
+#[path = "../generated/grammar.rs"]
+mod grammar;
 mod options;
 #[path = "../support/random.rs"]
 mod random;
@@ -27,6 +32,11 @@ mod scenarios;
 mod servers;
 mod specs;
 mod summary;
+
+/// The path by which `grammar` knows this module in the other tests.
+mod support {
+    pub(crate) use crate::random;
+}
 
 use options::Options;
 use std::process::ExitCode;
@@ -39,6 +49,7 @@ const PARTS: &[Part] = &[
     ("database", database::run),
     ("specs", specs::run),
     ("scenarios", scenarios::run),
+    ("java", scenarios::run_java),
 ];
 
 fn main() -> ExitCode {

@@ -3,11 +3,16 @@
 use crate::scenarios::ScenarioSource;
 use crate::servers::Installation;
 use crashpoint::engine::simulation::FaultFilter;
+use std::time::{Duration, Instant};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Options {
     parts: Vec<String>,
-    /// Seed of the generated histories.
+    /// Number of generated programs for each system; 0 runs the written scenarios.
+    pub programs: usize,
+    /// Shrinks generated programs that disagree.
+    pub shrink: bool,
+    /// Seed of the generated histories, or of the first generated program.
     pub seed: u64,
     /// Number of the first generated history; with one history, the number to repeat.
     pub from: u64,
@@ -29,7 +34,7 @@ pub struct Options {
     pub specs: Option<String>,
     /// Starts no further cell after this time.
     pub minutes: Option<u64>,
-    /// Runs only this system: `rabbitmq`, `rabbitmq-quorum`, `jetstream` or `nats`.
+    /// Runs only these systems, with commas: `rabbitmq`, `rabbitmq-quorum`, `jetstream`, `nats`, `kafka` or `artemis`.
     pub system: Option<String>,
     /// Kinds of injected faults, one fault per cell.
     /// By their names: options are shared by threads.
@@ -41,6 +46,9 @@ pub struct Options {
 /// Generated histories of a default run.
 const HISTORIES: u64 = 1_200;
 
+/// Parts that run if none is named.
+const USUAL_PARTS: [&str; 3] = ["database", "specs", "scenarios"];
+
 /// Part that `--file` selects.
 const FILES_PART: &str = "scenarios";
 
@@ -50,6 +58,8 @@ impl Options {
     pub fn read(arguments: impl Iterator<Item = String>, parts: &[&str]) -> Result<Options, String> {
         let mut options = Options {
             parts: Vec::new(),
+            programs: 0,
+            shrink: false,
             seed: 1,
             from: 0,
             histories: HISTORIES,
@@ -73,6 +83,8 @@ impl Options {
             let mut value = || arguments.next().ok_or(format!("{argument} needs a value"));
             match argument.as_str() {
                 "--seed" => options.seed = number(&value()?)?,
+                "--programs" => options.programs = number(&value()?)? as usize,
+                "--shrink" => options.shrink = true,
                 "--from" => options.from = number(&value()?)?,
                 "--histories" => options.histories = number(&value()?)?,
                 "--only" => options.only = Some(value()?),
@@ -85,15 +97,15 @@ impl Options {
                 "--minutes" => options.minutes = Some(number(&value()?)?),
                 "--system" => options.system = Some(value()?),
                 "--kinds" => options.kinds = kinds(&value()?)?,
-                "--file" => {
-                    options.files.push(ScenarioSource::of_file(value()?)?);
-                    options.parts.push(FILES_PART.to_string());
-                }
+                "--file" => options.files.push(ScenarioSource::of_file(value()?)?),
                 // `cargo test` passes these on to every test program.
                 "-q" | "--quiet" | "--nocapture" => {}
                 part if parts.contains(&part) => options.parts.push(argument),
                 other => return Err(format!("unknown argument '{other}'; parts: {}", parts.join(" "))),
             }
+        }
+        if !options.files.is_empty() && !options.names("java") {
+            options.parts.push(FILES_PART.to_string());
         }
         if options.report && !options.files.is_empty() {
             return Err("--report covers the presets only and cannot be used with --file".to_string());
@@ -101,9 +113,19 @@ impl Options {
         Ok(options)
     }
 
-    /// True if the part is named on the command line, or if no part is named.
     pub fn wants(&self, part: &str) -> bool {
-        self.parts.is_empty() || self.names(part)
+        self.names(part) || self.parts.is_empty() && USUAL_PARTS.contains(&part)
+    }
+
+    pub fn wants_system(&self, system: &str) -> bool {
+        self.system
+            .as_ref()
+            .is_none_or(|only| only.split(',').any(|name| name == system))
+    }
+
+    /// End of `--minutes`, counted from now.
+    pub fn deadline(&self) -> Option<Instant> {
+        Some(Instant::now() + Duration::from_secs(60 * self.minutes?))
     }
 
     pub fn names(&self, part: &str) -> bool {

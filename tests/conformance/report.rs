@@ -1,6 +1,7 @@
 //! The committed report. Each part writes its own chapter, so a run of one part leaves the others as they are.
 
 use crate::options::Options;
+use crate::servers::Installation;
 use crate::summary::{Summary, Verdict};
 use std::fmt::Write;
 use std::path::{Path, PathBuf};
@@ -11,8 +12,20 @@ pub const SPECS: &str = "PostgreSQL's isolation tests";
 pub const SCENARIOS: &str = "Scenarios";
 /// Scenarios that were run after the last run of all.
 pub const SELECTED: &str = "Selected scenarios";
+pub const JAVA: &str = "Java clients";
+pub const GENERATED: &str = "Generated programs";
+pub const GENERATED_JAVA: &str = "Generated programs with Java clients";
 const STEERING: &str = "Where the harness decides";
-const CHAPTERS: [&str; 5] = [STEERING, DATABASE, SPECS, SELECTED, SCENARIOS];
+const CHAPTERS: [&str; 8] = [
+    STEERING,
+    DATABASE,
+    SPECS,
+    GENERATED,
+    GENERATED_JAVA,
+    JAVA,
+    SELECTED,
+    SCENARIOS,
+];
 
 /// Steps that give a server its time or make a choice for it, each with its reason.
 const STEERING_TEXT: &str = include_str!("steering.md");
@@ -57,7 +70,12 @@ fn chapter_of<'r>(report: &'r str, title: &str) -> Option<&'r str> {
 
 /// First sentence of a chapter.
 pub fn written_by(options: &Options, arguments: &str) -> String {
-    let (target, today) = (options.servers.make_target(), crate::summary::today());
+    let (target, arguments) = match arguments.strip_prefix("java ") {
+        Some(rest) if options.servers == Installation::Debian => ("conformance-java", rest.to_string()),
+        Some(rest) => ("conformance-java", format!("{rest} --servers FOLDER")),
+        None => (options.servers.make_target(), arguments.to_string()),
+    };
+    let today = crate::summary::today();
     format!("Written by `make {target} CONFORMANCE='{arguments} --report'` on {today}.")
 }
 

@@ -22,9 +22,14 @@ struct Alternative {
 }
 
 impl Grammar {
-    /// Reads the file at run time, so that a change of it needs no build.
+    #[allow(dead_code, reason = "the conformance tests have a file of their own")]
     pub fn read() -> Grammar {
-        let path = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/generated/grammar.txt");
+        Grammar::read_file("grammar.txt")
+    }
+
+    /// Reads a file of this folder at run time, so that a change of it needs no build.
+    pub fn read_file(name: &str) -> Grammar {
+        let path = format!("{}/tests/generated/{name}", env!("CARGO_MANIFEST_DIR"));
         let file = std::fs::read_to_string(path).expect("the grammar");
         let mut rules: BTreeMap<String, Vec<Alternative>> = BTreeMap::new();
         let mut name = "";

@@ -12,6 +12,7 @@ use crashpoint::model::expression::SqlType;
 use crashpoint::model::program::{Program, Trigger, TriggerKind};
 use crashpoint::model::sql::TableSchema;
 use serde_json::Value as Json;
+use std::cell::RefCell;
 use std::rc::Rc;
 use tokio::runtime::Handle;
 use tokio_postgres::{Client, Error, NoTls};
@@ -23,7 +24,9 @@ pub struct AdminSession {
     /// Replication slot of the followers, if the scenario has any.
     slot: Option<String>,
     /// By database, the log rows that were already read.
-    seen: Vec<Vec<i64>>,
+    seen: RefCell<Vec<Vec<i64>>>,
+    /// Prefix of the names of the cell's prepared transactions.
+    prefix: String,
 }
 
 /// A committed change: the row before and after.
@@ -66,7 +69,8 @@ impl AdminSession {
             client,
             schemas,
             slot: follows.then(|| logical_decoding::slot(cell)),
-            seen: program.databases.iter().map(|_| Vec::new()).collect(),
+            seen: RefCell::new(vec![Vec::new(); program.databases.len()]),
+            prefix: format!("{cell}_"),
         };
         if let Some(slot) = &admin.slot {
             // Created before the tables, so that it contains their initial rows.
@@ -125,15 +129,19 @@ impl AdminSession {
     }
 
     /// Returns the changes committed since the last call, by transaction.
-    pub fn committed(&mut self, database: usize, program: &Program) -> Result<Vec<Change>, Error> {
+    pub fn committed(&self, database: usize, program: &Program) -> Result<Vec<Change>, Error> {
+        self.runtime.block_on(self.read_committed(database, program))
+    }
+
+    /// As [`AdminSession::committed`]; calls may overlap.
+    pub async fn read_committed(&self, database: usize, program: &Program) -> Result<Vec<Change>, Error> {
         let tables = &program.databases[database].tables;
         let select = format!(
             "select number, tab, before::text, after::text, tx from {}.crash_log where not number = any($1) order by number",
             self.schemas[database]
         );
-        let rows = self
-            .runtime
-            .block_on(self.client.query(&select, &[&self.seen[database]]))?;
+        let seen = self.seen.borrow()[database].clone();
+        let rows = self.client.query(&select, &[&seen]).await?;
         let change = |row: &tokio_postgres::Row| {
             let name: &str = row.get(1);
             let index = tables.iter().position(|table| &*table.name == name)?;
@@ -150,9 +158,18 @@ impl AdminSession {
                 transaction: row.get(4),
             })
         };
-        let found: Vec<Change> = rows.iter().filter_map(change).collect();
-        self.seen[database].extend(found.iter().map(|change| change.number));
+        let seen = &mut self.seen.borrow_mut()[database];
+        let found = rows.iter().filter_map(change);
+        let found: Vec<Change> = found.filter(|change| !seen.contains(&change.number)).collect();
+        seen.extend(found.iter().map(|change| change.number));
         Ok(found)
+    }
+
+    /// Names of the cell's prepared transactions.
+    pub async fn prepared(&self) -> Result<Vec<String>, Error> {
+        let select = "select gid from pg_prepared_xacts where starts_with(gid, $1)";
+        let rows = self.client.query(select, &[&self.prefix]).await?;
+        Ok(rows.iter().map(|row| row.get(0)).collect())
     }
 
     /// True if this server process waits for a lock.
@@ -171,6 +188,9 @@ impl AdminSession {
 
     /// Drops the schemas and terminates sessions that still use them.
     pub fn clear(&self) {
+        for name in self.runtime.block_on(self.prepared()).unwrap_or_default() {
+            let _ = self.batch(&format!("rollback prepared {}", sql_text::literal(&Value::text(name))));
+        }
         if let Some(slot) = &self.slot {
             let _ = self.batch(&format!(
                 "select pg_terminate_backend(active_pid) from pg_replication_slots where slot_name = '{slot}';

@@ -1,47 +1,44 @@
 //! Runs one cell: a scenario with one fault at one step. Compares the engine's prediction with the real run.
 
-use super::admin_session::AdminSession;
-use super::broker::{CoreNats, Jetstream, Queues, Rabbit};
 use super::compare;
 use super::event_order;
 use super::journal::Journal;
-use super::scheduler::{CellContext, HarnessError, ObservedWorld, Scheduler};
-use super::server_control::ServerControl;
-use super::systems::{QUORUM, server_of};
-use super::written::{ServerDefaults, Written};
-use crashpoint::base::value::Name;
+use super::scheduler::{HarnessError, ObservedWorld};
+use super::systems::server_of;
+use crashpoint::base::value::{Millis, Name};
 use crashpoint::engine::simulation::trace::{DisconnectReason, Event, EventKind};
 use crashpoint::engine::simulation::{self, EVENTS_MAX, World};
 use crashpoint::language;
-use crashpoint::model::program::{Fault, Program, Scenario};
+use crashpoint::model::program::{Fault, Scenario};
 use serde::{Deserialize, Serialize};
-use std::rc::Rc;
-use std::time::{Duration, Instant};
-use tokio::runtime::Handle;
+use std::cell::RefCell;
 
-/// Attempts if the harness fails.
-const ATTEMPTS: u32 = 3;
-/// A run that took longer is not repeated.
-const RETRY_TIME_MAX: Duration = Duration::from_secs(100);
+/// Beginning of the id of a generated program, before its seed.
+pub const GENERATED: &str = "seed-";
 
 /// Runs of a cell that disagrees.
 const ROUNDS: u32 = 3;
 
-/// Ports and control of the servers.
-pub struct Servers<'j> {
-    pub runtime: Handle,
-    pub postgres: u16,
-    pub broker: u16,
-    /// Port of the broker's monitoring, if it is needed.
-    pub monitoring: u16,
-    pub server_control: ServerControl,
-    /// The system that names the broker's server.
-    pub system: &'static str,
-    /// Versions of both servers.
+/// Running servers, and the way to play a cell on them.
+pub struct Judge<'j> {
+    /// Versions of the servers.
     pub version: String,
-    pub defaults: ServerDefaults,
     pub journal: &'j Journal,
     pub trace: bool,
+    /// Another order of simultaneous events may also give a message to another instance.
+    pub any_instance_receives: bool,
+    pub play: &'j (dyn Fn(&Attempt<'_>) -> Result<ObservedWorld, HarnessError> + Sync),
+}
+
+/// A cell to be played.
+pub struct Attempt<'a> {
+    pub cell: &'a Cell,
+    pub scenario: &'a Scenario,
+    pub faults: &'a [Fault],
+    /// Time of the engine's last event. It only limits a real run that does not come to rest.
+    pub predicted_end: Millis,
+    /// A failure of the harness after which the cell was played again.
+    pub trouble: RefCell<Option<String>>,
 }
 
 /// A scenario on a system, as written or with one added fault.
@@ -70,6 +67,13 @@ pub enum Outcome {
 }
 
 impl Outcome {
+    pub fn difference(&self) -> Option<&str> {
+        match self {
+            Outcome::Disagrees(difference) => Some(difference),
+            _ => None,
+        }
+    }
+
     pub fn agrees(&self) -> bool {
         matches!(self, Outcome::Agrees | Outcome::OtherOrder { .. })
     }
@@ -83,11 +87,17 @@ pub struct CellResult {
     pub predicted: String,
     /// Verdicts of the real runs, and how often each occurred.
     pub real: Vec<(String, u32)>,
-    /// Differences in an earlier run with the same journal.
+    /// Difference or failure of the harness in an earlier attempt, or in an earlier run with the same journal.
     pub disagreed_before: Option<String>,
 }
 
 impl CellResult {
+    /// True if the cell agrees, or had the same unexpected verdict in each of its rounds.
+    pub fn is_settled(&self) -> bool {
+        let is_constant = matches!(self.real.as_slice(), [(verdict, ROUNDS)] if *verdict != self.predicted);
+        self.outcome.agrees() || is_constant
+    }
+
     pub fn not_run(what: impl ToString) -> CellResult {
         CellResult {
             outcome: Outcome::NotRun(what.to_string()),
@@ -108,20 +118,26 @@ impl Cell {
         self.fault.as_deref().unwrap_or("as written")
     }
 
+    pub fn is_generated(&self) -> bool {
+        self.id.starts_with(GENERATED)
+    }
+
     /// True if the cell stops a server and therefore must run alone. RabbitMQ needs seconds to restart, so for an added
-    /// fault a proxy blocks the connections instead.
+    /// or generated fault a proxy blocks the connections instead.
     pub fn stops_a_server(&self) -> bool {
-        self.read().is_some_and(|(scenario, faults)| {
-            let program = &scenario.program;
-            let slow = server_of(self.system) == "rabbitmq" && self.fault.is_some();
-            // A scenario with several databases or brokers runs them all on one server, which must not stop for one of
-            // them.
-            let database = |name: &Name| program.databases.len() == 1 && program.databases[0].name == *name;
-            let broker = |name: &Name| program.brokers.len() == 1 && program.brokers[0].name == *name && !slow;
-            let stops = |fault: &Fault| matches!(fault, Fault::Down(name, ..) if database(name) || broker(name));
-            let of_text = faults.len() - usize::from(self.fault.is_some());
-            faults[..of_text].iter().any(stops)
-        })
+        self.read()
+            .filter(|_| !self.is_generated())
+            .is_some_and(|(scenario, faults)| {
+                let program = &scenario.program;
+                let slow = server_of(self.system) == "rabbitmq" && self.fault.is_some();
+                // A scenario with several databases or brokers runs them all on one server, which must not stop for one of
+                // them.
+                let database = |name: &Name| program.databases.len() == 1 && program.databases[0].name == *name;
+                let broker = |name: &Name| program.brokers.len() == 1 && program.brokers[0].name == *name && !slow;
+                let stops = |fault: &Fault| matches!(fault, Fault::Down(name, ..) if database(name) || broker(name));
+                let of_text = faults.len() - usize::from(self.fault.is_some());
+                faults[..of_text].iter().any(stops)
+            })
     }
 
     /// The scenario and the faults of this cell.
@@ -142,8 +158,19 @@ impl Cell {
     }
 }
 
-/// Predicts and runs the cell, unless the journal has its result.
-pub fn run(servers: &Servers<'_>, index: usize, cell: &Cell) -> CellResult {
+/// Predicts and runs the cell, unless the journal has its result. Prints a result that is no plain agreement.
+pub fn run(judge: &Judge<'_>, cell: &Cell) -> CellResult {
+    let done = compare_runs(judge, cell, ROUNDS);
+    announce(cell, &done);
+    done
+}
+
+/// As [`run`], but without repetition and message.
+pub fn run_once(judge: &Judge<'_>, cell: &Cell) -> CellResult {
+    compare_runs(judge, cell, 1)
+}
+
+fn compare_runs(judge: &Judge<'_>, cell: &Cell, rounds: u32) -> CellResult {
     let Some((scenario, faults)) = cell.read() else {
         return CellResult::not_run("the scenario text is invalid");
     };
@@ -160,20 +187,26 @@ pub fn run(servers: &Servers<'_>, index: usize, cell: &Cell) -> CellResult {
     if predicted.events.iter().any(is_ack_timeout) {
         return CellResult::not_run("the acknowledgement timeout would take 30 minutes of real time");
     }
-    let state = compare::predicted_state(&scenario, &predicted.last, servers.system);
-    let key = (&servers.version, cell.system, &cell.text, &cell.fault, state);
-    let run = || run_rounds(servers, index, cell, (&scenario, &faults), &predicted.last);
-    servers.journal.known_or(key, run)
+    let state = compare::predicted_state(&scenario, &predicted.last, server_of(cell.system));
+    let key = (&judge.version, cell.system, &cell.text, &cell.fault, state);
+    let attempt = Attempt {
+        cell,
+        scenario: &scenario,
+        faults: &faults,
+        predicted_end: predicted.events.last().map_or(0, |event| event.at),
+        trouble: RefCell::default(),
+    };
+    judge.journal.known_or(key, || {
+        let mut done = run_rounds(judge, &attempt, &predicted.last, rounds);
+        done.disagreed_before = attempt.trouble.take().map(|what| format!("not run: {what}"));
+        done
+    })
 }
 
 /// A cell that disagrees is repeated, to see whether it always does.
-fn run_rounds(
-    servers: &Servers<'_>,
-    index: usize,
-    cell: &Cell,
-    (scenario, faults): (&Scenario, &[Fault]),
-    default_order: &World,
-) -> CellResult {
+fn run_rounds(judge: &Judge<'_>, attempt: &Attempt<'_>, default_order: &World, rounds: u32) -> CellResult {
+    let (cell, scenario, faults) = (attempt.cell, attempt.scenario, attempt.faults);
+    let system = server_of(cell.system);
     let mut done = CellResult {
         outcome: Outcome::Agrees,
         predicted: compare::verdict(scenario, default_order),
@@ -181,8 +214,8 @@ fn run_rounds(
         disagreed_before: None,
     };
     let mut unexpected: Vec<ObservedWorld> = Vec::new();
-    for round in 0..ROUNDS {
-        let real = match run_with_retries(servers, (index, round), cell, faults) {
+    for round in 0..rounds {
+        let real = match (judge.play)(attempt) {
             Ok(real) => real,
             // A failure of the harness does not undo a difference that was seen.
             Err(_) if round > 0 => return done,
@@ -192,11 +225,11 @@ fn run_rounds(
             }
         };
         count(&mut done.real, compare::verdict(scenario, &real));
-        match compare::difference(scenario, default_order, &real, servers.system) {
+        match compare::difference(scenario, default_order, &real, system) {
             None if round == 0 => return done,
             None => {}
             Some(difference) => {
-                if servers.trace {
+                if judge.trace {
                     println!("{} {}: {difference}", cell.id, cell.name());
                 }
                 done.outcome = Outcome::Disagrees(difference);
@@ -206,11 +239,13 @@ fn run_rounds(
     }
     let other_orders = unexpected.len() as u32;
     let is_known = |real: &ObservedWorld| {
-        let same = |world: &World| compare::difference(scenario, world, real, servers.system).is_none();
+        let same = |world: &World| compare::difference(scenario, world, real, system).is_none();
         event_order::another_order_leads_to(scenario, faults, &same)
     };
-    if unexpected.iter().all(is_known) {
-        let default_order = ROUNDS - other_orders;
+    // With another instance a fault may miss, and a wrong rule would pass as another order.
+    let is_single = scenario.program.services.iter().all(|service| service.instances == 1);
+    if (judge.any_instance_receives || is_single) && unexpected.iter().all(is_known) {
+        let default_order = rounds - other_orders;
         done.outcome = Outcome::OtherOrder {
             default_order,
             other_orders,
@@ -226,71 +261,16 @@ fn count(counts: &mut Vec<(String, u32)>, verdict: String) {
     }
 }
 
-/// Runs the cell; repeats it if the harness fails.
-fn run_with_retries(
-    servers: &Servers<'_>,
-    (index, round): (usize, u32),
-    cell: &Cell,
-    faults: &[Fault],
-) -> Result<ObservedWorld, HarnessError> {
-    let written = Written::of(&cell.text).ok_or_else(|| HarnessError::new("the text is invalid without `like`"))?;
-    let written = written.on_server(servers.system, servers.defaults);
-    let mut last = HarnessError::new("not run");
-    let mut spaced_out = false;
-    for attempt in 0..ATTEMPTS {
-        let start = Instant::now();
-        let context = CellContext {
-            runtime: servers.runtime.clone(),
-            text: written.text.clone(),
-            system: servers.system,
-            defaults: servers.defaults,
-            prefix: format!("c{index}r{round}x{attempt}_"),
-            postgres: servers.postgres,
-            broker: servers.broker,
-            monitoring: servers.monitoring,
-            server_control: cell.stops_a_server().then_some(&servers.server_control),
-            spaced_out,
-            trace: servers.trace,
-        };
-        let real = run_on_servers(context, &written.program, faults, cell.system == QUORUM);
-        if servers.trace {
-            println!("{} {} took {:?}", cell.id, cell.name(), start.elapsed());
+fn announce(cell: &Cell, done: &CellResult) {
+    let (id, name) = (&cell.id, cell.name());
+    match &done.outcome {
+        Outcome::Agrees => {}
+        Outcome::Disagrees(what) | Outcome::NotRun(what) => {
+            println!("{id} on {}, {name}: {what}; real verdicts {:?}", cell.system, done.real);
         }
-        match real {
-            Ok(real) => return Ok(real),
-            Err(trouble) => {
-                spaced_out |= trouble.too_close;
-                last = trouble;
-            }
-        }
-        if start.elapsed() > RETRY_TIME_MAX {
-            break;
-        }
+        Outcome::OtherOrder {
+            default_order,
+            other_orders,
+        } => println!("{id} {name}: the default order {default_order} times, another {other_orders} times"),
     }
-    Err(last)
-}
-
-fn run_on_servers(
-    context: CellContext<'_>,
-    program: &Rc<Program>,
-    faults: &[Fault],
-    quorum: bool,
-) -> Result<ObservedWorld, HarnessError> {
-    let prefix = context.prefix.trim_end_matches('_');
-    let admin =
-        AdminSession::new(&context.runtime, context.postgres, prefix, &context.text, program).map_err(|error| {
-            HarnessError::new(std::error::Error::source(&error).map_or_else(|| error.to_string(), ToString::to_string))
-        })?;
-    let queues = match context.system {
-        "rabbitmq" => {
-            Rabbit::new(&context.runtime, context.broker, &context.prefix, program, quorum).map(Queues::Rabbit)
-        }
-        "nats" => {
-            let ports = (context.broker, context.monitoring);
-            CoreNats::new(&context.runtime, ports, &context.prefix, program).map(Queues::CoreNats)
-        }
-        _ => Jetstream::new(&context.runtime, context.broker, &context.prefix, program).map(Queues::Jetstream),
-    };
-    let queues = queues.map_err(HarnessError::new)?;
-    Scheduler::new(context, program.clone(), faults.to_vec(), admin, queues)?.run()
 }

@@ -71,9 +71,10 @@ fn facts(evidence: &dyn Evidence, relation: Relation) -> Vec<String> {
 }
 
 /// Delivery count as far as the system has one. RabbitMQ has only a redelivered flag, and none on dead letters.
+/// Kafka counts nothing.
 fn count(system: &str, deliveries: u32, moved: bool) -> String {
     match (system, moved) {
-        (_, true) => String::new(),
+        (_, true) | ("kafka", _) => String::new(),
         ("rabbitmq", _) => if deliveries > 0 { " (redelivered)" } else { "" }.to_string(),
         _ => format!(" ({deliveries})"),
     }

@@ -1,4 +1,4 @@
-//! Results of cells in a file, one JSON line each. A run that is started again skips the cells that have agreed.
+//! Results of cells in a file, one JSON line each. A run that is started again skips the cells whose result is settled.
 //!
 //! An entry counts only for the same servers, text, fault and predicted final state.
 
@@ -31,20 +31,22 @@ impl Journal {
         Ok(Journal { known, file })
     }
 
-    /// Returns the known result of a cell that has agreed; else runs it and notes the result.
+    /// Returns the known result of a cell that is settled; else runs it and notes the result.
     pub fn known_or(&self, cell: impl Hash, run: impl FnOnce() -> CellResult) -> CellResult {
         let mut hasher = DefaultHasher::new();
         cell.hash(&mut hasher);
         let key = hasher.finish();
         let known = self.known.get(&key).map_or(&[][..], Vec::as_slice);
-        if let Some(result) = known.last().filter(|result| result.outcome.agrees()) {
+        if let Some(result) = known.last().filter(|result| result.is_settled()) {
             return result.clone();
         }
         let mut result = run();
-        result.disagreed_before = known.iter().rev().find_map(|before| match &before.outcome {
+        let earlier = known.iter().rev().find_map(|before| match &before.outcome {
             Outcome::Disagrees(difference) => Some(difference.clone()),
+            Outcome::NotRun(reason) => Some(format!("not run: {reason}")),
             _ => None,
         });
+        result.disagreed_before = earlier.or(result.disagreed_before);
         if let (Some(file), Ok(line)) = (&self.file, serde_json::to_string(&(key, &result))) {
             let mut file = file.lock().unwrap_or_else(PoisonError::into_inner);
             // A cell without an entry is only run again.

@@ -10,12 +10,16 @@ mod cell;
 mod compare;
 mod encoding;
 mod event_order;
+mod generated;
 mod journal;
+mod live;
 mod logical_decoding;
 mod outside;
+mod pool;
 mod protocol;
 mod proxy;
 mod report;
+mod scheduled;
 mod scheduler;
 mod selection;
 mod server_control;
@@ -29,25 +33,23 @@ use crate::options::Options;
 use crate::servers::Postgres;
 use crate::summary::{Case, Summary, Verdict, today};
 use broker::{BrokerError, Jetstream, Rabbit};
-use cell::{Cell, CellResult, Outcome, Servers};
+use cell::{Cell, CellResult, Judge, Outcome};
 use journal::Journal;
+use report::Chapter;
+use scheduled::Servers;
 use server_control::{BrokerServer, ServerControl};
 use std::collections::BTreeMap;
-use std::sync::atomic::{AtomicUsize, Ordering};
 use std::sync::{Mutex, MutexGuard, PoisonError};
-use std::time::{Duration, Instant};
-use systems::{SYSTEMS, server_of, title};
-use tokio::runtime::Runtime;
+use std::time::Instant;
+use systems::{SYSTEMS, WITH_PROGRAMS, server_of, title};
 use written::ServerDefaults;
 
+pub use live::run as run_java;
 pub use selection::ScenarioSource;
 pub use worker::run as work;
 
 /// Cells that run in parallel; they mostly wait.
 const AT_ONCE: usize = 16;
-
-/// Cells between two progress messages.
-const PROGRESS: usize = 250;
 
 /// Name and version of a server.
 type ServerVersion = (&'static str, String);
@@ -58,18 +60,26 @@ struct Results {
     versions: Vec<ServerVersion>,
     results: Vec<(Cell, CellResult)>,
     summaries: Vec<Summary>,
+    /// Sections of the report.
+    shrunk: String,
 }
 
 /// Runs the selected cells on all systems in parallel.
 pub fn run(options: &Options) -> Vec<Summary> {
-    let sources = selection::sources(&options.files);
+    let sources = if options.programs == 0 {
+        selection::sources(&options.files)
+    } else {
+        Vec::new()
+    };
     let found = Mutex::new(Results::default());
     let journal = match options.journal.as_deref().map(Journal::open).transpose() {
         Ok(journal) => journal.unwrap_or_default(),
         Err(reason) => return vec![Summary::skipped("scenarios", "scenarios", reason)],
     };
-    let wanted = |system: &&str| options.system.as_ref().is_none_or(|only| only == system);
-    let wanted: Vec<&str> = SYSTEMS.into_iter().filter(wanted).collect();
+    let wanted: Vec<&str> = SYSTEMS
+        .into_iter()
+        .filter(|system| is_wanted(system, options))
+        .collect();
     std::thread::scope(|scope| {
         for systems in wanted.chunk_by(|one, other| server_of(one) == server_of(other)) {
             let (found, sources, journal) = (&found, &sources, &journal);
@@ -86,17 +96,18 @@ pub fn run(options: &Options) -> Vec<Summary> {
     found.into_inner().unwrap_or_else(PoisonError::into_inner).summaries
 }
 
+fn is_wanted(system: &str, options: &Options) -> bool {
+    options.wants_system(system) && (options.programs == 0 || WITH_PROGRAMS.contains(&system))
+}
+
 fn locked(found: &Mutex<Results>) -> MutexGuard<'_, Results> {
     found.lock().unwrap_or_else(PoisonError::into_inner)
 }
 
 /// Starts a broker and a database server of its own. Errors: one cannot be started.
-fn start<'j>(
-    system: &'static str,
-    options: &Options,
-    journal: &'j Journal,
-    runtime: &Runtime,
-) -> Result<(Servers<'j>, [ServerVersion; 2]), BrokerError> {
+fn start(system: &'static str, options: &Options) -> Result<(Servers, [ServerVersion; 2]), BrokerError> {
+    let mut builder = tokio::runtime::Builder::new_multi_thread();
+    let runtime = builder.worker_threads(2).enable_all().build()?;
     let postgres = Postgres::start(&options.servers).map_err(|reason| reason.0)?;
     let broker = BrokerServer::start(system, &options.servers).map_err(|reason| reason.0)?;
     let defaults = runtime.block_on(async {
@@ -113,7 +124,7 @@ fn start<'j>(
         (system, broker.version()),
     ];
     let servers = Servers {
-        runtime: runtime.handle().clone(),
+        runtime,
         postgres: postgres.port(),
         broker: broker.port(),
         monitoring: broker.monitoring_port(),
@@ -121,7 +132,6 @@ fn start<'j>(
         server_control: ServerControl::new(postgres, broker),
         system,
         defaults,
-        journal,
         trace: options.trace,
     };
     Ok((servers, versions))
@@ -135,24 +145,21 @@ fn run_on(
     journal: &Journal,
     found: &Mutex<Results>,
 ) -> Result<(), String> {
-    let runtime = tokio::runtime::Builder::new_multi_thread()
-        .worker_threads(2)
-        .enable_all()
-        .build()
-        .map_err(|error| error.to_string())?;
-    let started = start(server_of(systems[0]), options, journal, &runtime);
+    let started = start(server_of(systems[0]), options);
     let (servers, versions) = started.map_err(|error| error.to_string())?;
     let mut chosen = Vec::new();
     for system in systems {
-        let cells = selection::cells(sources, system, options);
+        let cells = match options.programs {
+            0 => selection::cells(sources, system, options),
+            _ => generated::cells(system, "virtual", options),
+        };
         println!("{} {}: {} cells", title(system), servers.version, cells.len());
         chosen.extend(cells);
     }
-    let until = options
-        .minutes
-        .map(|minutes| Instant::now() + Duration::from_secs(60 * minutes));
-    let done = run_all(&servers, chosen, until);
+    let done = servers.with_judge(journal, |judge| run_all(judge, chosen, options.deadline()));
+    let shrunk = servers.with_judge(journal, |judge| generated::shrink_first(judge, &done, AT_ONCE, options));
     let mut found = locked(found);
+    found.shrunk += &shrunk;
     for system in systems {
         // A server that was started for another system needs no cells of this one.
         if *system == systems[0] || done.iter().any(|(cell, _)| cell.system == *system) {
@@ -167,35 +174,27 @@ fn run_on(
         .results
         .sort_by_key(|(cell, _)| SYSTEMS.iter().position(|system| *system == cell.system));
     // The first system to finish writes a report of its own, in case the other one is interrupted.
-    if options.report {
-        report::write(&found.versions, &found.results, sources, options);
+    if options.report && options.programs > 0 {
+        report::write(
+            Chapter::Generated,
+            &found.versions,
+            &found.results,
+            &found.shrunk,
+            options,
+        );
+    } else if options.report {
+        report::write_scenarios(&found.versions, &found.results, sources, options);
     }
     Ok(())
 }
 
 /// Runs the cells in parallel, then those that stop a server one by one.
-fn run_all(servers: &Servers<'_>, cells: Vec<Cell>, until: Option<Instant>) -> Vec<(Cell, CellResult)> {
-    let outcomes = Mutex::new(vec![None; cells.len()]);
-    let run_those = |those: Vec<usize>, at_once| {
-        let next = AtomicUsize::new(0);
-        std::thread::scope(|scope| {
-            for _ in 0..at_once {
-                scope.spawn(|| {
-                    while let Some(index) = those.get(next.fetch_add(1, Ordering::Relaxed)) {
-                        if index % PROGRESS == PROGRESS - 1 {
-                            println!("... {} {index} of {}", servers.system, cells.len());
-                        }
-                        let done = match until.is_some_and(|until| Instant::now() > until) {
-                            true => CellResult::not_run("the time limit of the run was reached"),
-                            false => run_one(servers, *index, &cells[*index]),
-                        };
-                        if let Ok(mut outcomes) = outcomes.lock() {
-                            outcomes[*index] = Some(done);
-                        }
-                    }
-                });
-            }
-        });
+fn run_all(judge: &Judge<'_>, cells: Vec<Cell>, until: Option<Instant>) -> Vec<(Cell, CellResult)> {
+    let mut results = BTreeMap::new();
+    let mut run_those = |those: Vec<usize>, at_once| {
+        let chosen: Vec<&Cell> = those.iter().map(|index| &cells[*index]).collect();
+        let done = pool::run_cells(&chosen, at_once, until, &|cell| cell::run(judge, cell));
+        results.extend(those.into_iter().zip(done));
     };
     let (stopping, parallel): (Vec<usize>, Vec<usize>) =
         (0..cells.len()).partition(|index| cells[*index].stops_a_server());
@@ -208,38 +207,14 @@ fn run_all(servers: &Servers<'_>, cells: Vec<Cell>, until: Option<Instant>) -> V
     first.extend(then);
     run_those(first, AT_ONCE);
     run_those(stopping, 1);
-    let outcomes = outcomes.into_inner().unwrap_or_default();
-    let lost = || CellResult::not_run("the cell's thread has panicked");
-    cells
-        .into_iter()
-        .zip(outcomes)
-        .map(|(cell, done)| (cell, done.unwrap_or_else(lost)))
-        .collect()
-}
-
-fn run_one(servers: &Servers<'_>, index: usize, cell: &Cell) -> CellResult {
-    let done = cell::run(servers, index, cell);
-    if let Outcome::Disagrees(what) | Outcome::NotRun(what) = &done.outcome {
-        println!("{} on {}, {}: {what}", cell.id, cell.system, cell.name());
-    }
-    if let Outcome::OtherOrder {
-        default_order,
-        other_orders,
-    } = &done.outcome
-    {
-        println!(
-            "{} {}: the default order {default_order} times, another {other_orders} times",
-            cell.id,
-            cell.name()
-        );
-    }
-    done
+    cells.into_iter().zip(results.into_values()).collect()
 }
 
 fn summary(system: &str, version: String, not_checked: Vec<String>, done: &[(Cell, CellResult)]) -> Summary {
     let case = |(cell, done): &(Cell, CellResult)| Case {
         kind: match done.outcome {
             Outcome::OtherOrder { .. } => "scenarios, with another order of simultaneous events",
+            _ if cell.is_generated() => "generated programs",
             _ => "scenarios",
         }
         .to_string(),

@@ -20,11 +20,42 @@ pub struct Call {
 
 /// Outside parties of one cell.
 pub struct Outside {
-    program: Rc<Program>,
     listener: TcpListener,
     arrived: VecDeque<Call>,
+    effects: Effects,
+}
+
+/// Decides whether a call has an effect.
+pub struct Effects {
+    program: Rc<Program>,
     /// Used idempotency keys: party, constraint, values.
     keys: BTreeSet<(u16, usize, Vec<Value>)>,
+}
+
+impl Effects {
+    pub fn new(program: Rc<Program>) -> Effects {
+        let keys = BTreeSet::new();
+        Effects { program, keys }
+    }
+
+    /// False if the call's idempotency key was used before. Errors: the party refuses the call.
+    pub fn apply(&mut self, outside: u16, row: &Row) -> Result<bool, String> {
+        let record = &self.program.outsides[usize::from(outside)].record;
+        let mut cells = record.columns.iter().zip(row.values());
+        if let Some((column, _)) = cells.find(|(column, value)| column.not_null && **value == Value::Null) {
+            return Err(format!("{}: {} must not be null", record.name, column.name));
+        }
+        let keys = record.uniques.iter().enumerate().map(|(index, unique)| {
+            let cell = |column: &u16| row.values()[usize::from(*column)].clone();
+            (outside, index, unique.columns.iter().map(cell).collect::<Vec<_>>())
+        });
+        let keys: Vec<_> = keys.filter(|(_, _, values)| !values.contains(&Value::Null)).collect();
+        let is_new = keys.iter().all(|key| !self.keys.contains(key));
+        if is_new {
+            self.keys.extend(keys);
+        }
+        Ok(is_new)
+    }
 }
 
 impl Outside {
@@ -32,10 +63,9 @@ impl Outside {
     pub fn new(program: Rc<Program>) -> io::Result<Outside> {
         let listener = TcpListener::bind(("127.0.0.1", 0))?;
         Ok(Outside {
-            program,
             listener,
             arrived: VecDeque::new(),
-            keys: BTreeSet::new(),
+            effects: Effects::new(program),
         })
     }
 
@@ -67,27 +97,10 @@ impl Outside {
     /// Completes a call: records its effect, unless its idempotency key was used before, and answers. Returns the
     /// effect.
     pub fn finish(&mut self, mut call: Call) -> Option<Row> {
-        let record = &self.program.outsides[usize::from(call.outside)].record;
-        let cells = record.columns.iter().zip(call.row.values());
-        let missing = cells
-            .clone()
-            .find(|(column, value)| column.not_null && **value == Value::Null);
-        let keys = record.uniques.iter().enumerate().map(|(index, unique)| {
-            let cell = |column: &u16| call.row.values()[usize::from(*column)].clone();
-            (call.outside, index, unique.columns.iter().map(cell).collect::<Vec<_>>())
-        });
-        let keys: Vec<_> = keys.filter(|(_, _, values)| !values.contains(&Value::Null)).collect();
-        let answer = match missing {
-            Some((column, _)) => format!("{}: {} must not be null\n", record.name, column.name),
-            None => "done\n".to_string(),
-        };
-        let known = keys.iter().any(|key| self.keys.contains(key));
-        let happens = missing.is_none() && !known;
-        if happens {
-            self.keys.extend(keys);
-        }
+        let applied = self.effects.apply(call.outside, &call.row);
+        let answer = applied.as_ref().err().map_or("done", String::as_str);
         // The caller may have crashed.
-        let _ = call.answer.write_all(answer.as_bytes());
-        happens.then_some(call.row)
+        let _ = call.answer.write_all(format!("{answer}\n").as_bytes());
+        (applied == Ok(true)).then_some(call.row)
     }
 }

@@ -107,11 +107,20 @@ pub enum Command {
     EndTask {
         task: u32,
     },
-    /// Waits until the process has noticed that this broker has closed its connections.
+    /// Waits until the process has noticed that this database or broker has closed its connections.
     AwaitDisconnect {
-        broker: u16,
+        database: Option<u16>,
+        broker: Option<u16>,
     },
-    /// The request timed out: closes its connection.
+    /// Asks whether the task's next request belongs to a connection that has ended.
+    Probe {
+        task: u32,
+    },
+    /// Makes the database answer the task's statement with an error.
+    Refuse {
+        task: u32,
+    },
+    /// The request timed out: closes its connection, which stays the task's.
     CloseConnection {
         task: u32,
     },
@@ -138,6 +147,9 @@ pub enum Event {
     Ended {
         end: PassEnd,
         fresh: Fresh,
+    },
+    Probed {
+        has_ended: bool,
     },
     /// Connected and prepared, waits for `Release`.
     Holding {

@@ -4,12 +4,22 @@ use super::cell::{Cell, CellResult, Outcome};
 use super::selection::{self, ScenarioSource};
 use super::systems::{server_of, title};
 use crate::options::Options;
-use crate::report::{SCENARIOS, SELECTED, path, save, write_chapter, written_by};
+use crate::report::{GENERATED, GENERATED_JAVA, JAVA, SCENARIOS, SELECTED, path, save, write_chapter, written_by};
 use std::fmt::Write;
 
 /// Products with rules in the engine but without a conformance test.
-const NOT_TESTED: &str = "Amazon SQS and Azure Service Bus are cloud services; Apache Kafka and ActiveMQ Artemis have no current \
-    package in Debian or conda-forge. Their rules follow the documentation only.";
+const NOT_TESTED: &str =
+    "Amazon SQS and Azure Service Bus are cloud services. Their rules follow the documentation only.";
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub enum Chapter {
+    /// All scenarios on RabbitMQ and NATS.
+    Scenarios,
+    Selected,
+    Java,
+    Generated,
+    GeneratedJava,
+}
 
 /// Number of cells, of those that agree, and of those that could not be run.
 #[derive(Clone, Copy, Default)]
@@ -19,6 +29,8 @@ struct Count {
     agree: usize,
     other_order: usize,
     not_run: usize,
+    /// Agreeing cells that disagreed or were not run at first.
+    repeated: usize,
 }
 
 impl Count {
@@ -28,6 +40,7 @@ impl Count {
             let other_order = matches!(done.outcome, Outcome::OtherOrder { .. });
             count.other_order += usize::from(other_order);
             count.agree += usize::from(other_order || done.outcome == Outcome::Agrees);
+            count.repeated += usize::from(done.outcome.agrees() && done.disagreed_before.is_some());
             count.not_run += usize::from(matches!(done.outcome, Outcome::NotRun(_)));
             count
         })
@@ -36,45 +49,100 @@ impl Count {
     fn run(self) -> usize {
         self.cells - self.not_run
     }
+
+    /// The last columns of the chapter's first table.
+    fn columns(self) -> String {
+        let disagree = self.run() - self.agree;
+        let numbers = [
+            self.cells,
+            self.not_run,
+            disagree,
+            self.agree,
+            self.other_order,
+            self.repeated,
+        ];
+        numbers.map(|number| number.to_string()).join(" | ")
+    }
 }
 
-/// Writes the chapter of the report and `checked.txt`; `sources` are all scenarios.
-pub fn write(
+/// Writes the chapter of RabbitMQ and NATS; `sources` are all scenarios.
+pub fn write_scenarios(
     versions: &[(&str, String)],
     results: &[(Cell, CellResult)],
     sources: &[ScenarioSource],
     options: &Options,
 ) {
-    let (report, checked) = (report(versions, results, sources, options), checked(versions, results));
-    if is_full(options) {
-        write_chapter(SCENARIOS, &report);
-        return save("checked.txt", &checked);
+    if !options.all || options.only.is_some() || options.system.is_some() {
+        return write(Chapter::Selected, versions, results, "", options);
     }
-    write_chapter(SELECTED, &report);
-    let before = std::fs::read_to_string(path("checked.txt")).unwrap_or_default();
-    let is_renewed = |line: &str| {
-        results
-            .iter()
-            .any(|(cell, _)| line.split(' ').next() == Some(cell.id.as_str()))
-    };
-    let kept: Vec<&str> = before
-        .lines()
-        .filter(|line| !is_renewed(line))
-        .chain(checked.lines())
-        .collect();
-    save("checked.txt", &(kept.join("\n") + "\n"));
+    let mut appendix = String::new();
+    for system in distinct(results, |cell| cell.system) {
+        let _ = writeln!(appendix, "\n### Not run on {}\n", title(system));
+        for line in selection::not_checked(sources, system, &options.servers) {
+            let _ = writeln!(appendix, "- {line}");
+        }
+    }
+    let _ = writeln!(appendix, "\n### Not tested\n\n{NOT_TESTED}");
+    write(Chapter::Scenarios, versions, results, &appendix, options);
 }
 
-fn is_full(options: &Options) -> bool {
-    options.all && options.only.is_none() && options.system.is_none()
+/// Writes a chapter of the report, and renews its lines of `checked.txt`.
+pub fn write(
+    chapter: Chapter,
+    versions: &[(&str, String)],
+    results: &[(Cell, CellResult)],
+    appendix: &str,
+    options: &Options,
+) {
+    let (name, part) = match chapter {
+        Chapter::Scenarios => (SCENARIOS, "scenarios"),
+        Chapter::Selected => (SELECTED, "scenarios"),
+        Chapter::Java => (JAVA, "java"),
+        Chapter::Generated => (GENERATED, "scenarios"),
+        Chapter::GeneratedJava => (GENERATED_JAVA, "java"),
+    };
+    let mut out = written_by(options, &arguments(part, options));
+    heading(&mut out, versions, results, &distinct(results, |cell| cell.system));
+    if options.programs == 0 {
+        by_scenario(&mut out, results);
+    }
+    disagreeing(&mut out, results);
+    other_order(&mut out, results);
+    repeated(&mut out, results);
+    not_run(&mut out, results);
+    out += appendix;
+    if matches!(chapter, Chapter::Scenarios | Chapter::Java) {
+        by_point(&mut out, results);
+    }
+    write_chapter(name, &out);
+    let is_renewed = |line: &str| {
+        let is_java = ["kafka", "artemis"].iter().any(|system| line.contains(title(system)));
+        let is_run = |(cell, _): &(Cell, CellResult)| line.split(' ').next() == Some(cell.id.as_str());
+        is_java == (chapter == Chapter::Java) && (chapter == Chapter::Scenarios || results.iter().any(is_run))
+    };
+    let before = std::fs::read_to_string(path("checked.txt")).unwrap_or_default();
+    let renewed = checked(versions, results);
+    let kept = before.lines().filter(|line| !is_renewed(line));
+    save(
+        "checked.txt",
+        &(kept.chain(renewed.lines()).collect::<Vec<_>>().join("\n") + "\n"),
+    );
 }
 
 /// Arguments that select the scenarios of this run.
-fn arguments(options: &Options) -> String {
+fn arguments(part: &str, options: &Options) -> String {
     let only = options.only.iter().map(|only| format!(" --only {only}"));
     let system = options.system.iter().map(|system| format!(" --system {system}"));
+    let minutes = options.minutes.iter().map(|minutes| format!(" --minutes {minutes}"));
     let all = if options.all { " --all" } else { "" };
-    format!("scenarios{all}{}", only.chain(system).collect::<String>())
+    let programs = match options.programs {
+        0 => String::new(),
+        count => format!(" --programs {count} --seed {}", options.seed),
+    };
+    format!(
+        "{part}{all}{programs}{}",
+        only.chain(system).chain(minutes).collect::<String>()
+    )
 }
 
 fn version<'v>(versions: &'v [(&str, String)], system: &str) -> &'v str {
@@ -94,44 +162,17 @@ fn distinct<'a, K: PartialEq>(results: &'a [(Cell, CellResult)], key: impl Fn(&'
     found
 }
 
-fn report(
-    versions: &[(&str, String)],
-    results: &[(Cell, CellResult)],
-    sources: &[ScenarioSource],
-    options: &Options,
-) -> String {
-    let mut out = written_by(options, &arguments(options));
-    let systems = distinct(results, |cell| cell.system);
-    heading(&mut out, versions, results, &systems);
-    by_scenario(&mut out, results);
-    disagreeing(&mut out, results);
-    other_order(&mut out, results);
-    repeated(&mut out, results);
-    not_run(&mut out, results);
-    if !is_full(options) {
-        return out;
-    }
-    for system in systems {
-        let _ = writeln!(out, "\n### Not run on {}\n", title(system));
-        for line in selection::not_checked(sources, system, &options.servers) {
-            let _ = writeln!(out, "- {line}");
-        }
-    }
-    let _ = writeln!(out, "\n### Not tested\n\n{NOT_TESTED}");
-    by_point(&mut out, results);
-    out
-}
-
 fn heading(out: &mut String, versions: &[(&str, String)], results: &[(Cell, CellResult)], systems: &[&str]) {
     // Writing to a string does not fail.
     let _ = writeln!(
         out,
         "\n\n\
-         A cell is a scenario as written, or with one added crash. Compared are the rows of all tables, accepted and remaining\n\
+         A cell is a text as written, or with one added crash. Compared are the rows of all tables, accepted and remaining\n\
          messages with their delivery counts, effects of outside parties, and the verdict.\n\n\
          Simultaneous events can happen in any order. A real result that needs another order than the engine's default one\n\
-         agrees too, and is also counted in the last column.\n\n\
-         | system | version | scenarios | cells | run | agreeing | of these with another event order |\n|---|---|---:|---:|---:|---:|---:|"
+         agrees too, and is also counted in a column of its own.\n\n\
+         | system | version | scenarios | cells | not run | disagreeing | agreeing | of these with another event order | only when repeated |\n\
+         |---|---|---:|---:|---:|---:|---:|---:|---:|"
     );
     let database = version(versions, "PostgreSQL");
     for system in systems {
@@ -142,24 +183,14 @@ fn heading(out: &mut String, versions: &[(&str, String)], results: &[(Cell, Cell
         let name = title(system);
         let _ = writeln!(
             out,
-            "| {name} | {}, PostgreSQL {database} | {scenarios} | {} | {} | {} | {} |",
+            "| {name} | {}, PostgreSQL {database} | {scenarios} | {} |",
             version(versions, system),
-            count.cells,
-            count.run(),
-            count.agree,
-            count.other_order
+            count.columns()
         );
     }
     let total = Count::of(results.iter());
     let scenarios = distinct(results, |cell| &cell.id).len();
-    let _ = writeln!(
-        out,
-        "| total | | {scenarios} | {} | {} | {} | {} |",
-        total.cells,
-        total.run(),
-        total.agree,
-        total.other_order
-    );
+    let _ = writeln!(out, "| total | | {scenarios} | {} |", total.columns());
 }
 
 fn by_scenario(out: &mut String, results: &[(Cell, CellResult)]) {
@@ -224,7 +255,7 @@ fn repeated(out: &mut String, results: &[(Cell, CellResult)]) {
     };
     table(
         out,
-        "scenario | system | cell | differences of the earlier run",
+        "scenario | system | cell | result of the earlier run",
         results.iter().filter_map(agrees_now).collect(),
     );
 }

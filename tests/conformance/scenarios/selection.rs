@@ -18,8 +18,9 @@ use crashpoint::engine::simulation::{
 };
 use crashpoint::language;
 use crashpoint::language::edit::set_product;
-use crashpoint::model::program::{Fault, Scenario};
+use crashpoint::model::program::{Fault, Program, Scenario};
 use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
 
 /// Id and text of a scenario.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +37,7 @@ impl ScenarioSource {
         }
     }
 
-    fn of_preset(preset: &Preset) -> ScenarioSource {
+    pub fn of_preset(preset: &Preset) -> ScenarioSource {
         ScenarioSource::new(preset.id, preset.text)
     }
 
@@ -75,7 +76,37 @@ const RULES: [(&str, &str); 8] = [
     ("crash-limit", include_str!("own/crash-limit.crash")),
 ];
 
-/// Returns the files of the command line, or all presets, [`OWN`] and [`RULES`].
+/// Texts about connections, which the default run takes only as written.
+const CONNECTIONS: [&str; 4] = [
+    "postgres-repeated-commit",
+    "postgres-refused-statement",
+    "postgres-session-lock-after-outage",
+    "rabbitmq-caught-timeout-in-transaction",
+];
+
+/// The texts of the engine's tests that are named after PostgreSQL or RabbitMQ.
+pub fn fixtures() -> Vec<ScenarioSource> {
+    let all = ["tests/fixtures/databases", "tests/fixtures/brokers"]
+        .into_iter()
+        .flat_map(texts_in);
+    all.filter(|source| is_named(&source.id, "postgres-*,rabbitmq-*,quorum-*"))
+        .collect()
+}
+
+/// The `.crash` files of a folder of the project; the id is the file's name.
+pub fn texts_in(folder: &str) -> Vec<ScenarioSource> {
+    let entries = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder));
+    let mut paths: Vec<_> = entries.expect(folder).flatten().map(|entry| entry.path()).collect();
+    paths.sort();
+    let read = |path: &PathBuf| {
+        let id = path.file_name()?.to_str()?.strip_suffix(".crash")?.to_string();
+        let text = std::fs::read_to_string(path).expect("a text of the tests is readable");
+        Some(ScenarioSource { id, text })
+    };
+    paths.iter().filter_map(read).collect()
+}
+
+/// Returns the files of the command line, or all presets, [`OWN`], [`RULES`] and [`fixtures`].
 pub fn sources(files: &[ScenarioSource]) -> Vec<ScenarioSource> {
     match files.is_empty() {
         true => {
@@ -83,6 +114,7 @@ pub fn sources(files: &[ScenarioSource]) -> Vec<ScenarioSource> {
             let own = OWN.into_iter().chain(RULES);
             presets
                 .chain(own.map(|(id, text)| ScenarioSource::new(id, text)))
+                .chain(fixtures())
                 .collect()
         }
         false => files.to_vec(),
@@ -97,11 +129,12 @@ pub fn cells(sources: &[ScenarioSource], system: &'static str, options: &Options
         // Each scenario of the default run uses one system only.
         None => {
             let is_own = OWN.iter().chain(&RULES).any(|(id, _)| *id == source.id);
-            is_own || CORE.contains(&source.id.as_str()) && !runs_elsewhere(&source.id, system)
+            let is_connection = system == "rabbitmq" && CONNECTIONS.contains(&source.id.as_str());
+            is_own || is_connection || CORE.contains(&source.id.as_str()) && !runs_elsewhere(&source.id, system)
         }
     };
     let filters = |source: &ScenarioSource| {
-        let is_rule = RULES.iter().any(|(id, _)| *id == source.id);
+        let is_rule = RULES.iter().any(|(id, _)| *id == source.id) || CONNECTIONS.contains(&source.id.as_str());
         match is_rule && options.only.is_none() && !options.all {
             true => Vec::new(),
             false => options.filters(),
@@ -159,7 +192,7 @@ pub fn runs_elsewhere(id: &str, system: &str) -> bool {
 }
 
 /// Matches `O1,O3-crash`; `O1*` is a prefix.
-fn is_named(id: &str, only: &str) -> bool {
+pub fn is_named(id: &str, only: &str) -> bool {
     only.split(',').any(|name| match name.strip_suffix('*') {
         Some(beginning) => id.starts_with(beginning),
         None => id == name,
@@ -167,7 +200,7 @@ fn is_named(id: &str, only: &str) -> bool {
 }
 
 /// The scenario as written, then one cell per fault of these kinds at every step.
-fn single_faults(
+pub fn single_faults(
     source: &ScenarioSource,
     system: &'static str,
     filters: &[FaultFilter],
@@ -241,18 +274,24 @@ fn text_for_system(
         return Err(describe::note(note, Language::En));
     }
     let written = Written::of(&text).ok_or("the text is invalid without `like`")?.program;
-    let limits = written.queues.iter().any(|queue| queue.rules.attempts.is_some());
-    if system == QUORUM
-        && !limits
-        && servers
-            .rabbitmq_version()
-            .is_some_and(|version| version.starts_with("3."))
-    {
-        return Err("quorum queues have a default delivery limit only since RabbitMQ 4.0".to_string());
-    }
+    check_delivery_limit(&written, system, servers)?;
     match unsupported(&scenario, &written, system) {
         Some(reason) => Err(reason.to_string()),
         None => Ok((text, scenario)),
+    }
+}
+
+/// Errors: the text, without `like`, needs a default that this RabbitMQ does not have.
+pub fn check_delivery_limit(written: &Program, system: &str, servers: &Installation) -> Result<(), String> {
+    let limits = written.queues.iter().any(|queue| queue.rules.attempts.is_some());
+    let is_old = || {
+        servers
+            .rabbitmq_version()
+            .is_some_and(|version| version.starts_with("3."))
+    };
+    match system == QUORUM && !limits && is_old() {
+        true => Err("quorum queues have a default delivery limit only since RabbitMQ 4.0".to_string()),
+        false => Ok(()),
     }
 }
 

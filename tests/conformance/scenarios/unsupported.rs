@@ -3,11 +3,11 @@
 
 use super::broker::refuses_when_full;
 use super::systems::{QUORUM, server_of};
+use crashpoint::model::program::TransactionAction::{Begin, Commit, Rollback};
 use crashpoint::model::program::settings::{ClientSettings, QueueSettings};
 use crashpoint::model::program::{
     Exhausted, Fault, FollowStart, Instruction, Program, QueueSchema, Request, Scenario, Service, TriggerKind,
 };
-use crashpoint::model::sql::Statement;
 
 /// Returns the reason if the harness cannot run the scenario on this system. `program` is its text without `like`.
 pub fn unsupported(scenario: &Scenario, program: &Program, system: &str) -> Option<&'static str> {
@@ -48,17 +48,9 @@ pub fn unsupported(scenario: &Scenario, program: &Program, system: &str) -> Opti
     if requests().any(|request| matches!(request, Request::Extend { by: Some(_), .. })) {
         return Some("JetStream renews a lease only by its full length");
     }
-    let prepares = |request: &Request| {
-        matches!(
-            request,
-            Request::Sql {
-                statement: Statement::PrepareTransaction(_),
-                ..
-            }
-        )
-    };
+    let prepares = |request: &Request| matches!(request, Request::Transaction { action, .. } if !matches!(action, Begin | Commit | Rollback));
     if requests().any(prepares) {
-        return Some("names of prepared transactions are global to the server, and cells run in parallel");
+        return Some("RabbitMQ has no two-phase commit");
     }
     let special = |(queue, schema): (u16, &QueueSchema)| {
         let rules = &schema.rules;

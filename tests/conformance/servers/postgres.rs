@@ -18,7 +18,7 @@ const SETTINGS: &[&str] = &[
     "autovacuum=off",
     "lc_messages=C",
     "max_connections=300",
-    "max_prepared_transactions=20",
+    "max_prepared_transactions=100",
     // For logical replication slots.
     "wal_level=logical",
     "max_replication_slots=40",

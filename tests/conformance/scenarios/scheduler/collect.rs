@@ -62,7 +62,8 @@ impl Scheduler<'_> {
         };
         let waiting =
             |task: &super::Task| matches!(task.state, TaskState::Waiting | TaskState::Orphan) || is_overdue(task);
-        self.observed.waits = self.tasks.values().any(waiting);
+        let prepared = self.context.runtime.block_on(self.admin.prepared());
+        self.observed.waits = self.tasks.values().any(waiting) || !prepared.map_err(HarnessError::new)?.is_empty();
         self.observed.repeats = self
             .instances
             .iter()

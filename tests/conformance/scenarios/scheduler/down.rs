@@ -1,5 +1,6 @@
 //! Fault `down`: kills a service, stops a server, or blocks it with a proxy.
 
+use super::super::protocol::Command;
 use super::agenda::AgendaEntry;
 use super::{HarnessError, Party, Scheduler, TaskState};
 use crashpoint::base::value::Millis;
@@ -118,6 +119,20 @@ impl Scheduler<'_> {
         }
     }
 
+    /// An outage is long enough for each running process to notice that its connections are closed.
+    fn await_disconnects(&mut self, party: Party) -> Result<(), HarnessError> {
+        let (database, broker) = match party {
+            Party::Database(database) => (Some(database), None),
+            Party::Broker(broker) => (None, Some(broker)),
+            Party::Outside(_) | Party::Service(_) => return Ok(()),
+        };
+        let awake = self.instances.iter_mut().filter(|of| of.paused_until < self.now);
+        for process in awake.filter_map(|instance| instance.process.as_mut()) {
+            process.ask(&Command::AwaitDisconnect { database, broker })?;
+        }
+        Ok(())
+    }
+
     pub(super) fn up(&mut self, party: Party) -> Result<(), HarnessError> {
         let now = self.now;
         self.down.retain(|(down, _, until)| *down != party || *until > now);
@@ -125,6 +140,7 @@ impl Scheduler<'_> {
             return Ok(());
         }
         self.count_event();
+        self.await_disconnects(party)?;
         self.server_up(party)?;
         self.collect(Some(party))?;
         for task in std::mem::take(&mut self.retry_when_up) {

@@ -141,7 +141,9 @@ impl Scheduler<'_> {
         self.disconnected = others;
         let own: Vec<(usize, u16)> = own;
         for (_, broker) in own {
-            self.process(instance)?.ask(&Command::AwaitDisconnect { broker })?;
+            let (database, broker) = (None, Some(broker));
+            self.process(instance)?
+                .ask(&Command::AwaitDisconnect { database, broker })?;
         }
         Ok(())
     }

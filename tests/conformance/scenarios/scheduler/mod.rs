@@ -45,6 +45,7 @@ use process::Process;
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 use std::time::{Duration, Instant};
+pub use steps::makes_live;
 use task::{EarlyResult, InFlightDelivery, Instance, SentRequest, Task, TaskState};
 use tokio::runtime::Handle;
 

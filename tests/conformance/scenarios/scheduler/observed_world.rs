@@ -30,16 +30,18 @@ pub struct ObservedWorld {
     pub(super) deliveries: BTreeMap<(u16, u32), u32>,
     /// By queue, the remaining messages with their deliveries.
     pub remaining: Vec<Vec<(StoredMessage, u32)>>,
+    /// Queue and publish of the remaining messages that the server has moved to the queue's own dead letters.
+    pub dead: Vec<(u16, u32)>,
     pub ended: Ended,
-    pub(super) at: Millis,
-    pub(super) waits: bool,
+    pub at: Millis,
+    pub waits: bool,
     pub(super) repeats: bool,
     /// Services with an instance that restarts after the end.
     pub(super) restarting: Vec<usize>,
 }
 
 impl ObservedWorld {
-    pub(super) fn new(program: &Rc<Program>, admin: &AdminSession) -> Result<ObservedWorld, HarnessError> {
+    pub fn new(program: &Rc<Program>, admin: &AdminSession) -> Result<ObservedWorld, HarnessError> {
         let mut facts = ObservedWorld {
             program: Rc::clone(program),
             facts: BTreeMap::new(),
@@ -50,6 +52,7 @@ impl ObservedWorld {
             accepted: BTreeMap::new(),
             deliveries: BTreeMap::new(),
             remaining: Vec::new(),
+            dead: Vec::new(),
             ended: Ended::Rest,
             at: 0,
             waits: false,
@@ -105,7 +108,7 @@ impl ObservedWorld {
         self.facts.entry(relation).or_default().push(fact);
     }
 
-    pub(super) fn committed(&mut self, database: u16, changes: Vec<Change>, stamp: Stamp) {
+    pub fn committed(&mut self, database: u16, changes: Vec<Change>, stamp: Stamp) {
         let mut transaction = None;
         for change in changes {
             if transaction.as_ref() != Some(&change.transaction) {
@@ -117,7 +120,7 @@ impl ObservedWorld {
         }
     }
 
-    pub(super) fn accept(&mut self, queue: u16, seen: StoredMessage, stamp: Stamp) {
+    pub fn accept(&mut self, queue: u16, seen: StoredMessage, stamp: Stamp) {
         let identity = self.facts(Relation::Queue(queue)).len() as u64 + 1;
         self.accepted.insert((queue, seen.publication), identity);
         let fact = Fact {
@@ -131,7 +134,7 @@ impl ObservedWorld {
     }
 
     /// A message that the broker moved to this queue, seen there at the end.
-    pub(super) fn accept_moved(&mut self, queue: u16, seen: &StoredMessage, stamp: Stamp) {
+    pub fn accept_moved(&mut self, queue: u16, seen: &StoredMessage, stamp: Stamp) {
         if self.is_moved(queue, seen.publication) {
             let fact = Fact {
                 identity: u64::from(seen.publication),
@@ -144,7 +147,7 @@ impl ObservedWorld {
         }
     }
 
-    pub(super) fn outside(&mut self, outside: u16, row: Row, event: u32, at: Millis) {
+    pub fn outside(&mut self, outside: u16, row: Row, event: u32, at: Millis) {
         let identity = self.facts(Relation::Outside(outside)).len() as u64 + 1;
         let fact = Fact {
             identity,
@@ -197,11 +200,13 @@ impl ObservedWorld {
     fn is_given_up(&self, queue: u16, message: &QueuedMessage) -> bool {
         let schema = &self.program.queues[usize::from(queue)];
         let keeps = schema.exhausted == crashpoint::model::program::Exhausted::Keep;
-        keeps
-            && schema
-                .rules
-                .attempts
-                .is_some_and(|attempts| message.deliveries >= attempts)
+        let is_dead = |dead: &(u16, u32)| dead.0 == queue && self.accepted.get(dead) == Some(&message.identity);
+        self.dead.iter().any(is_dead)
+            || keeps
+                && schema
+                    .rules
+                    .attempts
+                    .is_some_and(|attempts| message.deliveries >= attempts)
     }
 
     /// Time of the last observed fact.

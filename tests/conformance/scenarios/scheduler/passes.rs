@@ -298,7 +298,7 @@ impl Scheduler<'_> {
     }
 
     /// A received message as value of the program.
-    pub(super) fn message(row: &crashpoint::base::value::Row, deliveries: u32, delivery: (u16, u32)) -> Json {
+    pub fn message(row: &crashpoint::base::value::Row, deliveries: u32, delivery: (u16, u32)) -> Json {
         let names = row
             .names()
             .iter()

@@ -76,7 +76,11 @@ impl Process {
         let answers = |event: &Event| {
             matches!(
                 event,
-                Event::Done | Event::NextRequest { .. } | Event::Paused { .. } | Event::Ended { .. }
+                Event::Done
+                    | Event::Probed { .. }
+                    | Event::NextRequest { .. }
+                    | Event::Paused { .. }
+                    | Event::Ended { .. }
             )
         };
         let reply = self.receive(answers, WAIT_MAX)?;

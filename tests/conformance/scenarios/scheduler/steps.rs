@@ -1,7 +1,7 @@
 //! One step: the process sends its request, the party handles it, the answer returns. Times follow the engine; effects
 //! and answers are real.
 
-use super::super::protocol::{Answer, Payload, class_of, party_of};
+use super::super::protocol::{Answer, Command, Event, Payload, class_of, party_of};
 use super::super::proxy::{Loss, Proxy};
 use super::agenda::AgendaEntry;
 use super::local::is_local;
@@ -11,7 +11,7 @@ use crashpoint::model::program::{Fault, Instruction, Request, Side};
 use crashpoint::model::sql::Statement;
 
 /// True if a poll becomes live when it sends this request, and when its answer has rows.
-pub(super) fn makes_live(request: &Request) -> (bool, bool) {
+pub fn makes_live(request: &Request) -> (bool, bool) {
     match request {
         Request::Sleep(_) | Request::Transaction { .. } => (false, false),
         Request::Sql { statement, .. } => match statement {
@@ -172,6 +172,13 @@ impl Scheduler<'_> {
                 }
             };
         }
+        if !self.is_down(party) && self.connection_has_ended(id)? {
+            // The library fails by itself, so no fault can strike the request.
+            let answer = self.send_request(id)?;
+            let answer = answer.filter(|answer| matches!(answer, Answer::Failed(..)));
+            let answer = answer.ok_or_else(|| HarnessError::new("a closed connection has answered"))?;
+            return self.refuse(id, answer, self.now + TRAVEL);
+        }
         if self
             .fault_of(id, |fault| matches!(fault, Fault::LoseRequest(_)))
             .is_some()
@@ -197,7 +204,25 @@ impl Scheduler<'_> {
         self.handle(id, party, request)
     }
 
+    /// Asks the process; one that is frozen or has crashed has sent its request before.
+    fn connection_has_ended(&mut self, id: u32) -> Result<bool, HarnessError> {
+        let event = self.ask_if_running(id, &Command::Probe { task: id })?;
+        Ok(matches!(event, Some(Event::Probed { has_ended: true })))
+    }
+
+    fn ask_if_running(&mut self, id: u32, command: &Command) -> Result<Option<Event>, HarnessError> {
+        let task = &self.tasks[&id];
+        let instance = &mut self.instances[task.instance];
+        let is_running = task.state != TaskState::Orphan && instance.paused_until <= self.now;
+        let process = instance.process.as_mut().filter(|_| is_running);
+        process.map(|process| process.ask(command)).transpose()
+    }
+
     fn refuse_at_party(&mut self, id: u32) -> Result<(), HarnessError> {
+        if let Some(Party::Database(_)) = self.party_of(id) {
+            self.ask_if_running(id, &Command::Refuse { task: id })?;
+            self.check_waiting()?;
+        }
         let answer = Answer::failed(ErrorClass::Refused, "refused");
         self.refuse(id, answer, self.now + TRAVEL)
     }

@@ -1,7 +1,8 @@
 //! Connections of a process: one per task and party, opened when needed.
 
 use super::super::broker;
-use super::super::protocol::{Answer, Event, Init, Message};
+use super::super::protocol::{Answer, Event, Init, Message, Payload};
+use super::connection::Connection;
 use super::core_nats::CoreNats;
 use super::jetstream::{HeldDeliveries, Jetstream};
 use super::postgres::Postgres;
@@ -14,7 +15,7 @@ use crashpoint::model::program::{Instruction, Program, Request};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::future::Future;
-use std::rc::Rc;
+use std::rc::{Rc, Weak};
 use std::time::{Duration, Instant};
 use tokio::sync::oneshot;
 use tokio::task::AbortHandle;
@@ -30,6 +31,8 @@ pub struct Connections {
     idle: RefCell<Vec<(Party, Connection)>>,
     /// Unacknowledged deliveries of JetStream.
     held: HeldDeliveries,
+    /// By delivery of RabbitMQ, the connection that received it. No other one can acknowledge it.
+    receivers: RefCell<BTreeMap<(u16, u32), Weak<Rabbit>>>,
     /// By task, the connection on which it listens.
     listeners: RefCell<BTreeMap<u32, Rc<CoreNats>>>,
     /// Asynchronous publishes that are not sent yet.
@@ -44,25 +47,6 @@ struct TaskConnections {
     release: Option<oneshot::Sender<()>>,
 }
 
-#[derive(Clone)]
-pub enum Connection {
-    Postgres(Rc<Postgres>),
-    Rabbit(Rc<Rabbit>),
-    Jetstream(Rc<Jetstream>),
-    CoreNats(Rc<CoreNats>),
-}
-
-impl Connection {
-    fn is_closed(&self) -> bool {
-        match self {
-            Connection::Postgres(postgres) => postgres.is_closed(),
-            Connection::Rabbit(rabbit) => rabbit.is_closed(),
-            Connection::Jetstream(jetstream) => jetstream.is_closed(),
-            Connection::CoreNats(nats) => nats.is_closed(),
-        }
-    }
-}
-
 impl Connections {
     pub fn new(program: Rc<Program>, init: Rc<Init>) -> Connections {
         Connections {
@@ -71,6 +55,7 @@ impl Connections {
             tasks: RefCell::default(),
             idle: RefCell::default(),
             held: HeldDeliveries::default(),
+            receivers: RefCell::default(),
             listeners: RefCell::default(),
             buffered: RefCell::default(),
         }
@@ -80,12 +65,49 @@ impl Connections {
         change(self.tasks.borrow_mut().entry(task).or_default())
     }
 
+    /// The connection that a request must use, if the task has it.
+    fn own_connection(&self, task: u32, prepared: &PreparedRequest) -> Option<Connection> {
+        let party = prepared.party(&self.program, self.init.service)?;
+        let known = self.with(task, |of| of.open.get(&party).cloned());
+        known.filter(|known| !known.is_replaceable(prepared.begins(&self.program, self.init.service)))
+    }
+
+    /// True if the request acknowledges a delivery of a connection that has ended.
+    pub fn is_stale(&self, prepared: &PreparedRequest) -> bool {
+        let Payload::Delivery(queue, delivery) = prepared.payload else {
+            return false;
+        };
+        let receiver = self.receivers.borrow().get(&(queue, delivery)).map(Weak::upgrade);
+        receiver.is_some_and(|receiver| receiver.is_none_or(|receiver| receiver.is_closed()))
+    }
+
+    /// True if the request belongs to a connection that has ended.
+    pub fn has_ended(&self, task: u32, prepared: &PreparedRequest) -> bool {
+        self.is_stale(prepared) || self.own_connection(task, prepared).is_some_and(|own| own.is_closed())
+    }
+
+    /// Returns the connection of a request. Errors: the party is unreachable.
+    pub async fn connection_for(&self, task: u32, prepared: &PreparedRequest) -> Result<Connection, RequestError> {
+        match (
+            self.own_connection(task, prepared),
+            prepared.party(&self.program, self.init.service),
+        ) {
+            (Some(own), _) => Ok(own),
+            (None, Some(party)) => self.replace(task, party).await,
+            (None, None) => Err(RequestError::refused("the request has no party")),
+        }
+    }
+
     /// Returns the task's connection to a party, opens it if needed. Errors: the party is unreachable.
     pub async fn connection(&self, task: u32, party: Party) -> Result<Connection, RequestError> {
         let known = self.with(task, |of| of.open.get(&party).cloned());
-        if let Some(known) = known.filter(|known| !known.is_closed()) {
-            return Ok(known);
+        match known.filter(|known| !known.is_replaceable(false)) {
+            Some(known) => Ok(known),
+            None => self.replace(task, party).await,
         }
+    }
+
+    async fn replace(&self, task: u32, party: Party) -> Result<Connection, RequestError> {
         let reused = {
             let mut idle = self.idle.borrow_mut();
             idle.retain(|(_, connection)| !connection.is_closed());
@@ -176,7 +198,7 @@ impl Connections {
         let party = prepared.party(&self.program, self.init.service);
         let running = tokio::task::spawn_local(async move {
             if hold {
-                connections.sync(task, party).await;
+                connections.sync(task, &prepared).await;
             }
             let (answer, closes) = match send(&connections, task, &prepared, stamp, gate).await {
                 Ok(value) => (Answer::Ok(value), false),
@@ -203,7 +225,10 @@ impl Connections {
                 return send_event(&Event::Received { task, message });
             }
             let message = match connections.connection(task, party).await {
-                Ok(Connection::Rabbit(rabbit)) => rabbit.get(&name, (queue, delivery)).await,
+                Ok(Connection::Rabbit(rabbit)) => {
+                    (connections.receivers.borrow_mut()).insert((queue, delivery), Rc::downgrade(&rabbit));
+                    rabbit.get(&name, (queue, delivery)).await
+                }
                 Ok(Connection::Jetstream(jetstream)) => jetstream.get(&name, (queue, delivery)).await,
                 _ => None,
             };
@@ -284,37 +309,39 @@ impl Connections {
     }
 
     /// Waits for the answers to all earlier messages: the client closes prepared statements asynchronously.
-    async fn sync(&self, task: u32, party: Option<Party>) {
-        let Some(party) = party else { return };
-        if let Ok(Connection::Postgres(postgres)) = self.connection(task, party).await {
+    async fn sync(&self, task: u32, prepared: &PreparedRequest) {
+        if let Ok(Connection::Postgres(postgres)) = self.connection_for(task, prepared).await {
             postgres.sync().await;
         }
     }
 
-    /// Waits until all connections to a broker are closed.
-    pub async fn await_disconnect(&self, broker: u16) {
-        let is_open = |connections: &BTreeMap<u32, TaskConnections>| {
-            let of_broker = connections
-                .values()
-                .filter_map(|of| of.open.get(&Party::Broker(broker)));
-            of_broker.into_iter().any(|connection| !connection.is_closed())
+    /// Waits until all connections to a party are closed.
+    pub async fn await_disconnect(&self, party: Party) {
+        let is_open = || {
+            let (tasks, idle) = (self.tasks.borrow(), self.idle.borrow());
+            let idle = idle.iter().filter(|(of, _)| *of == party).map(|(_, idle)| idle);
+            let mut all = tasks.values().filter_map(|of| of.open.get(&party)).chain(idle);
+            // The client of NATS connects again by itself.
+            all.any(|own| matches!(own, Connection::Postgres(_) | Connection::Rabbit(_)) && !own.is_closed())
         };
         let start = Instant::now();
-        while is_open(&self.tasks.borrow()) && start.elapsed() < WAIT_MAX {
+        while is_open() && start.elapsed() < WAIT_MAX {
             tokio::time::sleep(Duration::from_millis(1)).await;
         }
     }
 
     /// Abandons the last request and closes its connection.
-    pub fn close_last_connection(&self, task: u32) {
+    pub async fn close_last_connection(&self, task: u32) {
         self.listeners.borrow_mut().remove(&task);
-        self.with(task, |of| {
-            if let Some((party, running)) = of.last.take() {
-                running.abort();
-                if let Some(party) = party {
-                    of.open.remove(&party);
-                }
-            }
-        });
+        let Some((party, running)) = self.with(task, |of| of.last.take()) else {
+            return;
+        };
+        running.abort();
+        let Some(party) = party else { return };
+        if let Some(connection) = self.with(task, |of| of.open.remove(&party))
+            && connection.close().await
+        {
+            self.with(task, |of| of.open.insert(party, connection));
+        }
     }
 }

@@ -2,7 +2,8 @@
 
 use super::super::protocol::{Event, encode};
 use super::super::{logical_decoding, sql_text};
-use super::connections::{Connection, Connections};
+use super::connection::Connection;
+use super::connections::Connections;
 use super::interpreter::Interpreter;
 use super::postgres::Postgres;
 use super::request::RequestError;

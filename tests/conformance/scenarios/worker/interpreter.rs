@@ -1,6 +1,6 @@
 //! Interprets the compiled program between two requests, like the engine.
 
-use super::super::protocol::{Answer, Event, Fresh, Init, PassEnd, Payload, class_name, decode, encode};
+use super::super::protocol::{Answer, Event, Fresh, PassEnd, Payload, class_name, decode, encode};
 use super::request::PreparedRequest;
 use crashpoint::base::value::{Millis, Name, Value};
 use crashpoint::model::expression::{ErrorClass, Expr, Failure, Scope, Slot, evaluate, is_true};
@@ -62,12 +62,12 @@ impl Scope for TaskScope<'_> {
 pub(super) type Failed = (u32, Failure);
 
 impl Interpreter {
-    pub fn new(program: Rc<Program>, init: &Init) -> Interpreter {
-        let service = &program.services[init.service];
+    /// `number` is that of the instance, from 1.
+    pub fn new(program: Rc<Program>, text: &str, service: usize, number: u16) -> Interpreter {
         let mut interpreter = Interpreter {
-            me: Value::text(format!("{}#{}", service.name, init.number)),
-            service: init.service,
-            text: init.text.clone(),
+            me: Value::text(format!("{}#{number}", program.services[service].name)),
+            service,
+            text: text.to_string(),
             memory: Vec::new(),
             tasks: BTreeMap::new(),
             now: 0,

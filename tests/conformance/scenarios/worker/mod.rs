@@ -3,6 +3,7 @@
 //! It interprets the scenario like the engine, but sends its requests to the real servers. Before each request it stops
 //! and reports to the scheduler, which lets it continue or kills it.
 
+mod connection;
 mod connections;
 mod core_nats;
 mod follower;
@@ -15,13 +16,15 @@ mod request;
 
 pub use core_nats::{Echo, read as core_nats_message};
 pub use jetstream::{CONSUMER, PUBLICATION};
-pub use postgres::row_of;
+pub use postgres::{Postgres, row_of};
 pub use rabbitmq::{address as rabbit_address, read as rabbit_message};
+pub use request::{RequestError, sql_of};
 
 use super::protocol::{Command, Event, Init};
 use connections::Connections;
 use crashpoint::language;
-use interpreter::Interpreter;
+use crashpoint::model::program::Party;
+pub use interpreter::Interpreter;
 use std::io::{BufRead, Write};
 use std::rc::Rc;
 use tokio::sync::mpsc;
@@ -59,7 +62,7 @@ async fn serve(mut commands: mpsc::UnboundedReceiver<Command>) {
     };
     let init: Rc<Init> = Rc::new(init);
     let scenario = language::parse(&init.text).expect("the scheduler has read the same text");
-    let mut interpreter = Interpreter::new(scenario.program.clone(), &init);
+    let mut interpreter = Interpreter::new(scenario.program.clone(), &init.text, init.service, init.number);
     let connections = Rc::new(Connections::new(scenario.program, init));
     send_event(&Event::Done);
     while let Some(command) = commands.recv().await {
@@ -118,12 +121,25 @@ async fn serve(mut commands: mpsc::UnboundedReceiver<Command>) {
                 connections.end_task(task);
                 send_event(&Event::Done);
             }
-            Command::AwaitDisconnect { broker } => {
-                connections.await_disconnect(broker).await;
+            Command::AwaitDisconnect { database, broker } => {
+                if let Some(party) = database.map(Party::Database).or(broker.map(Party::Broker)) {
+                    connections.await_disconnect(party).await;
+                }
+                send_event(&Event::Done);
+            }
+            Command::Probe { task } => {
+                let prepared = interpreter.prepared_request(task);
+                let has_ended = prepared.is_some_and(|prepared| connections.has_ended(task, &prepared));
+                send_event(&Event::Probed { has_ended });
+            }
+            Command::Refuse { task } => {
+                if let Some(prepared) = interpreter.prepared_request(task) {
+                    request::refuse(&connections, task, &prepared).await;
+                }
                 send_event(&Event::Done);
             }
             Command::CloseConnection { task } => {
-                connections.close_last_connection(task);
+                connections.close_last_connection(task).await;
                 send_event(&Event::Done);
             }
         }

@@ -5,6 +5,7 @@ use super::interpreter::{Failed, Interpreter};
 use crashpoint::base::value::{Name, Row, Value};
 use crashpoint::model::expression::{ErrorClass, Expr, Failure};
 use crashpoint::model::program::Request;
+use crashpoint::model::program::TransactionAction::{CommitPrepared, Prepare, RollbackPrepared};
 use std::rc::Rc;
 
 impl Interpreter {
@@ -61,6 +62,10 @@ impl Interpreter {
                 }
                 Payload::Arguments(values)
             }
+            Request::Transaction {
+                action: Prepare(name) | CommitPrepared(name) | RollbackPrepared(name),
+                ..
+            } => Payload::Arguments(vec![encode(&self.evaluate(task, name, line)?)]),
             Request::Sleep(time) => match self.evaluate(task, time, line)? {
                 Value::Interval(time) if time >= 0 => Payload::Time(time),
                 other => {

@@ -13,6 +13,7 @@ use std::error::Error as _;
 use std::future::Future;
 use std::rc::Rc;
 use std::time::{Duration, SystemTime};
+use tokio::task::AbortHandle;
 use tokio_postgres::types::{FromSql, Type};
 use tokio_postgres::{Client, Error, NoTls};
 
@@ -24,8 +25,13 @@ pub const DEADLOCK: &str = "300ms";
 
 pub struct Postgres {
     client: Client,
+    /// Owns the socket.
+    connection: AbortHandle,
     pid: i32,
+    /// The program has sent `begin`, and has not seen the transaction end.
     in_transaction: Cell<bool>,
+    /// The program has asked for a lock that lasts as long as the session.
+    has_lock: Cell<bool>,
 }
 
 impl Postgres {
@@ -36,19 +42,56 @@ impl Postgres {
             "-c search_path={schema},virtual,pg_catalog -c timezone=UTC -c deadlock_timeout={DEADLOCK}"
         ));
         let (client, connection) = config.connect(NoTls).await.map_err(RequestError::unreachable)?;
-        tokio::spawn(connection);
+        let connection = tokio::spawn(connection).abort_handle();
         let row = client.query_one("select pg_backend_pid()", &[]).await;
         let pid = row.map_err(RequestError::unreachable)?.get(0);
-        let in_transaction = Cell::new(false);
         Ok(Postgres {
             client,
+            connection,
             pid,
-            in_transaction,
+            in_transaction: Cell::new(false),
+            has_lock: Cell::new(false),
         })
     }
 
     pub fn is_closed(&self) -> bool {
         self.client.is_closed()
+    }
+
+    /// True for a closed session in which the program holds nothing, or only a transaction that it now `begins` anew.
+    pub fn is_replaceable(&self, begins: bool) -> bool {
+        self.is_closed() && (begins || !self.in_transaction.get()) && !self.has_lock.get()
+    }
+
+    /// Closes the socket, as a driver does after a timeout.
+    pub async fn close(&self) {
+        self.connection.abort();
+        while !self.is_closed() {
+            tokio::task::yield_now().await;
+        }
+    }
+
+    /// Sends a statement that fails in place of this one. A statement that ends a transaction ends it also when it fails.
+    pub async fn refuse(&self, statement: &Statement) -> RequestError {
+        use Statement::{Commit, PrepareTransaction, Rollback};
+        if self.is_closed() {
+            return self.closed(statement);
+        }
+        let raised = self.client.batch_execute("do $$ begin raise 'refused'; end $$").await;
+        if matches!(statement, Commit | PrepareTransaction(_) | Rollback) && self.in_transaction.replace(false) {
+            // The transaction is aborted already.
+            let _ = self.client.batch_execute("rollback").await;
+        }
+        RequestError::refused(raised.err().map_or(String::new(), |error| error.to_string()))
+    }
+
+    /// With `rollback` the program gives the session up.
+    fn closed(&self, statement: &Statement) -> RequestError {
+        if matches!(statement, Statement::Rollback) {
+            self.in_transaction.set(false);
+            self.has_lock.set(false);
+        }
+        RequestError::unreachable("the connection is closed")
     }
 
     pub async fn run(
@@ -59,6 +102,9 @@ impl Postgres {
         running: impl FnOnce(i32),
     ) -> Result<Json, RequestError> {
         use Statement::{Begin, Commit, PrepareTransaction, Rollback};
+        if self.is_closed() {
+            return Err(self.closed(statement));
+        }
         let yields = yields_rows(statement);
         let prepared = match yields {
             Some(_) => Some(self.client.prepare(sql).await.map_err(problem)?),
@@ -66,6 +112,12 @@ impl Postgres {
         };
         gate.await;
         running(self.pid);
+        // The answer may never come.
+        match statement {
+            Begin(_) => self.in_transaction.set(true),
+            Rollback => self.in_transaction.set(false),
+            _ => {}
+        }
         let answer = match prepared {
             Some(prepared) if yields == Some(true) => {
                 self.client.query(&prepared, &[]).await.map(|rows| encode(&list(&rows)))
@@ -76,9 +128,10 @@ impl Postgres {
             }
             None => self.client.batch_execute(sql).await.map(|()| Json::Null),
         };
+        let is_answered = answer.as_ref().err().is_none_or(|error| error.code().is_some());
         match statement {
-            Begin(_) => self.in_transaction.set(answer.is_ok()),
-            Commit | Rollback | PrepareTransaction(_) => self.in_transaction.set(false),
+            Commit | PrepareTransaction(_) if is_answered => self.in_transaction.set(false),
+            _ if answer.is_ok() && sql.contains("advisory_lock(") => self.has_lock.set(true),
             _ => {}
         }
         answer.map_err(problem)
@@ -105,10 +158,14 @@ impl Postgres {
         }
     }
 
-    /// Rolls back an open transaction.
+    /// Rolls back an open transaction, and releases the locks of the session.
     pub async fn end_pass(&self) {
         if self.in_transaction.replace(false) && !self.client.is_closed() {
             let _ = self.client.batch_execute("rollback").await;
+        }
+        if self.has_lock.replace(false) {
+            // The locks of a closed session have ended with it.
+            let _ = self.client.batch_execute("select pg_advisory_unlock_all()").await;
         }
     }
 }

@@ -20,7 +20,7 @@ const WAIT_MAX: std::time::Duration = std::time::Duration::from_secs(10);
 
 pub struct Rabbit {
     /// Dropping it closes the channels.
-    _connection: Connection,
+    connection: Connection,
     /// Has publisher confirms.
     channel: Channel,
     /// Gets the deliveries. For a service with transactions it is a second channel in transaction mode, because a channel with confirms
@@ -57,7 +57,7 @@ impl Rabbit {
             receiving.tx_select().await.map_err(RequestError::unreachable)?;
         }
         Ok(Rabbit {
-            _connection: connection,
+            connection,
             channel,
             receiving,
             transacts,
@@ -68,6 +68,12 @@ impl Rabbit {
 
     pub fn is_closed(&self) -> bool {
         !self.channel.status().connected() || !self.receiving.status().connected()
+    }
+
+    /// Closes the connection after a timeout, and waits until the library knows it.
+    pub async fn close(&self) {
+        // The proxy may have closed it already.
+        let _ = tokio::time::timeout(WAIT_MAX, self.connection.close(200, "timeout".into())).await;
     }
 
     pub fn holds_deliveries(&self) -> bool {
@@ -90,7 +96,7 @@ impl Rabbit {
         if self.is_in_transaction() {
             let channel = &self.receiving;
             let held = channel.basic_publish(to.into(), "".into(), options, payload.as_bytes(), properties);
-            held.await.map_err(RequestError::unknown)?;
+            held.await.map_err(problem)?;
             // A publish in a transaction has no confirm; the answer to this request shows that the broker has received
             // it.
             let options = ExchangeDeclareOptions {
@@ -115,7 +121,7 @@ impl Rabbit {
         }
     }
 
-    fn is_in_transaction(&self) -> bool {
+    pub fn is_in_transaction(&self) -> bool {
         self.transaction.borrow().is_some()
     }
 
@@ -129,29 +135,31 @@ impl Rabbit {
             (TransactionAction::Begin, false) => {
                 gate.await;
                 // The channel has this mode already; a fault needs a request to strike.
-                self.receiving.tx_select().await.map_err(problem)?;
                 self.transaction.replace(Some(self.tags.borrow().clone()));
-                Ok(())
+                self.receiving.tx_select().await.map_err(problem)
             }
-            (TransactionAction::Commit, true) => {
+            (TransactionAction::Commit, _) => {
                 gate.await;
-                self.transaction.take();
-                self.receiving.tx_commit().await.map_err(problem)
+                let committed = self.receiving.tx_commit().await.map_err(problem);
+                // Without an answer the program has not seen its transaction end.
+                if committed.as_ref().err().is_none_or(|error| error.closes) {
+                    self.transaction.take();
+                }
+                committed
             }
-            (TransactionAction::Rollback, true) => {
+            (TransactionAction::Rollback, _) => {
                 gate.await;
                 self.roll_back().await
             }
             (TransactionAction::Begin, true) => Err(RequestError::refused("a transaction is already open")),
-            _ => Err(RequestError::refused("no transaction is open")),
+            _ => Err(RequestError::refused("AMQP has no two-phase commit")),
         }
     }
 
     async fn roll_back(&self) -> Result<(), RequestError> {
-        let Some(tags) = self.transaction.take() else {
-            return Ok(());
-        };
-        self.tags.borrow_mut().extend(tags);
+        self.tags
+            .borrow_mut()
+            .extend(self.transaction.take().unwrap_or_default());
         self.receiving.tx_rollback().await.map_err(problem)
     }
 
@@ -165,8 +173,10 @@ impl Rabbit {
 
     /// Rolls an open transaction back.
     pub async fn end_pass(&self) {
-        // The channel may be closed already.
-        let _ = self.roll_back().await;
+        if self.is_in_transaction() {
+            // The channel may be closed already.
+            let _ = self.roll_back().await;
+        }
     }
 
     pub async fn get(&self, queue: &str, delivery: (u16, u32)) -> Option<Message> {
@@ -178,7 +188,7 @@ impl Rabbit {
 
     pub async fn ack(&self, queue: &str, delivery: (u16, u32)) -> Result<(), RequestError> {
         let tag = self.tags.borrow_mut().remove(&delivery);
-        // After a reconnect the delivery tag is unknown; the broker then closes the channel.
+        // A delivery that is settled has no tag; the broker then closes the channel.
         let acked = self
             .receiving
             .basic_ack(tag.unwrap_or(u64::MAX >> 1), BasicAckOptions::default())
@@ -234,6 +244,9 @@ fn problem(error: lapin::Error) -> RequestError {
             closes: true,
             ..RequestError::refused(error)
         },
+        lapin::ErrorKind::InvalidChannelState(..) | lapin::ErrorKind::InvalidConnectionState(..) => {
+            RequestError::unreachable(error)
+        }
         _ => RequestError::unknown(error),
     }
 }

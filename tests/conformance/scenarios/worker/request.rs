@@ -2,12 +2,13 @@
 
 use super::super::protocol::{Payload, encode, party_of};
 use super::super::sql_text;
-use super::connections::{Connection, Connections};
+use super::connection::Connection;
+use super::connections::Connections;
 use super::send_event;
 use crashpoint::base::value::{Millis, Value};
 use crashpoint::engine::simulation::trace::Party;
 use crashpoint::model::expression::{ErrorClass, Expr};
-use crashpoint::model::program::{Destination, Instruction, Program, Request};
+use crashpoint::model::program::{Destination, Instruction, Program, Request, Service, TransactionAction};
 use crashpoint::model::sql::{Isolation, Statement};
 use serde_json::{Value as Json, json};
 use std::future::Future;
@@ -64,6 +65,15 @@ impl PreparedRequest {
         }
     }
 
+    /// True if the request begins a transaction.
+    pub fn begins(&self, program: &Program, service: usize) -> bool {
+        match self.request(program, service) {
+            Some(Request::Sql { statement, .. }) => matches!(statement, Statement::Begin(_)),
+            Some(Request::Transaction { action, .. }) => *action == TransactionAction::Begin,
+            _ => false,
+        }
+    }
+
     /// Party whose connection the request uses.
     pub fn party(&self, program: &Program, service: usize) -> Option<Party> {
         party_of(program, self.request(program, service)?, &self.payload)
@@ -85,11 +95,18 @@ pub async fn send(
     if let Request::CallOutside { outside, .. } = request {
         return call_outside(connections, *outside, &prepared.payload, gate).await;
     }
-    let party = prepared.party(&program, service).ok_or_else(nothing)?;
-    let connection = connections.connection(task, party).await?;
+    if connections.is_stale(prepared) {
+        return Err(RequestError::refused("the channel of the delivery is closed"));
+    }
+    let connection = connections.connection_for(task, prepared).await?;
     match (connection, request) {
         (Connection::Postgres(postgres), Request::Sql { statement, .. }) => {
-            let sql = sql_of(connections, prepared, statement)?;
+            let init = &connections.init;
+            let sql = sql_of(
+                (&init.text, &program.services[service], &init.prefix),
+                prepared,
+                statement,
+            )?;
             let say_pid = |pid| send_event(&super::super::protocol::Event::Running { task, pid });
             postgres.set_now(&sql_text::quoted_instant(now)).await;
             postgres.run(&sql, statement, gate, say_pid).await
@@ -136,6 +153,15 @@ pub async fn send(
     }
 }
 
+/// Makes the database answer a statement with an error.
+pub async fn refuse(connections: &Connections, task: u32, prepared: &PreparedRequest) {
+    if let Some(Request::Sql { statement, .. }) = prepared.request(&connections.program, connections.init.service)
+        && let Ok(Connection::Postgres(postgres)) = connections.connection_for(task, prepared).await
+    {
+        postgres.refuse(statement).await;
+    }
+}
+
 async fn settle(
     connection: &Connection,
     queue: &str,
@@ -157,18 +183,19 @@ async fn settle(
     }
 }
 
-/// SQL of the statement; transaction statements are generated.
-fn sql_of(
-    connections: &Connections,
+/// SQL of the statement; transaction statements are generated. Names of prepared transactions are global to the server, and get the
+/// cell's prefix.
+pub fn sql_of(
+    (text, service, prefix): (&str, &Service, &str),
     prepared: &PreparedRequest,
     statement: &Statement,
 ) -> Result<String, RequestError> {
-    let parameter = |expr: &Expr| match expr {
-        Expr::Literal(value) => sql_text::literal(value),
-        _ => prepared
-            .parameters
-            .first()
-            .map_or(String::new(), |(_, value)| sql_text::literal(value)),
+    let parameter = |expr: &Expr| {
+        let name = match (expr, prepared.parameters.first()) {
+            (Expr::Literal(value), _) | (_, Some((_, value))) => value.to_string(),
+            _ => String::new(),
+        };
+        sql_text::literal(&Value::text(format!("{prefix}{name}")))
     };
     Ok(match statement {
         Statement::Begin(Isolation::ReadCommitted) => "begin".to_string(),
@@ -182,10 +209,8 @@ fn sql_of(
         Statement::CommitPrepared(name) => format!("commit prepared {}", parameter(name)),
         Statement::RollbackPrepared(name) => format!("rollback prepared {}", parameter(name)),
         _ => {
-            let text = &connections.init.text;
             let sql = sql_text::statement(text, prepared.line, statement);
             let missing = || RequestError::new(ErrorClass::Error, format!("no statement on line {}", prepared.line));
-            let service = &connections.program.services[connections.init.service];
             sql_text::bind_parameters(&sql.ok_or_else(missing)?, service, &prepared.parameters)
         }
     })
