@@ -137,6 +137,26 @@ fn errors_last_until_the_program_gives_up_what_it_has_lost() {
 }
 
 #[test]
+fn a_deadline_for_a_lock_leaves_no_lock_behind() {
+    let trace = run_text(
+        "scenario s
+database d
+  table t (id serial primary key)
+service S x2 on d
+  at 1s
+    select pg_advisory_lock(1) within 2s
+    on timeout done
+    insert into t (id) values (1)
+    sleep 5s
+  at 20s
+    select pg_advisory_lock(1) within 2s
+    insert into t (id) select max(id) + 1 from t
+",
+    );
+    assert_eq!(trace.last.rows(0, 0).len(), 3);
+}
+
+#[test]
 fn a_savepoint_rescues_a_transaction_from_a_refusal() {
     let text = include_str!("fixtures/databases/postgres-refused-statement.crash")
         .replace("    event:", "    savepoint attempt\n    event:")

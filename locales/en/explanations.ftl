@@ -103,6 +103,8 @@ why-returned = { $who } returned the message to the queue, which delivered it ag
 why-returned-after-failure = { $cause } and returned the message to the queue. The queue delivered it again.
 # Arguments: $party, $who
 why-broker-down = { $party } went down while { $who } was still working on the message. That ended the connection, so the message was delivered again.
+# Arguments: $cause
+why-connection-ended = { $cause }. That ended the connection to the broker, so the message was delivered again.
 # Arguments: $lease, $who
 why-lease-expired-in-pause = { $who } was paused when the { $lease } of its message ended, so the queue delivered the message again.
 # Arguments: $place, $who
@@ -209,6 +211,8 @@ why-failed-and-rolled-back = { $cause }, so the transaction was rolled back, and
 why-rolled-back-after-commit = { $cause }, so { $step } was rolled back. The row in { $place } was already committed, so nothing does it again.
 # Arguments: $rollback, $step, $who
 why-rolled-back-by = { $who } rolled back { $step } ({ $rollback }), and nothing did it again.
+# Arguments: $place, $who
+why-same-content = { $place } discarded the message of { $who } as a duplicate: it has no id, and an earlier message had the same fields.
 # Arguments: $key, $place, $who
 why-deduplicated = { $place } discarded the message of { $who } as a duplicate: an earlier message had the same id ({ $key }).
 # Arguments: $step, $who
@@ -335,6 +339,8 @@ why-read-later-first = The statement of { $who } ({ $step }) took the later item
 why-fetched-in-advance = { $who } had fetched the earlier item in advance and not yet begun it while { $other } processed the later one.
 # Arguments: $place, $who
 why-other-partition = The earlier item still waited in its partition of { $place } while { $who } processed the later one from another partition.
+# Arguments: $place, $who
+why-placed-by-send = { $who } sent the later item first, in a transaction. The send decides its place in { $place }, not the commit.
 # Arguments: $other, $place, $who
 why-other-queue = The earlier item still waited in { $place } while { $who } processed the later one from { $other }.
 # Arguments: $change, $other, $place, $step, $who

@@ -153,6 +153,27 @@ fn artemis_knows_an_id_from_its_commit_on() {
 }
 
 #[test]
+fn artemis_stores_an_id_twice_that_one_transaction_sends_twice() {
+    let text = fixture("artemis-same-id-in-two-transactions").replace(" x2", "");
+    assert_eq!(kinds(&text.replace("sleep 1s", "publish q (id = 1)")), ["duplicate"]);
+}
+
+#[test]
+fn an_explanation_names_the_rule() {
+    let why = |text: &str| crashpoint::load(text).expect("a valid text").run().why().to_string();
+    let order = fixture("kafka-order-of-open-transaction");
+    for (text, words) in [
+        (order.replace("promise view", "promise b.q"), "The send decides"),
+        (order, "The send decides"),
+        (fixture("rabbitmq-ack-retry-after-lost-publish"), "ended the connection"),
+        (fixture("sqs-fifo-without-id"), "the same fields"),
+    ] {
+        assert!(why(&text).contains(words), "{words} in: {}", why(&text));
+    }
+    assert!(!why(&fixture("artemis-same-id-in-two-transactions")).contains("for a time"));
+}
+
+#[test]
 fn other_products_keep_their_own_rule() {
     assert_variants(
         "rabbitmq-reject-in-transaction",

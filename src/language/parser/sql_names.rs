@@ -91,7 +91,7 @@ pub fn alias(cursor: &mut Cursor<'_>) -> Parsed<Option<Ident>> {
 }
 
 /// `within 5s` follows the statement: `within` is no alias.
-fn at_reply_timeout(cursor: &Cursor<'_>) -> bool {
+pub(super) fn at_reply_timeout(cursor: &Cursor<'_>) -> bool {
     let is_time = |token: &Token<'_>| token.is_word("forever") || matches!(token.kind, TokenKind::Time(_));
     cursor.at_word("within") && cursor.peek_second().is_some_and(is_time)
 }

@@ -49,6 +49,9 @@ pub(super) fn out_of_order(trace: &TraceQuery<'_>, mut late: EventId, mut early:
             _ => break,
         }
     }
+    if let Some(reason) = placed_by_send(trace, late, early) {
+        return Some(reason);
+    }
     let crossing = Crossing {
         trace,
         late,
@@ -57,6 +60,21 @@ pub(super) fn out_of_order(trace: &TraceQuery<'_>, mut late: EventId, mut early:
         fast: trace.pass_at(early)?,
     };
     RULES.iter().find_map(|rule| rule(&crossing))
+}
+
+/// The message of the later item was committed last, but its transaction had taken its place in the log before.
+fn placed_by_send(trace: &TraceQuery<'_>, late: EventId, early: EventId) -> Option<Reason> {
+    let message = |id| {
+        trace
+            .pass_at(id)?
+            .message
+            .filter(|_| trace.is_ack(id) || trace.handled(id).is_none())
+    };
+    let message = |id| message(id).or_else(|| trace.handled(id));
+    let (behind, ahead) = (message(late)?, message(early)?);
+    let (accepted, committed) = (trace.message(behind)?.0?, trace.message(ahead)?.0?);
+    (behind.0 == ahead.0 && ahead.1 < behind.1 && accepted < committed).then_some(())?;
+    say!(trace, [accepted, committed] => why_placed_by_send(place(Relation::Queue(ahead.0)), who(committed)))
 }
 
 /// The steps of the earlier item (`late`) and of the later one (`early`), and their passes.

@@ -8,7 +8,7 @@ use crate::language::ast::{
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::Span;
 use crate::language::parser::expression::{expression, node, order_keys, text_or_variable};
-use crate::language::parser::sql_names::alias;
+use crate::language::parser::sql_names::{alias, at_reply_timeout};
 use crate::language::parser::unsupported::{refuse, refused};
 use crate::model::expression::Function;
 use crate::model::sql::{LockStrength, LockWait, RowLock};
@@ -196,9 +196,10 @@ fn fetched(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
 /// True after the items of a select without `from`.
 fn is_at_end(cursor: &Cursor<'_>) -> bool {
     let clauses = ["where", "union", "order", "limit", "offset", "fetch"];
-    cursor.peek().is_none_or(|token| {
-        token.is_symbol(")") || token.is_symbol(";") || clauses.iter().any(|word| token.is_word(word))
-    })
+    at_reply_timeout(cursor)
+        || cursor.peek().is_none_or(|token| {
+            token.is_symbol(")") || token.is_symbol(";") || clauses.iter().any(|word| token.is_word(word))
+        })
 }
 
 pub(super) fn items(cursor: &mut Cursor<'_>) -> Parsed<Vec<SelectItem>> {

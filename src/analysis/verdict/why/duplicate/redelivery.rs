@@ -21,7 +21,7 @@ const RULES: [Rule; 12] = [
     |delivery| delivery.returned(),
     |delivery| delivery.party_down(),
     |delivery| delivery.frozen(),
-    |delivery| delivery.disconnected(),
+    |delivery| delivery.disconnected().or_else(|| delivery.unanswered()),
     |delivery| delivery.renewal_failed(),
     |delivery| delivery.lease_expired(),
     |delivery| delivery.other_group(),
@@ -171,6 +171,14 @@ impl EndedDelivery<'_, '_> {
     fn disconnected(&self) -> Option<Reason> {
         let id = self.closed()?;
         Some(say!(self.trace, [id] => why_disconnected(who(id)))?.showing(Sign::Redelivered))
+    }
+
+    /// A request without an answer ends its connection, and so the deliveries without a lease.
+    fn unanswered(&self) -> Option<Reason> {
+        let (trace, returned) = (self.trace, self.trace.event(self.released?)?);
+        let failure = trace.failure(returned.cause.filter(|id| trace.error_class(*id).is_none())?)?;
+        let is_returned = matches!(returned.kind, EventKind::Returned { .. });
+        say!(trace, [failure.event] => why_connection_ended(clause(failure))).filter(|_| is_returned)
     }
 
     /// A renewal by `keep` is a step without a request in the program.

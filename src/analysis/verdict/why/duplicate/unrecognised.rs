@@ -155,7 +155,10 @@ impl Fork<'_, '_> {
         let (one, other) = (message(self.first)?, message(self.second)?);
         let id = |message| trace.message(message)?.1.get("id");
         let is_copy = one != other && one.0 == other.0 && id(one).is_some() && id(one) == id(other);
-        (is_copy && trace.program.queues[usize::from(one.0)].rules.dedupe.is_some()).then_some(Relation::Queue(one.0))
+        // Artemis has not forgotten the id: two open transactions have passed it.
+        let schema = &trace.program.queues[usize::from(one.0)];
+        let forgets = !trace.program.settings.broker(schema.broker).duplicate_voids_transaction;
+        (is_copy && schema.rules.dedupe.is_some() && forgets).then_some(Relation::Queue(one.0))
     }
 
     /// The tables in which the second attempt looked for the first one, or whose unique indexes could have refused it.

@@ -176,6 +176,9 @@ impl LostItem<'_, '_> {
         // A second copy of the item's own message is no loss.
         let accepted = trace.message((queue, u64::from(first)))?.0?;
         (!self.way.events.contains(&accepted) || trace.deliveries((queue, u64::from(first)), id) > 0).then_some(())?;
+        if self.sent(step)?.get("id") == Some(&Value::Null) {
+            return say!(trace, [step, id] => why_same_content(place(Relation::Queue(queue)), who(step)));
+        }
         let (key, queue) = (
             self.sent(step)?.get("id").unwrap_or(&Value::Null),
             Relation::Queue(queue),
