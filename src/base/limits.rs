@@ -29,7 +29,7 @@ limits! {
     EXPRESSION_PARTS: u64 = 1_000_000;
     /// Instructions of one service, with the handlers that it calls.
     INSTRUCTIONS: usize = 20_000;
-    /// Names of one kind (tables, queues, variables), and columns of one select or join.
+    /// Names of one kind (tables, queues, parameters, `memory` variables), and columns of one select or join.
     NAMES: usize = 4_096;
     /// Instances of all services; handlers of `parallel`.
     INSTANCES: u32 = 1_000;
@@ -50,6 +50,12 @@ limits! {
     PAGE_EVENTS: u32 = 100_000;
     /// Events of a run in `check`; `--events` sets another number.
     CHECK_EVENTS: u32 = 100_000;
+    /// Events without anything new after which a run without `until` counts as endless. Its first as many events are not examined.
+    REPEATED_EVENTS: u32 = 500;
+    /// Events for which a run that holds at its `until` is continued; as many as it has had, if that is more.
+    OUTLOOK_EVENTS: u32 = 400;
+    /// Days without a change after which that continuation ends.
+    OUTLOOK_DAYS: i64 = 400;
     /// Work of a run, for each event that it may have.
     WORK_PER_EVENT: u64 = 16;
     /// Steps of one SQL statement, of a promise's select, and of the initial rows of a database.
@@ -75,6 +81,8 @@ limits! {
     QUICK_CHECK_EVENTS: u32 = 20_000;
     /// Work of that check.
     QUICK_CHECK_WORK: u64 = 8_000_000;
+    /// Work of a check after which its timers get no further phase.
+    TIMING_WORK: u64 = 1_500_000;
     /// Work of a search in the page.
     PAGE_SEARCH_WORK: u64 = 400_000_000;
     /// Events of its run without an added fault.

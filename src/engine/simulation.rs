@@ -2,7 +2,7 @@
 //!
 //! - Time is in whole milliseconds. The agenda (event queue) is ordered by (time, sequence); no other order exists.
 //! - The world is a value: [`run()`] keeps clones as checkpoints, [`Explorer`] branches from clones.
-//! - A run never fails: errors are outcomes in the trace. Every run ends: quiescent, at `until`, or at its budget.
+//! - A run never fails: errors are outcomes in the trace. Every run ends: quiescent, at `until`, at its budget, or when it only repeats itself.
 //!
 //! Must not depend on scenario texts, verdicts or the browser.
 
@@ -32,10 +32,12 @@ mod lease_renewal;
 mod lineage;
 mod next_step;
 mod outage;
+mod outlook;
 mod outside;
 mod process;
 mod recorder;
 mod recording;
+mod repetition;
 mod run;
 mod shutdown;
 mod start;
@@ -54,7 +56,9 @@ pub use explore::{
 pub use history::{ChangedRow, Pass, PassOutcome, RunHistory, StepDetail, UsedStatement};
 pub use injection::{FaultFilter, InjectionSite};
 pub use lineage::{Entry, Lineage, Source, StepSources};
+pub(crate) use outlook::Outlook;
 pub use run::{EVENTS_MAX, RunInProgress, Trace, beyond_until, end_of, run};
 pub use start::check;
 pub use timing::backoff;
 pub use world::{Instance, QueueState, Shutdown, TaskId, World};
+pub(crate) use world::{RepeatedWork, Repetition};

@@ -13,6 +13,7 @@ mod missing_site;
 pub mod product;
 mod promise;
 mod queue;
+mod reading;
 pub(crate) mod routes;
 mod service;
 pub mod settings;

@@ -212,6 +212,11 @@ impl Agenda {
         self.sequence += 1;
     }
 
+    /// Sequence number of the next entry that is added.
+    pub fn sequence(&self) -> u64 {
+        self.sequence
+    }
+
     pub fn len(&self) -> usize {
         self.entries.size()
     }

@@ -6,6 +6,7 @@ use super::kernel::Kernel;
 use super::timing::{TIMEOUT, TRAVEL};
 use super::world::{ArmedFault, ArmedSite, TaskId, TaskState};
 use crate::base::fact::EventId;
+use crate::base::sorting::Sorting;
 use crate::base::value::Millis;
 use crate::engine::invariant::Asserted;
 use crate::model::expression::{ErrorClass, Failure};
@@ -45,11 +46,11 @@ impl Kernel<'_> {
         };
         let step = StepId { instance, step, visit };
         let here = ArmedSite::Point { side, step };
-        for index in 0..self.world.armed.len() {
+        let is_due = |index: &usize| self.world.struck[*index].is_none() && self.world.armed[*index].site == here;
+        let mut due: Vec<usize> = (0..self.world.armed.len()).filter(is_due).collect();
+        due.arrange_by_key(|index| self.world.armed[*index].precedence());
+        for index in due {
             let (armed, fault) = (self.world.armed[index], index as u16);
-            if self.world.struck[index].is_some() || armed.site != here {
-                continue;
-            }
             match armed.kind {
                 FaultKind::Crash => {
                     self.crash(instance, Some(fault), armed.restart);
@@ -102,7 +103,8 @@ impl Kernel<'_> {
             .armed
             .iter()
             .enumerate()
-            .find(hit)
+            .filter(hit)
+            .min_by_key(|(_, armed)| armed.precedence())
             .map(|(index, _)| index as u16)
     }
 

@@ -79,7 +79,7 @@ impl World {
     }
 
     /// True if an entry will do nothing when it is due.
-    fn is_void(&self, entry: &AgendaEntry) -> bool {
+    pub(super) fn is_void(&self, entry: &AgendaEntry) -> bool {
         let of_task = |task: &TaskId, fits: &dyn Fn(&Task) -> bool| !self.tasks.get(task).is_some_and(fits);
         match entry {
             AgendaEntry::Arrive { task, request }

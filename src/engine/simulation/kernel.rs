@@ -46,7 +46,7 @@ impl Kernel<'_> {
         let Some(at) = self.world.agenda.next_at().filter(|_| !self.world.is_over()) else {
             return Some(Ended::Rest);
         };
-        if self.world.events >= self.budget.events || self.world.work_done() >= self.budget.work {
+        if self.world.events >= self.budget.events || self.world.work_done() >= self.budget.work || self.is_endless() {
             return Some(Ended::Bound);
         }
         let until = self.program.until;
@@ -124,7 +124,10 @@ impl Kernel<'_> {
             AgendaEntry::Arrive { task, request } => self.arrive(task, request),
             AgendaEntry::Finish { task, request } => self.finish(task, request),
             AgendaEntry::Woken { task, request } => self.woken(task, request),
-            AgendaEntry::Reply { task, request, answer } => self.reply(task, request, answer),
+            AgendaEntry::Reply { task, request, answer } => {
+                self.watch_answer(task, &answer);
+                self.reply(task, request, answer);
+            }
             AgendaEntry::GiveUp { task, request } => self.give_up(task, request),
             AgendaEntry::Deadlock { task, wait } => self.deadlock(task, wait),
             AgendaEntry::Continue { task } => self.advance_task(task),

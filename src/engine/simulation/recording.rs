@@ -41,6 +41,7 @@ impl Kernel<'_> {
 
     /// Records an event that changes nothing.
     pub(super) fn record_read(&mut self, event: Event) -> EventId {
+        self.watch_event(&event);
         let id = self.world.events;
         self.world.events += 1;
         self.recorder.event(event);

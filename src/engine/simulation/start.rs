@@ -8,6 +8,7 @@ use super::recorder::NullRecorder;
 use super::trace::{EventKind, InstanceId, Party};
 use super::world::{ArmedFault, IdlePollers, Instance, World};
 use crate::base::copy_on_write::CopyOnWrite;
+use crate::base::sorting::Sorting;
 use crate::base::value::{Name, Value};
 use crate::engine::broker::Broker;
 use crate::engine::database::Database;
@@ -42,6 +43,8 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         idle_pollers: IdlePollers::default(),
         work: 0,
         stopped_statement: None,
+        watch: None,
+        watch_from: crate::base::limits::REPEATED_EVENTS,
     };
     schedule_timed_faults(&mut world, faults);
     for (index, service) in program.services.iter().enumerate() {
@@ -98,9 +101,11 @@ pub fn check(program: &Program) -> Result<(), (Name, Failure)> {
 }
 
 fn schedule_timed_faults(world: &mut World, faults: &[Fault]) {
-    for (index, fault) in faults.iter().enumerate() {
-        if let FaultLocation::At(at) = fault.location() {
-            world.agenda.add(at, AgendaEntry::TimedFault { fault: index as u16 });
+    let mut timed: Vec<_> = (0..).zip(world.armed.iter()).collect();
+    timed.arrange_by_key(|(_, armed)| armed.precedence());
+    for (fault, _) in timed {
+        if let FaultLocation::At(at) = faults[usize::from(fault)].location() {
+            world.agenda.add(at, AgendaEntry::TimedFault { fault });
         }
     }
 }

@@ -8,6 +8,7 @@ mod instance;
 mod publish;
 mod request;
 mod task;
+mod watch;
 
 pub(super) use armed_fault::{ArmedFault, ArmedSite, hash_party_into};
 pub(super) use connection::{Connection, Connections, Role};
@@ -16,6 +17,8 @@ pub(super) use publish::{AsyncPublish, Executed, PublishResult, PublishStage, Se
 pub(super) use request::{BatchEntry, BatchRequest, Payload, SentRequest};
 pub use task::TaskId;
 pub(super) use task::{HandedDelivery, Task, TaskState};
+pub(crate) use watch::{RepeatedWork, Repetition};
+pub(super) use watch::{Tally, Watch};
 
 use super::agenda::{Agenda, AgendaEntry};
 use super::outside::OutsideState;
@@ -63,6 +66,9 @@ pub struct World {
     pub(super) work: u64,
     /// Line of the statement that reached the limit of steps. The run ends there: the limit caused the failure, not the design.
     pub(super) stopped_statement: Option<u32>,
+    /// Only in long runs: from `watch_from` events on.
+    pub(super) watch: Option<Watch>,
+    pub(super) watch_from: EventId,
 }
 
 /// Pollers that have changed nothing since the last change; decides whether a run is quiescent.

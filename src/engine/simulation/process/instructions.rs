@@ -303,6 +303,10 @@ impl Kernel<'_> {
 
     fn append(&mut self, id: TaskId, place: AssignTarget, value: Value) -> Result<(), Failure> {
         let mut list = items_of(self.load(id, place))?;
+        // The list itself counts as one. The sizes of its items are checked when it is read.
+        if list.len() as u64 + 1 >= crate::base::limits::VALUE_ITEMS {
+            return Err(Failure::value_too_large());
+        }
         // Clear the variable first: the list then has one owner and is not copied.
         self.store(id, place, Value::Null);
         if Rc::strong_count(&list) > 1 {

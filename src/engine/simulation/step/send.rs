@@ -75,6 +75,7 @@ impl Kernel<'_> {
     }
 
     pub(super) fn dispatch(&mut self, id: TaskId, instance: InstanceId, mut sent: SentRequest) {
+        self.watch_request(id, &sent);
         let (step, visit, visits) = (sent.step, sent.visit, sent.visits());
         let mut delay = 0;
         for visit in visits.clone() {

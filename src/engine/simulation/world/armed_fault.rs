@@ -1,9 +1,10 @@
 //! The faults of a run, with their names resolved.
 
 use super::super::trace::{InstanceId, Party};
-use crate::base::fingerprint::Fingerprint;
+use crate::base::fingerprint::{Fingerprint, Reference};
 use crate::base::value::{Millis, Name};
 use crate::model::program::{Fault, FaultKind, FaultLocation, Point, Program, Side, StepId};
+use std::cmp::Reverse;
 
 /// A fault with its names resolved. It never strikes if the program lacks one of them.
 #[derive(Clone, Copy, Debug)]
@@ -59,6 +60,23 @@ impl ArmedFault {
             process,
             parties,
         }
+    }
+
+    /// Decides between faults at the same place, so that the order of their lines does not. A pause comes first, and the others strike
+    /// when it is over. A crash ends the step, so it comes last. Of two equal kinds the longer one comes first.
+    pub fn precedence(&self) -> impl Ord + use<> {
+        let rank = match self.kind {
+            FaultKind::Pause => 0,
+            FaultKind::Crash => 2,
+            _ => 1,
+        };
+        let mut parties = Fingerprint::new(Reference::default());
+        parties.optional(self.parties, |print, (one, other)| {
+            hash_party_into(print, one);
+            hash_party_into(print, other);
+        });
+        let times = Reverse((self.time, self.restart.unwrap_or(Millis::MAX)));
+        (rank, self.kind as u32, times, self.process, parties.finish())
     }
 
     /// The same fault at a place that no run reaches.

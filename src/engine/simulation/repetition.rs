@@ -1,0 +1,267 @@
+//! Recognises work that repeats, and stops a run that would repeat it for ever.
+//!
+//! A run is endless if it has done nothing new for a long time, and nothing is left that could end the repetition. In doubt it must go
+//! on: the limit of events ends it then, without the claim "for ever".
+
+use super::agenda::AgendaEntry;
+use super::kernel::Kernel;
+use super::trace::{Event, EventKind, InstanceId};
+use super::world::{ArmedSite, Payload, RepeatedWork, Repetition, SentRequest, Tally, TaskId, Watch, World};
+use crate::base::fact::{Change, EventId};
+use crate::base::fingerprint::{Fingerprint, Reference};
+use crate::base::limits::REPEATED_EVENTS;
+use crate::base::value::Value;
+use crate::model::expression::Failure;
+use crate::model::program::{Destination, Instruction, Program, Relation, Request, TriggerKind};
+use std::collections::BTreeSet;
+use std::hash::Hash;
+
+/// Rounds from which work counts as repeated.
+const ROUNDS_MIN: u32 = 3;
+
+/// Different actions that a watch remembers at least. A run with more makes progress, and is watched again when it is twice as long.
+const ACTIONS_MIN: usize = 512;
+
+fn signature(parts: &impl Hash) -> u64 {
+    let mut print = Fingerprint::new(Reference::default());
+    print.exact(parts);
+    print.finish().0
+}
+
+impl Kernel<'_> {
+    /// Begins or ends the watch of a run without `until`. Returns true if the run is endless.
+    pub(super) fn is_endless(&mut self) -> bool {
+        let world = &mut *self.world;
+        let events = world.events;
+        if self.program.until.is_some() || events < world.watch_from {
+            return false;
+        }
+        let sequence = world.agenda.sequence();
+        let watch = world.watch.get_or_insert_with(|| Watch::new(events, sequence));
+        if watch.actions.size() > ACTIONS_MIN.max(events as usize / 8) {
+            (world.watch, world.watch_from) = (None, events.saturating_mul(2));
+            return false;
+        }
+        world.check_for_end(self.program)
+    }
+
+    /// Watches a request with its values, and with the counters of its process.
+    pub(super) fn watch_request(&mut self, id: TaskId, sent: &SentRequest) {
+        let Some(task) = self.world.watch.as_ref().and(self.world.tasks.get(&id)) else {
+            return;
+        };
+        let instance = task.instance;
+        let is_counter = |value: &&Value| matches!(value, Value::Int(_) | Value::Time(_) | Value::Interval(_));
+        let counters: Vec<&Value> = task.locals.iter().filter(is_counter).collect();
+        let state = signature(&(instance, counters, &self.world.instance(instance).memory));
+        // A heartbeat sends the same every time, too, but has read nothing.
+        let has_item = task
+            .locals
+            .iter()
+            .any(|value| matches!(value, Value::Row(_) | Value::List(_)));
+        self.world.note_action(state, instance, None);
+        let entries = sent.batch.iter().flat_map(|batch| batch.entries.iter());
+        for payload in entries
+            .map(|entry| &entry.payload)
+            .chain(sent.batch.is_none().then_some(&sent.payload))
+        {
+            let values = match payload {
+                Payload::Receipt(..) | Payload::Confirm(_) => None,
+                _ => Some(payload),
+            };
+            let work = match (payload, self.target(instance, sent.pc)) {
+                (Payload::Row(row) | Payload::Buffer(row), Some(to)) if has_item => RepeatedWork::Sent(to, row.clone()),
+                _ => RepeatedWork::Step(sent.line),
+            };
+            let action = signature(&(instance, sent.pc, values));
+            self.world.note_action(action, instance, Some(work));
+        }
+    }
+
+    /// The queue or outside party of a request; of a topic its first queue.
+    fn target(&self, instance: InstanceId, pc: u32) -> Option<Relation> {
+        let Instruction::Step { request, .. } = self.service_of(instance).code.get(pc as usize)? else {
+            return None;
+        };
+        match request {
+            Request::Publish { destination, .. } => Some(Relation::Queue(match *destination {
+                Destination::Queue(queue) => queue,
+                Destination::Topic(topic) => *self.program.topics[usize::from(topic)].queues.first()?,
+            })),
+            Request::CallOutside { outside, .. } => Some(Relation::Outside(*outside)),
+            _ => None,
+        }
+    }
+
+    pub(super) fn watch_answer(&mut self, id: TaskId, answer: &Result<Value, Failure>) {
+        if self.world.watch.is_some()
+            && !matches!(answer, Ok(Value::Handle(_)))
+            && let Some(instance) = self.world.instance_of(id)
+        {
+            self.world.note_action(signature(&(instance, answer)), instance, None);
+        }
+    }
+
+    /// Watches deliveries and failed passes.
+    pub(super) fn watch_event(&mut self, event: &Event) {
+        let (Some(watch), Some(instance)) = (&self.world.watch, event.instance) else {
+            return;
+        };
+        let is_of_backlog = event.cause.is_none_or(|cause| cause < watch.new_at);
+        match &event.kind {
+            EventKind::Delivery { deliveries: 1, .. } | EventKind::Followed { .. } if is_of_backlog => {
+                self.world.note_progress();
+            }
+            &EventKind::Delivery {
+                queue,
+                message,
+                deliveries: 2..,
+            } => {
+                let stored = self
+                    .world
+                    .queue(queue)
+                    .present()
+                    .take(ACTIONS_MIN)
+                    .find(|own| own.number == message);
+                let work = stored.map(|stored| RepeatedWork::Delivered(queue, stored.row.clone()));
+                self.world.note_action(signature(&(queue, message)), instance, work);
+                if self.program.queues[usize::from(queue)].rules.attempts.is_some() {
+                    self.world.note_progress();
+                }
+            }
+            EventKind::PassFailed { line, failure } => {
+                let work = RepeatedWork::Failed(*line, failure.clone());
+                self.world
+                    .note_action(signature(&(line, failure)), instance, Some(work));
+            }
+            _ => {}
+        }
+    }
+}
+
+impl World {
+    fn note_action(&mut self, action: u64, instance: InstanceId, work: Option<RepeatedWork>) {
+        let (now, events) = (self.now, self.events);
+        let Some(watch) = &mut self.watch else { return };
+        let known = watch.actions.get(&action);
+        let tally = Tally {
+            rounds: known.map_or(1, |known| known.rounds.saturating_add(1)),
+            every: known.map_or(0, |known| now - known.at),
+            first: known.map_or(events, |known| known.first),
+            at: now,
+            instance,
+            work,
+        };
+        let is_new = known.is_none();
+        watch.actions.insert_mut(action, tally);
+        if is_new {
+            self.note_progress();
+        }
+    }
+
+    fn note_progress(&mut self) {
+        if let Some(watch) = &mut self.watch {
+            (watch.new_at, watch.new_sequence) = (self.events, self.agenda.sequence());
+        }
+    }
+
+    /// Returns true if the run is endless. It is examined only after a long stretch without anything new.
+    pub(super) fn check_for_end(&mut self, program: &Program) -> bool {
+        let Some(watch) = self
+            .watch
+            .as_ref()
+            .filter(|watch| self.events - watch.new_at >= REPEATED_EVENTS)
+        else {
+            return false;
+        };
+        let is_endless = !self.waits_for_change(program, watch.new_sequence)
+            && !self.has_new_rows(program, watch.new_at)
+            && !self.counts_rounds(program, watch);
+        match &mut self.watch {
+            Some(watch) if is_endless => watch.is_endless = true,
+            _ => self.note_progress(),
+        }
+        is_endless
+    }
+
+    /// True if an input, a fault or an agenda entry from before this sequence number is still to come.
+    fn waits_for_change(&self, program: &Program, sequence: u64) -> bool {
+        let is_coming = |((_, own), entry): (_, &AgendaEntry)| match *entry {
+            AgendaEntry::Fire { instance, trigger, .. } => {
+                let service = &program.services[usize::from(self.instance(instance).service)];
+                own < sequence || matches!(service.triggers[usize::from(trigger)].kind, TriggerKind::At { .. })
+            }
+            // An expiry can end the deliveries of its message, and nothing else.
+            AgendaEntry::Expires { queue, message } => {
+                let mut oldest = self.queue(queue).present().take(ACTIONS_MIN);
+                oldest.any(|own| own.number == message && own.deliveries > 1)
+            }
+            _ => own < sequence && !self.is_void(entry),
+        };
+        let is_approached = |site: &ArmedSite| match *site {
+            ArmedSite::Point { step, .. } | ArmedSite::Visits { step, .. } => {
+                (ROUNDS_MIN..step.visit).contains(&self.instance(step.instance).visits[usize::from(step.step)])
+            }
+            ArmedSite::Nowhere | ArmedSite::At(_) => false,
+        };
+        self.agenda.entries().any(is_coming) || self.armed.iter().any(|armed| is_approached(&armed.site))
+    }
+
+    /// True if an update or delete in the second half of the stretch has values that none in the first half had: a counter runs.
+    fn has_new_rows(&self, program: &Program, since: EventId) -> bool {
+        let middle = since.midpoint(self.events);
+        let tables = program
+            .relations()
+            .filter(|relation| matches!(relation, Relation::Table { .. }));
+        tables.map(|table| self.facts(table)).any(|facts| {
+            let recent = (0..facts.len()).rev().filter_map(|index| facts.get(index));
+            let recent = recent.take_while(|fact| (since..=self.events).contains(&fact.stamp.event));
+            let changes = recent.filter(|fact| fact.change != Change::Insert);
+            let (late, early): (Vec<_>, Vec<_>) = changes.partition(|fact| fact.stamp.event > middle);
+            let known: BTreeSet<u64> = early.iter().map(|fact| signature(&fact.row)).collect();
+            late.iter().any(|fact| !known.contains(&signature(&fact.row)))
+        })
+    }
+
+    /// True if a service that repeats work decides by the clock or by the number of deliveries.
+    fn counts_rounds(&self, program: &Program, watch: &Watch) -> bool {
+        let active: BTreeSet<InstanceId> = self.repeated(watch).map(|tally| tally.instance).collect();
+        let mut services = active.into_iter().filter_map(|instance| program.service_of(instance));
+        services.any(|service| service.reads_clock() || service.reads_field("deliveries"))
+    }
+
+    /// The actions that have been repeated up to now.
+    fn repeated<'w>(&self, watch: &'w Watch) -> impl Iterator<Item = &'w Tally> {
+        let now = self.now;
+        let goes_on =
+            move |tally: &&Tally| tally.rounds >= ROUNDS_MIN && now - tally.at <= tally.every.saturating_mul(2);
+        watch.actions.values().filter(goes_on)
+    }
+
+    /// True if the run was stopped because it would repeat the same work for ever.
+    pub(crate) fn is_endless(&self) -> bool {
+        self.watch.as_ref().is_some_and(|watch| watch.is_endless)
+    }
+
+    /// The most telling work that a long run still repeats at its end.
+    pub(crate) fn repetition(&self) -> Option<Repetition> {
+        let watch = self.watch.as_ref()?;
+        let all = || {
+            self.repeated(watch)
+                .filter_map(|tally| Some((tally, tally.work.as_ref()?)))
+        };
+        let (tally, work) = all().min_by_key(|(tally, work)| (work.rank(), tally.first))?;
+        let service = |tally: &Tally| self.instance(tally.instance).service;
+        let failure = all().find_map(|(other, work)| match work {
+            RepeatedWork::Failed(line, failure) if service(other) == service(tally) => Some((*line, failure.clone())),
+            _ => None,
+        });
+        Some(Repetition {
+            instance: tally.instance,
+            work: work.clone(),
+            every: tally.every,
+            failure,
+            lasts_until: (!watch.is_endless).then_some(self.now),
+        })
+    }
+}

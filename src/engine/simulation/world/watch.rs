@@ -1,0 +1,86 @@
+//! The memory with which a long run recognises work that repeats.
+
+use super::super::trace::InstanceId;
+use crate::base::fact::EventId;
+use crate::base::value::{Millis, Row};
+use crate::model::expression::Failure;
+use crate::model::program::Relation;
+use rpds::RedBlackTreeMap;
+use std::rc::Rc;
+
+#[derive(Clone, Debug)]
+pub(in crate::engine::simulation) struct Watch {
+    /// Requests, answers, redeliveries and failures, by the hash of their values.
+    pub actions: RedBlackTreeMap<u64, Tally>,
+    /// Number of events, and sequence number of the agenda, when something new last happened.
+    pub new_at: EventId,
+    pub new_sequence: u64,
+    pub is_endless: bool,
+}
+
+impl Watch {
+    pub fn new(events: EventId, sequence: u64) -> Watch {
+        Watch {
+            actions: RedBlackTreeMap::new(),
+            new_at: events,
+            new_sequence: sequence,
+            is_endless: false,
+        }
+    }
+}
+
+/// The rounds of one action.
+#[derive(Clone, Debug)]
+pub(in crate::engine::simulation) struct Tally {
+    pub rounds: u32,
+    /// Number of events before the first round.
+    pub first: EventId,
+    /// Time of the last round, and its distance from the one before.
+    pub at: Millis,
+    pub every: Millis,
+    pub instance: InstanceId,
+    pub work: Option<RepeatedWork>,
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum RepeatedWork {
+    /// The same message of this queue.
+    Delivered(u16, Row),
+    /// A message or call with the same values, by a pass that has read or received them.
+    Sent(Relation, Row),
+    /// A pass fails in this line.
+    Failed(u32, Rc<Failure>),
+    /// Any other request, in this line. It may be a heartbeat.
+    Step(u32),
+}
+
+impl RepeatedWork {
+    /// A redelivery is the reason for what its handler repeats, so it comes first.
+    pub(in crate::engine::simulation) fn rank(&self) -> u8 {
+        match self {
+            RepeatedWork::Delivered(..) => 0,
+            RepeatedWork::Sent(..) => 1,
+            RepeatedWork::Failed(..) => 2,
+            RepeatedWork::Step(_) => 3,
+        }
+    }
+}
+
+/// Work that a run repeats without an end.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Repetition {
+    pub(crate) instance: InstanceId,
+    pub(crate) work: RepeatedWork,
+    pub(crate) every: Millis,
+    /// Line and error with which the passes of its service keep failing.
+    pub(crate) failure: Option<(u32, Rc<Failure>)>,
+    /// The time up to which it was observed. `None`: for ever.
+    pub(crate) lasts_until: Option<Millis>,
+}
+
+impl Repetition {
+    /// False for work that a healthy design may do for ever.
+    pub(crate) fn is_harmful(&self) -> bool {
+        !matches!(self.work, RepeatedWork::Step(_))
+    }
+}

@@ -1,0 +1,30 @@
+//! Finds out whether the course of a service can depend on the clock or on a field.
+
+use super::{Instruction, Request, Service};
+use crate::model::expression::{Expr, Function};
+use crate::model::sql::Statement;
+
+impl Service {
+    /// True if its course may depend on the time. An insert only stores it.
+    pub(crate) fn reads_clock(&self) -> bool {
+        let is_now = |function| function == Function::Now;
+        let is_insert =
+            |statement: &Statement| matches!(statement, Statement::Insert(_)) && statement.selects().is_empty();
+        let in_sql = |(.., request): (_, _, &Request)| matches!(request, Request::Sql { statement, .. } if !is_insert(statement) && statement.calls(&is_now));
+        self.requests().any(in_sql) || self.exprs().any(|expr| expr.calls(&is_now))
+    }
+
+    /// True if it reads a field of this name, of any row or message.
+    pub(crate) fn reads_field(&self, name: &str) -> bool {
+        let mut found = false;
+        for expr in self.exprs() {
+            expr.visit(&mut |part| found |= matches!(part, Expr::Field(_, own) if **own == *name));
+        }
+        found
+    }
+
+    /// The expressions of its instructions, without those within SQL.
+    fn exprs(&self) -> impl Iterator<Item = &Expr> {
+        self.code.iter().flat_map(Instruction::exprs)
+    }
+}
