@@ -24,4 +24,5 @@ pub(crate) mod library;
 pub mod load;
 pub mod search;
 pub mod story;
+mod translated;
 pub mod verdict;

@@ -190,12 +190,12 @@ promise no b.jobs
 
 #[test]
 fn a_run_that_was_stopped_at_the_limit_of_events_is_unknown() {
-    let (assessment, notes) = assessed_within(ENDLESS, 500);
+    let (assessment, notes) = assessed_within(ENDLESS, 700);
     assert_eq!(assessment.verdict, Verdict::Unknown);
     assert_eq!(
         notes,
         [
-            "The run was stopped after a message of `b.jobs` had been delivered 167 times.",
+            "Worker gets job 1 again every 1 s, and has not stopped after 3 min 43 s. Each attempt fails in line 7 (the program says fail).",
             "The run was stopped at the limit of events."
         ]
     );
@@ -214,10 +214,10 @@ service Worker
     ack m
 promise no b.jobs
 ";
-    let (assessment, notes) = assessed_within(text, 500);
+    let (assessment, notes) = assessed_within(text, 5_000);
     assert_eq!(assessment.verdict, Verdict::Unknown);
     assert!(
-        notes[0].contains("`b.jobs` had been delivered") && notes[0].contains("lease of 30 s"),
+        notes[0].starts_with("Worker gets job 1 again every 40 s, for ever.") && notes[0].contains("lease of 30 s"),
         "{notes:?}"
     );
 }
@@ -254,7 +254,7 @@ service Worker
     fail
 promise one mail for each b.jobs matching effect.job = cause.id
 ";
-    let (assessment, _) = assessed_within(text, 500);
+    let (assessment, _) = assessed_within(text, 5_000);
     assert_eq!(assessment.verdict, Verdict::Broken(FindingKind::Duplicate));
 }
 

@@ -20,6 +20,7 @@ mod editors;
 mod fuzzing;
 mod generated;
 mod golden;
+mod green;
 mod import;
 mod input;
 mod install;

@@ -1,6 +1,7 @@
 ## Import eines Sequenzdiagramms
 
 import-outcome = { $verdict }: { $holding } von { $points } Absturzstellen halten
+import-outcome-of-part = { $verdict }: { $holding } der ersten { $points } Absturzstellen halten. Mehr der insgesamt { $all } prüft ein Import nicht; `crashpoint sweep` prüft alle
 import-stores-nothing = In diesem Diagramm wird nichts gespeichert: Ein Absturz verliert nichts.
 import-only-calls = In diesem Diagramm wird nichts gespeichert. Ein Absturz kann trotzdem einen Aufruf verhindern oder wiederholen.
 import-line = Zeile { $line }: { $text }

@@ -29,6 +29,9 @@ repair-rule = { $rule ->
     [stop-batch] Batch abbrechen
     [one-handler] nur ein Handler
     [resend-failed] gescheiterte Einträge erneut senden
+    [switch] andere Schalterstellung
+    [number] anderer Wert
+    [product] anderer Broker
     [perhaps-twice] vielleicht doppelt
     [perhaps-never] vielleicht nie
    *[other] Outbox
@@ -77,6 +80,9 @@ offer-count = { $holding } von { $points }
 
 assumes-key = Gilt nur, wenn { $party } Wiederholungen am Schlüssel ({ $key }) erkennt und verwirft.
 assumes-deduplication = Gilt nur, wenn { $broker } Nachrichten verwirft, deren ID die Queue { $queue } schon kennt.
+assumes-phases = Hält nur, weil die Timer günstig liegen. In diesem Fall endet es als „{ $verdict }“: { $case }.
+assumes-unshifted = Die Timer von { $services } wurden nicht gegeneinander verschoben.
+assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.
 
 offer-weaker-promise = Alle Absturzstellen halten nur, weil das schwächere Versprechen einen Fehler zulässt.
 offer-holds-without-crash = Ohne Absturz hält der Entwurf jetzt.
@@ -112,6 +118,11 @@ offer-own-run-fails = Im Lauf des Texts selbst bleibt es bei „{ $verdict }“.
 offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
 offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
 offer-no-second-item = Die Prüfung konnte diesem Text keinen zweiten Vorgang hinzufügen.
+offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Produkts.
+offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
+offer-longer-faults = Dauert eine Störung länger als im Text, kann der Fehler zurückkommen.
+offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange hält sie ihre Verbindung und ihre Sperren, und kein anderer Prozess sieht ihre Zeilen oder kann übernehmen.
+offer-setting = „{ $label }“ wird auf { $value } gesetzt.
 offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.
 offer-new-dead-letters = Diese Störungen können jetzt einen Dead Letter hinterlassen: { $faults }.
 offer-repeats-in-queue = { $points ->

@@ -29,6 +29,7 @@ add-promise = Versprechen über { $about } ergänzen
 still-running = Der Lauf dauert noch an: { $events } Ereignisse bisher.
 stopped-until = Nach { $time } beendet (until { $until }).
 stopped-at-limit = An der Grenze eines Laufs abgebrochen: { $events } Ereignisse, { $time }.
+stopped-endless = Nach { $time } abgebrochen, weil sich der Lauf nur noch wiederholt.
 show-failure = Fehlerfall zeigen
 result-open = Läuft
 result-at-end = Das Ergebnis kommt am Ende des Laufs.

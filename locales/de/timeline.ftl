@@ -162,6 +162,7 @@ fault-points-hold = { $holding } von { $points ->
     [one] hält
    *[other] halten
 }
+points-hold-with-others = { $count } zusammen mit den anderen Markern
 points-phantom = { $count ->
     [one] 1 erfindet { $what }
    *[other] { $count } erfinden { $what }

@@ -72,9 +72,18 @@ count-left-where = { $count } mit erfüllter Bedingung übrig in { $place }
 
 note-no-promise = Nichts ist versprochen: Das Programm hat kein `promise`.
 note-stopped = Der Lauf wurde an der Grenze für Ereignisse angehalten.
-note-redelivered = Der Lauf wurde angehalten, nachdem eine Nachricht von `{ $queue }` { $times }-mal zugestellt worden war.
 note-redelivered-lease = Dauert die Arbeit länger als die { $lease } von { $time }, kommt jede Bestätigung zu spät.
 note-in-progress = Als `until` den Lauf beendete, war { $about } noch in Arbeit. Ein späteres `until` zeigt das Ergebnis.
+note-broken-later = Die Versprechen halten nur, weil `until` den Lauf beendet. Mit `until { $until }`: { $finding }
+repeats-for-ever = alle { $every } erneut, ohne Ende
+repeats-so-far = alle { $every } erneut, auch noch nach { $until }
+repeats-delivery = { $service } bekommt { $item } { $how }.
+repeats-send = { $service } sendet { $item } { $how }.
+repeats-call = { $service } sendet den Aufruf für { $key } an { $party } { $how }.
+repeats-failure = { $service } scheitert { $how }.
+repeats-step = { $service } durchläuft Zeile { $line } { $how }.
+repeats-error = Jeder Versuch scheitert in Zeile { $line } ({ $error }).
+repeats-unacknowledged = Keine Bestätigung wird wirksam.
 note-not-hit = `{ $fault }` ist nicht geschehen. { $reason }
 note-never-there = Der Lauf kommt nie dorthin.
 note-nothing-left-to-hit = `{ $fault }` traf auf nichts mehr: Eine andere Störung kam zuvor.
@@ -85,6 +94,7 @@ note-repeated = `{ $party }` wurde { $calls }-mal aufgerufen, ohne die Störunge
    *[other] { $usual }-mal
 }. Kein Versprechen begrenzt das.
 note-nothing-to-check = Das Versprechen über `{ $place }` prüft nichts: Es findet dort keinen Eintrag, auch nicht ohne Störungen.
+note-unused-promise = Das Versprechen in Zeile { $line } prüft in diesem Ablauf nichts: Kein Eintrag erfüllt seine Bedingung.
 note-ambiguous-matching = Das `matching` in Zeile { $line } unterscheidet die Zeilen von `{ $place }` nicht, deshalb zählt eine Wirkung für mehrere. Vergleiche einen eindeutigen Schlüssel; dürfen sie eine Wirkung teilen, versprich `at least one`.
 note-outdated-changed = Das Versprechen in Zeile { $line } gilt nur für einen früheren Stand des Eintrags { $key } in `{ $place }`: `{ $columns }` wurde später geändert.
 note-outdated-deleted = Das Versprechen in Zeile { $line } gilt nur wegen des Eintrags { $key } in `{ $place }`, der später gelöscht wurde.

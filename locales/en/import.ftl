@@ -2,6 +2,8 @@
 
 # Arguments: $holding, $points, $verdict
 import-outcome = { $verdict }: { $holding } of { $points } crash points hold
+# Arguments: $all, $holding, $points, $verdict
+import-outcome-of-part = { $verdict }: { $holding } of the first { $points } crash points hold. The limit of an import left out the rest of its { $all }; `crashpoint sweep` tries all
 import-stores-nothing = Nothing is stored in this diagram: a crash loses nothing.
 import-only-calls = Nothing is stored in this diagram. A crash can still leave one of its calls undone, or repeat it.
 # Arguments: $line, $text

@@ -156,6 +156,8 @@ mistake-not-postgres = `{ $found }` is not PostgreSQL. Write `{ $wanted }`.
 mistake-not-simulated = `{ $found }` is not simulated.
 # Arguments: $found, $wanted
 mistake-nearest = `{ $found }` is not simulated here. The nearest is `{ $wanted }`.
+# Arguments: $found, $product, $wanted
+mistake-nearest-without-product = `{ $found }` is not simulated here. The nearest is `{ $wanted }`, which `like { $product }` ignores: leave `like { $product }` out, and write the rules of its queues yourself.
 mistake-other-database = `{ $found }` is not simulated: every `database` behaves as PostgreSQL.
 # Arguments: $found, $wanted
 mistake-other-broker = `{ $found }` is not simulated. Leave it out and write the rules yourself, as in `{ $wanted }`.

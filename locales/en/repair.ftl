@@ -30,6 +30,9 @@ repair-rule = { $rule ->
     [stop-batch] stop the batch
     [one-handler] one handler
     [resend-failed] send failed entries again
+    [switch] another switch position
+    [number] another value
+    [product] another broker
     [perhaps-twice] perhaps twice
     [perhaps-never] perhaps never
    *[other] outbox
@@ -82,6 +85,10 @@ offer-count = { $holding } of { $points }
 assumes-key = Holds only if { $party } drops repeats by key ({ $key }).
 # Arguments: $broker, $queue
 assumes-deduplication = Holds only if { $broker } drops a message whose id the queue { $queue } has seen.
+# Arguments: $case, $verdict
+assumes-phases = Holds only by luck of timing. It ends as “{ $verdict }” in this case: { $case }.
+assumes-unshifted = The timers of { $services } were not shifted against each other.
+assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.
 
 offer-weaker-promise = All crash points hold only because the weaker promise accepts a failure.
 offer-holds-without-crash = Without a crash it holds now.
@@ -132,6 +139,12 @@ offer-own-run-fails = In the run of the text itself, “{ $verdict }” remains.
 offer-other-timing = With other timing it can end as “{ $verdict }”.
 offer-second-item = With a second item it can end as “{ $verdict }”.
 offer-no-second-item = The check could not add a second item to this text.
+offer-other-product = It rests on the rules and defaults of that product.
+offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
+offer-longer-faults = A fault that lasts longer than in the text may bring the failure back.
+offer-call-in-transaction = The transaction stays open while { $party } works. It holds its connection and its locks that long, and no other process sees its rows or can take over.
+# Arguments: $label, $value
+offer-setting = “{ $label }” is set to { $value }.
 # Arguments: $faults, $kind
 offer-other-faults = It can end as “{ $kind }” under other faults: { $faults }.
 offer-new-dead-letters = These faults can now leave a dead letter: { $faults }.

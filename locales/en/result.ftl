@@ -32,6 +32,7 @@ still-running = Still running: { $events } events so far.
 stopped-until = Stopped after { $time } (until { $until }).
 # Arguments: $events, $time
 stopped-at-limit = Stopped at the limit of a run: { $events } events, { $time }.
+stopped-endless = Stopped after { $time }, because the run only repeats itself.
 show-failure = Show a failure
 result-open = Playing
 result-at-end = The result comes at the end of the run.

@@ -177,6 +177,7 @@ fault-points-hold = { $holding } of { $points ->
     [one] holds
    *[other] hold
 }
+points-hold-with-others = { $count } together with the other markers
 # The points that break a promise follow: "4 of 5 crash points hold, 1 loses order 1001."
 # Arguments: $count, $what
 points-phantom = { $count ->

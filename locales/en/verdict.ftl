@@ -101,11 +101,27 @@ count-left-where = { $count } left in { $place } meeting the condition
 
 note-no-promise = Nothing is promised: the program has no `promise`.
 note-stopped = The run was stopped at the limit of events.
-# Arguments: $queue, $times
-note-redelivered = The run was stopped after a message of `{ $queue }` had been delivered { $times } times.
 # Arguments: $lease, $time
 note-redelivered-lease = If the work takes longer than the { $lease } of { $time }, every acknowledgement comes too late.
 note-in-progress = When `until` ended the run, { $about } was still in progress. A later `until` shows the result.
+# Arguments: $finding, $until
+note-broken-later = The promises hold only because `until` ends the run. With `until { $until }`: { $finding }
+repeats-for-ever = every { $every }, for ever
+# Arguments: $every, $until
+repeats-so-far = every { $every }, and has not stopped after { $until }
+# Arguments: $how, $item, $service
+repeats-delivery = { $service } gets { $item } again { $how }.
+# Arguments: $how, $item, $service
+repeats-send = { $service } sends { $item } again { $how }.
+# Arguments: $how, $key, $party, $service
+repeats-call = { $service } calls { $party } for { $key } again { $how }.
+# Arguments: $how, $service
+repeats-failure = { $service } fails again { $how }.
+# Arguments: $how, $line, $service
+repeats-step = { $service } runs line { $line } again { $how }.
+# Arguments: $error, $line
+repeats-error = Each attempt fails in line { $line } ({ $error }).
+repeats-unacknowledged = No acknowledgement takes effect.
 # Arguments: $fault, $reason
 note-not-hit = `{ $fault }` did not happen. { $reason }
 note-never-there = The run never gets there.
@@ -118,6 +134,7 @@ note-repeated = `{ $party }` was called { $calls } times, without the faults { $
    *[other] { $usual } times
 }. No promise limits that.
 note-nothing-to-check = The promise about `{ $place }` checks nothing: it finds no entry there, not even without faults.
+note-unused-promise = The promise in line { $line } checks nothing in this story: no entry meets its condition.
 # Arguments: $line, $place
 note-ambiguous-matching = The `matching` in line { $line } cannot tell the rows of `{ $place }` apart, so one effect counts for several of them. Match by a unique key; if they may share an effect, promise `at least one`.
 # Arguments: $columns, $key, $line, $place

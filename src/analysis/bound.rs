@@ -1,7 +1,7 @@
 //! Finds the values of a number with which a design holds: "at least 41 s: the bank takes 40 s".
 //!
 //! [`numbers`] lists the timeouts, retentions, attempts and intervals of a text. [`BoundSearch`] tries values of one of them, each with
-//! the faults of the text, at every crash point and with the timers shifted (`bound/trial.rs`), and gives a [`Bound`].
+//! the faults of the text, at every crash point and with the timers shifted (a `DesignCheck`; see `bound/trial.rs`), and gives a [`Bound`].
 //!
 //! Every run is that of a complete text, so that it can be opened. A reason must not be stated unless changing it moved the border.
 
@@ -15,13 +15,12 @@ mod samples;
 mod scale;
 mod search;
 mod sentences;
-mod timers;
-mod translated;
 mod trial;
 mod values;
 mod witness;
 
 pub use kind::NumberKind;
+pub(crate) use number::with_circumstances;
 pub use number::{Number, numbers};
 pub use outcome::{Outcome, ValueRange};
 pub use result::{Border, Bound, BoundRow, BoundState};

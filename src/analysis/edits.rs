@@ -1,6 +1,7 @@
 //! Offers changes for a design that breaks a promise.
 //!
 //! Each of the named [`EDITS`] proposes changes of the text. [`OfferSearch`] tries them and their combinations, the smallest first,
+//! then every other choice of a switch and other values of the numbers,
 //! and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
 //! `judgement` has the rules for each [`OfferKind`].
 //!
@@ -18,6 +19,8 @@ pub mod moves;
 mod offer;
 mod own_faults;
 mod search;
+mod settings;
+mod side_effects;
 mod stated_results;
 pub mod switches;
 mod table;

@@ -58,6 +58,7 @@ pub fn load(text: &str) -> Result<Simulation, LoadError> {
     Ok(Simulation {
         scenario: Rc::new(scenario),
         draft: Draft::of(&text),
+        text: Rc::from(&*text),
         events_max: limits::RUN_EVENTS,
     })
 }
@@ -67,6 +68,7 @@ pub fn load(text: &str) -> Result<Simulation, LoadError> {
 #[non_exhaustive]
 #[must_use]
 pub struct Simulation {
+    text: Rc<str>,
     scenario: Rc<Scenario>,
     draft: Option<Draft>,
     events_max: u32,

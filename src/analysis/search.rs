@@ -5,7 +5,7 @@
 
 pub use crate::former_names::search::*;
 
-use crate::analysis::verdict::{Finding, OtherRuns, Verdict, conclude};
+use crate::analysis::verdict::{Finding, OtherRuns, Tolerance, Verdict, conclude};
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{ExplorationControl, ExplorationPlan, ExploredSet, Explorer, World};
 use crate::model::program::{Fault, FaultLocation, FindingKind, Promise, PromiseScope, Relation, Scenario};
@@ -17,13 +17,16 @@ mod crash_sweep;
 mod design_check;
 mod event_limit;
 mod kinds;
+mod timing;
 
+pub(crate) use crash_sweep::{CheckOptions, EventLimit, RunFaults};
 pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
-pub(crate) use design_check::causes;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
-pub(crate) use event_limit::events_in_sweep;
+pub(crate) use design_check::{WORK_OF_EVENT, causes};
+pub(crate) use event_limit::{SweepObstacle, events_in_sweep};
 pub(crate) use kinds::FaultKinds;
 pub use kinds::UnknownFaultKind;
+pub(crate) use timing::{Horizon, Timer, Timing, TimingPlan, timers};
 
 pub use crate::engine::simulation::{FaultFilter, KEPT_MAX, Reordering};
 
@@ -183,6 +186,7 @@ pub struct Search {
     smallest: Option<TriedSet>,
     worst: Verdict,
     strikes: OtherRuns,
+    tolerance: Tolerance,
 }
 
 /// Verdict of a run, with the worst finding.
@@ -205,7 +209,12 @@ impl Search {
             smallest: None,
             worst: Verdict::Healthy,
             strikes: OtherRuns::default(),
+            tolerance: Tolerance::default(),
         }
+    }
+
+    pub(crate) fn tolerating(self, tolerance: Tolerance) -> Search {
+        Search { tolerance, ..self }
     }
 
     /// Returns the part of this search whose first fault is chosen within these events of the run, so that threads can share the work.
@@ -279,7 +288,7 @@ impl Search {
     fn explore(&mut self, work: u64, each: &mut dyn FnMut(&TriedSet)) -> bool {
         let (scenario, standing, strikes) = (&self.scenario, &self.query.standing, &self.strikes);
         let mut judge = |world: &World, ended: Ended| {
-            let conclusion = conclude(scenario, standing, world, ended, strikes);
+            let conclusion = conclude(scenario, standing, world, ended, strikes, &self.tolerance);
             (conclusion.verdict, conclusion.findings.into_iter().next().map(Rc::new))
         };
         let (whole, progress, smallest) = (self.query.whole, &mut self.progress, &mut self.smallest);

@@ -42,6 +42,7 @@ mod expectation;
 mod items;
 mod join;
 mod label;
+mod later;
 mod leftovers;
 mod note;
 mod nouns;
@@ -51,6 +52,7 @@ mod outdated;
 mod past_holders;
 mod promise_rows;
 mod queries;
+mod repetition;
 mod sentence;
 mod signature;
 mod strikes;
@@ -61,8 +63,8 @@ mod why;
 mod wording;
 mod world;
 
-pub(crate) use assessment::conclude;
 pub use assessment::{Assessment, assess};
+pub(crate) use assessment::{conclude, stop_notes};
 pub use broken_points::broken_points;
 pub use counts::PromiseCount;
 pub use evidence::{Evidence, QueuedMessage};
@@ -79,6 +81,14 @@ pub(crate) use subject::shown_key;
 pub use suggest::{BrokenPromise, Suggestion, broken_without_fault, suggestions};
 pub use why::{Explainer, Explanation, why, why_healthy};
 pub use wording::nearest_site;
+
+/// Results that do not count against a design.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Tolerance {
+    pub findings: Vec<FindingKind>,
+    /// A fault need not strike: it was written for another design or value. The caller must say which did not.
+    pub missed_faults: bool,
+}
 
 /// A violation of a promise.
 #[derive(Clone, Debug, PartialEq, Eq)]

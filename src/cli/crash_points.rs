@@ -2,8 +2,9 @@
 
 use super::faults;
 use super::workers::{Part, SLICE, Workers, spans_of_sweep};
-use crate::analysis::search::{DesignCheck, SweptPoint, kept_in_sweeps};
+use crate::analysis::search::{DesignCheck, SweepObstacle, SweptPoint, events_in_sweep, kept_in_sweeps};
 use crate::analysis::verdict::{self, Verdict};
+use crate::base::limits::QUICK_CHECK_EVENTS;
 use crate::base::texts::Language;
 use crate::engine::simulation::end_of;
 use crate::engine::simulation::trace::{CrashPoint, Ended};
@@ -60,13 +61,20 @@ pub(super) fn with_crash(scenario: &Scenario, point: &Point) -> Vec<Fault> {
     faults
 }
 
+/// Returns the work that a design repeats for ever without a crash, as a sentence.
+pub(super) fn endless(scenario: &Scenario) -> Option<String> {
+    let obstacle = events_in_sweep(scenario, &faults(scenario), QUICK_CHECK_EVENTS).err();
+    let repeats = obstacle.filter(|obstacle| matches!(obstacle, SweepObstacle::Repeats(_)));
+    repeats.map(|obstacle| obstacle.sentence(scenario, |_| String::new()))
+}
+
 /// Says why the result of a crash point is unknown.
 pub(super) fn why_unknown(scenario: &Scenario, point: &Point, events_max: u32) -> String {
     let faults = with_crash(scenario, point);
     let (world, ended) = end_of(&scenario.program, &faults, events_max);
     let assessment = verdict::assess(scenario, &faults, &world, ended);
     match (assessment.verdict, ended) {
-        (Verdict::Unknown, Ended::Bound) if world.stopped_statement().is_none() => format!(
+        (Verdict::Unknown, Ended::Bound) if world.stopped_statement().is_none() && !world.is_endless() => format!(
             "With `crash {point}` the run does not end within {events_max} events. Add this line to the text, and `crashpoint trace` shows why."
         ),
         (Verdict::Unknown, _) => format!(

@@ -114,10 +114,10 @@ pub(super) fn run(
             writeln!(out, "  note: {sentence}")?;
         }
     }
-    if trace.ended == Ended::Bound && trace.last.stopped_statement().is_none() {
+    if trace.ended == Ended::Bound && trace.last.stopped_statement().is_none() && !trace.last.is_endless() {
         writeln!(
             out,
-            "  note: `crashpoint trace --events=200` shows how the run goes on. `until 10m` in the text ends a run that repeats for ever, and `--events` sets another limit."
+            "  note: `crashpoint trace --events=200` shows how the run goes on. `until 10m` in the text ends it, and `--events` sets another limit."
         )?;
     }
     for broken in broken {
@@ -139,6 +139,7 @@ fn end(trace: &Trace) -> String {
     match trace.ended {
         Ended::Rest => format!("ended at {at}"),
         Ended::Until => format!("ended by `until` at {at}"),
+        Ended::Bound if trace.last.is_endless() => format!("stopped at {at}, because the run only repeats itself"),
         Ended::Bound => format!("stopped at the limit at {at}"),
     }
 }

@@ -1,5 +1,6 @@
 //! The `repair` command: changes of a design that were checked, each with its difference and its assumptions.
 
+use super::crash_points::endless;
 use super::source::ScenarioArgument;
 use super::terminal::{ADDED, REMOVED, STRONG, painted, print_note};
 use super::{CliError, faults, output, progress, status};
@@ -46,8 +47,8 @@ impl RepairCommand {
         let (check, search) = progress::during("Searching for repairs", |_| {
             let mut search = OfferSearch::new(&text, &scenario);
             while !search.advance(u64::MAX) {}
-            let check = DesignCheck::new(&scenario, &faults(&scenario), CheckLimits::QUICK);
-            (check.with_assumptions().finish(), search)
+            let check = DesignCheck::with_own_run(&scenario, &faults(&scenario), CheckLimits::QUICK);
+            (check.with_conditions(&text).finish(), search)
         });
         if let Some(number) = self.text {
             return self.print_text(out, search.offers(), number);
@@ -92,6 +93,15 @@ pub(super) fn print_summary(out: &mut impl Write, lead: &str, offer: &Offer) -> 
 
 fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> io::Result<()> {
     let state = match (check.count(), check.verdict()) {
+        (None, _) if let Some(reason) = endless(scenario) => format!("Unknown. {reason}"),
+        (Some(PointCount { holding, points }), _)
+            if let Some(own) = check.own_failure().filter(|_| holding == points) =>
+        {
+            format!(
+                "{}, with the fault lines of the text. With one crash and a restart in their place, all {points} crash points hold.",
+                own.word(LANGUAGE)
+            )
+        }
         (None, _) => "The design is too large, or its run has no end; `crashpoint sweep` says more.".to_owned(),
         (Some(PointCount { points, .. }), Verdict::Healthy) => format!("All {points} crash points hold."),
         (Some(PointCount { holding, points }), verdict) => {

@@ -6,7 +6,7 @@ use super::repair::print_summary;
 use super::source::ScenarioArgument;
 use super::{CliError, faults, output, progress, status};
 use crate::analysis::edits::OfferSearch;
-use crate::analysis::search::{CheckLimits, DesignCheck};
+use crate::analysis::search::DesignCheck;
 use crate::analysis::verdict::{self, Assessment, Suggestion, Verdict};
 use crate::base::limits::RUN_REPAIR_WORK;
 use crate::base::texts::Language;
@@ -54,7 +54,7 @@ impl RunCommand {
         let broken = verdict::broken_without_fault(text);
         report.suggestions = suggestions(scenario, &assessment, &broken);
         let assumptions = &match assessment.verdict {
-            Verdict::Healthy => output::sentences(&DesignCheck::assumptions_of(scenario, &faults, CheckLimits::QUICK)),
+            Verdict::Healthy => output::sentences(&DesignCheck::conditions_of(text, scenario, &faults)),
             _ => Vec::new(),
         };
         if self.json {

@@ -10,10 +10,10 @@ use super::source::ScenarioArgument;
 use super::terminal::{painted, style_of};
 use super::workers::{Threads, Workers};
 use super::{CliError, faults, output, status};
-use crate::analysis::search::{DesignCheck, FAULTS_MAX, FaultKinds, events_in_sweep, kept_in_sweeps};
-use crate::analysis::verdict::Verdict;
-use crate::engine::simulation::run;
+use crate::analysis::search::{DesignCheck, FAULTS_MAX, FaultKinds, SweepObstacle, events_in_sweep, kept_in_sweeps};
+use crate::analysis::verdict::{Verdict, assess};
 use crate::engine::simulation::trace::CrashPoint;
+use crate::engine::simulation::{end_of, run};
 use crate::export::json::SweepReport;
 use crate::model::program::Scenario;
 use clap::Args;
@@ -81,10 +81,10 @@ impl SweepCommand {
         workers: &Workers,
         out: &mut impl Write,
     ) -> Result<Verdict, CliError> {
-        let events_max = events_in_sweep(scenario, &faults(scenario), self.limit.or_default()).map_err(|obstacle| {
-            let reason = obstacle.sentence(scenario, |limit| format!("--events {limit}"));
-            CliError::Input(format!("{}: {reason}", self.scenario.source))
-        })?;
+        let events_max = match events_in_sweep(scenario, &faults(scenario), self.limit.or_default()) {
+            Ok(events_max) => events_max,
+            Err(obstacle) => return self.report_obstacle(text, scenario, &obstacle, out),
+        };
         let points = &run(&scenario.program, &kept_in_sweeps(&faults(scenario)), events_max).crash_points;
         let search = SharedSearch {
             text,
@@ -119,10 +119,30 @@ impl SweepCommand {
         let verdicts: Vec<Verdict> = tried
             .map(|tried| tried.map_or(Verdict::Unknown, |(verdict, ())| verdict))
             .collect();
-        let check = DesignCheck::limited(scenario, &faults(scenario), events_max).with_assumptions();
+        let check = DesignCheck::limited(scenario, &faults(scenario), events_max).with_conditions(text);
         let check = check.with_verdicts(&verdicts).finish();
         self.print_crash_points(out, (text, scenario), points, &verdicts, &check, events_max)?;
         Ok(check.verdict())
+    }
+
+    /// A design that repeats work for ever has a result. Any other run without an end needs another limit.
+    fn report_obstacle(
+        &self,
+        text: &str,
+        scenario: &Scenario,
+        obstacle: &SweepObstacle,
+        out: &mut impl Write,
+    ) -> Result<Verdict, CliError> {
+        let reason = obstacle.sentence(scenario, |limit| format!("--events {limit}"));
+        match obstacle {
+            SweepObstacle::Repeats(_) if self.json => {
+                let report = serde_json::json!({ "scenario": &*scenario.id, "points": [], "counts": {}, "verdict": "unknown", "reason": reason });
+                output::flagged_json(out, text, &report)?;
+            }
+            SweepObstacle::Repeats(_) => writeln!(out, "{}: Unknown. {reason}", scenario.id)?,
+            _ => return Err(CliError::Input(format!("{}: {reason}", self.scenario.source))),
+        }
+        Ok(Verdict::Unknown)
     }
 
     fn print_crash_points(
@@ -164,6 +184,17 @@ impl SweepCommand {
         }
         if check.verdict() < report.verdict {
             writeln!(out, "  note: Without any crash: {}.", check.verdict().name())?;
+        }
+        if check.verdict().is_healthy() {
+            let own = faults(scenario);
+            let (world, ended) = end_of(&scenario.program, &own, events_max);
+            if let Verdict::Broken(kind) = assess(scenario, &own, &world, ended).verdict {
+                let name = kind.name();
+                writeln!(
+                    out,
+                    "  note: A sweep leaves out the crashes and pauses of the text. With them: {name}; see `crashpoint run`."
+                )?;
+            }
         }
         print_counts(out, &report, "crash points")
     }

@@ -1,6 +1,6 @@
 //! Former names of methods and of variants without fields.
 
-use crate::analysis::search::{Search, SearchAnswer, TriedSet};
+use crate::analysis::search::{CheckOptions, CrashSweep, EventLimit, Search, SearchAnswer, TriedSet};
 use crate::analysis::verdict::Evidence;
 use crate::base::fingerprint::Fingerprint;
 use crate::base::value::{Millis, Row};
@@ -10,7 +10,8 @@ use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{ExplorationControl, ExploredSet, Explorer, RunInProgress, World};
 use crate::language::NameKind;
 use crate::model::program::product::{self, Clause, Product};
-use crate::model::program::{InstanceId, QueueSchema};
+use crate::model::program::{Fault, InstanceId, QueueSchema, Scenario};
+use std::rc::Rc;
 
 /// The `self` of `&self` or `&mut self`.
 macro_rules! last {
@@ -30,6 +31,37 @@ macro_rules! forward {
             Self::$present(last!($($receiver)+) $(, $name)*)
         }
     )+};
+}
+
+/// The ways to start a sweep that are older than [`crate::analysis::search::DesignCheck`].
+impl CrashSweep {
+    /// Runs the scenario without a crash, for at most `events_max` events. [`CrashSweep::advance`] tries the crashes.
+    pub fn new(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
+        CrashSweep::start(scenario, &CheckOptions::crashes(faults), events_max)
+    }
+
+    /// Returns the complete sweep.
+    pub fn of(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
+        let mut sweep = CrashSweep::new(scenario, faults, events_max);
+        while !sweep.advance(u64::MAX) {}
+        sweep
+    }
+
+    /// Returns the complete sweep; each run has this limit of events in place of the usual one.
+    pub fn with_limit(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
+        let options = CheckOptions {
+            events_max: EventLimit::Fixed(events_max),
+            ..CheckOptions::crashes(faults)
+        };
+        let mut sweep = CrashSweep::start(scenario, &options, events_max);
+        while !sweep.advance(u64::MAX) {}
+        sweep
+    }
+
+    /// Tries all crashes if their runs together have at most about this number of events. Returns false if they would have more.
+    pub fn finish_within(&mut self, events_max: usize) -> bool {
+        self.is_within(events_max) && self.advance(u64::MAX)
+    }
 }
 
 impl Queue {

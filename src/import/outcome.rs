@@ -21,6 +21,8 @@ pub struct ImportOutcome {
     /// All verdicts of the crash points, worst first.
     pub(super) verdicts: Vec<Verdict>,
     pub(super) fails_without_crash: bool,
+    /// Crash points that the limit of work left out; `crash_points` does not count them.
+    pub(crate) untried: usize,
 }
 
 /// Tries a crash at every crash point, and adds the one that shows the verdict.
@@ -78,14 +80,15 @@ impl ImportOutcome {
     fn of(check: &DesignCheck) -> ImportOutcome {
         let (verdict, sweep) = (check.verdict(), check.partial_sweep());
         let shown = sweep.points.iter().find(|swept| swept.verdict == Some(verdict));
-        let (holding, crash_points) = sweep.holding();
+        let (holding, tried) = sweep.holding();
         let mut verdicts: Vec<Verdict> = sweep.points.iter().filter_map(|swept| swept.verdict).collect();
         verdicts.arrange();
         verdicts.dedup();
         ImportOutcome {
             verdict,
             holding,
-            crash_points,
+            crash_points: tried,
+            untried: sweep.points.len() - tried,
             fails_without_crash: matches!(sweep.without, Verdict::Broken(_) | Verdict::Unknown),
             crash: shown.or(sweep.points.first()).map(|swept| swept.point.clone()),
             verdicts,

@@ -32,7 +32,16 @@ impl ImportOutcome {
         if self.verdict == Verdict::Unknown && self.crash_points == 0 {
             return verdict;
         }
-        texts::import_outcome(language, &self.holding, &self.crash_points, &verdict)
+        match self.untried {
+            0 => texts::import_outcome(language, &self.holding, &self.crash_points, &verdict),
+            untried => texts::import_outcome_of_part(
+                language,
+                &(self.crash_points + untried),
+                &self.holding,
+                &self.crash_points,
+                &verdict,
+            ),
+        }
     }
 }
 

@@ -725,3 +725,20 @@ fn the_curve_of_more_instances_is_steeper() {
     };
     assert!(last("P10-four") < last("P10-two") && last("P10-two") < last("P10"));
 }
+
+#[test]
+fn a_fault_that_a_design_lacks_is_left_out_of_its_count() {
+    let mut model = compare("O10");
+    let text = model.session.text.replace(
+        "crash after Relay.publish-events.1 restart 5s",
+        "lose reply Warehouse.insert-inbox.2",
+    );
+    update(&mut model, Command::EditText(text.as_str().into()));
+    finish(&mut model);
+    let polling = row(&model, "O5");
+    assert!(polling.summary.starts_with("7 of 8"), "{}", polling.summary);
+    assert_eq!(
+        polling.assumptions,
+        "Counted without `lose reply Warehouse.insert-inbox.2`, which does not happen in this design."
+    );
+}

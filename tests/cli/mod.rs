@@ -259,8 +259,10 @@ scenario endless
 broker b
   queue q lease 1s
 service S
+  memory count = 0
   at 0s publish q (id = 1)
   receive q as m
+    count = count + 1
     fail
 ";
     let file = File::new("endless.crash", text.as_bytes());

@@ -178,7 +178,7 @@ promise at most 1 d.t
     let file = File::new("unknown-point.crash", text.as_bytes());
     for command in ["sweep", "check"] {
         let printed = out(&[command, file.path()]);
-        let reason = "With `crash before Writer.insert-t.1` the run does not end within";
+        let reason = "With `crash before Writer.insert-t.1`: Reader gets q 1 again every 30 s, for ever.";
         assert!(printed.contains(reason), "{printed}");
     }
 }

@@ -23,6 +23,13 @@ const EVENTS_MAX: u32 = 600;
 /// Scenarios of a run without variables.
 const SEEDS: u64 = 60;
 
+/// The scenario of a seed, if it loads.
+pub fn valid_text(seed: u64) -> Option<String> {
+    let mut text = String::new();
+    scenario::write(&Grammar::read(), seed, &mut text);
+    crashpoint::analysis::load::read(&text).is_ok().then_some(text)
+}
+
 fn variable(name: &str) -> Option<u64> {
     let value = std::env::var(name).ok()?;
     Some(value.parse().unwrap_or_else(|_| panic!("{name} must be a number")))

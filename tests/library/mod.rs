@@ -93,7 +93,7 @@ fn a_result_without_proof_is_not_healthy_and_says_why() {
         (
             load(&endless).unwrap().with_event_limit(2_001),
             Verdict::Unknown,
-            "limit",
+            "for ever",
         ),
     ] {
         assert_eq!(verdicts(&simulation), [verdict; 3], "{reason}");

@@ -3,8 +3,8 @@
 use super::kind::NumberKind;
 use super::places::{NumberPlace, places};
 use super::scale::Scale;
-use super::translated::capitalised;
 use crate::analysis::describe::LeaseWord;
+use crate::analysis::translated::capitalised;
 use crate::base::sorting::Sorting;
 use crate::base::texts::{self, Language};
 use crate::language::outline::Outline;
@@ -51,7 +51,7 @@ pub fn numbers(text: &str, scenario: &Scenario) -> Vec<Number> {
     numbers
 }
 
-pub(super) fn with_circumstances(text: &str, scenario: &Scenario) -> Vec<Number> {
+pub(crate) fn with_circumstances(text: &str, scenario: &Scenario) -> Vec<Number> {
     let mut found = places(&Outline::new(text));
     found.retain_mut(|place| take_effect(place, &scenario.program));
     found.arrange_by_key(|place| {
@@ -187,6 +187,25 @@ impl Number {
     /// True for each line of its statement.
     pub fn is_in_line(&self, line: u32) -> bool {
         self.lines.contains(&line)
+    }
+
+    /// Values that may repair a design, the nearest first: a little more than each longer duration among `all`, much more, and less.
+    pub(crate) fn other_values(&self, all: &[Number]) -> Vec<i64> {
+        let (scale, own) = (self.scale, self.value.unwrap_or(0));
+        let times = all
+            .iter()
+            .filter_map(Number::duration)
+            .filter(|time| *time >= own && !self.kind.is_count());
+        let mut values: Vec<i64> = times.map(|time| scale.above(time + time / 10)).collect();
+        values.arrange();
+        values.dedup();
+        values.truncate(3);
+        values.extend([scale.max, scale.snapped(own / 4)]);
+        let mut distinct = Vec::new();
+        for value in values.into_iter().filter(|value| *value != own) {
+            distinct.extend(Some(value).filter(|value| !distinct.contains(value)));
+        }
+        distinct
     }
 
     /// The value if it is a time above zero.

@@ -1,9 +1,9 @@
 //! The result of a search, complete or so far.
 
 use super::reason::BorderReason;
-use super::translated::Translated;
 use super::{Number, Outcome, Scale, ValueRange, Witness};
 use crate::analysis::edits::Offer;
+use crate::analysis::translated::Translated;
 use crate::analysis::verdict::Verdict;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -44,6 +44,8 @@ pub(super) struct Notes {
     pub doubt: Option<Verdict>,
     /// The limit of work left phases out at the end of a range.
     pub lacks_phases: bool,
+    /// The services whose instances were not shifted against each other.
+    pub unshifted: String,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

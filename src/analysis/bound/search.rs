@@ -6,12 +6,12 @@ mod view;
 use super::number::with_circumstances;
 use super::reason::{BorderReason, reason};
 use super::samples::{OtherChange, Samples, TrialKey};
-use super::scale::SECOND;
-use super::timers::{Horizon, TimerShifts};
-use super::trial::{Sample, TrialPlan, ValueTrial};
+use super::scale::{SECOND, TIME_MAX};
+use super::trial::{self, Sample};
 use super::values::Values;
 use super::{Bound, Number, NumberKind, Outcome, Witness};
 use crate::analysis::edits::{Offer, OfferKind, OfferSearch};
+use crate::analysis::search::{DesignCheck, Horizon, Timing, TimingPlan};
 use crate::base::limits::BOUND_REASONS_WORK;
 use crate::base::value::Millis;
 use crate::language;
@@ -30,6 +30,14 @@ const DURATIONS_MAX: usize = 8;
 /// Timings that failed last, and are tried first.
 const SUSPECTS_MAX: usize = 2;
 
+/// Work after which a trial begins no further phase: a thorough one, and one that only looks for a border.
+const THOROUGH_WORK: u64 = 2_500_000;
+const QUICK_WORK: u64 = 80_000;
+
+/// Phases of each timer alone, and timings in which all timers meet.
+const PHASES_MAX: usize = 24;
+const MEETINGS_MAX: usize = 48;
+
 /// A row (with or without a crash) and two neighbouring values.
 type BorderKey = (bool, (i64, i64));
 
@@ -43,8 +51,8 @@ pub struct BoundSearch {
     durations: Vec<Millis>,
     values: Values,
     samples: Samples,
-    trial: Option<(TrialKey, ValueTrial)>,
-    suspects: Vec<TimerShifts>,
+    trial: Option<(TrialKey, DesignCheck)>,
+    suspects: Vec<Timing>,
     struck: BTreeSet<usize>,
     /// `None`: a side is no valid text.
     witnesses: BTreeMap<BorderKey, Option<[Witness; 2]>>,
@@ -107,8 +115,9 @@ impl BoundSearch {
             match self.trial.take() {
                 Some((question, trial)) => self.continue_trial(question, trial, until - self.work),
                 None => {
-                    let asked = self.step().err();
-                    self.trial = asked.map(|question| (question, self.trial_for(question)));
+                    if let Err(question) = self.step() {
+                        self.start_trial(question);
+                    }
                 }
             }
         }
@@ -170,13 +179,23 @@ impl BoundSearch {
         row(false).chain(row(true))
     }
 
+    /// The text has room for its own value, so its ends move by twice the increase: a second delivery waits for it again.
     fn horizon(&self, value: i64) -> Horizon {
         let is_wait = |other: &&Number| matches!(other.kind, NumberKind::Lease | NumberKind::Every | NumberKind::Delay);
         let wait = self.others.iter().filter(is_wait).filter_map(Number::duration).max();
-        Horizon::of(&self.text, &self.number, value, wait.unwrap_or(SECOND))
+        let increase = (value - self.number.value.unwrap_or(0)).max(0);
+        let (extra, least) = match self.number.kind {
+            // These postpone no work.
+            NumberKind::Retention | NumberKind::Dedupe | NumberKind::Expires => (0, 0),
+            NumberKind::Attempts | NumberKind::Tries => {
+                (increase.saturating_mul(wait.unwrap_or(SECOND)).min(TIME_MAX), 0)
+            }
+            _ => (2 * increase, 3 * value),
+        };
+        Horizon::of(&self.text, extra, least)
     }
 
-    fn trial_for(&self, question: TrialKey) -> ValueTrial {
+    fn start_trial(&mut self, question: TrialKey) {
         let valued = |text: &str| {
             question
                 .value
@@ -189,34 +208,50 @@ impl BoundSearch {
         };
         let scale = self.values.scale;
         let own = question.value.filter(|_| !scale.is_of_counts());
-        let plan = TrialPlan {
-            with_crash: question.with_crash,
-            is_thorough: question.is_thorough,
+        let plan = TimingPlan {
             horizon: question.value.map(|value| self.horizon(value)).unwrap_or_default(),
+            phases_max: PHASES_MAX,
             step: if scale.is_of_counts() { SECOND } else { scale.step },
+            meetings_max: MEETINGS_MAX,
             durations: self.durations.iter().copied().chain(own).collect(),
             suspects: self.suspects.clone(),
+            ..TimingPlan::coarse(if question.is_thorough {
+                THOROUGH_WORK
+            } else {
+                QUICK_WORK
+            })
         };
-        ValueTrial::new(text, plan)
+        let check = trial::check(&text, question.with_crash, plan);
+        // Reading a text costs about one unit for each byte.
+        self.work += text.len() as u64 + check.as_ref().map_or(0, DesignCheck::work_done);
+        match check {
+            Some(check) => self.trial = Some((question, check)),
+            None => self.record(question, Sample::of(None, question.is_thorough)),
+        }
     }
 
-    fn continue_trial(&mut self, question: TrialKey, mut trial: ValueTrial, work: u64) {
-        let before = trial.work;
-        let is_over = trial.advance(work);
-        self.work += trial.work - before;
+    fn continue_trial(&mut self, question: TrialKey, mut check: DesignCheck, work: u64) {
+        let before = check.work_done();
+        let is_over = check.advance(work);
+        self.work += check.work_done() - before;
         if !is_over {
-            self.trial = Some((question, trial));
+            self.trial = Some((question, check));
             return;
         }
         if question.change == OtherChange::None {
-            self.struck.extend(trial.struck);
+            let faults = self.scenario.faults.iter().enumerate();
+            self.struck.extend(
+                faults
+                    .filter(|(_, line)| check.has_struck(&line.fault))
+                    .map(|(index, _)| index),
+            );
         }
-        self.record(question, trial.sample);
+        self.record(question, Sample::of(Some(&check), question.is_thorough));
     }
 
     fn record(&mut self, question: TrialKey, sample: Sample) {
         let timing = sample.case.timing;
-        if timing.phase.is_some() && sample.verdict.kind().is_some() && !self.suspects.contains(&timing) {
+        if timing.shifts_timers() && sample.verdict.kind().is_some() && !self.suspects.contains(&timing) {
             self.suspects.insert(0, timing);
             self.suspects.truncate(SUSPECTS_MAX);
         }

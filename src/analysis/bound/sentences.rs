@@ -1,8 +1,8 @@
 //! A bound in words.
 
-use super::translated::capitalised;
 use super::{Border, Bound, BoundRow, BoundState, Number, Outcome, ValueRange, Witness};
 use crate::analysis::describe;
+use crate::analysis::translated::capitalised;
 use crate::base::texts::{self, Language};
 
 /// Borders of a row that the sentence explains.
@@ -90,6 +90,7 @@ impl Bound {
                     false => texts::bound_covers_timers,
                 },
             ),
+            said(&notes.unshifted, texts::assumes_unshifted),
             texts::bound_covers_values(language, &self.span(scale.min, scale.max, language), &step, &self.tried),
         ])
     }

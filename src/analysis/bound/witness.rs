@@ -1,10 +1,9 @@
 //! A run that shows the outcome of a value, as a complete text.
 
-use super::timers::{Horizon, Shift, timers};
-use super::translated::Translated;
 use super::trial::{Crashes, RunConditions};
 use crate::analysis::describe;
-use crate::analysis::search::events_with_fault;
+use crate::analysis::search::{Horizon, events_with_fault};
+use crate::analysis::translated::Translated;
 use crate::analysis::verdict::{self, Assessment, Verdict};
 use crate::base::limits::BOUND_EVENTS;
 use crate::base::texts::{self, Language};
@@ -45,7 +44,7 @@ impl Witness {
         let conditions = |language| {
             let crashes = crashes().map(|crash| describe::fault(crash, &scenario.program, language));
             let all: Vec<String> = crashes
-                .chain(timing_clause(&outline, case, horizon, language))
+                .chain(timing_clauses(&outline, case, horizon, language))
                 .collect();
             all.join("; ")
         };
@@ -99,22 +98,13 @@ fn assessed(text: &str, case: &RunConditions) -> Option<(Scenario, Trace, Assess
     Some((scenario, trace, assessment))
 }
 
-fn timing_clause(outline: &Outline<'_>, case: &RunConditions, horizon: &Horizon, language: Language) -> Option<String> {
-    let Some((index, by)) = case.timing.phase else {
-        let is_longer = case.timing.applied(outline, horizon) != outline.text;
-        return is_longer.then(|| texts::bound_longer_run(language).to_owned());
-    };
-    let timers = timers(outline);
-    let timer = timers.get(index)?;
-    let (shift, time) = match timer.shift(by) {
-        Shift::Earlier(time) => ("earlier", time),
-        Shift::Later(time) => ("later", time),
-        Shift::InputsLater(time) => ("inputs", time),
-    };
-    Some(texts::bound_shift(
-        language,
-        &timer.service(),
-        shift,
-        &texts::duration(time, language),
-    ))
+fn timing_clauses(outline: &Outline<'_>, case: &RunConditions, horizon: &Horizon, language: Language) -> Vec<String> {
+    let shifts = case.timing.described(outline);
+    let is_only_longer = shifts.is_empty() && case.timing.applied(outline, horizon) != outline.text;
+    let longer = is_only_longer.then(|| texts::bound_longer_run(language).to_owned());
+    shifts
+        .iter()
+        .map(|shift| shift.clause(language))
+        .chain(longer)
+        .collect()
 }

@@ -1,10 +1,12 @@
 //! The original text or an edited one, with what its runs show.
 
 use super::own_faults::OwnRun;
+use super::settings::{ChangedSetting, SettingKind};
+use super::side_effects::SideEffects;
 use super::table::{EDITS, EditRole};
 use super::{faults, read};
 use crate::analysis::search::{CheckLimits, DesignCheck, PointCount, causes};
-use crate::analysis::verdict::{self, Verdict};
+use crate::analysis::verdict::{self, Note, Verdict};
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
 use crate::base::sorting::Inserting;
 use crate::base::value::Name;
@@ -29,6 +31,8 @@ pub(super) struct Proposal {
     pub edits: Vec<usize>,
     /// Lines that differ from the original, and edits.
     pub size: usize,
+    /// The only change, if it is none of the named edits.
+    pub setting: Option<ChangedSetting>,
 }
 
 /// A valid proposal whose faults strike.
@@ -39,6 +43,9 @@ pub(super) struct Candidate {
     pub undisturbed: Verdict,
     /// For each promise the number of its causes without any fault, or 1 if its query or its sequence has rows.
     evidence: Vec<usize>,
+    side_effects: SideEffects,
+    /// An outside party that is now called within a transaction, and was not in the original.
+    pub spanned: Option<Name>,
 }
 
 /// A candidate with the result of a crash at each crash point.
@@ -64,22 +71,29 @@ impl Proposal {
             size: removed.len().max(added.len()) + edits.len(),
             edits,
             text,
+            setting: None,
         }
     }
 
     /// The names of its edits, each once, in the order of the table.
     pub fn names(&self) -> Vec<&'static str> {
         let used = (0..EDITS.len()).filter(|index| self.edits.contains(index));
-        used.map(|index| EDITS[index].name).collect()
+        let setting = self.setting.iter().map(|setting| setting.kind.name());
+        used.map(|index| EDITS[index].name).chain(setting).collect()
     }
 
     pub fn has(&self, role: EditRole) -> bool {
         self.edits.iter().any(|index| EDITS[*index].role == role)
     }
 
+    pub fn setting_kind(&self) -> Option<SettingKind> {
+        self.setting.as_ref().map(|setting| setting.kind)
+    }
+
     /// True if it changes only what the user controls, and accepts no loss.
     pub fn is_own(&self) -> bool {
-        self.edits.iter().all(|index| EDITS[*index].role == EditRole::Own)
+        self.setting_kind() != Some(SettingKind::Product)
+            && self.edits.iter().all(|index| EDITS[*index].role == EditRole::Own)
     }
 }
 
@@ -90,12 +104,14 @@ impl Candidate {
             text: text.to_owned(),
             edits: Vec::new(),
             size: 0,
+            setting: None,
         };
         let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
         Candidate::new(proposal, OwnRun::of(text.to_owned(), scenario), &trace)
     }
 
-    /// `None` if the text is invalid or endless, has a word that its product ignores, or has less evidence than the original.
+    /// `None` if the text is invalid or endless, has a word that its product ignores, has less evidence than the original, or
+    /// drops changes that the original kept: then it might hold for that reason, and not for the one that its offer gives.
     pub fn of(proposal: Proposal, original: &Candidate) -> Option<Candidate> {
         let scenario = read(&proposal.text).filter(|own| own.notes.len() <= original.own.scenario.notes.len())?;
         let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
@@ -103,7 +119,16 @@ impl Candidate {
             return None;
         }
         let own = OwnRun::of(proposal.text.clone(), scenario).with_faults_placed(&trace)?;
-        let candidate = Candidate::new(proposal, own.with_telling_crash(&trace), &trace);
+        let mut candidate = Candidate::new(proposal, own.with_telling_crash(&trace), &trace);
+        let (before, now) = (&original.side_effects, &candidate.side_effects);
+        if now.drops_changes && !before.drops_changes {
+            return None;
+        }
+        candidate.spanned = now
+            .spanned
+            .iter()
+            .find(|party| !before.spanned.contains(party))
+            .cloned();
         let mut evidence = candidate.evidence.iter().zip(&original.evidence);
         evidence.all(|(now, before)| now >= before).then_some(candidate)
     }
@@ -119,7 +144,11 @@ impl Candidate {
             PromiseScope::History(_) => causes(count).min(1),
             _ => causes(count),
         });
+        let disturbed = Some(faults(&own.scenario)).filter(|faults| !faults.is_empty());
+        let disturbed = disturbed.map(|faults| simulation::run(&own.scenario.program, &faults, REPAIR_EVENTS));
         Candidate {
+            side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
+            spanned: None,
             evidence: evidence.collect(),
             undisturbed: assessment.verdict,
             proposal,
@@ -129,7 +158,7 @@ impl Candidate {
 
     /// A check of every crash point, not yet begun.
     pub fn check(&self) -> DesignCheck {
-        DesignCheck::new(&self.own.scenario, &faults(&self.own.scenario), LIMITS)
+        DesignCheck::with_own_run(&self.own.scenario, &faults(&self.own.scenario), LIMITS)
     }
 
     /// `None` unless the check has tried every crash point.
@@ -175,6 +204,24 @@ impl Swept {
 
     pub fn kinds(&self) -> Vec<FindingKind> {
         self.verdicts().into_iter().filter_map(Verdict::kind).collect()
+    }
+
+    /// The kinds of failure that edits are chosen for. Work that repeats for ever is done twice, or fails.
+    pub fn kinds_to_cure(&self) -> Vec<FindingKind> {
+        let repeats = |note: &Note| matches!(note, Note::Repeats(_));
+        match self.kinds() {
+            kinds if kinds.is_empty() && self.candidate.own.assessment.notes.iter().any(repeats) => {
+                vec![FindingKind::Duplicate, FindingKind::Blocked]
+            }
+            kinds => kinds,
+        }
+    }
+
+    /// True for a change that is no known cure for the failures of the original. It may hold only because a fault misses it.
+    pub fn is_long_shot(&self, original: &Swept) -> bool {
+        let (proposal, kinds) = (self.proposal(), original.kinds_to_cure());
+        let is_cure = |edit: &usize| EDITS[*edit].cures.iter().any(|kind| kinds.contains(kind));
+        proposal.setting.is_some() || proposal.edits.first().is_some_and(|first| !is_cure(first))
     }
 
     pub fn holds(&self) -> bool {

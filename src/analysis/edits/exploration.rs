@@ -2,6 +2,7 @@
 
 use super::RULES_MAX;
 use super::candidate::{Proposal, Swept};
+use super::settings;
 use super::table::{EDITS, Edit, EditRole, Editable, exactly_once_at};
 use crate::model::program::FindingKind;
 use std::collections::BTreeSet;
@@ -11,6 +12,9 @@ const TEXTS_MAX: usize = 500;
 
 /// Edits of one text, the same edit at several places counted each time.
 const EDITS_MAX: usize = 4;
+
+/// Puts a setting behind all named edits.
+const SETTING_SIZE: usize = 1_000;
 
 /// Edits that move the same statement. One would undo the other, and the sentence of the offer would be false.
 const OPPOSITES: [&[&str]; 2] = [
@@ -22,10 +26,37 @@ const OPPOSITES: [&[&str]; 2] = [
 pub(super) struct Exploration {
     open: Vec<Proposal>,
     seen: BTreeSet<String>,
+    /// Other settings, the next one last. `None` until the edits are used up.
+    settings: Option<Vec<Proposal>>,
 }
 
 impl Exploration {
-    pub fn smallest(&mut self) -> Option<Proposal> {
+    /// Returns the next text: the smallest of the edits if `with_edits`, and after those the settings.
+    pub fn next(&mut self, original: &Swept, with_edits: bool) -> Option<Proposal> {
+        if let Some(proposal) = with_edits.then(|| self.smallest()).flatten() {
+            return Some(proposal);
+        }
+        let seen = &self.seen;
+        let settings = self.settings.get_or_insert_with(|| {
+            let all = settings::all(&original.proposal().text, original.scenario()).into_iter();
+            let new = all.filter(|(_, text)| !seen.contains(text)).enumerate();
+            let mut proposals = Vec::from_iter(new.map(|(rank, (setting, text))| Proposal {
+                text,
+                edits: Vec::new(),
+                size: SETTING_SIZE + rank,
+                setting: Some(setting),
+            }));
+            proposals.reverse();
+            proposals
+        });
+        settings.pop()
+    }
+
+    pub fn has_edits_left(&self) -> bool {
+        !self.open.is_empty()
+    }
+
+    fn smallest(&mut self) -> Option<Proposal> {
         let sizes = self.open.iter().map(|proposal| proposal.size).enumerate();
         let (index, _) = sizes.min_by_key(|(_, size)| *size)?;
         Some(self.open.remove(index))
@@ -36,15 +67,18 @@ impl Exploration {
         self.seen.len() >= TEXTS_MAX
     }
 
-    /// Adds the texts that the edits against these kinds of failure make of a design.
+    /// Adds the texts that the edits against these kinds of failure make of a design. Every edit is tried on the original.
     pub fn extend(&mut self, original: &Swept, design: &Swept, kinds: &[FindingKind]) {
         let (proposal, original) = (design.proposal(), &original.proposal().text);
+        if design.is_long_shot(original) {
+            return;
+        }
         self.seen.insert(proposal.text.clone());
         // Moving a fault changes no line number, so the scenario fits the text.
         let editable = Editable::new(&proposal.text, design.scenario());
         for (index, edit) in EDITS.iter().enumerate() {
             let has_room = proposal.names().len() < RULES_MAX || proposal.edits.contains(&index);
-            let cures = edit.cures.iter().any(|kind| kinds.contains(kind));
+            let cures = proposal.edits.is_empty() || edit.cures.iter().any(|kind| kinds.contains(kind));
             if !has_room || proposal.edits.len() == EDITS_MAX || !cures || !fits(edit, design) {
                 continue;
             }

@@ -3,6 +3,7 @@
 use super::candidate::{Candidate, Proposal, Swept};
 use super::judgement::is_progress;
 use super::read;
+use super::settings::SettingKind;
 use super::table::{EditRole, Editable, Weaker, exactly_once_at, takes_no_key, weakened};
 use crate::analysis::search::DesignCheck;
 use crate::analysis::verdict::Verdict;
@@ -24,8 +25,12 @@ const SIBLINGS_MAX: usize = 12;
 pub(super) enum OfferSlot {
     /// A repair that changes only what the user controls.
     OwnRepair,
+    /// An own repair that is only a setting, or whose transaction spans a call.
+    LesserRepair,
     /// A repair that declares a feature of another system.
     AssumingRepair,
+    /// Only if there is no other repair.
+    OtherProduct,
     Step,
     Choice(Weaker),
     Sibling,
@@ -64,6 +69,10 @@ impl Finalist {
         let check = candidate
             .check()
             .with_variations_of(&candidate.own.text, &original.proposal().text);
+        let check = match design.is_long_shot(original) {
+            true => check.with_moved_faults(),
+            false => check,
+        };
         Some((candidate, check.with_other_faults().with_assumptions()))
     }
 }
@@ -83,16 +92,26 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     if repair.is_some() {
         return finalists;
     }
+    let holding = |is_it: &dyn Fn(&Swept) -> bool| Vec::from_iter(tried.iter().filter(|own| own.holds() && is_it(own)));
+    let mut lesser = holding(&|own| {
+        own.proposal().is_own() && (own.proposal().setting.is_some() || own.candidate.spanned.is_some())
+    });
+    lesser.arrange_by_key(|own| (own.candidate.spanned.is_some(), own.proposal().size));
+    add(OfferSlot::LesserRepair, lesser);
     let assumes =
         |own: &&Rc<Swept>| own.proposal().has(EditRole::Assumption) && !own.proposal().has(EditRole::AtMostOnce);
     let mut assuming: Vec<_> = tried.iter().filter(|own| own.holds()).filter(assumes).collect();
-    assuming.arrange_by_key(|own| own.proposal().size);
+    assuming.arrange_by_key(|own| (own.candidate.spanned.is_some(), own.proposal().size));
     add(OfferSlot::AssumingRepair, assuming);
+    add(
+        OfferSlot::OtherProduct,
+        holding(&|own| own.proposal().setting_kind() == Some(SettingKind::Product)),
+    );
     for weaker in [Weaker::AtLeastOne, Weaker::AtMostOne] {
         let mut choices: Vec<_> = tried
             .iter()
             .chain([original])
-            .filter(|own| is_choice(own, weaker))
+            .filter(|own| own.proposal().setting.is_none() && is_choice(own, weaker))
             .collect();
         choices.arrange_by_key(|own| {
             (
@@ -116,6 +135,10 @@ fn steps<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) 
             is_part && !own.holds() && own.worst() > original.worst()
         }
         (proposal, None) if proposal.has(EditRole::Receiver) => own.holds(),
+        // One that holds has its own place.
+        (proposal, None) if proposal.setting.is_some() || own.candidate.spanned.is_some() => {
+            proposal.is_own() && !own.holds()
+        }
         (proposal, None) => proposal.is_own(),
     };
     let mut steps: Vec<_> = tried
@@ -129,6 +152,7 @@ fn steps<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) 
             Reverse(own.worst()),
             own.fails_without_crash(),
             !own.fails_only_in_requests(),
+            own.candidate.spanned.is_some(),
             own.proposal().size,
         )
     });

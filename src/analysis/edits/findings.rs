@@ -4,6 +4,7 @@ use super::candidate::{Candidate, Swept};
 use super::exploration::Exploration;
 use super::finalists::{self, Finalist, OfferSlot};
 use super::offer::{Caveat, Offer, OfferKind};
+use super::settings::SettingKind;
 use super::table::{EditRole, takes_no_key};
 use super::{difference, judgement};
 use crate::analysis::search::{DesignCheck, DesignFailure};
@@ -26,7 +27,7 @@ pub(super) struct Findings {
 
 impl Findings {
     pub fn new(original: Swept, failures: &[DesignFailure]) -> Findings {
-        let kinds = original.kinds();
+        let kinds = original.kinds_to_cure();
         let mut exploration = Exploration::default();
         exploration.extend(&original, &original, &kinds);
         Findings {
@@ -45,7 +46,8 @@ impl Findings {
         let (Some(design), Some(exploration)) = (design.map(Rc::new), &mut self.exploration) else {
             return;
         };
-        if design.holds() && design.proposal().is_own() {
+        let is_plain = design.proposal().setting.is_none() && design.candidate.spanned.is_none();
+        if design.holds() && design.proposal().is_own() && is_plain {
             self.finalists
                 .push(Finalist::Edited(OfferSlot::OwnRepair, Rc::clone(&design)));
         }
@@ -53,7 +55,7 @@ impl Findings {
         let is_idle = design.proposal().edits.len() > 1 && design.failing == self.original.failing;
         let breaks_the_usual = design.candidate.undisturbed < self.original.candidate.undisturbed;
         if !is_idle && !breaks_the_usual {
-            exploration.extend(&self.original, &design, &design.kinds());
+            exploration.extend(&self.original, &design, &design.kinds_to_cure());
         }
         self.tried.push(design);
     }
@@ -81,7 +83,9 @@ impl Findings {
         self.offers.push(offer);
         let is_choice_first = self.party_of_choice.as_deref().is_some_and(takes_no_key);
         self.offers.arrange_by_key(|offer| rank(offer, is_choice_first));
-        self.finalists.retain(|other| other.place() != place);
+        let has_repair = self.offers.iter().any(|offer| offer.kind == OfferKind::Repair);
+        let is_needed = |other: OfferSlot| other != place && !(has_repair && other == OfferSlot::OtherProduct);
+        self.finalists.retain(|other| is_needed(other.place()));
         if place == OfferSlot::OwnRepair {
             self.end_exploration();
         }
@@ -99,6 +103,7 @@ impl Findings {
             assumptions: check.assumptions(),
             remaining: Vec::new(),
             difference: Vec::new(),
+            setting: offered.proposal.setting.clone(),
         };
         match finalist {
             Finalist::Sibling(preset) => {
@@ -118,7 +123,9 @@ impl Findings {
     fn needs_sibling(&self, sibling: &Candidate, offer: &Offer) -> bool {
         let is_better =
             offer.assumptions.is_empty() && finalists::has_same_task(self.original.scenario(), &sibling.own.scenario);
-        let holds = |other: &&Offer| other.kind != OfferKind::Choice && other.after.holding == other.after.points;
+        let holds = |other: &&Offer| {
+            other.kind != OfferKind::Choice && other.setting.is_none() && other.after.holding == other.after.points
+        };
         self.offers
             .iter()
             .filter(holds)
@@ -131,7 +138,10 @@ impl Findings {
             true => judgement::is_progress_in_variations(&self.original, design, check),
             false => holds(offered, check),
         };
-        is_good && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
+        let is_lucky = design.is_long_shot(&self.original) && judgement::keeps_failure(&self.original, check);
+        is_good
+            && (is_partial || !is_lucky)
+            && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
     }
 
     /// Completes the offer of an edited text.
@@ -152,6 +162,22 @@ impl Findings {
             _ => OfferKind::Repair,
         };
         offer.remaining = judgement::caveats(&self.original, &self.failures, design, check);
+        offer
+            .remaining
+            .extend(offered.spanned.clone().map(Caveat::CallInTransaction));
+        match design.proposal().setting_kind() {
+            Some(SettingKind::Number) => {
+                // A limit that outlasts the fault of the text is no match for a longer one.
+                let mut faults = design.scenario().faults.iter();
+                if faults.any(|line| line.fault.duration().is_some()) {
+                    offer.kind = OfferKind::Step;
+                    offer.remaining.insert(0, Caveat::LongerFaults);
+                }
+                offer.remaining.push(Caveat::NoExactBorder);
+            }
+            Some(SettingKind::Product) => offer.remaining.insert(0, Caveat::OtherProduct),
+            Some(SettingKind::Switch) | None => {}
+        }
         if offer.kind == OfferKind::Choice {
             offer.remaining.insert(0, Caveat::WeakerPromise);
         }
@@ -177,14 +203,24 @@ fn rank(offer: &Offer, is_choice_first: bool) -> usize {
             .iter()
             .any(|edit| edit.name == *name && edit.role == EditRole::Own)
     };
+    let spans_call = offer
+        .remaining
+        .iter()
+        .any(|caveat| matches!(caveat, Caveat::CallInTransaction(_)));
+    let setting = offer.setting.as_ref().map(|setting| setting.kind);
     match offer.kind {
+        _ if setting == Some(SettingKind::Product) => 9,
+        // It holds locks and a connection for as long as the party takes, so a key comes first.
+        OfferKind::Repair | OfferKind::Step if spans_call => 6,
+        // A better design comes before a setting that makes this one fit.
+        OfferKind::Repair | OfferKind::Step if setting.is_some() => 4,
         OfferKind::Repair if offer.edits.iter().all(is_own) => 0,
         OfferKind::Step => 1,
         // The party takes no key, so a design that assumes one is no way out.
         OfferKind::Choice if is_choice_first => 2,
         OfferKind::Sibling if offer.assumptions.is_empty() => 3,
-        OfferKind::Repair => 4,
-        OfferKind::Choice => 5,
-        OfferKind::Sibling => 6,
+        OfferKind::Repair => 5,
+        OfferKind::Choice => 7,
+        OfferKind::Sibling => 8,
     }
 }

@@ -1,6 +1,7 @@
 //! Decides whether a checked design may be offered, and what its offer must say.
 //!
 //! - A *repair* holds in its own run and at every crash point, also with other timings and a second item.
+//!   If it is no known cure for this failure, no other fault may bring the failure back.
 //! - A *choice* does so under its weaker promise.
 //! - A *step* removes the worst kind of failure, every failure that needs no crash, or every failure of one service, also in these
 //!   variations. It may bring duplicates in exchange for something worse or for items that stay behind, and no other new kind.
@@ -64,6 +65,12 @@ pub(super) fn adds_harm(before: &[DesignFailure], check: &DesignCheck, may_repea
             _ => false,
         }
     })
+}
+
+/// True if some other fault, or one of the text at another place, brings a failure of the original back.
+pub(super) fn keeps_failure(original: &Swept, check: &DesignCheck) -> bool {
+    let kinds = original.kinds();
+    under_faults(check.failures()).any(|failure| failure.verdict.kind().is_some_and(|kind| kinds.contains(&kind)))
 }
 
 /// The kinds of failure in the variations, for further edits.

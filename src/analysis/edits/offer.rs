@@ -1,6 +1,7 @@
 //! An offer, and its words.
 
 use super::DiffLine;
+use super::settings::ChangedSetting;
 use super::table::joined_names;
 use crate::analysis::describe;
 use crate::analysis::search::{Assumption, FaultFilter, PointCount};
@@ -52,6 +53,7 @@ pub struct Offer {
     pub remaining: Vec<Caveat>,
     /// Empty for a sibling.
     pub difference: Vec<DiffLine>,
+    pub(super) setting: Option<ChangedSetting>,
 }
 
 /// Something that the reader of an offer must know.
@@ -78,6 +80,14 @@ pub enum Caveat {
     NewDeadLetters(Vec<FaultFilter>),
     /// The promise is about the receiver now; its queue still gets a message twice at this number of crash points.
     RepeatsInQueue(usize),
+    /// A transaction now stays open during a call of this outside party.
+    CallInTransaction(Name),
+    /// The new value of a number holds, and a nearer one may hold, too.
+    NoExactBorder,
+    /// The new value of a number was tried with faults that last as long as those of the text.
+    LongerFaults,
+    /// The design holds by the rules of another broker product.
+    OtherProduct,
 }
 
 impl Offer {
@@ -93,6 +103,9 @@ impl Offer {
 
     /// "outbox + inbox", "perhaps twice", or the title of the sibling.
     pub fn name(&self, language: Language) -> String {
+        if let Some(setting) = &self.setting {
+            return format!("{} → {}", setting.label.get(language), setting.value.get(language));
+        }
         match (self.sibling, self.kind) {
             (Some(preset), _) => title(preset, language).unwrap_or_else(|| preset.id.to_owned()),
             (None, OfferKind::Choice) => joined_names(&self.edits[..1], language),
@@ -104,6 +117,9 @@ impl Offer {
     pub fn sentence(&self, language: Language) -> String {
         if self.sibling.is_some() {
             return texts::offer_sibling_holds(language).to_owned();
+        }
+        if let Some(setting) = &self.setting {
+            return texts::offer_setting(language, &setting.label.get(language), &setting.value.get(language));
         }
         let mut clauses: Vec<String> = self
             .edits
@@ -168,6 +184,10 @@ impl Caveat {
             }
             Caveat::NewDeadLetters(faults) => texts::offer_new_dead_letters(language, &listed(faults)),
             Caveat::RepeatsInQueue(points) => texts::offer_repeats_in_queue(language, points),
+            Caveat::CallInTransaction(party) => texts::offer_call_in_transaction(language, party),
+            Caveat::NoExactBorder => texts::offer_no_exact_border(language).to_owned(),
+            Caveat::LongerFaults => texts::offer_longer_faults(language).to_owned(),
+            Caveat::OtherProduct => texts::offer_other_product(language).to_owned(),
         }
     }
 }

@@ -15,6 +15,9 @@ use std::rc::Rc;
 /// Work after which no further check begins.
 const WORK_MAX: u64 = crate::base::limits::REPAIR_WORK;
 
+/// Work after which no further setting is tried. The rest is for the thorough checks.
+const SETTINGS_WORK_MAX: u64 = REPAIR_EXPLORATION_WORK + (WORK_MAX - REPAIR_EXPLORATION_WORK) / 3;
+
 /// A search that can be continued step by step.
 pub struct OfferSearch {
     running: Option<(CheckSubject, DesignCheck)>,
@@ -79,7 +82,7 @@ impl OfferSearch {
         let has_repair = self.offers().iter().any(|offer| offer.kind == OfferKind::Repair);
         let remark = match &self.findings {
             _ if !self.is_over() => return None,
-            Some(findings) if findings.original.kinds().is_empty() => return None,
+            Some(findings) if findings.original.kinds_to_cure().is_empty() => return None,
             Some(Findings {
                 party_of_choice: Some(party),
                 ..
@@ -112,19 +115,19 @@ impl OfferSearch {
             self.running = started
                 .flatten()
                 .map(|(candidate, check)| (CheckSubject::Finalist(finalist, candidate), check));
-        } else if let Some(proposal) = findings.exploration.as_mut().and_then(Exploration::smallest) {
-            if self.work > REPAIR_EXPLORATION_WORK {
-                self.is_cut = true;
+        } else if let Some(exploration) = &mut findings.exploration {
+            let with_edits = self.work <= REPAIR_EXPLORATION_WORK;
+            self.is_cut |= !with_edits && exploration.has_edits_left() || self.work > SETTINGS_WORK_MAX;
+            let next = (self.work <= SETTINGS_WORK_MAX).then(|| exploration.next(&findings.original, with_edits));
+            let Some(proposal) = next.flatten() else {
                 return findings.end_exploration();
-            }
+            };
             let Some(candidate) = Candidate::of(proposal, &findings.original.candidate) else {
                 return;
             };
             self.work += u64::from(candidate.own.events) * 20;
             let check = candidate.check();
             self.running = Some((CheckSubject::Proposal(candidate), check));
-        } else {
-            findings.end_exploration();
         }
         self.work += self.running.as_ref().map_or(0, |(_, check)| check.work_done());
     }

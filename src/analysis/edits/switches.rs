@@ -26,7 +26,15 @@ use crate::base::sorting::Sorting;
 use crate::base::texts::{self, Language};
 use crate::model::program::{Scenario, product};
 use site::Site;
+
 use version::Version;
+pub(super) use {
+    ack::{FIRST, LAST},
+    inbox::SAME,
+    locks::WAIT,
+    mark::{AFTER, BEFORE},
+    site::ON,
+};
 
 /// Bytes of text that one call of [`switches`] may compile. Beyond that, the less relevant switches of a very long text are left out.
 const COMPILED_BYTES_MAX: usize = 1_000_000;
@@ -89,6 +97,18 @@ pub fn switches(text: &str, scenario: &Scenario) -> Vec<Switch> {
         }
     }
     found
+}
+
+/// Returns a text for each switch of a kind that can be set to this choice. Faults and `expect` are not adapted.
+pub(super) fn set_to(editable: &Editable<'_>, kind: SwitchKind, choice: &str) -> Vec<String> {
+    let bodies = editable.bodies();
+    let sites = sites::sites(kind, editable, &bodies);
+    // Joining the transactions of an inbox is the edit "one transaction".
+    let sites = sites
+        .iter()
+        .filter(|site| kind != SwitchKind::Inbox || site.current == site::OFF);
+    let changed = sites.filter_map(|site| Version::changed(site, choice));
+    changed.map(|version| version.text.to_string()).collect()
 }
 
 /// Finds a switch by its key (`ack:Payment`), or the first one of a kind (`ack`).
@@ -178,6 +198,12 @@ impl Switch {
         &self.choices[self.current]
     }
 
+    /// Returns the text with this choice, without the marks for the way back. Faults and `expect` are not adapted.
+    pub(super) fn unmarked(&self, text: &str, scenario: &Scenario, choice: &str) -> Option<String> {
+        let changed = Version::new(text, scenario).at(&self.key, |site| Version::changed(site, choice))?;
+        Some(changed.text.to_string())
+    }
+
     /// Returns the text with this choice. Its faults follow their steps, and its `expect` line is set aside until the design returns.
     /// `None` if the text lacks the switch or the choice.
     pub fn apply(&self, text: &str, scenario: &Scenario, choice: &str) -> Option<String> {
@@ -212,7 +238,7 @@ impl Choice {
 
     /// Names the feature of another system that the choice rests on, or the words of the text that a broker product ignores.
     pub fn note(&self, language: Language) -> Option<String> {
-        if self.kind == SwitchKind::Key && self.name == site::ON {
+        if self.kind == SwitchKind::Key && self.name == ON {
             return Some(texts::switch_needs_key(language, &self.party));
         }
         let product = self.product()?.title;

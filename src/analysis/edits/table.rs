@@ -8,7 +8,8 @@ pub(super) mod inbox;
 pub(super) mod outbox;
 pub(super) mod promises;
 mod sequence;
-pub(super) mod transactions;
+mod switched;
+mod transactions;
 
 pub(super) use editable::Editable;
 pub(super) use promises::{Weaker, exactly_once_at, takes_no_key, weakened};
@@ -25,7 +26,7 @@ pub struct Edit {
     /// Its name in the language files.
     pub name: &'static str,
     pub role: EditRole,
-    /// It is tried only for a design that fails in one of these ways.
+    /// It is combined with other edits only for a design that fails in one of these ways. Alone, it is always tried.
     pub cures: &'static [FindingKind],
     pub(super) propose: Propose,
 }
@@ -65,24 +66,20 @@ const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
 /// All edits, in the order in which an offer names them. New ones go to the end ([`super::RULES`]).
 pub const EDITS: [Edit; 29] = [
-    own("outbox", &[Phantom, Lost, Stuck], outbox::outbox),
-    own("inbox", REPEATED, inbox::inbox),
+    own("outbox", &[Phantom, Lost, Stuck], switched::outbox),
+    own("inbox", REPEATED, switched::inbox),
     own("inbox-key", MISSING, inbox::key_by_consumer),
     own(
         "one-transaction",
         &[Phantom, Lost, Duplicate, WrongValue, Stuck],
         transactions::one_transaction,
     ),
-    own("acknowledge-last", MISSING, sequence::acknowledge_last),
-    own("mark-after-sending", MISSING, sequence::mark_after_sending),
+    own("acknowledge-last", MISSING, switched::acknowledge_last),
+    own("mark-after-sending", MISSING, switched::mark_after_sending),
     own("send-after-commit", &[Phantom, Duplicate], sequence::send_after_commit),
     own("await-confirmation", MISSING, declarations::await_confirmation),
     own("durable-queue", MISSING, declarations::durable_queue),
-    own(
-        "lock-rows",
-        &[Duplicate, WrongValue, OutOfOrder],
-        transactions::lock_rows,
-    ),
+    own("lock-rows", &[Duplicate, WrongValue, OutOfOrder], switched::lock_rows),
     own(
         "renew-lease",
         &[Lost, Duplicate, WrongValue, OutOfOrder, Stuck, Blocked, DeadLettered],
@@ -96,11 +93,11 @@ pub const EDITS: [Edit; 29] = [
     own("unique-index", REPEATED, inbox::unique_index),
     own("more-attempts", GIVEN_UP, declarations::more_attempts),
     own("no-deduplication", MISSING, declarations::no_deduplication),
-    priced("acknowledge-first", EditRole::AtMostOnce, sequence::acknowledge_first),
+    priced("acknowledge-first", EditRole::AtMostOnce, switched::acknowledge_first),
     priced(
         "mark-before-sending",
         EditRole::AtMostOnce,
-        sequence::mark_before_sending,
+        switched::mark_before_sending,
     ),
     priced("receiver-inbox", EditRole::Receiver, promises::receiver_with_inbox),
     own("start-at-beginning", MISSING, clients::start_at_beginning),

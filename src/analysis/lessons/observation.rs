@@ -6,7 +6,7 @@ use super::outcome::{Outcome, OutcomeClause, SweepClause};
 use super::run::{LessonRun, is_decided, no_verdict};
 use super::work::PIECE;
 use crate::analysis::describe;
-use crate::analysis::search::{CrashSweep, kept_in_sweeps};
+use crate::analysis::search::{CheckLimits, DesignCheck, kept_in_sweeps};
 use crate::analysis::verdict::Verdict;
 use crate::base::limits::LESSON_EVENTS;
 use crate::base::texts;
@@ -17,7 +17,7 @@ pub(super) struct Observation {
     pub run: LessonRun,
     /// The run without a crash, then those with one; empty without a sweep.
     pub swept: Vec<SweptRun>,
-    sweep: Option<CrashSweep>,
+    check: Option<DesignCheck>,
 }
 
 pub(super) struct SweptRun {
@@ -34,17 +34,18 @@ impl Observation {
         Observation {
             run: LessonRun::new(design, &faults, spent),
             swept: Vec::new(),
-            sweep: with_sweep.then(|| CrashSweep::new(&design.scenario, &faults, LESSON_EVENTS)),
+            check: with_sweep.then(|| DesignCheck::new(&design.scenario, &faults, CheckLimits::events(LESSON_EVENTS))),
         }
     }
 
     /// Returns true when all runs are known.
     pub fn proceed(&mut self, spent: &mut u64) -> bool {
-        let Some(sweep) = &mut self.sweep else { return true };
-        if !sweep.advance(PIECE) {
+        let Some(check) = &mut self.check else { return true };
+        if !check.advance(PIECE) {
             *spent += PIECE;
             return false;
         }
+        let sweep = check.partial_sweep();
         let mut faults = kept_in_sweeps(self.run.trace.faults());
         let verdict = match self.swept.len().checked_sub(1).map(|index| sweep.points.get(index)) {
             None => sweep.without,
@@ -53,7 +54,7 @@ impl Observation {
                 swept.verdict.unwrap_or(Verdict::Unknown)
             }
             Some(None) => {
-                self.sweep = None;
+                self.check = None;
                 return true;
             }
         };

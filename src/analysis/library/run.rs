@@ -2,7 +2,7 @@
 
 use super::{LANGUAGE, Simulation, write_lines};
 use crate::analysis::describe;
-use crate::analysis::search::{CheckLimits, DesignCheck};
+use crate::analysis::search::DesignCheck;
 use crate::analysis::verdict::{self, Assessment, Explainer, Finding, Verdict};
 use crate::base::fact::EventId;
 use crate::base::printable;
@@ -96,7 +96,7 @@ impl Run {
         let own = self.assessment.notes.iter();
         notes.extend(own.map(|note| note.sentence(scenario, &self.faults, LANGUAGE)));
         if self.assessment.verdict.is_healthy() {
-            let assumptions = DesignCheck::assumptions_of(scenario, &self.faults, CheckLimits::QUICK);
+            let assumptions = DesignCheck::conditions_of(&self.simulation.text, scenario, &self.faults);
             notes.extend(assumptions.iter().map(|assumption| assumption.sentence(LANGUAGE)));
         }
         notes.extend(self.simulation.assumed_settings(self.trace.ended_at));

@@ -54,7 +54,7 @@ impl Sweep {
         let (scenario, events_max) = (&simulation.scenario, simulation.events_max);
         let standing = kept_in_sweeps(&simulation.own_faults());
         let check = DesignCheck::limited(scenario, &standing, events_max);
-        let check = check.with_assumptions().finish();
+        let check = check.with_conditions(&simulation.text).finish();
         let length = simulation::run(&scenario.program, &standing, events_max).ended_at;
         notes.extend(
             check

@@ -1,12 +1,12 @@
-//! The number of a design: one crash at each crash point, with a restart after 5 s.
+//! Tries one text in one timing: without an added fault, with its own faults, and with a fault at each place.
 //!
-//! The text's own crashes and pauses are left out; its other faults strike in every run. Every place that shows how many crash points
-//! hold must use this module, through [`super::DesignCheck`], so that all show the same number.
+//! By default that is one crash at each crash point, with a restart after 5 s. The text's own crashes and pauses are left out then; its
+//! other faults strike in every run. Only [`super::DesignCheck`] may start a sweep, so that all results agree.
 
-use super::{Search, SearchQuery, TriedSet, events_with_fault};
-use crate::analysis::verdict::{Finding, OtherRuns, Verdict, conclude};
+use super::{Search, SearchAnswer, SearchQuery, TriedSet, events_with_fault};
+use crate::analysis::verdict::{Finding, OtherRuns, Tolerance, Verdict, conclude};
 use crate::engine::simulation::trace::Ended;
-use crate::engine::simulation::{FaultFilter, run};
+use crate::engine::simulation::{FaultFilter, World, end_of, run};
 use crate::model::program::{Fault, Point, Scenario};
 use std::ops::Range;
 use std::rc::Rc;
@@ -15,6 +15,53 @@ use std::rc::Rc;
 pub fn kept_in_sweeps(faults: &[Fault]) -> Vec<Fault> {
     let is_kept = |fault: &&Fault| !fault.kind().is_replaced_in_sweeps();
     faults.iter().filter(is_kept).cloned().collect()
+}
+
+/// The runs of a check.
+#[derive(Clone, Debug)]
+pub(crate) struct CheckOptions {
+    /// The faults of every run.
+    pub standing: Vec<Fault>,
+    /// One more run has these faults instead.
+    pub own: Option<Vec<Fault>>,
+    /// Kinds of the faults that are added, and their largest number in one run.
+    pub filters: Vec<FaultFilter>,
+    pub faults_max: usize,
+    pub tolerance: Tolerance,
+    /// Limit of events in a run with an added fault, from the events of the run without it.
+    pub events_max: EventLimit,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(crate) enum EventLimit {
+    /// That of [`events_with_fault`].
+    Usual,
+    /// Lower, for kinds of faults that often make a run endless.
+    Short,
+    /// This number; an endless run is tried up to it, too.
+    Fixed(u32),
+}
+
+impl CheckOptions {
+    /// One crash at each crash point, in place of the crashes and pauses among `faults`.
+    pub fn crashes(faults: &[Fault]) -> CheckOptions {
+        CheckOptions {
+            standing: kept_in_sweeps(faults),
+            own: None,
+            filters: vec![FaultFilter::CRASH],
+            faults_max: 1,
+            tolerance: Tolerance::default(),
+            events_max: EventLimit::Usual,
+        }
+    }
+}
+
+/// The faults of a run beside the standing ones.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) enum RunFaults {
+    Added(Vec<Fault>),
+    /// [`CheckOptions::own`].
+    Own,
 }
 
 /// A sweep in progress or done.
@@ -27,8 +74,53 @@ pub struct CrashSweep {
     pub ended: Ended,
     /// Cost of the run without a crash, in events.
     pub cost: usize,
-    search: Search,
-    is_done: bool,
+    pub(super) tally: RunTally,
+    /// `None` when it is over.
+    search: Option<Search>,
+    /// Work of the search.
+    work: u64,
+}
+
+/// The results of all runs of a sweep.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct RunTally {
+    pub runs: usize,
+    pub broken: usize,
+    /// Runs with one added fault: all, the healthy ones, and those that break a promise.
+    pub singles: usize,
+    pub singles_holding: usize,
+    pub singles_broken: usize,
+    /// The first run of each verdict but *healthy* and each number of faults, in the order in which they were tried.
+    pub failing: Vec<(Verdict, RunFaults)>,
+    /// The standing and own faults that struck.
+    pub struck: Vec<Fault>,
+    /// The memory for visited states was full before all combinations were tried.
+    pub is_cut: bool,
+}
+
+impl RunTally {
+    pub(super) fn add(&mut self, verdict: Verdict, faults: RunFaults) {
+        let size = |faults: &RunFaults| match faults {
+            RunFaults::Added(added) => Some(added.len()),
+            RunFaults::Own => None,
+        };
+        self.runs += 1;
+        self.broken += usize::from(verdict.kind().is_some());
+        if size(&faults) == Some(1) {
+            self.singles += 1;
+            self.singles_holding += usize::from(verdict.is_healthy());
+            self.singles_broken += usize::from(verdict.kind().is_some());
+        }
+        let is_known = |(known, others): &(Verdict, RunFaults)| *known == verdict && size(others) == size(&faults);
+        if !verdict.is_healthy() && !self.failing.iter().any(is_known) {
+            self.failing.push((verdict, faults));
+        }
+    }
+
+    fn note_strikes(&mut self, faults: &[Fault], world: &World) {
+        let struck = faults.iter().zip(world.strikes()).filter(|(_, has_struck)| *has_struck);
+        self.struck.extend(struck.map(|(fault, _)| fault.clone()));
+    }
 }
 
 /// A crash point, with the result of a crash there.
@@ -44,68 +136,63 @@ pub struct SweptPoint {
 }
 
 impl CrashSweep {
-    /// Runs the scenario without a crash, for at most `events_max` events. [`CrashSweep::advance`] tries the crashes.
-    pub fn new(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
-        CrashSweep::start(scenario, faults, events_max, None)
-    }
-
-    /// Returns the complete sweep; each run has this limit of events in place of the usual one.
-    pub fn with_limit(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
-        let mut sweep = CrashSweep::limited(scenario, faults, events_max);
-        while !sweep.advance(u64::MAX) {}
-        sweep
-    }
-
-    /// Like [`CrashSweep::new`], with this limit of events in each run.
-    pub(crate) fn limited(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
-        CrashSweep::start(scenario, faults, events_max, Some(events_max))
-    }
-
-    fn start(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32, crashed_max: Option<u32>) -> CrashSweep {
-        let standing = kept_in_sweeps(faults);
-        let trace = run(&scenario.program, &standing, events_max);
-        let conclusion = conclude(scenario, &standing, &trace.last, trace.ended, &OtherRuns::default());
+    /// Makes the runs without an added fault, for at most `events_max` events. [`CrashSweep::advance`] makes the others.
+    pub(crate) fn start(scenario: &Rc<Scenario>, options: &CheckOptions, events_max: u32) -> CrashSweep {
+        let (standing, mut tally) = (&options.standing, RunTally::default());
+        let mut judged = |faults: &[Fault], world: &World, ended, name| {
+            let verdict = conclude(
+                scenario,
+                faults,
+                world,
+                ended,
+                &OtherRuns::default(),
+                &options.tolerance,
+            )
+            .verdict;
+            tally.add(verdict, name);
+            tally.note_strikes(faults, world);
+            verdict
+        };
+        let trace = run(&scenario.program, standing, events_max);
+        let without = judged(standing, &trace.last, trace.ended, RunFaults::Added(Vec::new()));
+        let events = trace.last.event_count();
+        let events_max = match options.events_max {
+            EventLimit::Fixed(events_max) => events_max,
+            _ if trace.ended == Ended::Bound => events_max,
+            EventLimit::Usual => events_with_fault(events),
+            EventLimit::Short => events.saturating_mul(4).saturating_add(1_000),
+        };
+        if let Some(own) = options.own.as_ref().filter(|own| *own != standing) {
+            let (world, ended) = end_of(&scenario.program, own, events_max);
+            judged(own, &world, ended, RunFaults::Own);
+        }
         let points = trace.crash_points.iter().map(|crash_point| SweptPoint {
             point: crash_point.point.clone(),
             also: crash_point.also(),
             verdict: None,
             worst: None,
         });
-        let usual = match trace.ended {
-            Ended::Bound => events_max,
-            Ended::Rest | Ended::Until => events_with_fault(trace.last.event_count()),
-        };
-        let events_max = crashed_max.unwrap_or(usual);
         let query = SearchQuery {
-            standing,
-            ..SearchQuery::singles(vec![FaultFilter::CRASH], events_max)
+            standing: standing.clone(),
+            faults_max: options.faults_max,
+            ..SearchQuery::singles(options.filters.clone(), events_max)
         };
+        let search = || Search::new(Rc::clone(scenario), query).tolerating(options.tolerance.clone());
         CrashSweep {
             points: points.collect(),
-            without: conclusion.verdict,
+            without,
             ended: trace.ended,
             cost: trace.cost(),
-            search: Search::new(Rc::clone(scenario), query),
-            is_done: false,
+            tally,
+            search: (options.faults_max > 0).then(search),
+            work: 0,
         }
-    }
-
-    /// Returns the complete sweep.
-    pub fn of(scenario: &Rc<Scenario>, faults: &[Fault], events_max: u32) -> CrashSweep {
-        let mut sweep = CrashSweep::new(scenario, faults, events_max);
-        while !sweep.advance(u64::MAX) {}
-        sweep
     }
 
     /// Returns the part of this sweep that tries the crash points within these events of the run. The others end as unknown.
     pub fn within(self, events: Range<u32>) -> CrashSweep {
-        let search = self.search.first_fault_within(events);
+        let search = self.search.map(|search| search.first_fault_within(events));
         CrashSweep { search, ..self }
-    }
-
-    /// Tries all crashes if their runs together have at most about this number of events. Returns false if they would have more.
-    pub fn finish_within(&mut self, events_max: usize) -> bool {
-        self.is_within(events_max) && self.advance(u64::MAX)
     }
 
     /// True if the runs of all crashes together have at most about this number of events.
@@ -115,30 +202,38 @@ impl CrashSweep {
 
     /// Continues for about this much work, in the units of [`Search::advance`]. Returns true when all crashes have been tried.
     pub fn advance(&mut self, work: u64) -> bool {
-        if self.is_done {
-            return true;
-        }
-        let points = &mut self.points;
+        let Some(search) = &mut self.search else { return true };
+        let (points, tally) = (&mut self.points, &mut self.tally);
         let mut each = |tried: &TriedSet| {
-            let [Fault::Crash(point, _)] = &*tried.faults else {
+            // Larger combinations add nothing once a run has failed.
+            if tried.faults.len() > 1 && !tally.failing.is_empty() {
                 return;
-            };
-            if let Some(swept) = points.iter_mut().find(|swept| swept.point == *point) {
-                (swept.verdict, swept.worst) = (Some(tried.verdict), tried.worst.clone());
             }
+            if let [Fault::Crash(point, _)] = &*tried.faults {
+                // The crashes come in the order of their points.
+                let next = (tally.singles..points.len()).chain(0..tally.singles.min(points.len()));
+                if let Some(index) = next.into_iter().find(|index| points[*index].point == *point) {
+                    (points[index].verdict, points[index].worst) = (Some(tried.verdict), tried.worst.clone());
+                }
+            }
+            tally.add(tried.verdict, RunFaults::Added(tried.faults.clone()));
         };
-        self.is_done = self.search.advance(work, &mut each).is_some();
-        if self.is_done {
-            // The memory for visited states was full.
-            let open = self.points.iter_mut().filter(|swept| swept.verdict.is_none());
-            open.for_each(|swept| swept.verdict = Some(Verdict::Unknown));
+        let answer = search.advance(work, &mut each);
+        self.work = search.work_done();
+        let is_decided = search.progress().faults > 1 && !self.tally.failing.is_empty();
+        if answer.is_none() && !is_decided {
+            return false;
         }
-        self.is_done
+        self.tally.is_cut = !is_decided && matches!(answer, Some(SearchAnswer::Full { .. }));
+        let open = self.points.iter_mut().filter(|swept| swept.verdict.is_none());
+        open.for_each(|swept| swept.verdict = Some(Verdict::Unknown));
+        self.search = None;
+        true
     }
 
-    /// Work of the crashes so far.
+    /// Work of the added faults so far.
     pub(super) fn work_done(&self) -> u64 {
-        self.search.work_done()
+        self.work
     }
 
     /// Returns the result of a crash at a point, by either of its names.

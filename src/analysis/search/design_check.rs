@@ -1,28 +1,38 @@
-//! Checks a design: one crash at each crash point and, on request, the same with other timings and a second item, each other kind of
-//! fault, and the design without each feature of another system.
+//! Decides whether a design holds. Result, comparison, switches, repairs, bounds, lessons, import and command line all ask here.
 //!
-//! A check runs in slices and ends within its [`CheckLimits`]. If it ends early, it never says that the design holds.
+//! *Holds* claims five things. The verdict on each run (`verdict::assessment`) answers for the first three, this check for the others:
+//! 1. Something was owed: without faults each promise has a cause and an effect.
+//! 2. Every fault struck, or the result names those that did not.
+//! 3. It stays so: no work repeats for ever, and a later `until` overturns nothing.
+//! 4. Every place of a fault was tried. A check that ends at its [`CheckLimits`] never says that the design holds.
+//! 5. It is no luck of timing: the timers of all instances were shifted against each other, or the result names those that were not.
+//!
+//! [`CheckOptions`] say what differs between the callers. The methods `with_…` add variants of the design; each is a sweep of its own.
 
 mod assumption;
 mod parts;
-mod probe;
+mod results;
 mod second_item;
-mod timing;
+mod variant;
 
 pub use assumption::Assumption;
-pub use probe::{Circumstance, DesignFailure};
 pub(crate) use second_item::causes;
+pub use variant::{Circumstance, DesignFailure};
 
-use super::{CrashSweep, FaultFilter, SweptPoint, kept_in_sweeps};
+use super::crash_sweep::RunTally;
+use super::timing::{self, Timer, Timing, TimingPlan};
+use super::{CheckOptions, CrashSweep, EventLimit, FaultFilter};
 use crate::analysis::verdict::Verdict;
 use crate::base::limits;
 use crate::engine::simulation::trace::Ended;
-use crate::model::program::{Fault, Scenario};
-use probe::{Probe, Variant};
+use crate::language::outline::Outline;
+use crate::model::program::{Fault, FaultLocation, Scenario};
+use std::collections::VecDeque;
 use std::rc::Rc;
+use variant::{CheckedDesign, Variant};
 
 /// Work of one event, as in [`super::Search::advance`].
-const WORK_OF_EVENT: u64 = 10;
+pub(crate) const WORK_OF_EVENT: u64 = 10;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct CheckLimits {
@@ -71,55 +81,83 @@ pub struct PointCount {
 
 /// A check in progress or over.
 pub struct DesignCheck {
-    scenario: Rc<Scenario>,
-    /// The faults of every run.
-    standing: Vec<Fault>,
+    subject: CheckedDesign,
     limits: CheckLimits,
     state: CheckState,
     sweep: CrashSweep,
     is_swept: bool,
-    /// Still to try; the next one is first.
-    variants: Vec<Variant>,
-    probe: Option<Probe>,
-    work: u64,
+    /// Still to try.
+    variants: VecDeque<Variant>,
+    probe: Option<(Variant, CrashSweep)>,
+    /// The variants that were tried. `None`: it cannot be made, or its run has no end.
+    tried: Vec<(Variant, Option<RunTally>)>,
     failures: Vec<DesignFailure>,
-    assumptions: Vec<Assumption>,
+    /// Timings serve to confirm a design that holds, so they end with the first broken promise.
+    ends_at_breach: bool,
+    /// Timers that the limit of work kept from being shifted in all planned ways.
+    lacks_phases: bool,
     has_second_item: bool,
+    work: u64,
 }
 
 impl DesignCheck {
     /// Runs the scenario without a crash; [`DesignCheck::advance`] tries the crashes. Of `faults`, crashes and pauses are left out.
     pub fn new(scenario: &Rc<Scenario>, faults: &[Fault], limits: CheckLimits) -> DesignCheck {
-        let sweep = CrashSweep::new(scenario, faults, limits.events_max);
-        DesignCheck::of_sweep(scenario, faults, limits, sweep)
+        DesignCheck::with_options(scenario, CheckOptions::crashes(faults), limits)
     }
 
-    fn of_sweep(scenario: &Rc<Scenario>, faults: &[Fault], limits: CheckLimits, sweep: CrashSweep) -> DesignCheck {
+    pub(crate) fn with_options(scenario: &Rc<Scenario>, options: CheckOptions, limits: CheckLimits) -> DesignCheck {
+        let sweep = CrashSweep::start(scenario, &options, limits.events_max);
         let state = match sweep.ended {
+            _ if matches!(options.events_max, EventLimit::Fixed(_)) => CheckState::Running,
             Ended::Bound => CheckState::Endless,
             _ if !sweep.is_within(limits.sweep_events_max) => CheckState::TooLarge,
             _ => CheckState::Running,
         };
         DesignCheck {
-            scenario: Rc::clone(scenario),
-            standing: kept_in_sweeps(faults),
+            subject: CheckedDesign::new(scenario, options, limits.events_max),
             limits,
             state,
             work: sweep.cost as u64 * WORK_OF_EVENT,
             sweep,
             is_swept: false,
-            variants: Vec::new(),
+            variants: VecDeque::new(),
             probe: None,
+            tried: Vec::new(),
             failures: Vec::new(),
-            assumptions: Vec::new(),
+            ends_at_breach: false,
+            lacks_phases: false,
             has_second_item: false,
         }
     }
 
     /// Also finds the features of other systems that the design relies on.
     pub fn with_assumptions(mut self) -> DesignCheck {
-        let features = Assumption::all(&self.scenario.program);
+        let features = Assumption::all(&self.subject.scenario.program);
         self.variants.extend(features.into_iter().map(Variant::Without));
+        self
+    }
+
+    /// As [`DesignCheck::with_assumptions`]. If the design holds and has several timers, also finds out whether it relies on their phases.
+    pub(crate) fn with_conditions(self, text: &str) -> DesignCheck {
+        let outline = Outline::new(text);
+        match timing::timers(&outline).len() > 1 || !Timer::unshifted(&outline).is_empty() {
+            true => self
+                .with_assumptions()
+                .confirmed_by(text, TimingPlan::coarse(limits::TIMING_WORK)),
+            false => self.with_assumptions(),
+        }
+    }
+
+    /// Also tries these timings of the text, as long as no promise is broken.
+    pub(crate) fn confirmed_by(mut self, text: &str, plan: TimingPlan) -> DesignCheck {
+        self.ends_at_breach = true;
+        self.with_timings(text, plan)
+    }
+
+    fn with_timings(mut self, text: &str, plan: TimingPlan) -> DesignCheck {
+        self.subject.timings = Some((text.into(), plan));
+        self.variants.push_back(Variant::Timings);
         self
     }
 
@@ -130,29 +168,57 @@ impl DesignCheck {
 
     /// As [`DesignCheck::with_variations`] for an edited text. The original decides whether a second item can be made, so that an edit
     /// which cannot handle one does not escape.
-    pub(crate) fn with_variations_of(mut self, text: &str, original: &str) -> DesignCheck {
-        let program = &self.scenario.program;
-        self.variants
-            .extend(timing::all(program).into_iter().map(Variant::Timing));
-        let items = second_item::items(original, self.limits.events_max);
+    pub(crate) fn with_variations_of(self, text: &str, original: &str) -> DesignCheck {
+        let plan = TimingPlan {
+            moves_inputs: true,
+            ..TimingPlan::coarse(limits::TIMING_WORK)
+        };
+        let mut check = self.with_timings(text, plan);
+        let items = second_item::items(original, check.limits.events_max);
         if items == second_item::Items::OneAndCopy {
             let text: Rc<str> = text.into();
-            let gaps = std::iter::once(1).chain(timing::delays(program));
-            self.variants
+            let gaps = std::iter::once(1).chain(timing::delays(&check.subject.scenario.program));
+            check
+                .variants
                 .extend(gaps.map(|gap| Variant::SecondItem(Rc::clone(&text), gap)));
         }
-        self.has_second_item = items != second_item::Items::One;
-        self
+        check.has_second_item = items != second_item::Items::One;
+        check
     }
 
     /// Also tries each kind of fault at each of its places: alone, and with the faults of the text.
     pub fn with_other_faults(mut self) -> DesignCheck {
         for filter in FaultFilter::all() {
-            if !self.standing.is_empty() {
-                self.variants
-                    .push(Variant::Fault(filter.clone(), self.standing.clone()));
+            let alone = [false, true].into_iter();
+            let needed = alone.filter(|alone| *alone || !self.subject.options.standing.is_empty());
+            self.variants.extend(needed.map(|alone| Variant::Fault {
+                filter: filter.clone(),
+                alone,
+            }));
+        }
+        self
+    }
+
+    /// Also tries each crash and pause of the text, with its own duration, at the other crash points of its service.
+    pub(crate) fn with_moved_faults(mut self) -> DesignCheck {
+        let own = self.subject.options.own.clone().unwrap_or_default();
+        for (index, fault) in own
+            .iter()
+            .enumerate()
+            .filter(|(_, fault)| fault.kind().is_replaced_in_sweeps())
+        {
+            let service = fault.process().map(|process| process.service);
+            for swept in self
+                .sweep
+                .points
+                .iter()
+                .filter(|swept| Some(&swept.point.step.service) == service.as_ref())
+            {
+                let mut faults = own.clone();
+                faults[index] = fault.moved(&FaultLocation::Point(swept.point.clone()));
+                faults.swap(0, index);
+                self.variants.push_back(Variant::Moved(faults));
             }
-            self.variants.push(Variant::Fault(filter, Vec::new()));
         }
         self
     }
@@ -162,8 +228,11 @@ impl DesignCheck {
         let until = self.work.saturating_add(work).min(self.limits.work_max);
         while self.state == CheckState::Running && self.work < until {
             self.work += self.step(until - self.work).max(1);
-            if self.is_swept && self.probe.is_none() && self.variants.is_empty() {
-                self.state = CheckState::Done;
+            if self.is_swept && self.probe.is_none() {
+                self.drop_needless_timings();
+                if self.variants.is_empty() {
+                    self.state = CheckState::Done;
+                }
             }
         }
         if self.state == CheckState::Running && self.work >= self.limits.work_max {
@@ -178,103 +247,62 @@ impl DesignCheck {
         self
     }
 
-    /// Continues the sweep or a probe, or starts the next probe. Returns the work done.
+    /// Continues the sweep or that of a variant, or starts the next variant. Returns the work done.
     fn step(&mut self, work: u64) -> u64 {
-        if !self.is_swept {
-            let before = self.sweep.work_done();
-            self.is_swept = self.sweep.advance(work);
-            return self.sweep.work_done() - before;
-        }
-        let Some(mut probe) = self.probe.take() else {
-            return self.start_probe();
+        let sweep = match &mut self.probe {
+            Some((_, sweep)) => sweep,
+            None if !self.is_swept => &mut self.sweep,
+            None => return self.start_variant(),
         };
-        let (is_over, done) = probe.advance(work);
-        match is_over {
-            true => self.record(probe),
-            false => self.probe = Some(probe),
+        let before = sweep.work_done();
+        let is_over = sweep.advance(work);
+        let done = sweep.work_done() - before;
+        self.is_swept |= is_over;
+        if let Some((variant, sweep)) = self.probe.take_if(|_| is_over) {
+            self.record(variant, Some(sweep.tally));
         }
         done
     }
 
-    fn record(&mut self, probe: Probe) {
-        let verdicts = self.sweep.points.iter().filter_map(|swept| swept.verdict);
-        let broken = verdicts.chain([self.sweep.without]).filter_map(Verdict::kind).count();
-        self.assumptions.extend(probe.needed_feature(broken));
-        self.failures.extend(probe.failures());
-    }
-
-    fn start_probe(&mut self) -> u64 {
-        let variant = self.variants.remove(0);
-        self.probe = Some(Probe::new(
-            variant,
-            &self.scenario,
-            &self.standing,
-            self.limits.events_max,
-        ));
-        self.sweep.cost as u64 * WORK_OF_EVENT
-    }
-
-    pub fn state(&self) -> CheckState {
-        self.state
-    }
-
-    /// Work so far, in the units of [`DesignCheck::advance`].
-    pub fn work_done(&self) -> u64 {
-        self.work
-    }
-
-    /// The sweep, once every crash point has been tried.
-    pub fn sweep(&self) -> Option<&CrashSweep> {
-        self.is_swept.then_some(&self.sweep)
-    }
-
-    pub fn into_sweep(self) -> Option<CrashSweep> {
-        self.is_swept.then_some(self.sweep)
-    }
-
-    /// The sweep as far as it has got.
-    pub fn partial_sweep(&self) -> &CrashSweep {
-        &self.sweep
-    }
-
-    /// The number of the design, once every crash point has been tried.
-    pub fn count(&self) -> Option<PointCount> {
-        let (holding, points) = self.sweep()?.holding();
-        Some(PointCount { holding, points })
-    }
-
-    /// The worst verdict of the run without a crash and of the crash points; at best *unknown* until all have been tried.
-    pub fn verdict(&self) -> Verdict {
-        let known = self.sweep.verdict().min(self.sweep.without);
-        match self.is_swept {
-            true => known,
-            false => known.min(Verdict::Unknown),
+    fn start_variant(&mut self) -> u64 {
+        let Some(variant) = self.variants.pop_front() else {
+            return 0;
+        };
+        let (work, is_plan) = (
+            self.sweep.cost as u64 * WORK_OF_EVENT,
+            matches!(variant, Variant::Timings),
+        );
+        if is_plan {
+            let timings = self.subject.planned_timings().into_iter().rev();
+            timings.for_each(|timing| self.variants.push_front(timing));
+            return 2 * work;
         }
+        // Reading a text costs about one unit for each byte.
+        let read = variant.text().len() as u64;
+        match self.subject.sweep_of(&variant) {
+            Some(sweep) => self.probe = Some((variant, sweep)),
+            None => self.record(variant, None),
+        }
+        work + read
     }
 
-    /// True if the check is done and every crash point holds, also in the variations that it was asked to try.
-    pub fn holds(&self) -> bool {
-        let is_of_faults = |failure: &DesignFailure| failure.circumstance.filter().is_some();
-        self.state == CheckState::Done && self.verdict().is_healthy() && self.failures.iter().all(is_of_faults)
+    fn record(&mut self, variant: Variant, tally: Option<RunTally>) {
+        self.failures.extend(variant.failures(tally.as_ref()));
+        self.tried.push((variant, tally));
     }
 
-    /// The first of the worst crash points, if any breaks a promise.
-    pub fn worst_point(&self) -> Option<&SweptPoint> {
-        self.sweep.worst_point()
-    }
-
-    /// The first failure of each verdict in each variation and under each other kind of fault.
-    pub fn failures(&self) -> &[DesignFailure] {
-        &self.failures
-    }
-
-    /// The features of other systems without which more crash points break a promise ([`DesignCheck::with_assumptions`]).
-    pub fn assumptions(&self) -> Vec<Assumption> {
-        self.assumptions.clone()
-    }
-
-    /// True if the text has several items, or if a second one is added ([`DesignCheck::with_variations`]).
-    pub fn has_second_item(&self) -> bool {
-        self.has_second_item
+    fn drop_needless_timings(&mut self) {
+        let Some((_, plan)) = &self.subject.timings else { return };
+        let is_decided = |verdict: Verdict| verdict < Verdict::Unknown;
+        let is_broken = |failure: &DesignFailure| failure.verdict.kind().is_some();
+        if self.ends_at_breach && (is_decided(self.verdict()) || self.failures.iter().any(is_broken)) {
+            self.variants
+                .retain(|variant| !matches!(variant, Variant::Timings | Variant::Timing(..)));
+        } else if self.work >= plan.work_max + self.sweep.work_done() {
+            let (count, may_skip) = (self.variants.len(), |timing: &Timing| plan.may_skip(*timing));
+            self.variants
+                .retain(|variant| !matches!(variant, Variant::Timing(timing, _) if may_skip(timing)));
+            self.lacks_phases |= self.variants.len() < count;
+        }
     }
 }

@@ -2,7 +2,7 @@
 
 use super::crash_sweep::kept_in_sweeps;
 use super::events_with_fault;
-use crate::analysis::verdict::Note;
+use crate::analysis::verdict::{Note, stop_notes};
 use crate::base::limits::{ENDLESS_SWEEP_EVENTS, RUN_EVENTS};
 use crate::base::texts::Language;
 use crate::engine::simulation::end_of;
@@ -11,8 +11,14 @@ use crate::model::program::{Fault, Scenario};
 
 /// Reason why a design cannot be swept: its run without crashes does not end.
 pub(crate) enum SweepObstacle {
-    StatementStopped { line: u32 },
-    Endless { events_max: u32 },
+    StatementStopped {
+        line: u32,
+    },
+    /// It repeats the same work for ever.
+    Repeats(Note),
+    Endless {
+        events_max: u32,
+    },
 }
 
 /// Returns the limit for each run: `events_max` if users chose it, otherwise that of [`events_with_fault`].
@@ -20,6 +26,13 @@ pub(crate) fn events_in_sweep(scenario: &Scenario, faults: &[Fault], events_max:
     let (world, ended) = end_of(&scenario.program, &kept_in_sweeps(faults), events_max);
     if let Some(line) = world.stopped_statement() {
         return Err(SweepObstacle::StatementStopped { line });
+    }
+    if let Some(note) = stop_notes(&world)
+        .into_iter()
+        .next()
+        .filter(|_| world.is_endless() && events_max > ENDLESS_SWEEP_EVENTS)
+    {
+        return Err(SweepObstacle::Repeats(note));
     }
     if ended == Ended::Bound && events_max > ENDLESS_SWEEP_EVENTS {
         return Err(SweepObstacle::Endless { events_max });
@@ -36,6 +49,9 @@ impl SweepObstacle {
         match *self {
             SweepObstacle::StatementStopped { line } => {
                 Note::StatementStopped { line }.sentence(scenario, &[], Language::En)
+            }
+            SweepObstacle::Repeats(ref note) => {
+                format!("{} No fault was tried.", note.sentence(scenario, &[], Language::En))
             }
             SweepObstacle::Endless { events_max } => format!(
                 "the run without crashes was stopped at the limit of {events_max} events, and a sweep repeats it for each crash \

@@ -3,9 +3,8 @@
 //! The rules, in this order:
 //! 1. Without any promise the verdict is *nothing promised*.
 //! 2. A breach wins over everything else. At a limit only breaches count that no later event can repair.
-//! 3. A run that was stopped at a limit is *unknown*. So is a run that `until` ended while work was in progress that a promise waits for:
-//!    the run is continued (see [`beyond_until`]), and a finding that disappears was neither stuck nor lost. A duplicate that only
-//!    appears then was in progress, too.
+//! 3. A run that was stopped, at a limit or because it only repeats itself, is *unknown*. So is a run that `until` ended too early (see
+//!    `later`): a finding disappears afterwards, a promise is broken afterwards, or work fails or is done again without an end.
 //! 4. A fault that never struck makes it *not hit*, unless another fault struck first and left it nothing to hit (see `strikes`).
 //! 5. It is *nothing promised* if the promises leave open what a fault can break: an outside party without a promise that gets a call,
 //!    here or without faults; one that is only a cause and gets more calls than without faults; promises that check nothing; a
@@ -14,11 +13,12 @@
 
 use super::counts::{PromiseCount, counts};
 use super::coverage::{gaps, outdated};
+use super::later::{doubts, is_final, without_progress};
 use super::strikes::OtherRuns;
-use super::{CheckContext, Evidence, Finding, Note, Verdict, judge};
+use super::{CheckContext, Evidence, Finding, Note, Tolerance, Verdict, judge};
+use crate::engine::simulation::World;
 use crate::engine::simulation::trace::Ended;
-use crate::engine::simulation::{World, beyond_until};
-use crate::model::program::{Fault, FindingKind, MissingSite, Relation, Scenario};
+use crate::model::program::{Fault, FindingKind, MissingSite, Scenario};
 
 /// A run with its verdict and everything that explains it.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,25 +34,15 @@ pub struct Assessment {
 /// Assesses a run under `faults`: `world` is its last state.
 pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended) -> Assessment {
     let runs = OtherRuns::default();
-    let conclusion = conclude(scenario, faults, world, ended, &runs);
+    let conclusion = conclude(scenario, faults, world, ended, &runs, &Tolerance::default());
     let mut notes = Vec::new();
     if scenario.promises.is_empty() {
         notes.push(Note::NoPromise);
     }
     if ended == Ended::Bound {
-        notes.extend(endless_redelivery(scenario, world));
-        notes.push(
-            world
-                .stopped_statement()
-                .map_or(Note::Stopped, |line| Note::StatementStopped { line }),
-        );
+        notes.extend(stop_notes(world));
     }
-    notes.extend(
-        conclusion
-            .open
-            .into_iter()
-            .map(|finding| Note::InProgress(Box::new(finding))),
-    );
+    notes.extend(conclusion.doubts);
     for (fault, _) in world.strikes().enumerate().filter(|(_, struck)| !struck) {
         notes.push(match runs.had_nothing_left(scenario, faults, world, fault) {
             // The fault strikes in a longer run, so the limit may be all that came first.
@@ -84,15 +74,15 @@ pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended
     }
 }
 
-/// Names the most delivered message of a stopped run, if no limit of attempts would end its deliveries.
-fn endless_redelivery(scenario: &Scenario, world: &World) -> Option<Note> {
-    /// Fewer deliveries can be those of an outage.
-    const MANY: u32 = 50;
-    let queues = (0..).zip(&scenario.program.queues);
-    let unlimited = queues.filter(|(_, schema)| schema.rules.attempts.is_none() && schema.rules.partitions.is_none());
-    let most = |queue| world.queue(queue).present().map(|message| message.deliveries).max();
-    let (deliveries, queue) = unlimited.filter_map(|(queue, _)| Some((most(queue)?, queue))).max()?;
-    (deliveries >= MANY && world.stopped_statement().is_none()).then_some(Note::Redelivered { queue, deliveries })
+/// Says why a run was stopped; the first note is the most telling.
+pub(crate) fn stop_notes(world: &World) -> Vec<Note> {
+    if let Some(line) = world.stopped_statement() {
+        return vec![Note::StatementStopped { line }];
+    }
+    let repetition = world.repetition().filter(|own| own.is_harmful() || world.is_endless());
+    let is_limit = repetition.is_none() || !world.is_endless();
+    let repeats = repetition.map(Box::new).map(Note::Repeats);
+    repeats.into_iter().chain(is_limit.then_some(Note::Stopped)).collect()
 }
 
 /// Verdict and findings of a run, without notes.
@@ -100,8 +90,8 @@ pub(crate) struct Conclusion {
     pub verdict: Verdict,
     /// The breaches, worst first.
     pub findings: Vec<Finding>,
-    /// Findings that more time could still repair.
-    open: Vec<Finding>,
+    /// Reasons why a later `until` may give another result.
+    doubts: Vec<Note>,
 }
 
 /// As [`assess`], without notes. `faults` may lack those that were added during the run and struck.
@@ -111,6 +101,7 @@ pub(crate) fn conclude(
     world: &World,
     ended: Ended,
     runs: &OtherRuns,
+    tolerance: &Tolerance,
 ) -> Conclusion {
     let (mut findings, failed) = (judge(scenario, world), failed_selects(scenario, world));
     let has_failed = |promise: u32| {
@@ -118,19 +109,22 @@ pub(crate) fn conclude(
             .iter()
             .any(|note| matches!(note, Note::FailedSelect { line, .. } if *line == promise))
     };
-    findings.retain(|finding| !has_failed(finding.line));
-    let (findings, open): (Vec<Finding>, Vec<Finding>) = match ended {
+    findings.retain(|finding| !has_failed(finding.line) && !tolerance.findings.contains(&finding.kind));
+    let (findings, doubts) = match ended {
         Ended::Rest => (findings, Vec::new()),
-        Ended::Bound => findings.into_iter().partition(is_final),
+        Ended::Bound => (findings.into_iter().filter(is_final).collect(), Vec::new()),
+        Ended::Until if findings.is_empty() && !scenario.promises.is_empty() => {
+            (findings, doubts(scenario, world, tolerance))
+        }
         Ended::Until => without_progress(scenario, world, findings),
     };
     let verdict = if scenario.promises.is_empty() {
         Verdict::NothingPromised
     } else if let Some(worst) = findings.first() {
         Verdict::Broken(worst.kind)
-    } else if ended == Ended::Bound || !open.is_empty() {
+    } else if ended == Ended::Bound || !doubts.is_empty() {
         Verdict::Unknown
-    } else if runs.is_missed(scenario, faults, world) {
+    } else if !tolerance.missed_faults && runs.is_missed(scenario, faults, world) {
         Verdict::NotHit
     } else if !failed.is_empty()
         || gaps(scenario, world, runs)
@@ -145,49 +139,8 @@ pub(crate) fn conclude(
     Conclusion {
         verdict,
         findings,
-        // At a limit nothing is known about them.
-        open: if ended == Ended::Until { open } else { Vec::new() },
+        doubts,
     }
-}
-
-/// Returns true if no later event can repair the breach: what has happened twice or in the wrong order stays so.
-fn is_final(finding: &Finding) -> bool {
-    match finding.kind {
-        FindingKind::Duplicate | FindingKind::OutOfOrder => true,
-        // The cause of a queued message may still be committed.
-        FindingKind::Phantom => !matches!(finding.subject.relation, Relation::Queue(_) | Relation::Dead(_)),
-        FindingKind::Lost
-        | FindingKind::WrongValue
-        | FindingKind::Stuck
-        | FindingKind::Blocked
-        | FindingKind::DeadLettered
-        | FindingKind::Growth => false,
-    }
-}
-
-/// Separates breaches from work in progress at `until`: continues the run, and finds out which findings disappear.
-fn without_progress(scenario: &Scenario, world: &World, findings: Vec<Finding>) -> (Vec<Finding>, Vec<Finding>) {
-    let may_break = findings.is_empty() && !world.is_quiescent();
-    if findings.iter().all(is_final) && !may_break {
-        return (findings, Vec::new());
-    }
-    let (later, ended) = beyond_until(&scenario.program, world);
-    // During an outage nothing can be finished.
-    let is_cut = ended == Ended::Bound && later.has_outage();
-    let mut remaining = judge(scenario, &later);
-    if may_break {
-        remaining.retain(is_final);
-        return (findings, remaining);
-    }
-    let remains = |finding: &Finding| {
-        let same = |other: &Finding| {
-            other.promise == finding.promise
-                && other.subject.keys == finding.subject.keys
-                && is_final(other) == is_final(finding)
-        };
-        is_final(finding) || !is_cut && remaining.iter().any(same)
-    };
-    findings.into_iter().partition(remains)
 }
 
 /// Returns a note for each promise with a select that fails. Such a promise neither holds nor is broken.

@@ -57,9 +57,14 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
         }
     }
     let unchecked = unchecked(scenario, world);
-    if !unchecked.is_empty() && (!is_disturbed || !runs.undisturbed(scenario).unchecked.is_empty()) {
-        notes.extend(unchecked.into_iter().map(Note::NothingToCheck));
-    }
+    // A fault may prevent the cause of one promise, or be the cause of another.
+    let usual = match is_disturbed && !unchecked.is_empty() {
+        true => &runs.undisturbed(scenario).unchecked,
+        false => &unchecked,
+    };
+    let is_still_so = |(line, _): &&(u32, Note)| unchecked.iter().any(|(own, _)| own == line);
+    notes.extend(usual.iter().filter(is_still_so).map(|(_, note)| note.clone()));
+    notes.dedup();
     if counts(scenario, world)
         .any(|count| matches!(count, PromiseCount::Each { causes, effects, .. } if (1..causes).contains(&effects)))
     {

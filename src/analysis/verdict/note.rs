@@ -1,6 +1,8 @@
 //! The remarks that stand beside a verdict.
 
 use super::{Finding, OutdatedRow};
+use crate::base::value::Millis;
+use crate::engine::simulation::Repetition;
 use crate::model::expression::Failure;
 use crate::model::program::{MissingSite, Relation};
 
@@ -27,6 +29,8 @@ pub enum Note {
     },
     /// The relation of a promise has no entry that the promise could speak of, not even without faults.
     NothingToCheck(Relation),
+    /// The condition of the promise in this line excludes all entries, also without faults. Other promises were checked.
+    UnusedPromise { line: u32 },
     /// One effect matches several rows of the causes, even without faults: the promise in this line cannot see a missing one.
     AmbiguousMatching { line: u32, table: Relation },
     /// A promise holds only through a version of a row that was later changed or deleted.
@@ -35,6 +39,10 @@ pub enum Note {
     FailedSelect { line: u32, failure: Failure },
     /// The run was stopped because the statement in this line reached the limit of steps.
     StatementStopped { line: u32 },
-    /// The run was stopped with a message that had been delivered again and again.
+    /// Replaced by [`Note::Repeats`]: no run has it.
     Redelivered { queue: u16, deliveries: u32 },
+    /// Work fails or is done again without an end, in the run or after its `until`.
+    Repeats(Box<Repetition>),
+    /// All promises hold at `until`, but this one is broken when the run lasts until the time `by`.
+    BrokenLater { finding: Box<Finding>, by: Millis },
 }

@@ -5,18 +5,17 @@ use super::outdated::{OutdatedRow, outdated_rows};
 use super::{CheckContext, Note, each};
 use crate::base::fact::INITIAL;
 use crate::base::limits::UNDISTURBED_EVENTS;
-use crate::base::sorting::Inserting;
 use crate::engine::simulation::{World, end_of};
-use crate::model::program::{Relation, Scenario};
-use std::collections::{BTreeMap, BTreeSet};
+use crate::model::program::{EffectCount, PromiseKind, Relation, Scenario};
+use std::collections::BTreeMap;
 
 /// Findings about the run without faults.
 #[derive(Debug)]
 pub(crate) struct Undisturbed {
     /// Numbers of calls, changes and messages.
     pub changes: BTreeMap<Relation, usize>,
-    /// Relations of promises that find nothing to check.
-    pub unchecked: Vec<Relation>,
+    /// Notes on promises that find nothing to check.
+    pub unchecked: Vec<(u32, Note)>,
     /// Notes on promises whose `matching` cannot tell two causes apart. Only faults may create a second row for one request.
     pub ambiguous: Vec<Note>,
     pub outdated: Vec<OutdatedRow>,
@@ -54,24 +53,46 @@ pub(super) fn ambiguous(scenario: &Scenario, world: &World) -> Vec<Note> {
     notes.collect()
 }
 
-/// Returns the relations of all promises if none of them finds anything to check.
-pub(super) fn unchecked(scenario: &Scenario, world: &World) -> Vec<Relation> {
-    let counted = counts(scenario, world).zip(&scenario.promises);
-    let idle = counted.map(|(count, promise)| match count {
-        PromiseCount::Each {
-            causes: 0,
-            cause,
-            effects: 0,
-            ..
-        } => Some(cause),
-        PromiseCount::InOrder { items: 0, relation } if promise.unless.is_empty() => Some(relation),
-        // Sets that were emptied agree, too.
-        PromiseCount::Ends { cause, effect, .. } => [cause, effect]
-            .iter()
-            .all(|side| world.facts(side.source()).is_empty())
-            .then_some(cause),
-        _ => None,
-    });
-    let idle = idle.collect::<Option<Vec<Relation>>>().unwrap_or_default();
-    idle.into_iter().inserted::<BTreeSet<_>>().into_iter().collect()
+/// Returns the line and a note for each promise that finds nothing to check: no cause, or no effect where it requires none. In a run that changes
+/// nothing at all, that is every promise.
+pub(super) fn unchecked(scenario: &Scenario, world: &World) -> Vec<(u32, Note)> {
+    let is_empty = |relation: Relation| world.facts(relation.source()).is_empty();
+    let is_idle = scenario
+        .program
+        .relations()
+        .all(|relation| changes(world, relation) == 0);
+    let (mut idle, mut is_any_checked) = (Vec::new(), false);
+    for (count, promise) in counts(scenario, world).zip(&scenario.promises) {
+        let requires_none = matches!(
+            promise.kind,
+            PromiseKind::Each {
+                count: EffectCount::AtMostOne,
+                ..
+            }
+        );
+        match count {
+            PromiseCount::Each {
+                causes: 0,
+                cause,
+                effects: 0,
+                ..
+            } => idle.push((promise.line, cause)),
+            PromiseCount::Each { effects: 0, effect, .. } if requires_none => idle.push((promise.line, effect)),
+            PromiseCount::InOrder { items: 0, relation } if promise.unless.is_empty() => {
+                idle.push((promise.line, relation))
+            }
+            // Sets that were emptied agree, too.
+            PromiseCount::Ends { cause, effect, .. } if is_empty(cause) && is_empty(effect) => {
+                idle.push((promise.line, cause))
+            }
+            PromiseCount::Left { relation, .. } if is_idle && is_empty(relation) => idle.push((promise.line, relation)),
+            PromiseCount::Left { .. } | PromiseCount::Value => {}
+            _ => is_any_checked = true,
+        }
+    }
+    let note = |(line, relation)| match is_any_checked && !is_empty(relation) {
+        true => (line, Note::UnusedPromise { line }),
+        false => (line, Note::NothingToCheck(relation)),
+    };
+    idle.into_iter().map(note).collect()
 }

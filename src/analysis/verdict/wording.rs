@@ -1,11 +1,12 @@
 //! Verdicts, notes and numbers in words.
 
 use super::label::{number_of, number_of_effects, quoted, subject_name};
+use super::repetition;
 use super::{Assessment, Note, OutdatedRow, PromiseCount, Verdict, healthy, sentence};
 use crate::analysis::describe;
 use crate::base::limits;
 use crate::base::texts::{self, Language};
-use crate::base::value::Name;
+use crate::base::value::{Duration, Name};
 use crate::language::nearest;
 use crate::model::program::{
     Fault, FaultKind, FindingKind, MissingSite, Program, PromiseKind, Relation, Scenario, StepName,
@@ -180,11 +181,14 @@ impl Note {
             | Note::Outdated(_)
             | Note::FailedSelect { .. }
             | Note::NothingToCheck(_) => verdict == Verdict::NothingPromised,
-            Note::Stopped | Note::StatementStopped { .. } | Note::Redelivered { .. } | Note::InProgress(_) => {
-                verdict == Verdict::Unknown
-            }
+            Note::Stopped
+            | Note::StatementStopped { .. }
+            | Note::Redelivered { .. }
+            | Note::InProgress(_)
+            | Note::Repeats(_)
+            | Note::BrokenLater { .. } => verdict == Verdict::Unknown,
             Note::NotHit { .. } => verdict == Verdict::NotHit,
-            Note::NothingLeftToHit { .. } | Note::Unmentioned(_) => false,
+            Note::NothingLeftToHit { .. } | Note::Unmentioned(_) | Note::UnusedPromise { .. } => false,
         }
     }
 
@@ -203,22 +207,14 @@ impl Note {
         let fault = |index: &usize| faults.get(*index).map(ToString::to_string).unwrap_or_default();
         match self {
             Note::NoPromise => texts::note_no_promise(language).to_owned(),
-            Note::Stopped => texts::note_stopped(language).to_owned(),
+            Note::Stopped | Note::Redelivered { .. } => texts::note_stopped(language).to_owned(),
             Note::StatementStopped { line } => {
                 texts::note_statement_stopped(language, &texts::grouped(limits::STATEMENT_STEPS, language), line)
             }
-            Note::Redelivered { queue, deliveries } => {
-                let name = program.relation_name(Relation::Queue(*queue));
-                let stopped =
-                    texts::note_redelivered(language, &name, &texts::grouped(u64::from(*deliveries), language));
-                match program.queues[usize::from(*queue)].rules.lease {
-                    Some(lease) => {
-                        let time = texts::duration(lease, language);
-                        let word = describe::LeaseWord::of(scenario).text(language);
-                        format!("{stopped} {}", texts::note_redelivered_lease(language, &word, &time))
-                    }
-                    None => stopped,
-                }
+            Note::Repeats(repetition) => repetition::sentence(repetition, scenario, language),
+            Note::BrokenLater { finding, by } => {
+                let until = Duration(repetition::round_time_after(*by));
+                texts::note_broken_later(language, &sentence(finding, scenario, language), &until)
             }
             Note::InProgress(finding) => {
                 texts::note_in_progress(language, &subject_name(&finding.subject, program, language))
@@ -241,6 +237,7 @@ impl Note {
                 texts::note_ambiguous_matching(language, line, &program.relation_name(*table))
             }
             Note::NothingToCheck(relation) => texts::note_nothing_to_check(language, &program.relation_name(*relation)),
+            Note::UnusedPromise { line } => texts::note_unused_promise(language, line),
             Note::Outdated(row) => row.sentence(scenario, language),
             Note::FailedSelect { line, failure } => texts::note_failed_select(language, &failure.detail, line),
         }

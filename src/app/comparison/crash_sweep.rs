@@ -31,7 +31,10 @@ impl DesignSweep {
             sweep_events_max: SWEEP_EVENTS_MAX,
             ..CheckLimits::events(EVENTS_AT_ONCE)
         };
-        Sliced::new(DesignCheck::new(&loaded.scenario, &loaded.bare_faults(), limits).with_assumptions())
+        Sliced::new(
+            DesignCheck::with_foreign_faults(&loaded.scenario, &loaded.bare_faults(), limits)
+                .with_conditions(&loaded.text),
+        )
     }
 
     /// Computes one slice of the check of this design. Returns the result at its end.

@@ -199,6 +199,7 @@ pub(super) fn question(question: &ImportQuestion, is_guess: bool, language: Lang
 fn outcome_text(outcome: &ImportOutcome, language: Language) -> String {
     let (points, failing) = (outcome.crash_points, outcome.crash_points - outcome.holding);
     match failing {
+        _ if outcome.untried > 0 => outcome.words(language),
         0 if outcome.verdict.is_healthy() => texts::import_answer_holds(language, &points),
         0 => outcome.verdict.word(language).to_owned(),
         _ => texts::import_answer_fails(language, &failing, &points, &outcome.words(language)),

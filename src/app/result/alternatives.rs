@@ -130,7 +130,9 @@ fn with_other_faults(known: DesignNumber, scenario: &Rc<Scenario>, faults: &[Fau
         sweep_events_max: SWEEP_EVENTS_MAX,
         ..CheckLimits::events(EVENTS_AT_ONCE)
     };
-    let count = DesignCheck::new(scenario, faults, limits).finish().count()?;
+    let count = DesignCheck::with_foreign_faults(scenario, faults, limits)
+        .finish()
+        .count()?;
     Some(DesignNumber {
         holding: count.holding.try_into().ok()?,
         points: count.points.try_into().ok()?,

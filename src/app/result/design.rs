@@ -137,7 +137,7 @@ impl DesignState {
     /// Computes one slice.
     pub fn advance(&mut self) {
         let Some(of) = &self.of else { return };
-        let begin = || Sliced::new(DesignCheck::new(&of.scenario, &of.kept, DESIGN_LIMITS).with_assumptions());
+        let begin = || Sliced::new(DesignCheck::new(&of.scenario, &of.kept, DESIGN_LIMITS).with_conditions(&of.text));
         let job = self.check.get_or_insert_with(begin).clone();
         let mut check = job.borrow_mut();
         if check.advance(SLICE) {

@@ -2,16 +2,16 @@
 //!
 //! A broken promise is reported once for each step after which a crash breaks it, at the line of this step.
 
-use super::crashes::{Breach, Crashes, unexpected};
+use super::crashes::{Breach, Crashes, FindingGroup, unexpected};
 use super::documents::{Document, Remark};
 use super::problem::{CheckProblem, ExaminedScenario};
 use crate::analysis::describe;
 use crate::analysis::load::{self, TextError};
-use crate::analysis::search::kept_in_sweeps;
-use crate::analysis::verdict::{self, Assessment, Explanation, Finding, Note, Verdict};
+use crate::analysis::search::{Assumption, DesignCheck, kept_in_sweeps};
+use crate::analysis::verdict::{self, Assessment, Explainer, Explanation, Finding, Note, Verdict};
 use crate::base::texts::Language;
 use crate::base::value::Millis;
-use crate::cli::crash_points::crash_at;
+use crate::cli::crash_points::{crash_at, endless};
 use crate::cli::snippet;
 use crate::cli::terminal::output_has_colours;
 use crate::cli::workers::Workers;
@@ -21,10 +21,14 @@ use crate::export::json::AssumedSettingReport;
 use crate::language::outline::Outline;
 use crate::model::draft::Draft;
 use crate::model::program::{Fault, Point, Scenario, Side};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// Language of all messages of the command line.
 const LANGUAGE: Language = Language::En;
+
+/// Findings of one run that get a cause. A crash early in a chain breaks every later promise for the same reason.
+const EXPLAINED_MAX: usize = 5;
 
 pub fn examine(document: &Document, events_max: u32, workers: &Workers) -> ExaminedScenario {
     let read = load::read(&document.text);
@@ -50,6 +54,9 @@ pub fn examine(document: &Document, events_max: u32, workers: &Workers) -> Exami
             ));
             let defaults = describe::assumed_settings(&scenario, length, LANGUAGE);
             notes.extend(at_parties(document, "broker", defaults));
+            if examination.problems.is_empty() {
+                notes.extend(timing_remark(document, &scenario));
+            }
             assumed = AssumedSettingReport::all(&scenario, length);
         }
         Err(errors) => {
@@ -80,6 +87,22 @@ pub fn examine(document: &Document, events_max: u32, workers: &Workers) -> Exami
         tried: examination.tried,
         problems: examination.problems,
     }
+}
+
+/// Says that a design holds only in the timing of its text, or that this was not tried.
+fn timing_remark(document: &Document, scenario: &Scenario) -> Option<Remark> {
+    let conditions = DesignCheck::conditions_of(
+        &document.text,
+        &Rc::new(scenario.clone()),
+        &crate::cli::faults(scenario),
+    );
+    let timing = conditions
+        .iter()
+        .find(|own| matches!(own, Assumption::Phases { .. } | Assumption::Unshifted(_)))?;
+    Some(Remark {
+        line: document.place(1, 1).0,
+        text: timing.sentence(LANGUAGE),
+    })
 }
 
 /// Puts sentences about parties, given by their numbers, at the lines that declare them with this word.
@@ -136,7 +159,8 @@ impl Examination<'_> {
             swept = crashes.expected();
             self.unknown_points(&crashes, assessment.verdict);
         } else if assessment.verdict != Verdict::Unknown {
-            let message = format!("unknown: The run without crashes was stopped at {events_max} events: add `until`.");
+            let stopped = || format!("The run without crashes was stopped at {events_max} events: add `until`.");
+            let message = format!("unknown: {}", endless(scenario).unwrap_or_else(stopped));
             self.add(1, CheckProblem::new("unknown", message));
         }
         let line = scenario.faults.first().map(|line| line.line);
@@ -173,16 +197,16 @@ impl Examination<'_> {
     /// Reports what a run breaks that was not reported before. `fault_line` is that of the text's own faults, if there are any.
     fn broken(&mut self, scenario: &Scenario, faults: &[Fault], trace: &Trace, fault_line: Option<u32>) {
         let assessment = verdict::assess(scenario, faults, &trace.last, trace.ended);
-        for finding in unexpected(scenario, &assessment.findings) {
-            if !self.seen.insert((finding.promise, finding.kind)) {
-                continue;
-            }
+        let explainer = Explainer::new(scenario, trace);
+        let new = unexpected(scenario, &assessment.findings).filter(|own| self.seen.insert((own.promise, own.kind)));
+        for (index, finding) in Vec::from_iter(new).into_iter().enumerate() {
+            let explanation = (index < EXPLAINED_MAX).then(|| explainer.why(finding));
             let when = match (fault_line, faults) {
                 (None, _) | (_, []) => "without any crash".to_owned(),
                 (_, [fault]) => format!("if {}", describe::fault(fault, &scenario.program, LANGUAGE)),
                 _ => "with the faults of the text".to_owned(),
             };
-            let problem = self.problem(scenario, finding, &verdict::why(finding, scenario, trace), &when);
+            let problem = self.problem(scenario, finding, explanation.as_ref(), &when);
             self.add(fault_line.unwrap_or(finding.line), problem);
         }
     }
@@ -191,19 +215,33 @@ impl Examination<'_> {
     fn crash_points(&mut self, scenario: &Scenario, crashes: &Crashes<'_>) {
         let mut groups = crashes.groups();
         groups.retain(|group| !self.seen.contains(&group.breach));
-        for group in groups {
-            let point = &group.first.point;
-            let (trace, findings) = crashes.run_at(point);
-            let is_of_group = |finding: &&Finding| (finding.promise, finding.kind) == group.breach;
-            let Some(finding) = unexpected(scenario, &findings).find(is_of_group) else {
+        for groups in groups.chunk_by(|one, next| one.first.point == next.first.point) {
+            self.crash_point(scenario, crashes, groups);
+        }
+    }
+
+    /// Reports the breaches of one crash, which share its run.
+    fn crash_point(&mut self, scenario: &Scenario, crashes: &Crashes<'_>, groups: &[FindingGroup<'_>]) {
+        let Some(point) = groups.first().map(|group| &group.first.point) else {
+            return;
+        };
+        let (trace, findings) = crashes.run_at(point);
+        let explainer = Explainer::new(scenario, &trace);
+        let place = describe::fault(&crash_at(point), &scenario.program, LANGUAGE);
+        let mut first_findings: BTreeMap<Breach, &Finding> = BTreeMap::new();
+        for finding in unexpected(scenario, &findings) {
+            first_findings.entry((finding.promise, finding.kind)).or_insert(finding);
+        }
+        for (index, group) in groups.iter().enumerate() {
+            let Some(finding) = first_findings.get(&group.breach) else {
                 continue;
             };
-            let place = describe::fault(&crash_at(point), &scenario.program, LANGUAGE);
-            let explanation = verdict::why(finding, scenario, &trace);
-            let mut problem = self.problem(scenario, finding, &explanation, &format!("if {place}"));
+            let explanation = (index < EXPLAINED_MAX).then(|| explainer.why(finding));
+            let mut problem = self.problem(scenario, finding, explanation.as_ref(), &format!("if {place}"));
             problem.fault = crash_line(point);
             // A diagram has no other fault, so both places belong to one crash, which ended several pieces of work.
-            if self.document.origin.is_some() && point.side != Side::During && explanation.names_interrupted_step() {
+            let is_during_other = explanation.is_some_and(|explanation| explanation.names_interrupted_step());
+            if self.document.origin.is_some() && point.side != Side::During && is_during_other {
                 problem.why = format!("When {place}, another of its steps is under way. {}", problem.why);
             }
             if group.later > 0 {
@@ -264,13 +302,21 @@ impl Examination<'_> {
         }
     }
 
-    fn problem(&self, scenario: &Scenario, finding: &Finding, explanation: &Explanation, when: &str) -> CheckProblem {
+    fn problem(
+        &self,
+        scenario: &Scenario,
+        finding: &Finding,
+        explanation: Option<&Explanation>,
+        when: &str,
+    ) -> CheckProblem {
         let sentence = verdict::sentence(finding, scenario, LANGUAGE);
         let kind = finding.kind.name();
         let word = Verdict::Broken(finding.kind).word(LANGUAGE).to_lowercase();
         CheckProblem {
             subject: verdict::subject_label(&finding.subject, &scenario.program),
-            why: explanation.conclusion(&scenario.program, LANGUAGE),
+            why: explanation
+                .map(|own| own.conclusion(&scenario.program, LANGUAGE))
+                .unwrap_or_default(),
             promise: Some((
                 self.document.place(finding.line, 1).0,
                 self.document.line(finding.line).trim().to_owned(),

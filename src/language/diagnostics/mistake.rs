@@ -89,6 +89,12 @@ pub enum Mistake {
         found: String,
         wanted: String,
     },
+    /// The same, if the product of the text would ignore the nearest thing.
+    NearestWithoutProduct {
+        found: String,
+        wanted: String,
+        product: &'static str,
+    },
     OtherDatabase(String),
     /// A broker without a product file, and a rule that resembles it.
     OtherBroker {
@@ -144,6 +150,9 @@ impl Mistake {
             OtherNotation => texts::mistake_other_notation(language).into(),
             NotPostgres { found, wanted } => texts::mistake_not_postgres(language, found, wanted),
             NotSimulated(found) => texts::mistake_not_simulated(language, found),
+            NearestWithoutProduct { found, wanted, product } => {
+                texts::mistake_nearest_without_product(language, found, product, wanted)
+            }
             Nearest { found, wanted } => texts::mistake_nearest(language, found, wanted),
             OtherDatabase(found) => texts::mistake_other_database(language, found),
             OtherBroker { found, wanted } => texts::mistake_other_broker(language, found, wanted),

@@ -3,7 +3,9 @@
 use super::{BorderKey, BoundSearch};
 use crate::analysis::bound::Witness;
 use crate::analysis::bound::samples::TrialKey;
-use crate::analysis::bound::trial::{Crashes, RunConditions, Sample, WORK_OF_EVENT, counted};
+use crate::analysis::bound::trial::{Crashes, RunConditions, Sample};
+use crate::analysis::search::{Timing, WORK_OF_EVENT};
+use crate::model::program::FindingKind;
 
 impl BoundSearch {
     pub(super) fn witness(&mut self, value: i64, case: &RunConditions) -> Option<Witness> {
@@ -34,13 +36,20 @@ impl BoundSearch {
             return Some(witness);
         }
         // A slow timer is not tried in every phase, so the neighbour's can be new for this value.
-        if counted(witness.verdict, case.timing).kind().is_some() {
+        if witness
+            .verdict
+            .kind()
+            .is_some_and(|kind| kind != FindingKind::Growth || !case.timing.is_longer)
+        {
             let question = TrialKey::thorough(Some(value), case.crashes != Crashes::None);
             self.record(question, Sample::new(witness.verdict, case));
             return Some(witness);
         }
-        case.timing.is_longer = !case.timing.is_longer;
-        case.timing.phase = None;
+        case.timing = if case.timing.is_longer {
+            Timing::default()
+        } else {
+            Timing::LONGER
+        };
         self.witness(value, &case)
     }
 }

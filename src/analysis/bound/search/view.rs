@@ -3,11 +3,11 @@
 use super::{BoundSearch, BoundStage};
 use crate::analysis::bound::result::Notes;
 use crate::analysis::bound::samples::TrialKey;
-use crate::analysis::bound::timers::timers;
-use crate::analysis::bound::translated::Translated;
 use crate::analysis::bound::trial::Sample;
 use crate::analysis::bound::{Border, Bound, BoundRow, BoundState, Outcome};
 use crate::analysis::describe;
+use crate::analysis::search::{Timer, timers};
+use crate::analysis::translated::Translated;
 use crate::language::outline::Outline;
 use crate::model::program::{Fault, FaultKind};
 
@@ -17,11 +17,10 @@ impl BoundSearch {
         let scale = self.values.scale;
         let is_cut = self.is_cut || self.samples.row(scale, true).any(|(_, sample)| sample.is_cut);
         let outline = Outline::new(&self.text);
-        let mut timers: Vec<String> = timers(&outline)
-            .iter()
-            .map(|timer| timer.service().to_owned())
-            .collect();
-        timers.dedup();
+        let mut services: Vec<String> = Vec::new();
+        for timer in timers(&outline) {
+            services.extend(Some(timer.service().to_owned()).filter(|service| !services.contains(service)));
+        }
         Bound {
             number: self.number.clone(),
             scale,
@@ -41,7 +40,7 @@ impl BoundSearch {
             help: self.help.clone(),
             tried: self.samples.row(scale, true).count(),
             faults: self.faults(true).map(Fault::to_string).collect(),
-            timers,
+            timers: services,
             notes: self.notes(),
         }
     }
@@ -99,6 +98,7 @@ impl BoundSearch {
                     .unwrap_or_default()
             }),
             doubt: doubt.map(|sample| sample.verdict),
+            unshifted: Timer::unshifted(&Outline::new(&self.text)).join(", "),
             lacks_phases: self
                 .samples
                 .row(self.values.scale, true)

@@ -6,6 +6,7 @@ use super::reading::{action, does, is_called_again, service};
 use super::site::{OFF, ON, Site};
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::declarations::{renewal, with_key};
+use crate::analysis::edits::table::editable::name_before_columns;
 use crate::base::value::Millis;
 use crate::language::edit::set_product;
 use crate::language::outline::{Block, Body, Splice, Word, WordKind, Words};
@@ -152,8 +153,16 @@ pub fn brokers<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
     let mut sites = Vec::new();
     for (block, broker) in editable.declared("broker").zip(&editable.scenario.program.brokers) {
         let current = broker.product.map_or(GENERIC, |product| product.name);
-        let change =
-            move |choice: &str| set_product(editable.text, block.name(), Some(choice).filter(|own| *own != GENERIC));
+        let change = move |choice: &str| {
+            let needs_key =
+                product::find(choice).is_some_and(|own| own.unsupported(Clause::PublishWithoutKey).is_some());
+            let text = editable.spliced(if needs_key {
+                missing_keys(editable, block)
+            } else {
+                Vec::new()
+            });
+            set_product(&text, block.name(), Some(choice).filter(|own| *own != GENERIC))
+        };
         let site = Site::new(
             SwitchKind::Broker,
             (block.name(), block.line),
@@ -163,4 +172,16 @@ pub fn brokers<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
         sites.push(site.minor_if(true));
     }
     sites
+}
+
+/// Gives each `publish` to a broker that has no `key` the same one, so that its messages keep their order.
+fn missing_keys(editable: &Editable<'_>, broker: &Block<'_>) -> Vec<Splice> {
+    let keyed = |block: &Block<'_>| {
+        let request = block.words.behind("publish")?;
+        let (target, fields) = (name_before_columns(request)?, request.inside()?);
+        let is_own = broker.children.iter().any(|own| own.name() == target);
+        let has_key = fields.items().iter().any(|field| field.begins("key ="));
+        (is_own && !has_key && !fields.is_empty()).then(|| editable.appended(fields, ", key = 'all'"))
+    };
+    editable.service_blocks().filter_map(keyed).collect()
 }

@@ -12,7 +12,7 @@ use crate::language;
 use crate::language::outline::{Block, Body, Statement, StatementKind, Words};
 
 const OWN: &str = "own-transaction";
-const SAME: &str = "same-transaction";
+pub const SAME: &str = "same-transaction";
 const CHOICES: [&str; 3] = [OFF, OWN, SAME];
 
 pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site<'d>> {

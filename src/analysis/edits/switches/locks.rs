@@ -10,7 +10,7 @@ use crate::analysis::edits::table::editable::on_database;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, Words};
 
 const NONE: &str = "none";
-const WAIT: &str = "wait";
+pub const WAIT: &str = "wait";
 const SKIP: &str = "skip";
 
 /// At most one for each trigger: its first select of rows that it changes later.

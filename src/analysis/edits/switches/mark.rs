@@ -7,8 +7,8 @@ use crate::analysis::edits::table::Editable;
 use crate::language::outline::{Block, Body, Statement, StatementKind};
 use std::ops::Range;
 
-const BEFORE: &str = "before";
-const AFTER: &str = "after";
+pub const BEFORE: &str = "before";
+pub const AFTER: &str = "after";
 
 /// At most one for each trigger: the innermost.
 pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site<'d>> {

@@ -84,7 +84,7 @@ impl Version {
     }
 
     /// The result of an edit, if it compiles and is recognised as this choice.
-    fn changed(site: &Site<'_>, choice: &str) -> Option<Version> {
+    pub fn changed(site: &Site<'_>, choice: &str) -> Option<Version> {
         Version::read(&site.changed(choice)?).filter(|changed| changed.has(&site.key(), choice))
     }
 
@@ -113,7 +113,7 @@ impl Version {
     }
 
     /// Asks the site of a switch.
-    fn at<T>(&self, key: &str, ask: impl FnOnce(&Site<'_>) -> Option<T>) -> Option<T> {
+    pub fn at<T>(&self, key: &str, ask: impl FnOnce(&Site<'_>) -> Option<T>) -> Option<T> {
         let (name, _) = key.split_once(':')?;
         let kind = SwitchKind::ALL.into_iter().find(|kind| kind.name() == name)?;
         let editable = Editable::new(&self.text, &self.scenario);

@@ -1,49 +1,10 @@
 //! Edits that make a consumer detect a repeated message.
 
-use super::editable::{Editable, is_on, name_before_columns, tables};
-use super::transactions::enclosed;
+use super::editable::{Editable, name_before_columns, tables};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
 use crate::model::program::{Destination, Program, Request, Service};
 
 pub const INBOX_COLUMNS: &str = "(consumer text, message_id text, unique (consumer, message_id))";
-
-/// Stores the message id in the transaction of the work.
-pub fn inbox(editable: &Editable<'_>) -> Vec<String> {
-    editable.texts(editable.bodies().iter().filter_map(|body| with_inbox(editable, body)))
-}
-
-fn with_inbox(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let (queue, message) = body.message().filter(|_| body.is_outermost() && !body.takes_batch())?;
-    let database = editable.database_of(body)?;
-    let is_inbox = |word: &Word<'_>| word.text.to_ascii_lowercase().contains("inbox");
-    if body
-        .trigger
-        .descendants()
-        .iter()
-        .any(|block| block.words.iter().any(is_inbox))
-    {
-        return None;
-    }
-    let (table, declaration) = inbox_table(editable, body, database)?;
-    let key = format!("{message}.{}", identity(&editable.scenario.program, queue));
-    let check = format!(
-        "{}\n{}",
-        inbox_insert(&table, body.service.name(), &key),
-        on_duplicate(body, true)
-    );
-    let like = body.lines().start;
-    let mut begins = body.of_kind(StatementKind::Begin).map(|(_, begin)| begin);
-    let mut splices = match begins.find(|begin| is_on(begin.request(), database)) {
-        Some(begin) => vec![editable.new_lines(begin.lines.end, like, &check)],
-        None => {
-            let [begin, commit] = enclosed(editable, body)?;
-            let check = editable.new_lines(begin.0.start, like, &check);
-            vec![begin, check, commit]
-        }
-    };
-    splices.extend(declaration);
-    Some(splices)
-}
 
 /// The name of the database's inbox, and its declaration if it is new.
 pub fn inbox_table(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>) -> Option<(String, Option<Splice>)> {

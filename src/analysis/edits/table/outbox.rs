@@ -6,18 +6,6 @@ use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Wo
 /// Columns that every outbox has.
 const OWN_COLUMNS: [&str; 2] = ["position", "sent"];
 
-pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
-    let mut changes = Vec::new();
-    // A relay reads its rows from such a table already.
-    for body in editable.bodies().iter().filter(|body| !body.trigger.is("every")) {
-        for (at, _) in body.of_kind(StatementKind::Send) {
-            let database = editable.database_of(body);
-            changes.extend(database.and_then(|database| with_relay(editable, body, database, at)));
-        }
-    }
-    editable.texts(changes)
-}
-
 /// A column of the outbox.
 struct OutboxColumn<'d> {
     name: String,

@@ -21,26 +21,18 @@ fn moving(
     editable.texts(all.iter().map(|(lines, to)| editable.moved(lines, *to)))
 }
 
-/// Acknowledges a message after the work. The `ack` of a handler or of an early exit belongs where it is.
-pub fn acknowledge_last(editable: &Editable<'_>) -> Vec<String> {
-    moving(editable, StatementKind::Acknowledge, |body, _, ack| {
-        let is_exit = body.owner.is("on") || body.statements.iter().any(|own| own.block.is("done"));
-        Vec::from_iter((!is_exit).then(|| (ack.lines.clone(), body.lines().end)))
-    })
-}
-
-/// Acknowledges a message before a request: first of all, or after the other work.
-pub fn acknowledge_first(editable: &Editable<'_>) -> Vec<String> {
+/// Makes a request after the acknowledgement, and leaves the other work before it.
+pub fn send_after_ack(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Acknowledge, |body, at, ack| {
-        let sends = body.of_kind(StatementKind::Send).filter(|(index, _)| *index + 1 < at);
-        let sends = sends.map(|(_, send)| (send.lines.clone(), ack.lines.end));
-        let moves = std::iter::once((ack.lines.clone(), body.lines().start)).chain(sends);
-        moves.filter(|_| body.is_outermost()).collect()
+        let sends = body
+            .of_kind(StatementKind::Send)
+            .filter(|(index, _)| *index + 1 < at && body.is_outermost());
+        sends.map(|(_, send)| (send.lines.clone(), ack.lines.end)).collect()
     })
 }
 
 /// Marks a row as done after the message is sent, or sends before the transaction that marks it.
-pub fn mark_after_sending(editable: &Editable<'_>) -> Vec<String> {
+pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Send, |body, at, send| {
         let marks = near_writes(body.statements[..at].iter().rev()).filter(|write| is_mark(write));
         let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
@@ -56,7 +48,7 @@ pub fn mark_after_sending(editable: &Editable<'_>) -> Vec<String> {
 }
 
 /// Marks a row as done before the message is sent.
-pub fn mark_before_sending(editable: &Editable<'_>) -> Vec<String> {
+pub fn write_before_sending(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Send, |body, at, send| {
         let marks = near_writes(body.statements[at..].iter());
         marks.map(|mark| (mark.lines.clone(), send.lines.start)).collect()

@@ -40,7 +40,7 @@ fn claim_with_work(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splic
 }
 
 /// Locks the rows that a statement reads until the transaction ends.
-pub fn lock_rows(editable: &Editable<'_>) -> Vec<String> {
+pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for body in editable.bodies() {
         for (_, read) in body.of_kind(StatementKind::Read) {
@@ -56,7 +56,7 @@ pub fn lock_rows(editable: &Editable<'_>) -> Vec<String> {
 
 /// `begin` and `commit` for a body that has no transaction. Requests behind its last SQL statement stay outside: within the transaction
 /// they would announce work that is not committed yet.
-pub fn enclosed(editable: &Editable<'_>, body: &Body<'_>) -> Option<[Splice; 2]> {
+fn enclosed(editable: &Editable<'_>, body: &Body<'_>) -> Option<[Splice; 2]> {
     body.database()?;
     if body
         .trigger

@@ -77,7 +77,7 @@ impl SolutionSearch {
             return self.begin_next(spent);
         };
         let is_over = trial.proceed(spent);
-        if trial.breaking.is_some() {
+        if trial.breaking().is_some() {
             self.add_edits(Rc::new(path), spent);
         } else if !is_over {
             self.trying = Some((path, trial));

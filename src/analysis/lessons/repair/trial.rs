@@ -1,4 +1,4 @@
-//! Searches for faults that break a design: none, then each single fault, then all pairs.
+//! Grades a design by its check: no fault, then each single fault, then all pairs.
 //!
 //! A design that was not tried to the end has not survived.
 
@@ -8,8 +8,8 @@ use crate::analysis::lessons::design::Loaded;
 use crate::analysis::lessons::run::{LessonRun, no_verdict};
 use crate::analysis::lessons::work::PIECE;
 use crate::analysis::lessons::{Grade, Standing, Wording, reply};
-use crate::analysis::search::{Search, SearchAnswer, SearchQuery, TriedSet};
-use crate::analysis::verdict::{self, Verdict};
+use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, EventLimit, RunFaults};
+use crate::analysis::verdict;
 use crate::base::limits::LESSON_EVENTS;
 use crate::base::texts;
 use crate::engine::simulation::trace::Ended;
@@ -20,88 +20,52 @@ pub(in crate::analysis::lessons) struct RepairTrial {
     repair: Repair,
     /// Faults of every run.
     standing: Vec<Fault>,
-    /// `None` when it is over.
-    search: Option<Search>,
-    /// Places where one fault was tried, and those where it does no harm.
-    places: usize,
-    harmless: usize,
-    runs: usize,
-    /// The smallest set of faults that breaks the design, without the standing ones.
-    pub breaking: Option<Vec<Fault>>,
-    /// The search ended before all combinations were tried.
-    is_cut: bool,
+    check: DesignCheck,
+    is_over: bool,
 }
 
 impl RepairTrial {
     pub fn new(design: Loaded, repair: &Repair, standing: Vec<Fault>) -> RepairTrial {
-        let query = SearchQuery {
-            faults_min: 0,
-            faults_max: repair.faults_max,
+        let mut options = CheckOptions {
             standing: standing.clone(),
-            // The search goes on after the first breaking fault, to count all crash points.
-            ..SearchQuery::singles(repair.filters(), LESSON_EVENTS)
+            filters: repair.filters(),
+            faults_max: repair.faults_max,
+            events_max: EventLimit::Fixed(LESSON_EVENTS),
+            ..CheckOptions::crashes(&[])
         };
+        options.tolerance.findings.extend(&repair.allowed);
         RepairTrial {
-            search: Some(Search::new(design.scenario.clone(), query)),
+            check: DesignCheck::with_options(&design.scenario, options, CheckLimits::events(LESSON_EVENTS)),
             design,
             repair: repair.clone(),
             standing,
-            places: 0,
-            harmless: 0,
-            runs: 0,
-            breaking: None,
-            is_cut: false,
+            is_over: false,
         }
     }
 
     /// Returns true when the trial is over.
     pub fn proceed(&mut self, spent: &mut u64) -> bool {
-        let Some(mut search) = self.search.take() else {
-            return true;
-        };
-        let before = search.work_done();
-        let answer = search.advance(PIECE, &mut |tried| self.note(tried, spent));
-        *spent += search.work_done().saturating_sub(before);
-        let is_known = self.knows_all_of(search.progress().faults);
-        self.is_cut = !is_known && matches!(answer, Some(SearchAnswer::Full { .. }));
-        self.search = (answer.is_none() && !is_known).then_some(search);
-        self.search.is_none()
+        let before = self.check.work_done();
+        let needs_no_fault = !self.check.partial_sweep().without.is_healthy();
+        self.is_over = self.is_over || needs_no_fault || self.check.advance(PIECE);
+        *spent += self.check.work_done() - before;
+        self.is_over
     }
 
     /// Ends the trial at the limit of work.
     pub fn cut(&mut self) {
-        (self.search, self.is_cut) = (None, true);
+        self.is_over = true;
     }
 
     pub fn survived(&self) -> bool {
-        self.search.is_none() && self.breaking.is_none() && !self.is_cut
+        self.check.holds()
     }
 
-    /// Returns true if combinations of this size add nothing to the result.
-    fn knows_all_of(&self, faults: usize) -> bool {
-        let breaking = self.breaking.as_ref();
-        breaking.is_some_and(|breaking| breaking.len() != 1 || faults > 1)
-    }
-
-    fn note(&mut self, tried: &TriedSet, spent: &mut u64) {
-        if self.knows_all_of(tried.faults.len()) {
-            return;
-        }
-        let is_harmless = match tried.verdict {
-            // An allowed finding can hide another one, or a run without an end.
-            Verdict::Broken(kind) if self.repair.allowed.contains(&kind) => {
-                let run = self.run(&tried.faults, spent);
-                run.trace.ended != Ended::Bound && self.harm(&run).is_none()
-            }
-            verdict => verdict.is_healthy(),
-        };
-        self.runs += 1;
-        if tried.faults.len() == 1 {
-            self.places += 1;
-            self.harmless += usize::from(is_harmless);
-        }
-        if !is_harmless && self.breaking.is_none() {
-            self.breaking = Some(tried.faults.clone());
+    /// The smallest set of faults that breaks the design, without the standing ones.
+    pub fn breaking(&self) -> Option<&[Fault]> {
+        match self.check.tally().failing.first()? {
+            (_, RunFaults::Added(faults)) => Some(faults),
+            (_, RunFaults::Own) => None,
         }
     }
 
@@ -116,15 +80,19 @@ impl RepairTrial {
 
     /// `solved` is the headline for a design that has survived.
     pub fn grade(&self, solved: Wording, spent: &mut u64) -> Grade {
-        let (fault, holding, points) = (self.repair.fault_word(), &self.harmless, &self.places);
-        match &self.breaking {
-            _ if self.search.is_some() => {
-                let status =
-                    Wording::of(|language| texts::exercise_trying(language, fault, holding, points, &self.runs));
+        let tally = self.check.tally();
+        let (fault, holding, points) = (self.repair.fault_word(), &tally.singles_holding, &tally.singles);
+        match self.breaking() {
+            _ if !self.is_over => {
+                let status = Wording::of(|language| {
+                    texts::exercise_trying(language, fault, holding, points, &self.check.tally().runs)
+                });
                 Grade::new(Standing::Pending, status)
             }
             Some(faults) => self.counterexample(faults, spent),
-            None if self.is_cut => Grade::refused(|language| texts::too_many_combinations(language, &self.runs)),
+            None if !self.survived() => {
+                Grade::refused(|language| texts::too_many_combinations(language, &self.check.tally().runs))
+            }
             None => Grade {
                 detail: self.coverage(),
                 ..Grade::new(Standing::Right, solved)
@@ -136,8 +104,8 @@ impl RepairTrial {
     pub fn coverage(&self) -> Wording {
         let fault = self.repair.fault_word();
         let survives = Wording::of(|language| match self.repair.faults_max {
-            1 => texts::exercise_survives(language, fault, &self.places),
-            most => texts::exercise_survives_combinations(language, &most, fault, &self.runs),
+            1 => texts::exercise_survives(language, fault, &self.check.tally().singles),
+            most => texts::exercise_survives_combinations(language, &most, fault, &self.check.tally().runs),
         });
         let allowed = self.repair.allowed.iter().map(|kind| {
             Wording::of(|language| texts::lesson_allowed(language, &describe::finding_kind(*kind, language)))
@@ -171,8 +139,8 @@ impl RepairTrial {
                 language,
                 &faults.len(),
                 self.repair.fault_word(),
-                &self.harmless,
-                &self.places,
+                &self.check.tally().singles_holding,
+                &self.check.tally().singles,
             ),
         });
         Grade {

@@ -1,17 +1,29 @@
-//! Features of other systems that a design may rely on.
+//! The conditions under which a design holds.
 
+use crate::analysis::search::timing::TimerShift;
+use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
-use crate::model::program::{Program, Scenario};
+use crate::model::program::{Fault, Program, Scenario};
 use std::rc::Rc;
 
-/// A feature that the text declares and that only the real system can provide.
+/// A feature that the text declares and that only the real system can provide, or a condition of the check.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Assumption {
     /// An outside party drops a repeated call. `key` has the names of the columns.
     IdempotencyKey { party: Name, key: String },
     /// A broker drops a message with a known id.
     Deduplication { broker: Name, queue: Name },
+    /// The timers keep the phases of the text. With these shifts, and this crash if there is one, a promise is broken.
+    Phases {
+        shifts: Vec<TimerShift>,
+        crash: Option<Fault>,
+        verdict: Verdict,
+    },
+    /// The timers of these services were not shifted against each other.
+    Unshifted(Vec<Name>),
+    /// A fault of the text does not happen in this design.
+    WithoutFault(Fault),
 }
 
 impl Assumption {
@@ -20,6 +32,13 @@ impl Assumption {
         match self {
             Assumption::IdempotencyKey { party, key } => texts::assumes_key(language, key, party),
             Assumption::Deduplication { broker, queue } => texts::assumes_deduplication(language, broker, queue),
+            Assumption::Phases { shifts, crash, verdict } => {
+                let crash = crash.iter().map(|crash| format!("`{crash}`"));
+                let clauses: Vec<String> = shifts.iter().map(|shift| shift.clause(language)).chain(crash).collect();
+                texts::assumes_phases(language, &clauses.join("; "), &verdict.word(language))
+            }
+            Assumption::Unshifted(services) => texts::assumes_unshifted(language, &services.join(", ")),
+            Assumption::WithoutFault(fault) => texts::assumes_without_fault(language, fault),
         }
     }
 
@@ -58,6 +77,7 @@ impl Assumption {
                     queues.filter(|own| own.name == *queue && brokers[usize::from(own.broker)].name == *broker);
                 queues.for_each(|own| own.rules.dedupe = None);
             }
+            Assumption::Phases { .. } | Assumption::Unshifted(_) | Assumption::WithoutFault(_) => {}
         }
         scenario
     }

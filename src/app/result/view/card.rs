@@ -185,6 +185,9 @@ fn ended(context: &ViewContext<'_>) -> Option<String> {
         (Ended::Until, None) => {
             texts::stopped_until(language, &duration(trace.ended_at, language), &Duration(trace.ended_at))
         }
+        (Ended::Bound, None) if trace.last.is_endless() => {
+            texts::stopped_endless(language, &duration(trace.ended_at, language))
+        }
         (Ended::Bound, None) => texts::stopped_at_limit(
             language,
             &grouped(events, language),

@@ -252,6 +252,13 @@ pub(super) fn count(context: &TimelineContext<'_>, strips: &[&PreviewStrip], who
             FaultKind::Crash => texts::crash_points_hold(language, &holding, &points),
             _ => texts::fault_points_hold(language, &holding, &points),
         };
+        // The result card counts the design, with a single crash.
+        let lines = context.loaded.faults.iter().enumerate();
+        let mut others_of_text = lines.filter(|(index, _)| context.state.previews.marker != Some(*index));
+        let hold = match others_of_text.any(|(_, line)| line.fault.kind().is_replaced_in_sweeps()) {
+            true => texts::points_hold_with_others(language, &hold),
+            false => hold,
+        };
         let who = who.map_or_else(String::new, |who| format!("{who}: "));
         let list: Vec<String> = std::iter::once(hold).chain(broken).chain(others).collect();
         sentences.push(format!("{who}{}.", list.join(", ")));

@@ -5,6 +5,8 @@
 use super::{Correction, ErrorContext, among, is_one_of, is_syntax_error, words};
 use crate::language::diagnostics::{Mistake, NameKind, Problem};
 use crate::language::lexer::{Token, TokenKind};
+use crate::language::outline::{Outline, Words};
+use crate::model::program::product::{self, Clause};
 use std::ops::Range;
 
 const ENTRIES: &str = include_str!("unsupported.txt");
@@ -155,7 +157,10 @@ impl<'c, 't> Statement<'c, 't> {
                 },
                 None => Mistake::NotPostgres { found, wanted },
             },
-            "instead" => Mistake::Nearest { found, wanted },
+            "instead" => match ignoring_product(context.source.text, &wanted) {
+                Some(product) => Mistake::NearestWithoutProduct { found, wanted, product },
+                None => Mistake::Nearest { found, wanted },
+            },
             "database" => Mistake::OtherDatabase(found),
             "broker" => Mistake::OtherBroker { found, wanted },
             "ignored" => Mistake::IgnoredError(found),
@@ -167,6 +172,28 @@ impl<'c, 't> Statement<'c, 't> {
         span.length = last.span.column + last.span.length - span.column;
         Some(Correction::known(mistake, []).at(span))
     }
+}
+
+/// Returns a product of the text on which these words have no effect.
+fn ignoring_product(text: &str, wanted: &str) -> Option<&'static str> {
+    let is_wanted = |clause: &Clause| {
+        clause
+            .text()
+            .split(' ')
+            .filter(|word| *word != "…")
+            .all(|word| wanted.split(' ').any(|own| own == word))
+    };
+    let outline = Outline::new(text);
+    let named = outline
+        .declared("broker")
+        .filter_map(|broker| Some(outline.code(broker.words.behind("like")?)));
+    let mut products = named.filter_map(|name| product::find(&name));
+    let ignoring = products.find(|own| {
+        Clause::all()
+            .filter(is_wanted)
+            .any(|clause| own.unsupported(clause).is_some())
+    });
+    ignoring.map(|product| product.name)
 }
 
 /// A phrase without its style: `max.poll.records` and `maxPollRecords` are the same setting.

@@ -4,7 +4,7 @@ use crate::base::texts::Language;
 
 /// A text in every language.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Translated([String; Language::ALL.len()]);
+pub(crate) struct Translated([String; Language::ALL.len()]);
 
 impl Translated {
     pub fn new(text: impl FnMut(Language) -> String) -> Translated {
@@ -16,7 +16,7 @@ impl Translated {
     }
 }
 
-pub(super) fn capitalised(text: &str) -> String {
+pub(crate) fn capitalised(text: &str) -> String {
     let mut letters = text.chars();
     letters
         .next()

@@ -1,0 +1,54 @@
+//! Edits that set a switch, so that the switch shows them and can take them back.
+
+use super::editable::Editable;
+use super::{sequence, transactions};
+use crate::analysis::edits::switches::{AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to};
+
+/// Stores the request in the transaction of the work; a relay sends it.
+pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
+    set_to(editable, SwitchKind::Outbox, ON)
+}
+
+/// Stores the message id in the transaction of the work.
+pub fn inbox(editable: &Editable<'_>) -> Vec<String> {
+    set_to(editable, SwitchKind::Inbox, SAME)
+}
+
+pub fn acknowledge_last(editable: &Editable<'_>) -> Vec<String> {
+    set_to(editable, SwitchKind::Ack, LAST)
+}
+
+/// Acknowledges first of all, or after the other work and before a request.
+pub fn acknowledge_first(editable: &Editable<'_>) -> Vec<String> {
+    [
+        set_to(editable, SwitchKind::Ack, FIRST),
+        sequence::send_after_ack(editable),
+    ]
+    .concat()
+}
+
+/// The switch knows the marks of a relay. Other services record their requests, too.
+pub fn mark_after_sending(editable: &Editable<'_>) -> Vec<String> {
+    [
+        set_to(editable, SwitchKind::Mark, AFTER),
+        sequence::write_after_sending(editable),
+    ]
+    .concat()
+}
+
+pub fn mark_before_sending(editable: &Editable<'_>) -> Vec<String> {
+    [
+        set_to(editable, SwitchKind::Mark, BEFORE),
+        sequence::write_before_sending(editable),
+    ]
+    .concat()
+}
+
+/// The switch knows a select of rows that are changed later. A decision can rest on other rows, too.
+pub fn lock_rows(editable: &Editable<'_>) -> Vec<String> {
+    [
+        set_to(editable, SwitchKind::Locks, WAIT),
+        transactions::lock_any_read(editable),
+    ]
+    .concat()
+}

@@ -1,0 +1,163 @@
+//! The results of a check, complete or so far.
+
+use super::variant::Variant;
+use super::{Assumption, CheckState, DesignCheck, DesignFailure, PointCount};
+use crate::analysis::search::crash_sweep::RunTally;
+use crate::analysis::search::{CrashSweep, RunFaults, SweptPoint, Timer, Timing};
+use crate::analysis::verdict::Verdict;
+use crate::base::value::Name;
+use crate::language::outline::Outline;
+use crate::model::program::Fault;
+
+impl DesignCheck {
+    pub fn state(&self) -> CheckState {
+        self.state
+    }
+
+    /// Work so far, in the units of [`DesignCheck::advance`].
+    pub fn work_done(&self) -> u64 {
+        self.work
+    }
+
+    /// The sweep, once every crash point has been tried.
+    pub fn sweep(&self) -> Option<&CrashSweep> {
+        self.is_swept.then_some(&self.sweep)
+    }
+
+    pub fn into_sweep(self) -> Option<CrashSweep> {
+        self.is_swept.then_some(self.sweep)
+    }
+
+    /// The sweep as far as it has got.
+    pub fn partial_sweep(&self) -> &CrashSweep {
+        &self.sweep
+    }
+
+    /// The runs in the timing of the text, so far.
+    pub(crate) fn tally(&self) -> &RunTally {
+        &self.sweep.tally
+    }
+
+    /// The number of the design, once every crash point has been tried.
+    pub fn count(&self) -> Option<PointCount> {
+        let (holding, points) = self.sweep()?.holding();
+        Some(PointCount { holding, points })
+    }
+
+    /// The worst verdict of the runs in the timing of the text; at best *unknown* until all have been tried.
+    pub fn verdict(&self) -> Verdict {
+        let tally = self.tally();
+        let failing = tally.failing.iter().map(|(verdict, _)| *verdict);
+        let is_open = !self.is_swept || tally.is_cut;
+        failing
+            .chain(is_open.then_some(Verdict::Unknown))
+            .min()
+            .unwrap_or(Verdict::Healthy)
+    }
+
+    /// The verdict with the faults of the text, if that run was asked for and is not healthy.
+    pub(crate) fn own_failure(&self) -> Option<Verdict> {
+        let mut failing = self.tally().failing.iter();
+        failing.find_map(|(verdict, faults)| (*faults == RunFaults::Own).then_some(*verdict))
+    }
+
+    /// True if the check is done and every crash point holds, also in the variations that it was asked to try.
+    pub fn holds(&self) -> bool {
+        let is_of_faults = |failure: &DesignFailure| failure.circumstance.filter().is_some();
+        self.state == CheckState::Done && self.verdict().is_healthy() && self.failures.iter().all(is_of_faults)
+    }
+
+    /// The first of the worst crash points, if any breaks a promise.
+    pub fn worst_point(&self) -> Option<&SweptPoint> {
+        self.sweep.worst_point()
+    }
+
+    /// The first failure of each verdict in each variation and under each other kind of fault.
+    pub fn failures(&self) -> &[DesignFailure] {
+        &self.failures
+    }
+
+    /// The timings that were tried, that of the text first. `None`: its run has no end.
+    fn timings(&self) -> impl Iterator<Item = (Timing, Option<&RunTally>)> {
+        let others = self.tried.iter().filter_map(|(variant, tally)| match variant {
+            Variant::Timing(timing, _) => Some((*timing, tally.as_ref())),
+            _ => None,
+        });
+        std::iter::once((Timing::default(), Some(self.tally()))).chain(others)
+    }
+
+    /// The first of the worst runs of all timings, unless all are healthy. A longer run decides the work that `until` has cut off.
+    pub(crate) fn worst_run(&self) -> Option<(Verdict, Timing, RunFaults)> {
+        let is_continued = self.timings().any(|(timing, _)| timing == Timing::LONGER);
+        let runs = self.timings().flat_map(|(timing, tally)| {
+            let open = tally
+                .is_none_or(|tally| tally.is_cut)
+                .then_some((Verdict::Unknown, RunFaults::Added(Vec::new())));
+            let failing = tally.into_iter().flat_map(|tally| &tally.failing).cloned().chain(open);
+            failing.map(move |(verdict, faults)| (verdict, timing, faults))
+        });
+        let counted =
+            runs.filter(|(verdict, timing, _)| *verdict != Verdict::Unknown || timing.is_longer || !is_continued);
+        counted.min_by_key(|(verdict, ..)| *verdict)
+    }
+
+    /// True if the fault struck in a run without an added one.
+    pub(crate) fn has_struck(&self, fault: &Fault) -> bool {
+        let mut tallies = self.timings().filter_map(|(_, tally)| tally);
+        tallies.any(|tally| tally.struck.contains(fault))
+    }
+
+    /// True if the limit of work left phases untried.
+    pub(crate) fn lacks_phases(&self) -> bool {
+        self.lacks_phases
+    }
+
+    /// The conditions of the result: features of other systems without which more crash points break a promise
+    /// ([`DesignCheck::with_assumptions`]), a timing that it relies on, and faults that do not happen in this design.
+    pub fn assumptions(&self) -> Vec<Assumption> {
+        let features = self.tried.iter().filter_map(|(variant, tally)| match (variant, tally) {
+            (Variant::Without(feature), Some(tally)) if tally.broken > self.tally().broken => Some(feature.clone()),
+            _ => None,
+        });
+        let options = &self.subject.options;
+        let missed = options
+            .standing
+            .iter()
+            .filter(|fault| options.tolerance.missed_faults && !self.has_struck(fault));
+        let missed = missed.map(|fault| Assumption::WithoutFault(fault.clone()));
+        features.chain(self.timing_assumption()).chain(missed).collect()
+    }
+
+    fn timing_assumption(&self) -> Option<Assumption> {
+        let (text, _) = self.subject.timings.as_ref().filter(|_| self.verdict().is_healthy())?;
+        let outline = Outline::new(text);
+        let failure = self
+            .worst_run()
+            .filter(|(verdict, ..)| self.ends_at_breach && verdict.kind().is_some());
+        if let Some((verdict, timing, faults)) = failure {
+            let crash = match faults {
+                RunFaults::Added(added) => added.first().cloned(),
+                RunFaults::Own => None,
+            };
+            let shifts = timing.described(&outline);
+            return Some(Assumption::Phases { shifts, crash, verdict });
+        }
+        let mut services = Timer::unshifted(&outline);
+        // A check that has made no shift at all says nothing about any timer.
+        if (self.lacks_phases || self.state != CheckState::Done) && self.timings().all(|(own, _)| !own.shifts_timers())
+        {
+            services = crate::analysis::search::timers(&outline)
+                .iter()
+                .map(Timer::service)
+                .collect();
+            services.dedup();
+        }
+        services.first()?;
+        Some(Assumption::Unshifted(services.into_iter().map(Name::from).collect()))
+    }
+
+    /// True if the text has several items, or if a second one is added ([`DesignCheck::with_variations`]).
+    pub fn has_second_item(&self) -> bool {
+        self.has_second_item
+    }
+}

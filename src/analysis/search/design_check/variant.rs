@@ -1,0 +1,237 @@
+//! The variants of a design that a check can sweep beside the design itself, and their failures.
+
+use super::{Assumption, second_item};
+use crate::analysis::search::crash_sweep::RunTally;
+use crate::analysis::search::{CheckOptions, CrashSweep, EventLimit, FaultFilter, RunFaults, Timing, TimingPlan};
+use crate::analysis::verdict::Verdict;
+use crate::base::value::Millis;
+use crate::engine::simulation::run;
+use crate::engine::simulation::trace::Ended;
+use crate::language::{self, outline::Outline};
+use crate::model::program::{Exhausted, Fault, FindingKind, Promise, PromiseKind, Relation, RowSet, Scenario};
+use std::rc::Rc;
+
+/// The conditions under which a design fails.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Circumstance {
+    /// Timers and inputs are shifted against each other.
+    OtherTiming,
+    SecondItem,
+    /// One fault of a kind; unless `alone`, together with the faults of the text. Here every dead letter counts as a failure.
+    Fault {
+        filter: FaultFilter,
+        alone: bool,
+    },
+}
+
+impl Circumstance {
+    pub fn filter(&self) -> Option<&FaultFilter> {
+        match self {
+            Circumstance::Fault { filter, .. } => Some(filter),
+            Circumstance::OtherTiming | Circumstance::SecondItem => None,
+        }
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct DesignFailure {
+    pub circumstance: Circumstance,
+    /// A broken promise; in a variation also *unknown*.
+    pub verdict: Verdict,
+    /// `None`: it fails without an added fault.
+    pub fault: Option<Fault>,
+}
+
+impl DesignFailure {
+    /// True if an item only waits for a process that never restarts. Whether a restart would find it, the crash sweep decides.
+    pub fn is_waiting(&self) -> bool {
+        use FindingKind::{Duplicate, OutOfOrder, Phantom};
+        let is_final = matches!(self.verdict.kind(), Some(Phantom | Duplicate | OutOfOrder));
+        !is_final && matches!(self.fault, Some(Fault::Crash(_, None)))
+    }
+}
+
+pub(super) enum Variant {
+    /// Stands for the timings until they are planned, which takes runs.
+    Timings,
+    /// With its text.
+    Timing(Timing, String),
+    /// The text, and the time from its first item to the second.
+    SecondItem(Rc<str>, Millis),
+    /// See [`Circumstance::Fault`].
+    Fault {
+        filter: FaultFilter,
+        alone: bool,
+    },
+    /// The faults of the text, of which the first is at another place.
+    Moved(Vec<Fault>),
+    Without(Assumption),
+}
+
+impl Variant {
+    /// The text that must be read for it; may be empty.
+    pub fn text(&self) -> &str {
+        match self {
+            Variant::Timing(_, text) => text,
+            Variant::SecondItem(text, _) => text,
+            Variant::Timings | Variant::Fault { .. } | Variant::Moved(_) | Variant::Without(_) => "",
+        }
+    }
+
+    /// `tally` is `None` for a variant that cannot be made, or whose run has no end.
+    pub fn failures(&self, tally: Option<&RunTally>) -> Vec<DesignFailure> {
+        let circumstance = match self {
+            Variant::Timing(..) => Circumstance::OtherTiming,
+            Variant::SecondItem(..) => Circumstance::SecondItem,
+            Variant::Fault { filter, alone } => Circumstance::Fault {
+                filter: filter.clone(),
+                alone: *alone,
+            },
+            Variant::Moved(faults) => match faults.first().and_then(FaultFilter::of) {
+                Some(filter) => Circumstance::Fault {
+                    filter,
+                    alone: faults.len() == 1,
+                },
+                None => return Vec::new(),
+            },
+            Variant::Timings | Variant::Without(_) => return Vec::new(),
+        };
+        let unknown = [(Verdict::Unknown, RunFaults::Own)];
+        let failing = tally.map_or(&unknown[..], |tally| &tally.failing).iter();
+        let counts = |verdict: Verdict| {
+            verdict.kind().is_some() || verdict == Verdict::Unknown && circumstance.filter().is_none()
+        };
+        let failure = |(verdict, faults): &(Verdict, RunFaults)| DesignFailure {
+            circumstance: circumstance.clone(),
+            verdict: *verdict,
+            fault: match faults {
+                _ if let Variant::Moved(faults) = self => faults.first().cloned(),
+                RunFaults::Added(added) => added.first().cloned(),
+                RunFaults::Own => None,
+            },
+        };
+        failing.filter(|(verdict, _)| counts(*verdict)).map(failure).collect()
+    }
+}
+
+/// The design that a check is about.
+pub(super) struct CheckedDesign {
+    pub scenario: Rc<Scenario>,
+    pub options: CheckOptions,
+    /// Limit of events in a run without an added fault.
+    events_max: u32,
+    /// Its text, and the extent of other timings.
+    pub timings: Option<(Rc<str>, TimingPlan)>,
+}
+
+impl CheckedDesign {
+    pub fn new(scenario: &Rc<Scenario>, options: CheckOptions, events_max: u32) -> CheckedDesign {
+        CheckedDesign {
+            scenario: Rc::clone(scenario),
+            options,
+            events_max,
+            timings: None,
+        }
+    }
+
+    /// Returns each timing whose text is a new one.
+    pub fn planned_timings(&self) -> Vec<Variant> {
+        let Some((text, plan)) = &self.timings else {
+            return Vec::new();
+        };
+        let outline = Outline::new(text);
+        let mut run_of = |timing: Timing| {
+            let (scenario, options) = match timing.is_longer {
+                true => self.in_timing(&timing.applied(&outline, &plan.horizon))?,
+                false => ((*self.scenario).clone(), self.options.clone()),
+            };
+            // A pause of the text is a wait, too.
+            let is_crash = |fault: &Fault| matches!(fault, Fault::Crash(..));
+            let mut faults = options.own.unwrap_or(options.standing);
+            faults.retain(|fault| !is_crash(fault));
+            Some(run(&scenario.program, &faults, self.events_max))
+        };
+        let mut variants: Vec<Variant> = Vec::new();
+        for timing in plan.timings(&outline, &self.scenario.program, &mut run_of) {
+            let changed = timing.applied(&outline, &plan.horizon);
+            if changed != **text && variants.iter().all(|known| known.text() != changed) {
+                variants.push(Variant::Timing(timing, changed));
+            }
+        }
+        variants
+    }
+
+    /// Reads the text of a timing. It may have moved the faults of the text, and has added its own behind them.
+    fn in_timing(&self, text: &str) -> Option<(Scenario, CheckOptions)> {
+        let scenario = language::parse_if_valid(text)?;
+        let written = self
+            .timings
+            .as_ref()
+            .map_or_else(Vec::new, |(text, _)| language::edit::fault_lines(text));
+        let moved = |faults: &Vec<Fault>| {
+            let moved = faults.iter().map(|fault| {
+                let index = written.iter().position(|line| line.fault == *fault);
+                index
+                    .and_then(|index| scenario.faults.get(index))
+                    .map_or(fault, |line| &line.fault)
+            });
+            let added = scenario.faults.iter().skip(written.len()).map(|line| &line.fault);
+            moved.chain(added).cloned().collect()
+        };
+        let mut options = CheckOptions {
+            standing: moved(&self.options.standing),
+            own: self.options.own.as_ref().map(moved),
+            ..self.options.clone()
+        };
+        // A limit of size is promised for the end that the text sets, and a fault for the steps of its timing.
+        options.tolerance.findings.push(FindingKind::Growth);
+        options.tolerance.missed_faults = true;
+        Some((scenario, options))
+    }
+
+    /// `None` if the variant cannot be made, or its run has no end.
+    pub fn sweep_of(&self, variant: &Variant) -> Option<CrashSweep> {
+        let short = || CheckOptions {
+            own: None,
+            events_max: EventLimit::Short,
+            ..self.options.clone()
+        };
+        let (scenario, options) = match variant {
+            Variant::Timings => return None,
+            Variant::Timing(_, text) => self.in_timing(text)?,
+            Variant::SecondItem(text, gap) => (second_item::added(text, *gap)?, short()),
+            Variant::Moved(faults) => {
+                let mut options = short();
+                (options.standing, options.faults_max) = (faults.clone(), 0);
+                ((*self.scenario).clone(), options)
+            }
+            Variant::Without(feature) => (feature.removed(&self.scenario), short()),
+            Variant::Fault { filter, alone } => {
+                let mut options = short();
+                options.filters = vec![filter.clone()];
+                options.standing.retain(|_| !alone);
+                (without_dead_letters(&self.scenario), options)
+            }
+        };
+        // A second item may double the run.
+        let sweep = CrashSweep::start(&Rc::new(scenario), &options, self.events_max.saturating_mul(2));
+        (sweep.ended != Ended::Bound).then_some(sweep)
+    }
+}
+
+/// Adds the promise that no queue has dead letters.
+fn without_dead_letters(scenario: &Scenario) -> Scenario {
+    let queues = (0..).zip(&scenario.program.queues);
+    let queues = queues.filter(|(_, queue)| matches!(queue.exhausted, Exhausted::Dead(_)));
+    let mut scenario = scenario.clone();
+    scenario.promises.extend(queues.map(|(queue, _)| Promise {
+        line: 0,
+        kind: PromiseKind::No(RowSet {
+            relation: Relation::Dead(queue),
+            filter: None,
+        }),
+        unless: Vec::new(),
+        sentences: Vec::new(),
+    }));
+    scenario
+}

@@ -1,0 +1,69 @@
+//! Judges a run that `until` has ended by what comes after: work in progress is no breach, and *healthy* must last.
+
+use super::{Finding, Note, Tolerance, judge};
+use crate::base::sorting::Sorting;
+use crate::engine::simulation::trace::Ended;
+use crate::engine::simulation::{Outlook, World, beyond_until};
+use crate::model::program::{FindingKind, Relation, Scenario};
+
+/// Returns true if no later event can repair the breach: what has happened twice or in the wrong order stays so.
+pub(super) fn is_final(finding: &Finding) -> bool {
+    match finding.kind {
+        FindingKind::Duplicate | FindingKind::OutOfOrder => true,
+        // The cause of a queued message may still be committed.
+        FindingKind::Phantom => !matches!(finding.subject.relation, Relation::Queue(_) | Relation::Dead(_)),
+        FindingKind::Lost
+        | FindingKind::WrongValue
+        | FindingKind::Stuck
+        | FindingKind::Blocked
+        | FindingKind::DeadLettered
+        | FindingKind::Growth => false,
+    }
+}
+
+/// Separates breaches from work in progress: continues the run, and finds out which findings disappear.
+pub(super) fn without_progress(
+    scenario: &Scenario,
+    world: &World,
+    findings: Vec<Finding>,
+) -> (Vec<Finding>, Vec<Note>) {
+    if findings.iter().all(is_final) {
+        return (findings, Vec::new());
+    }
+    let (later, ended) = beyond_until(&scenario.program, world);
+    // During an outage nothing can be finished.
+    let is_cut = ended == Ended::Bound && later.has_outage();
+    let mut remaining: Vec<_> = judge(scenario, &later).iter().map(identity).collect();
+    remaining.arrange();
+    let remains =
+        |finding: &Finding| is_final(finding) || !is_cut && remaining.binary_search(&identity(finding)).is_ok();
+    let (findings, open): (Vec<Finding>, Vec<Finding>) = findings.into_iter().partition(remains);
+    (findings, open.into_iter().map(Box::new).map(Note::InProgress).collect())
+}
+
+/// Equal for the findings about one item at two times.
+fn identity(finding: &Finding) -> (usize, bool, String) {
+    let keys = finding.subject.keys.iter().map(|key| format!("{key}\0"));
+    (finding.promise, is_final(finding), keys.collect())
+}
+
+/// Returns the reasons why a run that holds at `until` does not stay so.
+pub(super) fn doubts(scenario: &Scenario, world: &World, tolerance: &Tolerance) -> Vec<Note> {
+    let Some(outlook) = Outlook::of(&scenario.program, world) else {
+        return Vec::new();
+    };
+    let counts = |finding: &Finding| match finding.kind {
+        kind if tolerance.findings.contains(&kind) => false,
+        // A limit of size is promised for the end that the text sets.
+        FindingKind::Growth => false,
+        FindingKind::DeadLettered => true,
+        _ => outlook.is_calm || is_final(finding),
+    };
+    let broken = judge(scenario, &outlook.world).into_iter().find(counts);
+    let broken = broken.map(|finding| Note::BrokenLater {
+        finding: Box::new(finding),
+        by: outlook.changed_at,
+    });
+    let repeats = outlook.repetition().map(Box::new).map(Note::Repeats);
+    repeats.into_iter().chain(broken).collect()
+}

@@ -1,0 +1,65 @@
+//! The sentence about work that repeats without an end.
+
+use super::label::entry_name;
+use crate::analysis::describe::{LeaseWord, message_key};
+use crate::base::texts::{self, Language};
+use crate::base::value::{Millis, Row};
+use crate::engine::simulation::{RepeatedWork, Repetition};
+use crate::model::program::{Relation, Scenario};
+
+/// "Relay sends event 7 again every 10 s, for ever."
+pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: Language) -> String {
+    let program = &scenario.program;
+    let service = program
+        .service_of(repetition.instance)
+        .map_or("", |service| &service.name);
+    let item = |relation, row: &Row| entry_name(program, relation, &message_key(row), language);
+    let every = texts::duration(rounded(repetition.every), language);
+    let how = match repetition.lasts_until {
+        None => texts::repeats_for_ever(language, &every),
+        Some(until) => texts::repeats_so_far(language, &every, &texts::duration(rounded(until), language)),
+    };
+    let mut sentences = vec![match &repetition.work {
+        RepeatedWork::Delivered(queue, row) => {
+            texts::repeats_delivery(language, &how, &item(Relation::Queue(*queue), row), &service)
+        }
+        RepeatedWork::Sent(to @ Relation::Outside(_), row) => {
+            texts::repeats_call(language, &how, &message_key(row), &program.relation_name(*to), &service)
+        }
+        RepeatedWork::Sent(to, row) => texts::repeats_send(language, &how, &item(*to, row), &service),
+        RepeatedWork::Failed(..) => texts::repeats_failure(language, &how, &service),
+        RepeatedWork::Step(line) => texts::repeats_step(language, &how, line, &service),
+    }];
+    match (&repetition.failure, &repetition.work) {
+        (Some((line, failure)), _) => sentences.push(texts::repeats_error(language, &failure.detail, line)),
+        (None, RepeatedWork::Delivered(queue, _)) => {
+            sentences.push(texts::repeats_unacknowledged(language).to_owned());
+            let lease = program.queues[usize::from(*queue)].rules.lease;
+            sentences.extend(lease.filter(|lease| repetition.every >= *lease).map(|lease| {
+                let word = LeaseWord::of(scenario).text(language);
+                texts::note_redelivered_lease(language, &word, &texts::duration(lease, language))
+            }));
+        }
+        (None, _) => {}
+    }
+    sentences.join(" ")
+}
+
+/// Drops the few milliseconds that the requests of a round take.
+fn rounded(time: Millis) -> Millis {
+    match unit(time) {
+        1 => time.max(1),
+        unit => (time + unit / 2) / unit * unit,
+    }
+}
+
+/// Returns a round time after this one, for an `until`.
+pub(super) fn round_time_after(time: Millis) -> Millis {
+    let unit = unit(time).max(1_000);
+    (time / unit + 2) * unit
+}
+
+fn unit(time: Millis) -> Millis {
+    let units = [86_400_000, 3_600_000, 60_000, 1_000, 100];
+    units.into_iter().find(|unit| time >= 5 * unit).unwrap_or(1)
+}
