@@ -92,7 +92,7 @@
 //!    unseeded randomness below `app`.
 //! 2. A run never fails: errors are outcomes in the trace. The engine asserts its own invariants in tests.
 //! 3. The verdict comes from runs, never from a preset's name or its `expect` line: from this run, and from others with fewer faults or
-//!    more time. Healthy means that something was promised, every promise holds, and every fault struck.
+//!    more time. *Healthy* has five conditions, and one `DesignCheck` decides them for every caller (`analysis/search/design_check.rs`).
 //! 4. The program shown is the program run; the picture is a function of trace and play head.
 //! 5. Every run and search ends within a stated bound on work and memory, and reports if it reached the bound.
 //! 6. The meaning of a text never changes; words are only added. Released links open for ever.
@@ -126,6 +126,7 @@
 //! 2. `analysis/search/crash_sweep.rs` runs the design without a crash, and asks `analysis/search.rs` for every single crash.
 //! 3. `engine/simulation/explore.rs` copies the world at each crash point, and continues the copy until it ends or reaches a known state.
 //! 4. Each end gets its verdict as in a plain run. The worst one is that of the design.
+//! 5. The check sweeps its variants in the same way, such as the text with its timers in other phases (`analysis/search/timing.rs`).
 //!
 //! ## Tour: a drag
 //!

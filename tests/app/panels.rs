@@ -133,8 +133,21 @@ const FOREVER: &str = "scenario Forever\n\nbroker b\n  queue q lease 1s\n\nservi
                        service R\n  receive q as m\n    fail\n\npromise no b.q\n";
 
 #[test]
+fn a_run_that_only_repeats_itself_is_answered_at_once() {
+    let model = text(FOREVER);
+    let ended = view(&model).verdict.ended.clone().expect("the run was cut");
+    assert!(ended.ends_with("because the run only repeats itself."), "{ended}");
+    assert!(model.session.long_run.is_none());
+}
+
+#[test]
 fn an_endless_run_is_stopped_at_its_limit() {
-    let mut model = text(FOREVER);
+    // The counter might end the repetition.
+    let counting = FOREVER.replace(
+        "  receive q as m\n",
+        "  memory n = 0\n  receive q as m\n    n = n + 1\n",
+    );
+    let mut model = text(&counting);
     let cut = |model: &Model| view(model).verdict.ended.clone().expect("the run was cut");
     assert!(cut(&model).contains("running: 5,0"), "{}", cut(&model));
     let before_and_after = [Some(Verdict::Healthy), Some(Verdict::Unknown)];

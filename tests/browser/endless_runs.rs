@@ -17,7 +17,7 @@ service Spinner
       n = n + 1
 ";
 
-/// A poison message: redelivered without end.
+/// A poison message: redelivered without end. The counter keeps the run from being recognised as endless.
 const POISON_MESSAGE: &str = "\
 scenario endless-poison
 
@@ -29,7 +29,9 @@ service Shop
     publish events (id = 1)
 
 service Consumer
+  memory attempts = 0
   receive events as m
+    attempts = attempts + 1
     nack m
 ";
 

@@ -69,10 +69,10 @@ impl Exploration {
 
     /// Adds the texts that the edits against these kinds of failure make of a design. Every edit is tried on the original.
     pub fn extend(&mut self, original: &Swept, design: &Swept, kinds: &[FindingKind]) {
-        let (proposal, original) = (design.proposal(), &original.proposal().text);
         if design.is_long_shot(original) {
             return;
         }
+        let (proposal, original) = (design.proposal(), &original.proposal().text);
         self.seen.insert(proposal.text.clone());
         // Moving a fault changes no line number, so the scenario fits the text.
         let editable = Editable::new(&proposal.text, design.scenario());

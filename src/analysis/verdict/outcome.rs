@@ -14,7 +14,7 @@ pub enum Verdict {
     NotHit,
     /// There is no promise, or an outside party got an effect that no promise mentions.
     NothingPromised,
-    /// The run was stopped at a limit, or `until` ended it while work that a promise waits for was in progress. A draft gets it in place of
+    /// Work repeats for ever, the run was stopped at a limit, or a later `until` would give another result. A draft gets it in place of
     /// *healthy* from [`load`](crate::load).
     Unknown,
     /// Something was promised, every promise holds, and every fault struck.
