@@ -195,7 +195,7 @@ fn a_run_that_was_stopped_at_the_limit_of_events_is_unknown() {
     assert_eq!(
         notes,
         [
-            "Worker gets job 1 again every 1 s, and has not stopped after 3 min 43 s. Each attempt fails in line 7 (the program says fail).",
+            "Worker gets job 1 again every 1 s, and has not stopped after 223 s. Each attempt fails in line 7 (the program says fail).",
             "The run was stopped at the limit of events."
         ]
     );
@@ -217,7 +217,7 @@ promise no b.jobs
     let (assessment, notes) = assessed_within(text, 5_000);
     assert_eq!(assessment.verdict, Verdict::Unknown);
     assert!(
-        notes[0].starts_with("Worker gets job 1 again every 40 s, for ever.") && notes[0].contains("lease of 30 s"),
+        notes[0].starts_with("Worker gets job 1 again every 41 s, for ever.") && notes[0].contains("lease of 30 s"),
         "{notes:?}"
     );
 }

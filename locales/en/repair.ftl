@@ -141,7 +141,7 @@ offer-second-item = With a second item it can end as “{ $verdict }”.
 offer-no-second-item = The check could not add a second item to this text.
 offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
-offer-longer-faults = A fault that lasts longer than in the text may bring the failure back.
+offer-longer-faults = A longer pause or outage may bring the failure back.
 offer-call-in-transaction = The transaction stays open while { $party } works. It holds its connection and its locks that long, and no other process sees its rows or can take over.
 # Arguments: $label, $value
 offer-setting = “{ $label }” is set to { $value }.

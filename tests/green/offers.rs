@@ -71,15 +71,24 @@ fn a_number_is_tried_as_a_cure() {
         service B on d from 20s\n  receive q as m\n    insert into done (id) values (:m.id) on conflict do nothing\n    ack m\n\
         promise one d.done for each b.q matching effect.id = cause.id\n";
     let all = offers(text);
-    assert_eq!((all[0].kind, &*all[0].edits), (OfferKind::Repair, &["number"][..]));
-    assert!(all[0].remaining.contains(&Caveat::NoExactBorder));
+    assert_eq!((all[0].kind, &*all[0].edits), (OfferKind::Step, &["number"][..]));
+    assert!(
+        [Caveat::LongerFaults, Caveat::NoExactBorder]
+            .iter()
+            .all(|caveat| all[0].remaining.contains(caveat))
+    );
     assert_eq!(command(&["sweep"], &all[0].text).0, 0);
 }
 
 #[test]
 fn a_change_that_only_dodges_the_fault_of_the_text_is_no_repair() {
     for id in ["O17", "Q4", "wolverine-paused", "I12"] {
-        assert_eq!(repairs(preset(id)), [""; 0], "{id}");
+        // The fault of Q4 is a rule of its product.
+        let found = repairs(preset(id));
+        assert!(
+            found.iter().all(|name| id == "Q4" && name.starts_with("Broker")),
+            "{id}: {found:?}"
+        );
     }
 }
 

@@ -8,7 +8,7 @@ use crashpoint::engine::simulation::trace::{Ended, EventKind};
 
 #[test]
 fn a_promise_without_a_cause_is_not_saved_by_another_promise() {
-    let refused = replaced(preset("P5"), "broker sqs like sqs", "broker sqs like sqs-fifo");
+    let refused = replaced(preset("P5"), "broker sqs\n", "broker sqs like sqs-fifo\n");
     assert!(headline(&refused).starts_with("Nothing promised. The promise about `sqs.payments` checks nothing"));
 }
 
@@ -46,7 +46,7 @@ fn the_switch_to_a_fifo_queue_adds_the_key_and_takes_it_back() {
         ),
         "{counts:?}"
     );
-    assert_eq!(set(&fifo, "sqs"), preset("P5"));
+    assert_eq!(set(&fifo, "generic"), preset("P5"));
 }
 
 #[test]

@@ -139,8 +139,10 @@ impl Findings {
             false => holds(offered, check),
         };
         let is_lucky = design.is_long_shot(&self.original) && judgement::keeps_failure(&self.original, check);
+        // Every limit is too short for some outage. Such an offer becomes a step.
+        let is_number = design.proposal().setting_kind() == Some(SettingKind::Number);
         is_good
-            && (is_partial || !is_lucky)
+            && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
     }
 
@@ -169,7 +171,8 @@ impl Findings {
             Some(SettingKind::Number) => {
                 // A limit that outlasts the fault of the text is no match for a longer one.
                 let mut faults = design.scenario().faults.iter();
-                if faults.any(|line| line.fault.duration().is_some()) {
+                if faults.any(|line| line.fault.duration().is_some()) || judgement::keeps_failure(&self.original, check)
+                {
                     offer.kind = OfferKind::Step;
                     offer.remaining.insert(0, Caveat::LongerFaults);
                 }

@@ -15,6 +15,7 @@ use crate::base::texts::{self, Language};
 use crate::base::value::{Duration, Millis, Name};
 use crate::language::edit;
 use crate::language::outline::{Block, Outline, Splice, Word, WordKind};
+use crate::model::program::Fault;
 use inputs::Spacing;
 use timer::Shift;
 
@@ -25,7 +26,7 @@ const TIME_MAX: Millis = DAYS * 86_400_000;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) struct Timing {
-    /// By timer: the time by which its rounds come later.
+    /// By timer: the time by which its rounds come later, or earlier if it is negative.
     phases: [Millis; TIMERS_MAX],
     spacing: Option<Spacing>,
     /// The run lasts up to the [`Horizon`].
@@ -75,7 +76,7 @@ impl Timing {
     };
 
     pub fn shifts_timers(self) -> bool {
-        self.phases.iter().any(|by| *by > 0)
+        self.phases.iter().any(|by| *by != 0)
     }
 
     fn with_phase(mut self, timer: usize, by: Millis) -> Timing {
@@ -83,13 +84,44 @@ impl Timing {
         self
     }
 
+    /// Returns the shifted timers. Of those that must start on time only the first can be shifted, by delaying everything else.
     pub fn described(self, outline: &Outline<'_>) -> Vec<TimerShift> {
-        let shifted = timers(outline).into_iter().zip(self.phases).filter(|(_, by)| *by > 0);
-        let described = |(timer, by): (Timer<'_, '_>, Millis)| TimerShift {
-            process: timer.process().into(),
-            shift: timer.shift(by),
+        let timers = timers(outline);
+        let anchor = self.anchor(&timers).map(|(timer, _)| timer.trigger.line);
+        let shifted = timers.iter().zip(self.phases).filter(|(_, by)| *by != 0);
+        let described = |(timer, by): (&Timer<'_, '_>, Millis)| {
+            let (process, shift) = (timer.process().into(), timer.shift(by));
+            let is_made = !matches!(shift, Shift::InputsLater(_)) || anchor == Some(timer.trigger.line);
+            is_made.then_some(TimerShift { process, shift })
         };
-        shifted.map(described).collect()
+        shifted.filter_map(described).collect()
+    }
+
+    /// The first shifted timer that must start on time, and the delay of everything else.
+    fn anchor<'o, 't>(self, timers: &[Timer<'o, 't>]) -> Option<(Timer<'o, 't>, Millis)> {
+        timers
+            .iter()
+            .zip(self.phases)
+            .find_map(|(timer, by)| match timer.shift(by) {
+                Shift::InputsLater(time) => Some((*timer, time)),
+                _ => None,
+            })
+    }
+
+    /// Returns each timer with its shift, which includes the delay for the anchor.
+    fn shifts<'o, 't>(self, timers: &[Timer<'o, 't>]) -> Vec<(Timer<'o, 't>, Shift)> {
+        let anchor = self.anchor(timers);
+        let shift = |timer: &Timer<'_, '_>, by| match anchor {
+            Some((anchor, _)) if anchor.has_same_start(timer) => Shift::Later(0),
+            // Further instances move with the first one.
+            Some((_, delay)) if timer.instance == 1 => timer.shift(by + delay),
+            _ => timer.shift(by),
+        };
+        timers
+            .iter()
+            .zip(self.phases)
+            .map(|(timer, by)| (*timer, shift(timer, by)))
+            .collect()
     }
 
     pub fn applied(self, outline: &Outline<'_>, horizon: &Horizon) -> String {
@@ -97,54 +129,46 @@ impl Timing {
             return outline.text.to_owned();
         }
         let timers = timers(outline);
-        let mut shifts = timers.iter().zip(self.phases).filter(|(_, by)| *by > 0);
-        // A timer that must start on time is shifted by delaying everything else.
-        let anchor = shifts.find_map(|(timer, by)| match timer.shift(by) {
-            Shift::InputsLater(time) => Some((timer, time)),
-            _ => None,
-        });
-        let (mut splices, mut delay) = match (anchor, self.spacing) {
-            (Some((timer, by)), _) => (inputs::delayed(outline, &timers, timer, by), by),
+        let (mut splices, mut delay) = match (self.anchor(&timers), self.spacing) {
+            (Some((timer, by)), _) => (inputs::delayed(outline, &timers, &timer, by), by),
             (None, Some(spacing)) => spacing.splices(outline),
             (None, None) => (Vec::new(), 0),
         };
-        let rest = anchor.map_or(0, |(_, by)| by);
-        let shifts = timers.iter().zip(self.phases).map(|(timer, by)| match anchor {
-            Some((anchor, _)) if anchor.has_same_start(timer) => (timer, Shift::Later(0)),
-            // It moves with the first instance of its service.
-            _ if timer.instance > 1 => (timer, timer.shift(by)),
-            _ => (timer, timer.shift(by + rest)),
-        });
-        let shifts: Vec<(&Timer<'_, '_>, Shift)> = shifts.collect();
-        let mut restarts = Vec::new();
-        for &(timer, shift) in shifts.iter().filter(|_| self.spacing.is_none()) {
-            splices.extend(timer.splices(outline, shift, horizon.extra));
-            if let Shift::Later(by) | Shift::Restarted(by) = shift {
+        let shifts = self.shifts(&timers);
+        for (timer, shift) in shifts.iter().filter(|_| self.spacing.is_none()) {
+            for splice in timer.splices(outline, *shift, horizon.extra) {
+                // Two timers of a service have one start.
+                if splices.iter().all(|known| known.0 != splice.0) {
+                    splices.push(splice);
+                }
+            }
+            if let Shift::Later(by) | Shift::Restarted(by) = *shift {
                 delay = delay.max(by);
             }
-            if let Shift::Restarted(by) = shift {
-                let start = shifts.iter().find_map(|(first, shift)| match shift {
-                    Shift::Later(by @ 1..) if timer.has_same_start(first) => Some(*by),
-                    _ => None,
-                });
-                restarts.push(timer.restart(by, timer.first + start.unwrap_or(0)));
-            }
         }
-        // Two timers of an instance have one start.
-        restarts.dedup_by_key(|restart| restart.process());
         let end = until(outline).filter(|(_, time)| delay > 0 || horizon.until > *time);
         splices.extend(end.map(|(word, time)| set(word, time.max(horizon.until) + delay)));
-        let mut distinct: Vec<Splice> = Vec::new();
-        for splice in splices {
-            if distinct.iter().all(|known| known.0 != splice.0) {
-                distinct.push(splice);
-            }
-        }
-        let text = outline.spliced(distinct);
-        restarts
-            .iter()
-            .fold(text, |text, restart| edit::insert(&text, restart).0)
+        let restarts = restarts(&shifts).into_iter();
+        restarts.fold(outline.spliced(splices), |text, restart| {
+            edit::insert(&text, &restart).0
+        })
     }
+}
+
+/// Returns one fault for each instance that is shifted by a restart.
+fn restarts(shifts: &[(Timer<'_, '_>, Shift)]) -> Vec<Fault> {
+    let restart = |(timer, shift): &(Timer<'_, '_>, Shift)| {
+        let Shift::Restarted(by) = *shift else { return None };
+        let moved = shifts.iter().find_map(|(first, shift)| match *shift {
+            Shift::Later(by @ 1..) if timer.has_same_start(first) => Some(by),
+            Shift::Earlier(by) if timer.has_same_start(first) => Some(-by),
+            _ => None,
+        });
+        Some(timer.restart(by, timer.first + moved.unwrap_or(0)))
+    };
+    let mut restarts: Vec<Fault> = shifts.iter().filter_map(restart).collect();
+    restarts.dedup_by_key(|restart| restart.process());
+    restarts
 }
 
 /// The time behind a word.

@@ -1,7 +1,8 @@
 //! Judges a run that `until` has ended by what comes after: work in progress is no breach, and *healthy* must last.
 
-use super::{Finding, Note, Tolerance, judge};
+use super::{Finding, FindingDetails, Note, Tolerance, judge};
 use crate::base::sorting::Sorting;
+use crate::base::value::Millis;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Outlook, World, beyond_until};
 use crate::model::program::{FindingKind, Relation, Scenario};
@@ -61,9 +62,21 @@ pub(super) fn doubts(scenario: &Scenario, world: &World, tolerance: &Tolerance) 
     };
     let broken = judge(scenario, &outlook.world).into_iter().find(counts);
     let broken = broken.map(|finding| Note::BrokenLater {
+        by: second_effect_at(&finding, &outlook.world).unwrap_or(outlook.changed_at),
         finding: Box::new(finding),
-        by: outlook.changed_at,
     });
     let repeats = outlook.repetition().map(Box::new).map(Note::Repeats);
-    repeats.into_iter().chain(broken).collect()
+    broken.into_iter().chain(repeats).collect()
+}
+
+/// The time from which a duplicate shows.
+fn second_effect_at(finding: &Finding, world: &World) -> Option<Millis> {
+    let FindingDetails::Pairing { effects, .. } = &finding.details else {
+        return None;
+    };
+    let second = effects.get(1)?;
+    let mut stamps = world.facts(second.relation).iter().map(|fact| fact.stamp);
+    stamps
+        .find(|stamp| Some(stamp.event) == second.made)
+        .map(|stamp| stamp.at)
 }

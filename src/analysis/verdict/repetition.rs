@@ -5,7 +5,7 @@ use crate::analysis::describe::{LeaseWord, message_key};
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Row};
 use crate::engine::simulation::{RepeatedWork, Repetition};
-use crate::model::program::{Relation, Scenario};
+use crate::model::program::{Relation, Request, Scenario, Service};
 
 /// "Relay sends event 7 again every 10 s, for ever."
 pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: Language) -> String {
@@ -30,17 +30,25 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
         RepeatedWork::Failed(..) => texts::repeats_failure(language, &how, &service),
         RepeatedWork::Step(line) => texts::repeats_step(language, &how, line, &service),
     }];
-    match (&repetition.failure, &repetition.work) {
-        (Some((line, failure)), _) => sentences.push(texts::repeats_error(language, &failure.detail, line)),
-        (None, RepeatedWork::Delivered(queue, _)) => {
-            sentences.push(texts::repeats_unacknowledged(language).to_owned());
-            let lease = program.queues[usize::from(*queue)].rules.lease;
-            sentences.extend(lease.filter(|lease| repetition.every >= *lease).map(|lease| {
-                let word = LeaseWord::of(scenario).text(language);
-                texts::note_redelivered_lease(language, &word, &texts::duration(lease, language))
-            }));
-        }
-        (None, _) => {}
+    let failure = repetition.failure.as_ref();
+    let is_ack = |line| {
+        let mut requests = program.services.iter().flat_map(Service::requests);
+        requests.any(|(_, own, request)| own == line && matches!(request, Request::Ack(_)))
+    };
+    sentences.extend(failure.map(|(line, failure)| texts::repeats_error(language, &failure.detail, line)));
+    if let RepeatedWork::Delivered(queue, _) = repetition.work
+        && failure.is_none_or(|(line, _)| is_ack(*line))
+    {
+        sentences.extend(
+            failure
+                .is_none()
+                .then(|| texts::repeats_unacknowledged(language).to_owned()),
+        );
+        let lease = program.queues[usize::from(queue)].rules.lease;
+        sentences.extend(lease.filter(|lease| repetition.every >= *lease).map(|lease| {
+            let word = LeaseWord::of(scenario).text(language);
+            texts::note_redelivered_lease(language, &word, &texts::duration(lease, language))
+        }));
     }
     sentences.join(" ")
 }

@@ -45,7 +45,7 @@ impl Kernel<'_> {
         world.check_for_end(self.program)
     }
 
-    /// Watches a request with its values, and with the counters of its process.
+    /// Watches a request with its values, and with the counters of its pass.
     pub(super) fn watch_request(&mut self, id: TaskId, sent: &SentRequest) {
         let Some(task) = self.world.watch.as_ref().and(self.world.tasks.get(&id)) else {
             return;
@@ -53,7 +53,7 @@ impl Kernel<'_> {
         let instance = task.instance;
         let is_counter = |value: &&Value| matches!(value, Value::Int(_) | Value::Time(_) | Value::Interval(_));
         let counters: Vec<&Value> = task.locals.iter().filter(is_counter).collect();
-        let state = signature(&(instance, counters, &self.world.instance(instance).memory));
+        let state = signature(&(instance, counters));
         // A heartbeat sends the same every time, too, but has read nothing.
         let has_item = task
             .locals
@@ -102,12 +102,14 @@ impl Kernel<'_> {
         }
     }
 
-    /// Watches deliveries and failed passes.
+    /// Watches deliveries, failed passes, and the memory of the process.
     pub(super) fn watch_event(&mut self, event: &Event) {
         let (Some(watch), Some(instance)) = (&self.world.watch, event.instance) else {
             return;
         };
         let is_of_backlog = event.cause.is_none_or(|cause| cause < watch.new_at);
+        let memory = signature(&(instance, &self.world.instance(instance).memory));
+        self.world.note_action(memory, instance, None);
         match &event.kind {
             EventKind::Delivery { deliveries: 1, .. } | EventKind::Followed { .. } if is_of_backlog => {
                 self.world.note_progress();

@@ -177,7 +177,7 @@ fn meetings(timers: &[Timer<'_, '_>], base: Timing, trace: &Trace) -> Vec<(usize
                     let first = timers
                         .iter()
                         .position(|first| timer.instance > 1 && timer.has_same_start(first));
-                    let moved = first.map_or(0, |first| timing.phases[first]);
+                    let moved = first.filter(|_| timer.is_alone).map_or(0, |first| timing.phases[first]);
                     // A request travels for 1 ms.
                     timing.phases[index] = phase_for(timer, end - 1 - place * distance, moved, trace);
                 }
@@ -240,5 +240,12 @@ fn phase_for(timer: &Timer<'_, '_>, at: Millis, moved: Millis, trace: &Trace) ->
         true => measured.unwrap_or(timer.period + IDLE_PASS),
         false => timer.period,
     };
-    (at - timer.first - moved).rem_euclid(distance)
+    let later = (at - timer.first - moved).rem_euclid(distance);
+    // A start within the first period is only a phase. A service with other work cannot move, so the rest of the text does.
+    let starts_too_late = (0..timer.first).contains(&at) && timer.first <= timer.period;
+    let is_fixed = !timer.is_alone && timer.trigger.is("every");
+    match timer.instance == 1 && later > 0 && (starts_too_late || is_fixed) {
+        true => later - distance,
+        false => later,
+    }
 }

@@ -28,7 +28,7 @@ pub(crate) struct Timer<'o, 't> {
     pub(super) first: Millis,
     pub(super) period: Millis,
     /// The service does nothing else, so it can start later.
-    is_alone: bool,
+    pub(super) is_alone: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -155,6 +155,8 @@ impl<'o, 't> Timer<'o, 't> {
         match rounds(self.trigger) {
             _ if by == 0 => Shift::Later(0),
             _ if self.instance > 1 => Shift::Restarted(by),
+            None if by < 0 && !self.is_alone => Shift::InputsLater(-by),
+            _ if by < 0 => Shift::Earlier(-by),
             Some(_) if self.is_clean_up() && self.first + by % self.period >= self.period => {
                 Shift::Earlier(self.period - by % self.period)
             }
