@@ -169,13 +169,9 @@ impl Findings {
             .extend(offered.spanned.clone().map(Caveat::CallInTransaction));
         match design.proposal().setting_kind() {
             Some(SettingKind::Number) => {
-                // A limit that outlasts the fault of the text is no match for a longer one.
-                let mut faults = design.scenario().faults.iter();
-                if faults.any(|line| line.fault.duration().is_some()) || judgement::keeps_failure(&self.original, check)
-                {
-                    offer.kind = OfferKind::Step;
-                    offer.remaining.insert(0, Caveat::LongerFaults);
-                }
+                // A limit that outlasts the faults of the check is no match for longer ones.
+                offer.kind = OfferKind::Step;
+                offer.remaining.insert(0, Caveat::LongerFaults);
                 offer.remaining.push(Caveat::NoExactBorder);
             }
             Some(SettingKind::Product) => offer.remaining.insert(0, Caveat::OtherProduct),

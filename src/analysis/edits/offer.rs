@@ -84,7 +84,7 @@ pub enum Caveat {
     CallInTransaction(Name),
     /// The new value of a number holds, and a nearer one may hold, too.
     NoExactBorder,
-    /// The new value of a number is enough for the faults of the text, and not for every other.
+    /// The new value of a number is enough for faults that last as long as those of the check.
     LongerFaults,
     /// The design holds by the rules of another broker product.
     OtherProduct,
