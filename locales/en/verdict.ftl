@@ -104,11 +104,12 @@ note-stopped = The run was stopped at the limit of events.
 # Arguments: $lease, $time
 note-redelivered-lease = If the work takes longer than the { $lease } of { $time }, every acknowledgement comes too late.
 note-in-progress = When `until` ended the run, { $about } was still in progress. A later `until` shows the result.
-# Arguments: $finding, $until
-note-broken-later = The promises hold only because `until` ends the run. With `until { $until }`: { $finding }
+# Arguments: $item, $until, $verdict
+note-broken-later = The promises hold only because `until` ends the run. With `until { $until }`, { $item } ends as “{ $verdict }”.
 repeats-for-ever = every { $every }, for ever
 # Arguments: $every, $until
 repeats-so-far = every { $every }, and has not stopped after { $until }
+repeats-often = and again, and has not stopped after { $until }
 # Arguments: $how, $item, $service
 repeats-delivery = { $service } gets { $item } again { $how }.
 # Arguments: $how, $item, $service

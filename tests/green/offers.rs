@@ -20,6 +20,13 @@ fn repairs(text: &str) -> Vec<String> {
 #[test]
 fn a_window_that_outlasts_until_is_no_repair() {
     assert_eq!(repairs(&fixture("mark-misses")), [""; 0]);
+    let never_done = replaced(
+        &fixture("reaper"),
+        "    finish: update jobs set state = 'done' where id = :job.id\n",
+        "",
+    );
+    let never_done = replaced(&never_done, "10 seconds", "4 minutes");
+    assert!(offers(&never_done).iter().all(|offer| offer.edits != ["number"]));
 }
 
 #[test]

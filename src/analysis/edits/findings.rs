@@ -212,7 +212,8 @@ fn rank(offer: &Offer, is_choice_first: bool) -> usize {
         // It holds locks and a connection for as long as the party takes, so a key comes first.
         OfferKind::Repair | OfferKind::Step if spans_call => 6,
         // A better design comes before a setting that makes this one fit.
-        OfferKind::Repair | OfferKind::Step if setting.is_some() => 4,
+        OfferKind::Repair if setting.is_some() => 4,
+        OfferKind::Step if setting.is_some() => 6,
         OfferKind::Repair if offer.edits.iter().all(is_own) => 0,
         OfferKind::Step => 1,
         // The party takes no key, so a design that assumes one is no way out.

@@ -27,7 +27,18 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
         Verdict::NothingPromised => design.candidate.undisturbed == original.candidate.undisturbed,
         _ => before.contains(verdict) || may_repeat && *verdict == Verdict::Broken(Duplicate),
     };
+    // A failure that only moves behind `until` is not gone.
+    let unknown = |own: &Swept| {
+        let runs = [own.without, own.candidate.own.assessment.verdict];
+        own.failing
+            .iter()
+            .chain(&runs)
+            .filter(|verdict| **verdict == Verdict::Unknown)
+            .count()
+    };
     after.iter().all(is_allowed)
+        && unknown(design) <= unknown(original)
+        && design.worst() != Verdict::Unknown
         && (design.worst() > original.worst()
             || cures_a_service(original, design)
             || original.fails_without_crash() && !design.fails_without_crash())

@@ -1,7 +1,7 @@
 //! The sentence about work that repeats without an end.
 
 use super::label::entry_name;
-use crate::analysis::describe::{LeaseWord, message_key};
+use crate::analysis::describe::{LeaseWord, key_or_first_value, message_key};
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Row};
 use crate::engine::simulation::{RepeatedWork, Repetition};
@@ -13,18 +13,20 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
     let service = program
         .service_of(repetition.instance)
         .map_or("", |service| &service.name);
-    let item = |relation, row: &Row| entry_name(program, relation, &message_key(row), language);
-    let every = texts::duration(rounded(repetition.every), language);
-    let how = match repetition.lasts_until {
-        None => texts::repeats_for_ever(language, &every),
-        Some(until) => texts::repeats_so_far(language, &every, &texts::duration(rounded(until), language)),
+    let key = |row: &Row| key_or_first_value(&message_key(row), row);
+    let item = |relation, row: &Row| entry_name(program, relation, &key(row), language);
+    let time = |time| texts::duration(rounded(time), language);
+    let how = match (repetition.every, repetition.lasts_until) {
+        (every, None) => texts::repeats_for_ever(language, &time(every.unwrap_or_default())),
+        (Some(every), Some(until)) => texts::repeats_so_far(language, &time(every), &time(until)),
+        (None, Some(until)) => texts::repeats_often(language, &time(until)),
     };
     let mut sentences = vec![match &repetition.work {
         RepeatedWork::Delivered(queue, row) => {
             texts::repeats_delivery(language, &how, &item(Relation::Queue(*queue), row), &service)
         }
         RepeatedWork::Sent(to @ Relation::Outside(_), row) => {
-            texts::repeats_call(language, &how, &message_key(row), &program.relation_name(*to), &service)
+            texts::repeats_call(language, &how, &key(row), &program.relation_name(*to), &service)
         }
         RepeatedWork::Sent(to, row) => texts::repeats_send(language, &how, &item(*to, row), &service),
         RepeatedWork::Failed(..) => texts::repeats_failure(language, &how, &service),
@@ -45,10 +47,14 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
                 .then(|| texts::repeats_unacknowledged(language).to_owned()),
         );
         let lease = program.queues[usize::from(queue)].rules.lease;
-        sentences.extend(lease.filter(|lease| repetition.every >= *lease).map(|lease| {
-            let word = LeaseWord::of(scenario).text(language);
-            texts::note_redelivered_lease(language, &word, &texts::duration(lease, language))
-        }));
+        sentences.extend(
+            lease
+                .filter(|lease| repetition.every.is_none_or(|every| every >= *lease))
+                .map(|lease| {
+                    let word = LeaseWord::of(scenario).text(language);
+                    texts::note_redelivered_lease(language, &word, &texts::duration(lease, language))
+                }),
+        );
     }
     sentences.join(" ")
 }

@@ -214,7 +214,8 @@ impl Note {
             Note::Repeats(repetition) => repetition::sentence(repetition, scenario, language),
             Note::BrokenLater { finding, by } => {
                 let until = Duration(repetition::round_time_after(*by));
-                texts::note_broken_later(language, &sentence(finding, scenario, language), &until)
+                let item = subject_name(&finding.subject, program, language);
+                texts::note_broken_later(language, &item, &until, &Verdict::Broken(finding.kind).word(language))
             }
             Note::InProgress(finding) => {
                 texts::note_in_progress(language, &subject_name(&finding.subject, program, language))

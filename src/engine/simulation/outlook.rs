@@ -21,6 +21,7 @@ const GAPS: Millis = 4;
 /// The later course of a run.
 pub(crate) struct Outlook<'p> {
     program: &'p Program,
+    reads_clock: bool,
     pub world: World,
     /// The run has come to rest, or only idles.
     pub is_calm: bool,
@@ -41,6 +42,7 @@ impl<'p> Outlook<'p> {
         }
         let mut outlook = Outlook {
             program,
+            reads_clock,
             world: world.clone(),
             is_calm: false,
             changed_at: world.now,
@@ -48,10 +50,10 @@ impl<'p> Outlook<'p> {
             postponed: BTreeMap::new(),
         };
         outlook.world.watch = Some(Watch::new(world.events, world.agenda.sequence()));
-        outlook.advance(world.events.max(OUTLOOK_EVENTS), reads_clock);
+        outlook.advance(world.events.max(OUTLOOK_EVENTS));
         if outlook.repetition().is_some() {
             // Shows whether it ends.
-            outlook.advance(REPEATED_EVENTS, reads_clock);
+            outlook.advance(REPEATED_EVENTS);
         }
         Some(outlook)
     }
@@ -59,10 +61,15 @@ impl<'p> Outlook<'p> {
     /// Work that fails or is done again, and has not ended.
     pub fn repetition(&self) -> Option<Repetition> {
         let repetition = (!self.is_calm).then(|| self.world.repetition());
-        repetition.flatten().filter(Repetition::is_harmful)
+        let mut repetition = repetition.flatten().filter(Repetition::is_harmful)?;
+        // A poll that waits for the clock may have come late.
+        repetition
+            .every
+            .take_if(|_| self.reads_clock && repetition.lasts_until.is_some());
+        Some(repetition)
     }
 
-    fn advance(&mut self, events: u32, reads_clock: bool) {
+    fn advance(&mut self, events: u32) {
         let more = Budget::events(events);
         let budget = Budget {
             events: self.world.events.saturating_add(more.events),
@@ -83,7 +90,7 @@ impl<'p> Outlook<'p> {
                 None if self.world.idle_pollers.epoch != self.epoch => self.resume_polls(),
                 None => {
                     let is_late = self.world.now - self.changed_at > HORIZON;
-                    self.is_calm = is_late || !reads_clock && self.world.is_quiescent();
+                    self.is_calm = is_late || !self.reads_clock && self.world.is_quiescent();
                 }
             }
         }

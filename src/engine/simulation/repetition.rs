@@ -261,7 +261,7 @@ impl World {
         Some(Repetition {
             instance: tally.instance,
             work: work.clone(),
-            every: tally.every,
+            every: Some(tally.every),
             failure,
             lasts_until: (!watch.is_endless).then_some(self.now),
         })

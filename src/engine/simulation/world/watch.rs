@@ -71,7 +71,8 @@ impl RepeatedWork {
 pub struct Repetition {
     pub(crate) instance: InstanceId,
     pub(crate) work: RepeatedWork,
-    pub(crate) every: Millis,
+    /// `None` if the time between two rounds is not known exactly.
+    pub(crate) every: Option<Millis>,
     /// Line and error with which the passes of its service keep failing.
     pub(crate) failure: Option<(u32, Rc<Failure>)>,
     /// The time up to which it was observed. `None`: for ever.
