@@ -243,6 +243,7 @@ why-never-deleted = Nichts löscht Zeilen aus { $place }.
 why-not-yet-deleted = { $who } löscht keine Zeilen von { $place } mit { $column } = { $value } ({ $step }).
 why-changed-at-work = { $who } änderte die Zeile in { $place }, während { $other } noch damit arbeitete.
 why-overwritten = { $who } hatte { $promised } in { $place } geschrieben, und dann änderte { $other } es auf { $found } ({ $again }).
+why-wrote-from-memory = { $who } schrieb einen Wert in { $place }, der aus { $name } im Arbeitsspeicher stammte ({ $step }).
 why-last-change = { $who } änderte { $place } zuletzt ({ $step }).
 why-never-changed = In diesem Lauf hat nichts { $place } geändert.
 

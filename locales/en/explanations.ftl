@@ -417,6 +417,8 @@ why-not-yet-deleted = { $who } does not delete rows of { $place } with { $column
 why-changed-at-work = { $who } changed the row in { $place } while { $other } was still working with it.
 # Arguments: $again, $found, $other, $place, $promised, $who
 why-overwritten = { $who } had written { $promised } to { $place }, and then { $other } changed it to { $found } ({ $again }).
+# Arguments: $name, $place, $step, $who
+why-wrote-from-memory = { $who } wrote a value to { $place } that came from { $name } in its memory ({ $step }).
 # Arguments: $place, $step, $who
 why-last-change = { $who } changed { $place } last ({ $step }).
 why-never-changed = Nothing changed { $place } in this run.

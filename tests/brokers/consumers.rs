@@ -110,7 +110,7 @@ fn explanations_name_the_batch_the_request_or_the_handlers() {
     for (id, words) in [
         ("B1", "went on with the next message of the same batch"),
         ("B2", "handles several messages side by side"),
-        ("B3", "entry 2 of 3 failed"),
+        ("B3", "nothing sent entry 2 of 3 again"),
         ("B4", "failed the whole batch of 2"),
     ] {
         assert!(why(preset(id)).contains(words), "{id}: {}", why(preset(id)));

@@ -54,7 +54,7 @@ fn delivery_times(text: &str) -> Vec<i64> {
 #[test]
 fn each_failure_is_explained_by_its_rule() {
     for (name, kind, words) in [
-        ("kafka-send-without-flush", "lost", "still in its send buffer"),
+        ("kafka-send-without-flush", "lost", "still in the send buffer"),
         ("kafka-retention", "lost", "before it expired"),
         ("kafka-new-group", "lost", "had no committed offset"),
         ("kafka-aborted", "phantom", "reads uncommitted messages"),

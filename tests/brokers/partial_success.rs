@@ -139,7 +139,7 @@ service Relay on d
 refuse Relay.publish-q.2
 promise one b.q for each d.outbox matching effect.id = cause.id
 ";
-    assert!(why(text).contains("entry 2 of 3 failed"), "{}", why(text));
+    assert!(why(text).contains("nothing sent entry 2 of 3 again"), "{}", why(text));
     let trace = run_text(text);
     let told = |event| {
         crashpoint::analysis::describe::event(event, &trace.program, &[], crashpoint::base::texts::Language::En)

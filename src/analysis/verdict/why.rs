@@ -31,6 +31,7 @@ mod order;
 mod phantom;
 mod symptom;
 mod table;
+mod table_access;
 mod trace_query;
 mod unread;
 mod way;

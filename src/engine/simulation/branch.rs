@@ -76,11 +76,19 @@ pub(crate) struct Decisions {
     pub branches: Vec<Branch>,
     /// Each `break` or `done` that ended a `for` before its last item.
     pub loop_exits: Vec<Execution>,
+    /// The indices of the branches of each pass, by its index in the history.
+    pub(super) by_pass: BTreeMap<usize, Vec<usize>>,
     /// The reads behind each parameter of a statement.
     pub(super) parameters: BTreeMap<Lookup, Vec<Vec<Read>>>,
 }
 
 impl Decisions {
+    /// The branches of the pass with this index in the history, in their order.
+    pub fn of_pass(&self, pass: Option<usize>) -> impl DoubleEndedIterator<Item = &Branch> {
+        let indices = pass.and_then(|pass| self.by_pass.get(&pass));
+        indices.into_iter().flatten().map(|index| &self.branches[*index])
+    }
+
     /// Returns the reads behind each parameter of a statement.
     pub fn parameters(&self, lookup: Lookup) -> &[Vec<Read>] {
         self.parameters.get(&lookup).map_or(&[], Vec::as_slice)

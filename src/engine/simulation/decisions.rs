@@ -32,8 +32,17 @@ fn collect(trace: &Trace) -> Decisions {
             budget,
         };
         if kernel.turn().is_some() {
-            return recorder.finish();
+            return with_passes(recorder.finish(), trace.history());
         }
         recorder.note_first_steps(&world);
     }
+}
+
+fn with_passes(mut decisions: Decisions, history: &RunHistory) -> Decisions {
+    for (index, branch) in decisions.branches.iter().enumerate() {
+        if let Some(pass) = branch.execution.event().and_then(|event| history.pass_of(event)) {
+            decisions.by_pass.entry(pass).or_default().push(index);
+        }
+    }
+    decisions
 }

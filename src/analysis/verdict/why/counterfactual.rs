@@ -17,6 +17,9 @@ const EXHAUSTIVE_MAX: usize = 5;
 /// Indices into the faults of a run, ascending.
 pub(super) type FaultSet = Vec<usize>;
 
+/// The findings of another run. `None`: that run reached its bound, or cannot be made.
+type RunFindings = Option<Vec<Finding>>;
+
 /// The faults that give a finding.
 pub(super) struct Blame {
     /// Sets that give the finding and have no fault to spare, the smallest first. The empty set: the design is the cause.
@@ -39,10 +42,9 @@ pub(super) struct Counterfactuals<'a> {
     pub scenario: &'a Scenario,
     trace: &'a Trace,
     struck: FaultSet,
-    /// `None`: the run reached its bound.
-    findings: RefCell<BTreeMap<FaultSet, Option<Vec<Finding>>>>,
+    findings: RefCell<BTreeMap<FaultSet, RunFindings>>,
     /// By the service and the place of the instruction that was left out.
-    without: RefCell<BTreeMap<(u16, Pc), Option<Vec<Finding>>>>,
+    without: RefCell<BTreeMap<(u16, Pc), RunFindings>>,
 }
 
 impl<'a> Counterfactuals<'a> {
@@ -120,7 +122,7 @@ impl<'a> Counterfactuals<'a> {
         Some(findings.as_ref()?.iter().any(|other| is_same(other, finding)))
     }
 
-    fn findings_of(&self, program: &Rc<Program>, faults: &[Fault]) -> Option<Vec<Finding>> {
+    fn findings_of(&self, program: &Rc<Program>, faults: &[Fault]) -> RunFindings {
         let (world, ended) = simulation::end_of(program, faults, limit(self.trace));
         // At the bound, much is still on its way. Only a run that ended there, too, can be compared with that.
         (ended != Ended::Bound || self.trace.ended == Ended::Bound).then(|| judge(self.scenario, &world))

@@ -94,6 +94,9 @@ const TABLE: &[(Shape, Rule)] = &[
     (Shape::WrongSum, wrong_value::item_lost),
     (Shape::WrongSum, wrong_value::update_missed),
     (Shape::WrongSum, wrong_value::overwritten),
+    // A correct design skips items and keeps values in memory, too, so these say least.
+    (Shape::WrongSum, wrong_value::item_skipped),
+    (Shape::WrongSum, wrong_value::from_memory),
     (Shape::WrongSum, |case| LostItem::of(case).no_maker()),
     // Entries that should not exist come before those that should have been removed.
     (Shape::TooMany, wrong_value::write_skew),

@@ -3,6 +3,8 @@
 //! A *pass* is one run of a handler or of another trigger's block: the steps of an instance, linked by their causes, from the
 //! delivery that began it to its end.
 
+pub(super) use super::table_access::TableAccess;
+
 use crate::analysis::journey::{Entry, ItemId, Journeys};
 use crate::analysis::verdict::Evidence;
 use crate::base::fact::{EventId, INITIAL};
@@ -13,7 +15,7 @@ use crate::engine::simulation::{Pass, RunHistory, Source, Trace};
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::Block;
 use crate::model::program::{Instruction, Pc, Program, Relation, Request, Service};
-use crate::model::sql::{NO_TABLE, Statement};
+use crate::model::sql::Statement;
 
 /// A queue and the number of a message in it.
 pub(super) type MessageRef = (u16, u64);
@@ -32,37 +34,6 @@ pub(super) struct TraceQuery<'a> {
     pub trace: &'a Trace,
     pub history: &'a RunHistory,
     pub journeys: &'a Journeys,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum TableAccess {
-    Reads,
-    Inserts,
-    Changes,
-}
-
-impl TableAccess {
-    /// The table of a statement, and what it does there.
-    pub fn of(request: &Request) -> Option<(Relation, TableAccess)> {
-        let Request::Sql {
-            database, statement, ..
-        } = request
-        else {
-            return None;
-        };
-        let access = |statement: &Statement| match statement {
-            Statement::Select(select) if select.table != NO_TABLE => Some((select.table, TableAccess::Reads)),
-            Statement::Insert(insert) => Some((insert.table, TableAccess::Inserts)),
-            Statement::Update(update) => Some((update.table, TableAccess::Changes)),
-            Statement::Delete(delete) => Some((delete.table, TableAccess::Changes)),
-            _ => None,
-        };
-        // A `with` is about the table that it changes, even if its last statement only selects.
-        let steps = statement.steps();
-        let (table, touch) = access(statement.main()).or_else(|| steps.into_iter().find_map(access))?;
-        let database = *database;
-        Some((Relation::Table { database, table }, touch))
-    }
 }
 
 impl<'a> TraceQuery<'a> {

@@ -1,19 +1,22 @@
 //! Reasons for wrong values: work that was repeated or never finished, races, old reads, changes beside the work of others.
 
+mod missing;
+
+pub(super) use missing::{item_lost, item_skipped, unfinished, update_missed};
+
 use super::case::Case;
 use super::changes::entry_of;
+use super::deciding::Write;
 use super::duplicate::Fork;
-use super::lost::LostItem;
 use super::order::out_of_order;
 use super::reason::Reason;
-use super::trace_query::{TableAccess, TraceQuery};
-use super::way::Way;
-use crate::analysis::journey::{Entry, ItemId};
+use super::trace_query::TraceQuery;
+use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::value::Value;
+use crate::engine::simulation::Read;
 use crate::model::program::PromiseKind;
-use crate::model::program::routes::Routes;
 use crate::model::sql::Statement;
 
 /// Changes that are compared with each other, and items that are followed: the last ones.
@@ -201,27 +204,6 @@ pub(super) fn changed_nothing(case: &Case<'_, '_>) -> Option<Reason> {
     steps.find_map(|(id, _)| case.trace.changed_too_early(id, case.effect(), None))
 }
 
-/// An update missed its row because another pass had changed it, such as after a version check, and its pass did not try again.
-pub(super) fn update_missed(case: &Case<'_, '_>) -> Option<Reason> {
-    let (trace, table) = (case.trace, case.effect().source());
-    let is_idle =
-        |id: &EventId| trace.touches(*id) == Some((table, TableAccess::Changes)) && trace.rows(*id) == Some(0);
-    let is_repeated = |id: EventId| {
-        trace
-            .pass(id)
-            .iter()
-            .any(|later| *later > id && trace.is_same_step(*later, id))
-    };
-    let idle = trace.ids_from(0).rev().filter(is_idle).take(COMPARED_MAX);
-    idle.filter(|id| !is_repeated(*id)).find_map(|step| {
-        let miss = trace
-            .miss(trace.lookup(step)?, None)
-            .filter(|miss| miss.write.is_some())?;
-        let is_wrong = wrong_rows(case).is_none_or(|rows| rows.is_empty() || rows.contains(&miss.row.identity));
-        trace.changed_no_row(step, Some(miss)).filter(|_| is_wrong)
-    })
-}
-
 /// An instance changed a row that another one had changed and was still working with.
 pub(super) fn changed_at_work(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
@@ -249,54 +231,6 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
     crossed.find_map(|(first, second)| out_of_order(trace, second.step, first.step))
 }
 
-/// A pass that would have changed the value failed or did not come to its end, and no later one did its work.
-pub(super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
-    let (trace, routes) = (case.trace, Routes::to(case.trace.program, case.effect()));
-    trace.passes().rev().find_map(|pass| {
-        let last = pass.last_event()?;
-        let is_needed = |id: EventId| trace.request(id).is_some_and(|request| routes.leads_on(request));
-        let handled = trace
-            .failures(pass)
-            .rfind(|failure| is_needed(failure.event) && !trace.is_unanswered(failure.event));
-        let end = trace.interruption(last).or(handled)?;
-        routes.has_block(trace.block(pass)?).then_some(())?;
-        let items = trace.items_of(pass.steps.iter().copied());
-        let is_done_later = |later: &EventId| {
-            let is_own =
-                trace.is_same_pass(*later, last) || !items.is_empty() && trace.journeys.of_event(*later) == items;
-            let is_same_message =
-                pass.message.is_some() && trace.pass_at(*later).is_some_and(|own| own.message == pass.message);
-            (is_own || is_same_message)
-                && trace.is_same_step(*later, end.event.min(last))
-                && trace.failure(*later).is_none()
-        };
-        let is_open = !trace.ids_from(end.event.max(last) + 1).any(|id| is_done_later(&id));
-        let reason = match writes(case)
-            .iter()
-            .find(|write| write.step > end.event && trace.is_same_pass(write.step, last))
-        {
-            Some(&CommittedChange { step, .. }) => {
-                say!(trace, [end.event, step] => why_went_on(clause(end), step(step), who(step)))
-            }
-            None => say!(trace, [end.event, last] => why_unfinished(clause(end))),
-        };
-        reason.filter(|_| is_open)
-    })
-}
-
-/// An item on the route to the value never got there.
-pub(super) fn item_lost(case: &Case<'_, '_>) -> Option<Reason> {
-    let trace = case.trace;
-    let arrived = trace.items_of(case.finding.facts.iter().copied());
-    let items = (0..trace.journeys.items().len()).rev().take(COMPARED_MAX).map(ItemId);
-    items.filter(|item| !arrived.contains(item)).find_map(|item| {
-        let way = Way::new(trace, vec![item], Vec::new(), &[]);
-        let lost = LostItem::on_its_way_to(trace, &way, case.effect());
-        let reason = lost.attempted().or_else(|| lost.message_gone());
-        reason.or_else(|| lost.buffered()).or_else(|| lost.wrote_nothing())
-    })
-}
-
 /// The last change of a row replaced a value that another service, or another item, had set.
 pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, table) = (case.trace, case.effect());
@@ -310,4 +244,20 @@ pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
     let (one, other) = (first.step, second.step);
     say!(trace, [other, one] =>
         why_overwritten(label(other), value(found), who(other), place(table), value(promised), who(one)))
+}
+
+/// The last change of a row took its value from a variable in memory, which only one life of one process has.
+pub(super) fn from_memory(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, step) = (case.trace, writes(case).last()?.step);
+    let (who, reads) = (
+        trace.who(step)?,
+        trace.trace.decisions().parameters(trace.lookup(step)?),
+    );
+    let (read, slot) = reads.iter().flatten().find_map(|read| match read {
+        Read::Memory { slot, .. } => Some((read, *slot)),
+        Read::Result(_) => None,
+    })?;
+    let reason = say!(trace, [step] =>
+        why_wrote_from_memory(variable(who, slot), place(case.effect()), label(step), who(who)))?;
+    Some(reason.and(trace.state_write(Write::of_memory(read))))
 }

@@ -20,14 +20,8 @@ pub(in super::super) struct Skip {
 impl<'a> TraceQuery<'a> {
     /// The branches of a pass, in their order.
     pub fn branches(&self, pass: &'a Pass) -> impl DoubleEndedIterator<Item = &'a Branch> + use<'a> {
-        let (trace, all) = (*self, &self.trace.decisions().branches);
-        let from = all.partition_point(|branch| branch.execution.events < pass.received_at().saturating_sub(1));
-        // The branches before the first step of a pass can be earlier than the events of other passes.
-        let from = if pass.message.is_some() { from } else { 0 };
-        all[from..].iter().filter(move |branch| {
-            let own = branch.execution.event().and_then(|event| trace.pass_at(event));
-            branch.execution.instance == pass.instance && own.is_some_and(|own| std::ptr::eq(own, pass))
-        })
+        let index = pass.last_event().and_then(|event| self.history.pass_of(event));
+        self.trace.decisions().of_pass(index)
     }
 
     pub fn block_of_branch(&self, branch: &Branch) -> Option<Block> {
@@ -86,8 +80,13 @@ impl<'a> TraceQuery<'a> {
         let (mut skip, event) = (self.skip_alone(branch, wanted, items)?, branch.execution.event());
         let is_earlier = |write: &&Write| write.event.zip(event).is_none_or(|(a, b)| !self.is_same_pass(a, b));
         if let Some(write) = skip.write.as_ref().filter(is_earlier) {
-            let reason = skip.reason.and(self.written_for_other(write, event));
-            skip.reason = reason.and(self.state(self.end_after(write)));
+            let end = self.end_after(write);
+            skip.reason = skip
+                .reason
+                .and(self.written_for_other(write, event))
+                .and(self.state(end));
+            // The write would have done no harm if its pass had come to its end.
+            skip.reason.events.splice(..0, end.map(|end| end.event));
         }
         Some(skip)
     }

@@ -1,0 +1,35 @@
+//! The table that a statement is about.
+
+use crate::model::program::{Relation, Request};
+use crate::model::sql::{NO_TABLE, Statement};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) enum TableAccess {
+    Reads,
+    Inserts,
+    Changes,
+}
+
+impl TableAccess {
+    /// The table of a statement, and what it does there.
+    pub fn of(request: &Request) -> Option<(Relation, TableAccess)> {
+        let Request::Sql {
+            database, statement, ..
+        } = request
+        else {
+            return None;
+        };
+        let access = |statement: &Statement| match statement {
+            Statement::Select(select) if select.table != NO_TABLE => Some((select.table, TableAccess::Reads)),
+            Statement::Insert(insert) => Some((insert.table, TableAccess::Inserts)),
+            Statement::Update(update) => Some((update.table, TableAccess::Changes)),
+            Statement::Delete(delete) => Some((delete.table, TableAccess::Changes)),
+            _ => None,
+        };
+        // A `with` is about the table that it changes, even if its last statement only selects.
+        let steps = statement.steps();
+        let (table, touch) = access(statement.main()).or_else(|| steps.into_iter().find_map(access))?;
+        let database = *database;
+        Some((Relation::Table { database, table }, touch))
+    }
+}

@@ -1,0 +1,96 @@
+//! Reasons why a change of a value is missing: its update missed the row, its pass did not finish, or its item never arrived.
+
+use super::super::case::Case;
+use super::super::lost::LostItem;
+use super::super::reason::Reason;
+use super::super::trace_query::TableAccess;
+use super::super::way::Way;
+use super::{COMPARED_MAX, CommittedChange, writes, wrong_rows};
+use crate::analysis::journey::ItemId;
+use crate::base::fact::EventId;
+use crate::model::program::routes::Routes;
+
+/// Updates without a row that are looked at, the last ones. Each costs a part of the run.
+const UPDATES_MAX: usize = 8;
+
+/// An update missed its row because another pass had changed it, such as after a version check, and its pass did not try again.
+pub(in super::super) fn update_missed(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, table) = (case.trace, case.effect().source());
+    let is_idle =
+        |id: &EventId| trace.touches(*id) == Some((table, TableAccess::Changes)) && trace.rows(*id) == Some(0);
+    let is_repeated = |id: EventId| {
+        trace
+            .pass(id)
+            .iter()
+            .any(|later| *later > id && trace.is_same_step(*later, id))
+    };
+    let idle = trace.ids_from(0).rev().filter(is_idle).take(UPDATES_MAX);
+    idle.filter(|id| !is_repeated(*id)).find_map(|step| {
+        let miss = trace
+            .miss(trace.lookup(step)?, None)
+            .filter(|miss| miss.write.is_some())?;
+        let is_wrong = wrong_rows(case).is_none_or(|rows| rows.is_empty() || rows.contains(&miss.row.identity));
+        trace.changed_no_row(step, Some(miss)).filter(|_| is_wrong)
+    })
+}
+
+/// A pass that would have changed the value failed or did not come to its end, and no later one did its work.
+pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, routes) = (case.trace, Routes::to(case.trace.program, case.effect()));
+    trace.passes().rev().find_map(|pass| {
+        let last = pass.last_event()?;
+        let is_needed = |id: EventId| trace.request(id).is_some_and(|request| routes.leads_on(request));
+        let handled = trace
+            .failures(pass)
+            .rfind(|failure| is_needed(failure.event) && !trace.is_unanswered(failure.event));
+        let end = trace.interruption(last).or(handled)?;
+        routes.has_block(trace.block(pass)?).then_some(())?;
+        let items = trace.items_of(pass.steps.iter().copied());
+        let is_done_later = |later: &EventId| {
+            let is_own =
+                trace.is_same_pass(*later, last) || !items.is_empty() && trace.journeys.of_event(*later) == items;
+            let is_same_message =
+                pass.message.is_some() && trace.pass_at(*later).is_some_and(|own| own.message == pass.message);
+            (is_own || is_same_message)
+                && trace.is_same_step(*later, end.event.min(last))
+                && trace.failure(*later).is_none()
+        };
+        let is_open = !trace.ids_from(end.event.max(last) + 1).any(|id| is_done_later(&id));
+        let reason = match writes(case)
+            .iter()
+            .find(|write| write.step > end.event && trace.is_same_pass(write.step, last))
+        {
+            Some(&CommittedChange { step, .. }) => {
+                say!(trace, [end.event, step] => why_went_on(clause(end), step(step), who(step)))
+            }
+            None => say!(trace, [end.event, last] => why_unfinished(clause(end))),
+        };
+        reason.filter(|_| is_open)
+    })
+}
+
+/// An item on the route to the value never got there.
+pub(in super::super) fn item_lost(case: &Case<'_, '_>) -> Option<Reason> {
+    of_missing_item(case, |lost| {
+        let reason = lost.attempted().or_else(|| lost.message_gone());
+        reason.or_else(|| lost.buffered()).or_else(|| lost.wrote_nothing())
+    })
+}
+
+/// A reader or a branch passed over an item on the route to the value.
+pub(in super::super) fn item_skipped(case: &Case<'_, '_>) -> Option<Reason> {
+    of_missing_item(case, |lost| {
+        let reason = lost.turned_away().or_else(|| lost.out_of_reach());
+        reason.or_else(|| lost.left_out())
+    })
+}
+
+fn of_missing_item(case: &Case<'_, '_>, rule: fn(&LostItem<'_, '_>) -> Option<Reason>) -> Option<Reason> {
+    let trace = case.trace;
+    let arrived = trace.items_of(case.finding.facts.iter().copied());
+    let items = (0..trace.journeys.items().len()).rev().take(COMPARED_MAX).map(ItemId);
+    items.filter(|item| !arrived.contains(item)).find_map(|item| {
+        let way = Way::new(trace, vec![item], Vec::new(), &[]);
+        rule(&LostItem::on_its_way_to(trace, &way, case.effect()))
+    })
+}
