@@ -220,6 +220,7 @@ why-own-row-in-the-way = { $who } findet seine eigene Zeile in { $place } und h�
 why-renewed-row-in-the-way = { $who } erneuert eine Zeile in { $place } immer wieder ({ $step }), deshalb bleibt sie im Weg.
 why-nobody-asks = Die Zeile in { $place } hat { $column } = { $value }, und kein Service sucht nach solchen Zeilen.
 why-nobody-asks-since = { $write }, und kein Service sucht nach solchen Zeilen.
+why-not-due = { $who } nimmt solche Zeilen in { $place } nur nach ihrer Zeit ({ $step }), und diese Zeile war am Ende des Laufs nicht fällig.
 why-retried-in-vain = Die Zeile in { $place } hat noch { $column } = { $value }, deshalb bricht { $who } jeden neuen Versuch ab ({ $step }). { $cause }.
 why-no-recovery = { $cause }, und kein Service sucht nach solchen Zeilen in { $place }.
 why-not-restarted = { $cause }, und der Prozess startet nicht wieder. Kein anderer übernimmt seine Arbeit.

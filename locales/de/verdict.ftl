@@ -122,6 +122,7 @@ sign-missing = { $place } hat nichts dazu
 sign-missing-with = { $place } hat nichts mit { $column } = { $value }
 sign-missing-then = { $place } hatte zu der Zeit nichts dazu
 sign-missing-with-then = { $place } hatte zu der Zeit nichts mit { $column } = { $value }
+sign-missing-by-condition = in { $place } ging ihm nichts voraus, was die Bedingung des Versprechens erfüllt
 sign-none-waits = nichts wartet in { $places }
 sign-duplicate = { $place } hat { $key } { $count }-mal
 sign-duplicates = { $place } hat { $count } Einträge ({ $keys }) für { $key } aus { $origin }

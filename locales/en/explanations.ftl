@@ -378,6 +378,8 @@ why-renewed-row-in-the-way = { $who } renews a row in { $place } again and again
 # Arguments: $column, $place, $value
 why-nobody-asks = The row in { $place } has { $column } = { $value }, and no service looks for such rows.
 why-nobody-asks-since = { $write }, and no service looks for such rows.
+# Arguments: $place, $step, $who
+why-not-due = { $who } takes such rows in { $place } only by their time ({ $step }), and this row was not due when the run ended.
 # Arguments: $cause, $column, $place, $step, $value, $who
 why-retried-in-vain = The row in { $place } still has { $column } = { $value }, so { $who } gives up each new attempt ({ $step }). { $cause }.
 # Arguments: $cause, $place

@@ -177,6 +177,7 @@ sign-missing-with = { $place } has nothing with { $column } = { $value }
 sign-missing-then = { $place } had nothing for it at that time
 # Arguments: $column, $place, $value
 sign-missing-with-then = { $place } had nothing with { $column } = { $value } at that time
+sign-missing-by-condition = nothing in { $place } that met the condition of the promise came before it
 sign-none-waits = nothing waits in { $places }
 # Arguments: $count, $key, $place
 sign-duplicate = { $place } has { $key } { $count ->

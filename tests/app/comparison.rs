@@ -735,7 +735,7 @@ fn a_fault_that_a_design_lacks_is_left_out_of_its_count() {
     );
     update(&mut model, Command::EditText(text.as_str().into()));
     finish(&mut model);
-    let polling = row(&model, "O5");
+    let polling = row(&model, "O3");
     assert!(polling.summary.starts_with("7 of 8"), "{}", polling.summary);
     assert_eq!(
         polling.assumptions,

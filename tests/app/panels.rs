@@ -142,12 +142,8 @@ fn a_run_that_only_repeats_itself_is_answered_at_once() {
 
 #[test]
 fn an_endless_run_is_stopped_at_its_limit() {
-    // The counter might end the repetition.
-    let counting = FOREVER.replace(
-        "  receive q as m\n",
-        "  memory n = 0\n  receive q as m\n    n = n + 1\n",
-    );
-    let mut model = text(&counting);
+    // The limit of attempts would end the repetition.
+    let mut model = text(&FOREVER.replace("lease 1s", "lease 1s attempts 999999"));
     let cut = |model: &Model| view(model).verdict.ended.clone().expect("the run was cut");
     assert!(cut(&model).contains("running: 5,0"), "{}", cut(&model));
     let before_and_after = [Some(Verdict::Healthy), Some(Verdict::Unknown)];

@@ -165,10 +165,10 @@ fn every_preview_has_the_result_of_a_run_with_its_fault() {
 
 #[test]
 fn a_preview_is_not_counted_if_another_fault_strikes_first() {
-    // The process is dead in the gap after its commit: nobody is left there to be paused.
+    // The process is dead in the gap after its commit: it cannot crash there again.
     let mut model = open_at("");
     assert_eq!(faults(&model), ["crash after Shop.commit.1 restart 5s"]);
-    update(&mut model, Timeline::AddFault(FaultFilter::of_kind(FaultKind::Pause)));
+    update(&mut model, Timeline::AddFault(FaultFilter::CRASH));
     assert_eq!(faults(&model).len(), 2);
     let shown = view(&model);
     let shop = strip(&shown, "Shop");
@@ -180,7 +180,7 @@ fn a_preview_is_not_counted_if_another_fault_strikes_first() {
         .collect();
     assert_eq!(unreached.len(), 1, "{unreached:?}");
     assert!(
-        unreached[0].starts_with("Shop pauses after commit") && unreached[0].contains(": not reached"),
+        unreached[0].starts_with("Shop crashes after commit") && unreached[0].contains(": not reached"),
         "{unreached:?}"
     );
     assert!(count(&model).contains(" 1 is not reached."), "{}", count(&model));

@@ -219,7 +219,12 @@ impl<'a> TraceQuery<'a> {
         });
         let wanted = later.find(|fact| {
             let asked = self.statements_on(entry_of(table, fact));
-            let mut asked = asked.iter().filter(|used| (used.instance, used.step) == own);
+            // Two statements of a service can have one step name.
+            let is_same = |used: &&UsedStatement<'_>| self.statement(id).is_some_and(|own| own == used.statement);
+            let mut asked = asked
+                .iter()
+                .filter(|used| (used.instance, used.step) == own)
+                .filter(is_same);
             // A poller asks again.
             asked.any(|used| used.unmet.is_empty() && used.at < fact.stamp.at)
         })?;

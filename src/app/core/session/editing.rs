@@ -277,7 +277,8 @@ impl Session {
         if matches!(self.overlay, Some(Overlay::Menu(marker)) if marker >= markers) {
             self.overlay = None;
         }
-        self.long_run = loaded.run.is_cut().then(|| LongRun::of(&loaded));
+        let goes_on = loaded.run.is_cut() && !loaded.run.trace.last.is_endless();
+        self.long_run = goes_on.then(|| LongRun::of(&loaded));
         self.show(loaded);
     }
 

@@ -253,9 +253,8 @@ pub(super) fn count(context: &TimelineContext<'_>, strips: &[&PreviewStrip], who
             _ => texts::fault_points_hold(language, &holding, &points),
         };
         // The result card counts the design, with a single crash.
-        let lines = context.loaded.faults.iter().enumerate();
-        let mut others_of_text = lines.filter(|(index, _)| context.state.previews.marker != Some(*index));
-        let hold = match others_of_text.any(|(_, line)| line.fault.kind().is_replaced_in_sweeps()) {
+        let lines = context.loaded.faults.iter();
+        let hold = match lines.filter(|line| line.fault.kind().is_replaced_in_sweeps()).count() > 1 {
             true => texts::points_hold_with_others(language, &hold),
             false => hold,
         };

@@ -9,7 +9,9 @@ use super::row::LeftRow;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::Sorting;
+use crate::base::value::Value;
 use crate::engine::simulation::{UnmetCondition, UsedStatement};
+use crate::model::expression::Function;
 use crate::model::program::Relation;
 use crate::model::program::routes::Block;
 use crate::model::sql::Statement;
@@ -35,6 +37,18 @@ impl LeftRow<'_, '_> {
         }
         if let Some(reason) = asking.iter().find_map(|used| trace.out_of_reach(used, self.row)) {
             return Some(reason);
+        }
+        let waits_for_time = |used: &&&UsedStatement<'_>| {
+            let is_time = matches!(trace.excluding_cell(self.row, [**used]), Some((_, Value::Time(_))));
+            is_time
+                && used.unmet.len() == 1
+                && trace.trace.last.instance(used.instance).up
+                && used.statement.calls(&|own| own == Function::Now)
+        };
+        if let Some(used) = asking.iter().find(waits_for_time) {
+            let step = (used.instance, used.step);
+            let reason = say!(trace, change => why_not_due(place(table), label(step), who(used.instance)))?;
+            return Some(reason.and(trace.state(end)));
         }
         if let Some(write) = trace.excluding_write(self.row, asking.iter().copied()) {
             return self.not_asked_for(&write);

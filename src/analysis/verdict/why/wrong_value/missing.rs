@@ -8,6 +8,7 @@ use super::super::way::Way;
 use super::{COMPARED_MAX, CommittedChange, writes, wrong_rows};
 use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
+use crate::engine::simulation::PassOutcome;
 use crate::model::program::routes::Routes;
 
 /// Updates without a row that are looked at, the last ones. Each costs a part of the run.
@@ -45,6 +46,9 @@ pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
             .rfind(|failure| is_needed(failure.event) && !trace.is_unanswered(failure.event));
         let end = trace.interruption(last).or(handled)?;
         routes.has_block(trace.block(pass)?).then_some(())?;
+        // A process that ends after the last step of a pass has left nothing undone.
+        let is_over = pass.end == PassOutcome::ProcessEnded(end.event) && trace.failures(pass).next().is_none();
+        (!is_over || trace.trace.next_step(last).is_some()).then_some(())?;
         let items = trace.items_of(pass.steps.iter().copied());
         let is_done_later = |later: &EventId| {
             let is_own =
