@@ -36,7 +36,10 @@ final class ArtemisBroker implements Broker {
     }
 
     @Override
-    public void start() throws Exception {
+    public synchronized void start() throws Exception {
+        if (server != null) {
+            return;
+        }
         Configuration config = new ConfigurationImpl()
                 .setSecurityEnabled(false)
                 .setJMXManagementEnabled(false)
@@ -89,7 +92,7 @@ final class ArtemisBroker implements Broker {
     }
 
     @Override
-    public void stop() throws Exception {
+    public synchronized void stop() throws Exception {
         if (server != null) {
             server.stop();
             server = null;

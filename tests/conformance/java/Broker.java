@@ -26,7 +26,7 @@ interface Broker {
     /** {@code defaults} are those of the server and its client library, by their own names. */
     record Description(String version, Map<String, String> defaults) {}
 
-    /** Starts the server, after {@link #stop} with the same data. */
+    /** Starts the server, after {@link #stop} with the same data. Outages may overlap, so it may be running already. */
     void start() throws Exception;
 
     void stop() throws Exception;

@@ -72,14 +72,17 @@ final class KafkaBroker implements Broker {
     }
 
     @Override
-    public void start() {
+    public synchronized void start() {
+        if (server != null) {
+            return;
+        }
         server = new KafkaRaftServer(KafkaConfig.fromProps(settings, false), Time.SYSTEM);
         server.startup();
         admin = Admin.create(Map.of("bootstrap.servers", address, "retry.backoff.ms", "20"));
     }
 
     @Override
-    public void stop() {
+    public synchronized void stop() {
         if (server != null) {
             admin.close(Duration.ZERO);
             server.shutdown();
