@@ -275,5 +275,5 @@ fn a_reply_gives_the_cause_without_a_line_number() {
         skipped.contains("redis.markers") && !skipped.contains("in Zeile"),
         "{skipped}"
     );
-    assert!(delivered.ends_with("stellte die Nachricht erneut zu."), "{delivered}");
+    assert!(delivered.contains("stellte die Queue sie erneut zu."), "{delivered}");
 }
