@@ -94,6 +94,34 @@ fn a_label_that_looks_like_a_statement_names_no_table() {
 }
 
 #[test]
+fn a_past_failure_is_not_said_to_hold_up_other_rows() {
+    let text = "\
+scenario fetch-fails
+  until 3min
+database app
+  table jobs (id int primary key, name text not null, state text not null)
+  create unique index one_per_state on jobs (name, state)
+outside target (job int) takes 1s
+service App on app
+  at 1s insert into jobs (id, name, state) values (1, 'report', 'new')
+  at 13s insert into jobs (id, name, state) values (2, 'report', 'new')
+service Worker on app
+  every 10s
+    jobs = update jobs set state = 'active' where id in (select id from jobs where state <> 'active' order by id limit 5) returning id
+    for job in jobs
+      call target (job = job.id)
+      on refused update jobs set state = 'retry' where id = :job.id
+refuse Worker.call-target.1
+promise no app.jobs
+";
+    let said = explanation(text, Language::En);
+    assert!(
+        said.starts_with("Worker failed") && !said.contains("behind it"),
+        "{said}"
+    );
+}
+
+#[test]
 fn a_dead_letter_keeps_the_name_of_its_item() {
     let (scenario, _, findings) = judged(&text("refused-twice"));
     let said = verdict::sentence(&findings[0], &scenario, Language::En);

@@ -13,6 +13,9 @@ use crate::model::program::routes::Block;
 use crate::model::program::{Relation, Request};
 use crate::model::sql::Default as ColumnDefault;
 
+/// A poll that began less than this before the end of the run may not have had its answer.
+const POLL_TIME: i64 = 100;
+
 type Rule = fn(&LeftRow<'_, '_>) -> Option<Reason>;
 
 /// From the rule that knows most about who wants the row to the one that knows least.
@@ -84,9 +87,12 @@ impl<'s> LeftRow<'_, 's> {
             trace.is_same_service(used.instance, pass.instance) && trace.step_of(look) == Some(used.step)
         };
         let mut own = self.statements.iter().filter(is_own);
-        own.find(|used| used.unmet.is_empty())?;
+        let asking = own.find(|used| used.unmet.is_empty())?;
+        // A later poll that did not find the row was stopped by something else than this failure.
+        let ended_at = trace.event(pass.last_event()?)?.at;
+        let is_passed_over = (ended_at + 1..trace.trace.ended_at - POLL_TIME).contains(&asking.at);
         if let Some(found) = obstacle(trace, pass, self.finders().count()) {
-            return match matches!(found.signs[..], [Sign::Fails]) && self.blocks_others() {
+            return match matches!(found.signs[..], [Sign::Fails]) && !is_passed_over && self.blocks_others() {
                 true => say!(trace, found.events.clone() => why_blocks_others(reason(&found))),
                 false => Some(found),
             };
