@@ -23,7 +23,9 @@ pub(crate) use crash_sweep::{CheckOptions, EventLimit, RunFaults};
 pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
 pub(crate) use design_check::{WORK_OF_EVENT, causes};
-pub(crate) use event_limit::{SweepObstacle, events_in_sweep};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use event_limit::SweepObstacle;
+pub(crate) use event_limit::events_in_sweep;
 pub(crate) use kinds::FaultKinds;
 pub use kinds::UnknownFaultKind;
 pub(crate) use timing::{Horizon, Timer, Timing, TimingPlan, timers};
