@@ -82,6 +82,30 @@ fn a_message_that_fails_for_ever_is_not_healthy() {
 }
 
 #[test]
+fn a_poll_that_fails_in_each_round_is_not_idle() {
+    let text = fixture("poll-fails");
+    let with_until = replaced(&text, "poll-fails\n", "poll-fails\n  until 1min\n");
+    let by_clock = replaced(
+        &with_until,
+        "delete from orders",
+        "delete from orders where now() > now() - interval '1s'",
+    );
+    for text in [&text, &with_until, &by_clock] {
+        let said = headline(text);
+        assert!(
+            said.starts_with("Unknown. Cleaner fails again every 10 s, for ever. Each attempt fails in line"),
+            "{said}"
+        );
+    }
+    let cured = replaced(
+        &text,
+        "service Cleaner on app\n",
+        "service Cleaner on app\n  at 35s delete from lines\n",
+    );
+    assert!(!headline(&cured).contains("for ever"));
+}
+
+#[test]
 fn every_command_names_the_work_that_a_relay_repeats_for_ever() {
     let text = fixture("never-marks");
     assert!(assessed(&text, 1_000_000).1.events.len() < 2_000);

@@ -13,7 +13,7 @@
 
 use super::counts::{PromiseCount, counts};
 use super::coverage::{gaps, outdated};
-use super::later::{doubts, is_final, without_progress};
+use super::later::{doubts, doubts_at_rest, is_final, without_progress};
 use super::strikes::OtherRuns;
 use super::{CheckContext, Evidence, Finding, Note, Tolerance, Verdict, judge};
 use crate::engine::simulation::World;
@@ -111,7 +111,7 @@ pub(crate) fn conclude(
     };
     findings.retain(|finding| !has_failed(finding.line) && !tolerance.findings.contains(&finding.kind));
     let (findings, doubts) = match ended {
-        Ended::Rest => (findings, Vec::new()),
+        Ended::Rest => (findings, doubts_at_rest(scenario, world)),
         Ended::Bound => (findings.into_iter().filter(is_final).collect(), Vec::new()),
         Ended::Until if findings.is_empty() && !scenario.promises.is_empty() => {
             (findings, doubts(scenario, world, tolerance))

@@ -48,10 +48,15 @@ fn identity(finding: &Finding) -> (usize, bool, String) {
     (finding.promise, is_final(finding), keys.collect())
 }
 
+/// A run counts as at rest also while a poll fails in each round.
+pub(super) fn doubts_at_rest(scenario: &Scenario, world: &World) -> Vec<Note> {
+    Vec::from_iter(world.failing_poll(&scenario.program).map(Box::new).map(Note::Repeats))
+}
+
 /// Returns the reasons why a run that holds at `until` does not stay so.
 pub(super) fn doubts(scenario: &Scenario, world: &World, tolerance: &Tolerance) -> Vec<Note> {
     let Some(outlook) = Outlook::of(&scenario.program, world) else {
-        return Vec::new();
+        return doubts_at_rest(scenario, world);
     };
     let counts = |finding: &Finding| match finding.kind {
         kind if tolerance.findings.contains(&kind) => false,

@@ -60,8 +60,10 @@ impl<'p> Outlook<'p> {
 
     /// Work that fails or is done again, and has not ended.
     pub fn repetition(&self) -> Option<Repetition> {
-        let repetition = (!self.is_calm).then(|| self.world.repetition());
-        let mut repetition = repetition.flatten().filter(Repetition::is_harmful)?;
+        if self.is_calm {
+            return self.world.failing_poll(self.program);
+        }
+        let mut repetition = self.world.repetition().filter(Repetition::is_harmful)?;
         // A poll that waits for the clock may have come late.
         repetition
             .every

@@ -245,6 +245,25 @@ impl World {
         self.watch.as_ref().is_some_and(|watch| watch.is_endless)
     }
 
+    /// A poll that fails in each round. The run must be at rest: then nothing can change its result.
+    pub(crate) fn failing_poll(&self, program: &Program) -> Option<Repetition> {
+        self.failing_polls
+            .iter()
+            .find_map(|(&(instance, trigger), (line, failure))| {
+                let service = program.service_of(instance).filter(|_| self.instance(instance).up)?;
+                let TriggerKind::Every(every) = service.triggers[usize::from(trigger)].kind else {
+                    return None;
+                };
+                Some(Repetition {
+                    instance,
+                    work: RepeatedWork::Failed(*line, failure.clone()),
+                    every: Some(every),
+                    failure: Some((*line, failure.clone())),
+                    lasts_until: None,
+                })
+            })
+    }
+
     /// The most telling work that a long run still repeats at its end.
     pub(crate) fn repetition(&self) -> Option<Repetition> {
         let watch = self.watch.as_ref()?;

@@ -44,6 +44,7 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         work: 0,
         stopped_statement: None,
         watch: None,
+        failing_polls: RedBlackTreeMap::new(),
         watch_from: crate::base::limits::REPEATED_EVENTS,
     };
     schedule_timed_faults(&mut world, faults);

@@ -30,6 +30,7 @@ use crate::base::sorting::Sorting;
 use crate::base::value::{Millis, Name, Row, Value};
 use crate::engine::broker::{Broker, GroupState, HeldMessage, Queue};
 use crate::engine::database::{Database, PendingRow};
+use crate::model::expression::Failure;
 use crate::model::program::{Program, Relation};
 use rpds::{RedBlackTreeMap, Vector};
 use std::rc::Rc;
@@ -69,6 +70,8 @@ pub struct World {
     /// Only in long runs: from `watch_from` events on.
     pub(super) watch: Option<Watch>,
     pub(super) watch_from: EventId,
+    /// The pollers whose last pass failed before it had found a row. No event records that.
+    pub(super) failing_polls: RedBlackTreeMap<(InstanceId, u16), (u32, Rc<Failure>)>,
 }
 
 /// Pollers that have changed nothing since the last change; decides whether a run is quiescent.

@@ -27,6 +27,17 @@ impl Kernel<'_> {
         let (cause, deliveries, caller, returned) =
             (task.last_event, task.deliveries(), task.caller, task.returned.clone());
         let failed = matches!(end, PassEnd::Failed { .. });
+        match &end {
+            // An outage ends by itself.
+            PassEnd::Failed { line, failure } if !live && !failure.class.is_transient() => {
+                let failed = (*line, Rc::new(failure.clone()));
+                self.world.failing_polls.insert_mut((instance, trigger), failed);
+            }
+            _ if self.world.failing_polls.is_empty() => {}
+            _ => {
+                self.world.failing_polls.remove_mut(&(instance, trigger));
+            }
+        }
         let answer = match end {
             PassEnd::Done => Ok(returned),
             PassEnd::Failed { line, failure } => {
