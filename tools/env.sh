@@ -31,7 +31,8 @@ POSTGRESQL_VERSION=18
 RABBITMQ_VERSION=4.2
 export CRASHPOINT_SERVERS=$SERVER_TOOLS/postgresql-$POSTGRESQL_VERSION-rabbitmq-$RABBITMQ_VERSION
 # One folder for each content of the pom.
-JARS_ROOT=$TOOLS/jars-$(cksum tests/conformance/java/pom.xml 2>/dev/null | cut -d ' ' -f 1)
+POM_CHECKSUM=$(cksum tests/conformance/java/pom.xml 2>/dev/null || true)
+JARS_ROOT=$TOOLS/jars-${POM_CHECKSUM%% *}
 export CRASHPOINT_CLASSPATH="$PWD/target/java:$JARS_ROOT/*"
 PATH=$TRUNK_ROOT/bin:$BINDGEN_ROOT/bin:$CRASHPOINT_BINARYEN/node_modules/.bin:$SHELLCHECK_ROOT/bin:$TOOLS/nodejs/bin:$TOOLS/firefox/bin:$PATH
 export PATH
