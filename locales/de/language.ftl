@@ -118,6 +118,7 @@ mistake-index = Eine Liste hat keinen Index. `{ $name }.id` liest die erste Zeil
 mistake-needs-step = Ein Absturz geschieht an einem Schritt, etwa `{ $step }`. Zu einem Zeitpunkt schreibe `{ $time }`.
 mistake-no-sql-for = Das SQL von Crashpoint hat kein `{ $construct }`. Schreibe `{ $wanted }`.
 mistake-no-sql-clause = Das SQL von Crashpoint hat kein `{ $construct }`. Lass es weg.
+mistake-routine = Das SQL von Crashpoint hat kein `{ $construct }`. Schreibe die Anweisungen in den Dienst, zwischen `begin` und `commit`, hinter die Anweisung, die sie auslösen würde.
 mistake-no-json = Das SQL von Crashpoint hat kein `{ $construct }`: JSON wird als Text gespeichert. Gib dem Feld eine eigene Spalte.
 mistake-not-postgres = `{ $found }` ist kein PostgreSQL. Schreibe `{ $wanted }`.
 mistake-not-simulated = `{ $found }` wird nicht simuliert.

@@ -55,6 +55,39 @@ fn a_cure_keeps_the_value() {
 }
 
 #[test]
+fn a_name_with_dots_is_cured_where_it_is_declared_and_used() {
+    let text = |declared: &str, used: &str| {
+        format!(
+            "scenario s\nbroker kafka\n  queue {declared}\n  topic all to {used}\nservice Shop\n  start\n    publish {used} (id = 1)\n  \
+             receive kafka.{used} as m\n    ack m\npromise one kafka.{used} for each kafka.{used} matching effect.id = cause.id\n"
+        )
+    };
+    for (written, meant) in [
+        ("order.placed", "order_placed"),
+        ("shop.order-placed.v1", "shop_order_placed_v1"),
+    ] {
+        for declared in [written, meant] {
+            assert_eq!(cured(&text(declared, written)), Some(text(meant, meant)));
+        }
+    }
+}
+
+#[test]
+fn a_trigger_is_not_left_out_by_an_edit() {
+    for statement in [
+        "create trigger t after insert on a for each row execute function f()",
+        "create or replace trigger t after insert on a for each row execute function f()",
+        "create constraint trigger t after insert on a for each row execute function f()",
+        "create or replace function f() returns trigger as $$\n    begin return new; end;\n    $$ language plpgsql",
+    ] {
+        let errors = parse(&format!("{WORLD}database d\n  {statement}")).expect_err(statement);
+        let said = errors[0].text(Language::En);
+        assert!(said.contains("Write its statements in the service"), "{said}");
+        assert_eq!(errors[0].fix, None, "{statement}");
+    }
+}
+
+#[test]
 fn quotes_of_a_word_processor_are_cured_without_touching_the_title() {
     let cure = cured("scenario one\n  title en “One row”\n");
     assert_eq!(cure.as_deref(), Some("scenario one\n  title en \"One row\"\n"));

@@ -104,6 +104,8 @@ pub enum Mistake {
     /// An `on` block that is meant to do nothing.
     IgnoredError(String),
     Retry(String),
+    /// A trigger, function or procedure of the database. Leaving it out would change the design.
+    Routine(String),
 }
 
 impl Mistake {
@@ -145,6 +147,7 @@ impl Mistake {
             NeedsStep { step, time } => texts::mistake_needs_step(language, step, time),
             NoSqlFor { construct, wanted } => texts::mistake_no_sql_for(language, construct, wanted),
             NoSqlClause(construct) => texts::mistake_no_sql_clause(language, construct),
+            Routine(construct) => texts::mistake_routine(language, construct),
             NoJson(construct) => texts::mistake_no_json(language, construct),
             Form(form) => texts::mistake_form(language, form),
             OtherNotation => texts::mistake_other_notation(language).into(),

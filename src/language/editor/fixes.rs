@@ -90,10 +90,11 @@ impl Correction {
 type FixRule = fn(&ErrorContext<'_, '_>) -> Vec<Correction>;
 
 /// Rules for errors of the lexer and the parser, in the order in which they are asked.
-const SYNTAX_RULES: [FixRule; 20] = [
+const SYNTAX_RULES: [FixRule; 21] = [
     headers::rule,
     instances::rule,
     unsupported::rule,
+    names::dotted,
     sql::syntax_rule,
     words::first_word,
     search::misspelled,
@@ -114,9 +115,10 @@ const SYNTAX_RULES: [FixRule; 20] = [
 ];
 
 /// Rules for errors of the compiler.
-const NAME_RULES: [FixRule; 7] = [
+const NAME_RULES: [FixRule; 8] = [
     unsupported::rule,
     sql::rule,
+    names::dotted,
     names::rule,
     indentation::rule,
     hoist::rule,

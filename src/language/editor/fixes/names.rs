@@ -1,9 +1,14 @@
-//! Misspelled and reserved names, colons of variables, and databases that a service does not use.
+//! Misspelled, dotted and reserved names, colons of variables, and databases that a service does not use.
 
 use super::types::received_name;
-use super::{Correction, ErrorContext, FixAction, forms, insert, is_name, is_one_of, replace, words, write};
+use super::{
+    Correction, ErrorContext, FixAction, forms, insert, is_adjacent, is_name, is_one_of, replace, words, write,
+};
 use crate::language::diagnostics::{Fix, Mistake, NameKind, Problem, TokenClass, surely_meant};
-use crate::language::lexer::TokenKind;
+use crate::language::lexer::{Token, TokenKind};
+
+/// Words that can stand in front of the name of a queue or topic.
+const BEFORE_QUEUE: &str = "queue publish receive redrive dead to one each";
 
 /// Errors of the compiler.
 pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
@@ -53,6 +58,37 @@ pub fn syntax_rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         _ => None,
     };
     advice.into_iter().collect()
+}
+
+/// `queue order.placed`, and the lines that use it: a dot only separates the broker from its queue or topic.
+pub fn dotted(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
+    let tokens = context.tokens();
+    let is_part = |token: &Token<'_>| is_name(token) || token.is_symbol(".") || token.is_symbol("-");
+    let joins =
+        |at: &usize| matches!(tokens.get(*at..*at + 2), Some([a, b]) if is_part(a) && is_part(b) && is_adjacent(a, b));
+    let first = (0..context.at).rev().take_while(joins).last().unwrap_or(context.at);
+    let last = (context.at..).take_while(joins).last().map_or(context.at, |at| at + 1);
+    let leading = first.checked_sub(1).and_then(|at| tokens.get(at));
+    let is_topic = tokens.first().is_some_and(|word| word.is_word("topic"));
+    let is_queue = leading.is_some_and(|word| is_topic || is_one_of(word, BEFORE_QUEUE));
+    let (Some(first), Some(last)) = (tokens.get(first), tokens.get(last).filter(|last| is_name(last))) else {
+        return Vec::new();
+    };
+    let range = context.range_to(first, last);
+    let written = context.source.slice(range.clone());
+    let Some((owner, rest)) = written.split_once('.').filter(|_| is_queue) else {
+        return Vec::new();
+    };
+    let joined = |name: &str| name.replace(['.', '-'], "_");
+    let source = context.source;
+    let owners = source.declarations("broker").chain(source.declarations("database"));
+    let mut owners = owners.filter_map(|line| source.lines.get(line)?.tokens.get(1));
+    let with_owner = owners
+        .any(|name| name.text == owner)
+        .then(|| format!("{owner}.{}", joined(rest)));
+    let names = [with_owner, Some(joined(written))];
+    let names = names.into_iter().flatten().filter(|name| name != written);
+    names.map(|name| context.guess_instead(range.clone(), &name)).collect()
 }
 
 /// A name without a similar one.

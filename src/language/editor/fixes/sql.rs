@@ -56,6 +56,9 @@ fn unsupported(context: &ErrorContext<'_, '_>, construct: &str) -> Option<Correc
         );
         return Some(Correction::known(Mistake::NoSqlFor { construct, wanted }, []));
     }
+    if among(&key, "create_trigger create_function create_procedure") {
+        return Some(Correction::known(Mistake::Routine(construct.to_owned()), []));
+    }
     let is_statement = among(&key, "alter comment drop grant revoke set truncate vacuum analyze");
     if is_statement || key.starts_with("create_") {
         return left_out(statement(context)?);

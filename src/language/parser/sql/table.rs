@@ -8,7 +8,7 @@ use crate::language::ast::{
     TableUnique,
 };
 use crate::language::cursor::{Cursor, Parsed};
-use crate::language::diagnostics::TokenClass;
+use crate::language::diagnostics::{Diagnostic, TokenClass};
 use crate::language::lexer::TokenKind;
 use crate::language::parser::expression::{expression, type_name};
 use crate::language::parser::once;
@@ -29,7 +29,11 @@ const OTHER_OBJECTS: [&str; 6] = ["database", "function", "procedure", "role", "
 /// After `create`.
 pub fn create(cursor: &mut Cursor<'_>) -> Parsed<Created> {
     let before = cursor.set_sql(true);
-    let created = if cursor.eat("table") {
+    let created = if cursor.at_word("or") || cursor.at_word("constraint") {
+        cursor.sql_words("or replace");
+        cursor.sql_words("constraint");
+        return Err(other_object(cursor));
+    } else if cursor.eat("table") {
         cursor.sql_eat("if not exists");
         let name = qualified(cursor)?.name;
         Created::Table(table(cursor, name)?)
@@ -47,14 +51,20 @@ pub fn create(cursor: &mut Cursor<'_>) -> Parsed<Created> {
         }
         cursor.require_symbol(")")?;
         Created::Enum(EnumSyntax { name, labels })
-    } else if let Some(object) = OTHER_OBJECTS.iter().find(|object| cursor.at_word(object)) {
-        return Err(refused(cursor, &format!("create {object}")));
     } else {
-        return Err(cursor.failure());
+        return Err(other_object(cursor));
     };
     semicolon(cursor);
     cursor.set_sql(before);
     Ok(created)
+}
+
+/// The error for an object that `create` does not make here.
+fn other_object(cursor: &Cursor<'_>) -> Box<Diagnostic> {
+    match OTHER_OBJECTS.iter().find(|object| cursor.at_word(object)) {
+        Some(object) => refused(cursor, &format!("create {object}")),
+        None => cursor.failure(),
+    }
 }
 
 /// Statements of a migration that change no result.
