@@ -80,15 +80,21 @@ pub fn dotted(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         return Vec::new();
     };
     let joined = |name: &str| name.replace(['.', '-'], "_");
-    let source = context.source;
-    let owners = source.declarations("broker").chain(source.declarations("database"));
-    let mut owners = owners.filter_map(|line| source.lines.get(line)?.tokens.get(1));
-    let with_owner = owners
-        .any(|name| name.text == owner)
-        .then(|| format!("{owner}.{}", joined(rest)));
-    let names = [with_owner, Some(joined(written))];
-    let names = names.into_iter().flatten().filter(|name| name != written);
-    names.map(|name| context.guess_instead(range.clone(), &name)).collect()
+    let is_declared = |kind: &str| {
+        let mut lines = context
+            .source
+            .declarations(kind)
+            .filter_map(|line| context.source.lines.get(line));
+        lines.any(|line| line.tokens.get(1).is_some_and(|name| name.text == owner))
+    };
+    let advice = if is_declared("broker") && joined(rest) != rest {
+        context.instead(range, &format!("{owner}.{}", joined(rest)))
+    } else {
+        context.guess_instead(range, &joined(written))
+    };
+    // A promise can also name a table.
+    let is_table = is_declared("database") && leading.is_some_and(|word| is_one_of(word, "one each"));
+    (!is_table).then_some(advice).into_iter().collect()
 }
 
 /// A name without a similar one.
