@@ -58,8 +58,8 @@ fn a_cure_keeps_the_value() {
 fn a_name_with_dots_is_cured_where_it_is_declared_and_used() {
     let text = |declared: &str, used: &str| {
         format!(
-            "scenario s\nbroker kafka\n  queue {declared}\n  topic all to {used}\nservice Shop\n  start\n    publish {used} (id = 1)\n  \
-             receive kafka.{used} as m\n    ack m\npromise one kafka.{used} for each kafka.{used} matching effect.id = cause.id\n"
+            "scenario s\nbroker kafka\n  queue {declared}\n  topic all to {used}\nservice Shop\n  start\n    publish {used} (id = 1)\n\
+             promise one kafka.{used} for each kafka.{used} matching effect.id = cause.id\n"
         )
     };
     for (written, meant) in [
