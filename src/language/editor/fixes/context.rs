@@ -2,7 +2,7 @@
 
 use super::lined_text::{LinedText, TextLine};
 use super::trial::FixTrial;
-use super::{Correction, FixRule, NAME_RULES, SYNTAX_RULES, is_syntax_error, write};
+use super::{Correction, FixRule, NAME_RULES, SYNTAX_RULES, is_adjacent, is_syntax_error, write};
 use crate::language::diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, Problem, TokenClass};
 use crate::language::lexer::Token;
 use crate::model::program::{Program, Service, TriggerKind};
@@ -121,6 +121,17 @@ impl<'c, 't> ErrorContext<'c, 't> {
     /// The token after `distance` others, from the one with the error.
     pub fn ahead(&self, distance: usize) -> Option<&'c Token<'t>> {
         self.tokens().get(self.at + distance)
+    }
+
+    /// Indexes of the first and last of the parts around the error that have no space between them.
+    pub fn adjacent_run(&self, is_part: impl Fn(&Token<'_>) -> bool) -> (usize, usize) {
+        let joins = |at: &usize| match self.tokens().get(*at..*at + 2) {
+            Some([one, next]) => is_part(one) && is_part(next) && is_adjacent(one, next),
+            _ => false,
+        };
+        let first = (0..self.at).rev().take_while(joins).last().unwrap_or(self.at);
+        let last = (self.at..).take_while(joins).last().map_or(self.at, |at| at + 1);
+        (first, last)
     }
 
     /// Range of a token of this line in the text.

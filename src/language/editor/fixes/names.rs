@@ -1,9 +1,7 @@
 //! Misspelled, dotted and reserved names, colons of variables, and databases that a service does not use.
 
 use super::types::received_name;
-use super::{
-    Correction, ErrorContext, FixAction, forms, insert, is_adjacent, is_name, is_one_of, replace, words, write,
-};
+use super::{Correction, ErrorContext, FixAction, forms, insert, is_name, is_one_of, replace, words, write};
 use crate::language::diagnostics::{Fix, Mistake, NameKind, Problem, TokenClass, surely_meant};
 use crate::language::lexer::{Token, TokenKind};
 
@@ -64,10 +62,7 @@ pub fn syntax_rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
 pub fn dotted(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     let tokens = context.tokens();
     let is_part = |token: &Token<'_>| is_name(token) || token.is_symbol(".") || token.is_symbol("-");
-    let joins =
-        |at: &usize| matches!(tokens.get(*at..*at + 2), Some([a, b]) if is_part(a) && is_part(b) && is_adjacent(a, b));
-    let first = (0..context.at).rev().take_while(joins).last().unwrap_or(context.at);
-    let last = (context.at..).take_while(joins).last().map_or(context.at, |at| at + 1);
+    let (first, last) = context.adjacent_run(is_part);
     let leading = first.checked_sub(1).and_then(|at| tokens.get(at));
     let is_topic = tokens.first().is_some_and(|word| word.is_word("topic"));
     let is_queue = leading.is_some_and(|word| is_topic || is_one_of(word, BEFORE_QUEUE));

@@ -90,16 +90,7 @@ fn joined_signs(context: &ErrorContext<'_, '_>) -> Option<Range<usize>> {
     let is_sign = |token: &Token<'_>| token.text.chars().all(|sign| SIGNS.contains(sign));
     context.found().filter(|found| is_sign(found))?;
     let tokens = context.tokens();
-    let joins = |first: usize| matches!((tokens.get(first), tokens.get(first + 1)), (Some(a), Some(b)) if is_sign(a) && is_sign(b) && is_adjacent(a, b));
-    let first = (0..context.at)
-        .rev()
-        .take_while(|at| joins(*at))
-        .last()
-        .unwrap_or(context.at);
-    let last = (context.at..)
-        .take_while(|at| joins(*at))
-        .last()
-        .map_or(context.at, |at| at + 1);
+    let (first, last) = context.adjacent_run(is_sign);
     Some(context.range_to(tokens.get(first)?, tokens.get(last)?))
 }
 
