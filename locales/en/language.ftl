@@ -150,7 +150,7 @@ mistake-needs-step = A crash happens at a step, as in `{ $step }`. At a time, wr
 # Arguments: $construct, $wanted
 mistake-no-sql-for = Crashpoint's SQL has no `{ $construct }`. Write `{ $wanted }`.
 mistake-no-sql-clause = Crashpoint's SQL has no `{ $construct }`. Leave it out.
-mistake-routine = Crashpoint's SQL has no `{ $construct }`. Write its statements in the service, between `begin` and `commit`, after the statement that would run them.
+mistake-routine = Crashpoint's SQL has no `{ $construct }`. Write its statements in the service, between `begin` and `commit`, at the place where they would run.
 mistake-no-json = Crashpoint's SQL has no `{ $construct }`: JSON is stored as a text. Give the field a column of its own.
 # Arguments: $found, $wanted
 mistake-not-postgres = `{ $found }` is not PostgreSQL. Write `{ $wanted }`.
