@@ -17,8 +17,8 @@ use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::search_protocol::WorkerCommand;
 use crashpoint::app::core::session::{StartOptions, ThemeChoice};
 use crashpoint::app::fault_search::worker::SearchWorker;
-use crashpoint::app::timeline::Message as Timeline;
-use crashpoint::app::{Message, Model};
+use crashpoint::app::timeline::TimelineMessage as Timeline;
+use crashpoint::app::{Model, PageMessage};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
 use crashpoint::catalog::scenarios::Preset;
@@ -146,7 +146,7 @@ fn crash_in(model: &Model) -> Option<usize> {
 /// Runs the page's slices of work until all previews are computed.
 fn finish(model: &mut Model) {
     while model.has_more_to_do()
-        && app::update(model, Message::NextSlice)
+        && app::update(model, PageMessage::NextSlice)
             .effects
             .contains(&Effect::NextSliceSoon)
     {}
@@ -179,7 +179,7 @@ const TIME_MAX: f64 = 20.0;
 
 /// Time and result of a preset's map of pairs.
 fn pairs_of(preset: &Preset) -> (f64, String) {
-    let mut state = app::fault_search::State::default();
+    let mut state = app::fault_search::FaultSearchState::default();
     state.choose(FaultFilter::of_kind(FaultKind::LoseReply), false);
     let order = state.begin(&preset.text.into(), true);
     let Some(WorkerCommand::Begin { request, .. }) = order else {

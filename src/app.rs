@@ -9,7 +9,7 @@
 //! ui            widgets, and all calls of the browser
 //! ```
 //!
-//! Imports point down only, and no feature imports another (`tests/layering`). A feature is one folder: its state, `Message`,
+//! Imports point down only, and no feature imports another (`tests/layering`). A feature is one folder: its state, messages,
 //! `update`, view, components and style. Everything but `ui` and the components works without a browser.
 //!
 //! The scripts that load this application are in `page/` at the top of the repository. `cli::site` writes the plain pages beside it.
@@ -57,16 +57,16 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct Model {
     pub session: Session,
-    pub timeline: timeline::State,
-    pub result: result::State,
-    pub switches: switches::State,
-    pub comparison: comparison::State,
-    pub fault_search: fault_search::State,
-    pub lesson: lesson::State,
-    pub saved: saved::State,
-    pub import: import::State,
-    pub share_menu: share_menu::State,
-    pub following: following::State,
+    pub timeline: timeline::TimelineState,
+    pub result: result::ResultState,
+    pub switches: switches::SwitchesState,
+    pub comparison: comparison::ComparisonState,
+    pub fault_search: fault_search::FaultSearchState,
+    pub lesson: lesson::LessonState,
+    pub saved: saved::SavedState,
+    pub import: import::ImportState,
+    pub share_menu: share_menu::ShareMenuState,
+    pub following: following::FollowingState,
     /// Text of the editor that has not been run yet ([`Command::Type`]).
     typed: Option<Rc<str>>,
     /// Number of slices computed so far.
@@ -76,7 +76,7 @@ pub struct Model {
 macro_rules! messages {
     ($($name:ident($message:ty)),* $(,)?) => {
         #[derive(Clone, Debug, PartialEq, Eq)]
-        pub enum Message {
+        pub enum PageMessage {
             $($name($message),)*
             /// The answer to [`Effect::NextSliceSoon`].
             NextSlice,
@@ -84,9 +84,9 @@ macro_rules! messages {
             Pause,
         }
 
-        $(impl From<$message> for Message {
-            fn from(message: $message) -> Message {
-                Message::$name(message)
+        $(impl From<$message> for PageMessage {
+            fn from(message: $message) -> PageMessage {
+                PageMessage::$name(message)
             }
         })*
     };
@@ -94,18 +94,18 @@ macro_rules! messages {
 
 messages! {
     Command(Command),
-    Timeline(timeline::Message),
-    Playback(playback::Message),
-    Result(result::Message),
-    Switches(switches::Message),
-    Data(data::Message),
-    Comparison(comparison::Message),
-    FaultSearch(fault_search::Message),
-    Lesson(lesson::Message),
-    Saved(saved::Message),
-    Import(import::Message),
-    ShareMenu(share_menu::Message),
-    Following(following::Message),
+    Timeline(timeline::TimelineMessage),
+    Playback(playback::PlaybackMessage),
+    Result(result::ResultMessage),
+    Switches(switches::SwitchesMessage),
+    Data(data::DataMessage),
+    Comparison(comparison::ComparisonMessage),
+    FaultSearch(fault_search::FaultSearchMessage),
+    Lesson(lesson::LessonMessage),
+    Saved(saved::SavedMessage),
+    Import(import::ImportMessage),
+    ShareMenu(share_menu::ShareMenuMessage),
+    Following(following::FollowingMessage),
 }
 
 /// The page as it opens: the link in its address, or the first preset.
@@ -118,16 +118,16 @@ pub fn open(start: &StartOptions) -> (Model, Vec<Effect>) {
         LoadedScenario::of(first.into(), EVENTS_AT_ONCE).unwrap_or_else(|_| panic!("the first preset has errors"));
     let mut model = Model {
         session: Session::new(loaded, start),
-        timeline: timeline::State::new(start.first_drag_done),
-        result: result::State::default(),
-        switches: switches::State::default(),
-        comparison: comparison::State::default(),
-        fault_search: fault_search::State::default(),
-        lesson: lesson::State::new(start.bests.clone()),
-        saved: saved::State::new(start.invalid_edit.clone()),
-        import: import::State::default(),
-        share_menu: share_menu::State::default(),
-        following: following::State::default(),
+        timeline: timeline::TimelineState::new(start.first_drag_done),
+        result: result::ResultState::default(),
+        switches: switches::SwitchesState::default(),
+        comparison: comparison::ComparisonState::default(),
+        fault_search: fault_search::FaultSearchState::default(),
+        lesson: lesson::LessonState::new(start.bests.clone()),
+        saved: saved::SavedState::new(start.invalid_edit.clone()),
+        import: import::ImportState::default(),
+        share_menu: share_menu::ShareMenuState::default(),
+        following: following::FollowingState::default(),
         typed: None,
         slices: 0,
     };

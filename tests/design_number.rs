@@ -79,7 +79,10 @@ fn summary_of_timeline(id: &str) -> Option<String> {
     let (mut model, _) = app::open(&start);
     app::update(&mut model, Command::Open(Opening::Preset(id.into())));
     // The dots open with the kind of the preset's own fault.
-    app::update(&mut model, app::timeline::Message::SetFaultFilter(FaultFilter::CRASH));
+    app::update(
+        &mut model,
+        app::timeline::TimelineMessage::SetFaultFilter(FaultFilter::CRASH),
+    );
     let timeline = app::view(&model).timeline.clone();
     let summary = timeline.fault_filter.count.clone();
     let is_other = ["Together with", "lasts as long", "computed"];

@@ -3,9 +3,9 @@
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::keys;
 use crate::app::core::session::{Overlay, Session};
-use crate::app::playback::Message as Playback;
+use crate::app::playback::PlaybackMessage as Playback;
 use crate::app::run_view::{Button, KeyGroup, Place, icons};
-use crate::app::timeline::Message as Timeline;
+use crate::app::timeline::TimelineMessage as Timeline;
 use crate::app::{comparison, editor, fault_search, lesson, share_menu, timeline};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::FaultFilter;
@@ -60,7 +60,11 @@ impl<M> Action<M> {
 /// Returns the actions in the order of their buttons, enabled or disabled for this session.
 pub fn all<M>(session: &Session) -> Vec<Action<M>>
 where
-    M: From<Command> + From<Playback> + From<Timeline> + From<fault_search::Message> + From<lesson::Message>,
+    M: From<Command>
+        + From<Playback>
+        + From<Timeline>
+        + From<fault_search::FaultSearchMessage>
+        + From<lesson::LessonMessage>,
 {
     let groups = [
         of_page(session),
@@ -71,7 +75,7 @@ where
     groups.into_iter().flatten().collect()
 }
 
-fn of_page<M: From<Command> + From<fault_search::Message> + From<lesson::Message>>(
+fn of_page<M: From<Command> + From<fault_search::FaultSearchMessage> + From<lesson::LessonMessage>>(
     session: &Session,
 ) -> Vec<Action<M>> {
     let language = session.language;
@@ -84,8 +88,8 @@ fn of_page<M: From<Command> + From<fault_search::Message> + From<lesson::Message
         action("find", texts::choose_scenario, show(Overlay::Picker))
             .button(Place::Scenario, "")
             .keys(&["Ctrl+K"]),
-        action("learn", texts::learn, lesson::Message::ShowLessons.into()).button(Place::Learn, ""),
-        action("predict", texts::learn_predict, lesson::Message::Predict.into())
+        action("learn", texts::learn, lesson::LessonMessage::ShowLessons.into()).button(Place::Learn, ""),
+        action("predict", texts::learn_predict, lesson::LessonMessage::Predict.into())
             .button(Place::Share, "")
             .keys(&["Shift+P"])
             .enabled(!session.is_outdated() && !session.cover.hides_lists()),
@@ -93,7 +97,7 @@ fn of_page<M: From<Command> + From<fault_search::Message> + From<lesson::Message
         action(
             "search",
             texts::find_what_breaks,
-            fault_search::Message::OpenAndBegin.into(),
+            fault_search::FaultSearchMessage::OpenAndBegin.into(),
         ),
         action("undo", texts::undo, Command::Undo.into())
             .button(Place::Header, "M6 3 2.5 6.5 6 10M2.5 6.5H10a3.5 3.5 0 0 1 0 7H7")

@@ -3,33 +3,33 @@
 mod opening;
 
 use super::{
-    Message, Model, comparison, data, editor, fault_search, import, jobs, lesson, playback, result, saved, share_menu,
-    switches, timeline,
+    Model, PageMessage, comparison, data, editor, fault_search, import, jobs, lesson, playback, result, saved,
+    share_menu, switches, timeline,
 };
 use crate::app::core::command::{Command, Effect, Preference};
 use crate::app::core::session::{AddressChange, Greeting, NoticeKind, Overlay};
 use crate::base::texts;
 use opening::{open_link, open_permitted};
 
-pub(super) fn send(model: &mut Model, message: Message, effects: &mut Vec<Effect>) {
+pub(super) fn send(model: &mut Model, message: PageMessage, effects: &mut Vec<Effect>) {
     let session = &model.session;
     let commands = match message {
-        Message::Command(command) => vec![command],
-        Message::Timeline(message) if session.cover.hides_run() && !message.is_looking() => Vec::new(),
-        Message::Timeline(message) => timeline::update(&mut model.timeline, message, session),
-        Message::Playback(message) => playback::update(message, session),
-        Message::Result(message) => result::update(&mut model.result, message, session),
-        Message::Switches(message) => switches::update(&mut model.switches, message, session),
-        Message::Data(message) => data::update(&message, session),
-        Message::Comparison(message) => comparison::update(&mut model.comparison, message, session),
-        Message::FaultSearch(message) => fault_search::update(&mut model.fault_search, message, session),
-        Message::Lesson(message) => lesson::update(&mut model.lesson, message, session),
-        Message::Saved(message) => saved::update(&mut model.saved, message, session),
-        Message::Import(message) => import::update(&mut model.import, message, session),
-        Message::ShareMenu(message) => share_menu::update(&mut model.share_menu, message, session),
-        Message::Following(message) => model.following.receive(message),
-        Message::NextSlice => jobs::advance(model),
-        Message::Pause => Vec::new(),
+        PageMessage::Command(command) => vec![command],
+        PageMessage::Timeline(message) if session.cover.hides_run() && !message.is_looking() => Vec::new(),
+        PageMessage::Timeline(message) => timeline::update(&mut model.timeline, message, session),
+        PageMessage::Playback(message) => playback::update(message, session),
+        PageMessage::Result(message) => result::update(&mut model.result, message, session),
+        PageMessage::Switches(message) => switches::update(&mut model.switches, message, session),
+        PageMessage::Data(message) => data::update(&message, session),
+        PageMessage::Comparison(message) => comparison::update(&mut model.comparison, message, session),
+        PageMessage::FaultSearch(message) => fault_search::update(&mut model.fault_search, message, session),
+        PageMessage::Lesson(message) => lesson::update(&mut model.lesson, message, session),
+        PageMessage::Saved(message) => saved::update(&mut model.saved, message, session),
+        PageMessage::Import(message) => import::update(&mut model.import, message, session),
+        PageMessage::ShareMenu(message) => share_menu::update(&mut model.share_menu, message, session),
+        PageMessage::Following(message) => model.following.receive(message),
+        PageMessage::NextSlice => jobs::advance(model),
+        PageMessage::Pause => Vec::new(),
     };
     execute_all(model, commands, effects);
 }
@@ -57,8 +57,8 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
             let opening = session.confirm(notice).map(Command::Open);
             execute_all(model, opening.into_iter().collect(), effects);
         }
-        Command::Import(text) => send(model, import::Message::Receive(text).into(), effects),
-        Command::ImportAgain(text) => send(model, import::Message::Reread(text).into(), effects),
+        Command::Import(text) => send(model, import::ImportMessage::Receive(text).into(), effects),
+        Command::ImportAgain(text) => send(model, import::ImportMessage::Reread(text).into(), effects),
         Command::Reload(reload) => {
             model.saved.restart(session.document);
             session.reload(reload);

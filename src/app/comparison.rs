@@ -9,5 +9,5 @@ mod state;
 mod update;
 pub mod view;
 
-pub use state::{State, TAB};
-pub use update::{Message, update};
+pub use state::{ComparisonState, TAB};
+pub use update::{ComparisonMessage, update};

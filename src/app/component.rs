@@ -21,7 +21,7 @@ use crate::app::saved::component::Resume;
 use crate::app::switches::component::{Switches, beside_title};
 use crate::app::timeline::component::Timeline;
 use crate::app::ui::browser;
-use crate::app::{Message, Model, Redraw, View};
+use crate::app::{Model, PageMessage, Redraw, View};
 use crate::base::texts;
 use features::Senders;
 use gloo::events::EventListener;
@@ -69,7 +69,7 @@ pub struct Page {
 }
 
 impl Component for Page {
-    type Message = Message;
+    type Message = PageMessage;
     type Properties = ();
 
     fn create(ctx: &Context<Self>) -> Self {
@@ -107,7 +107,7 @@ impl Component for Page {
         }
     }
 
-    fn update(&mut self, _: &Context<Self>, message: Message) -> bool {
+    fn update(&mut self, _: &Context<Self>, message: PageMessage) -> bool {
         let update = app::update(&mut self.model, message);
         let announced = self.announcement.1;
         for effect in update.effects {

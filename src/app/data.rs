@@ -5,5 +5,5 @@ pub mod component;
 mod update;
 pub mod view;
 
-pub use update::{Message, update};
+pub use update::{DataMessage, update};
 pub use view::TAB;

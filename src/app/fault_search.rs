@@ -9,5 +9,5 @@ mod update;
 pub mod view;
 pub mod worker;
 
-pub use state::{State, TAB};
-pub use update::{Message, update};
+pub use state::{FaultSearchState, TAB};
+pub use update::{FaultSearchMessage, update};

@@ -4,4 +4,4 @@
 
 mod state;
 
-pub use state::{FileContent, Message, State};
+pub use state::{FileContent, FollowingMessage, FollowingState};

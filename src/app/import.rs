@@ -15,5 +15,5 @@ mod table_state;
 mod update;
 pub mod view;
 
-pub use state::{State, TAB};
-pub use update::{Message, update};
+pub use state::{ImportState, TAB};
+pub use update::{ImportMessage, update};

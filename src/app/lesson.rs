@@ -16,5 +16,5 @@ mod visit;
 
 pub use opening::{open, predict};
 pub use progress::{Progress, ProgressMark};
-pub use state::{DIALOG, State};
-pub use update::{Message, advance, update};
+pub use state::{DIALOG, LessonState};
+pub use update::{LessonMessage, advance, update};

@@ -3,5 +3,5 @@
 mod update;
 pub mod view;
 
-pub use update::{Message, scrub, update};
+pub use update::{PlaybackMessage, scrub, update};
 pub use view::TAB;

@@ -12,7 +12,7 @@ pub mod view;
 pub use advice::AdviceAction;
 pub use alternatives::{AlternativeView, AlternativesView};
 pub use changes::{ChangeView, ChangesView, DIALOG};
-pub use update::{Message, State, update};
+pub use update::{ResultMessage, ResultState, update};
 
 use crate::app::core::session::Tab;
 

@@ -9,5 +9,5 @@ mod template;
 mod update;
 pub mod view;
 
-pub use state::State;
-pub use update::{Message, update};
+pub use state::SavedState;
+pub use update::{SavedMessage, update};

@@ -8,7 +8,7 @@ mod update;
 pub mod view;
 
 use crate::app::core::session::Overlay;
-pub use state::{Pane, State};
-pub use update::{Message, update};
+pub use state::{Pane, ShareMenuState};
+pub use update::{ShareMenuMessage, update};
 
 pub const DIALOG: Overlay = Overlay::Dialog("share");

@@ -14,6 +14,6 @@ mod stops;
 mod update;
 pub mod view;
 
-pub use state::State;
+pub use state::SwitchesState;
 pub use stops::Stops;
-pub use update::{BorderSide, Message, update};
+pub use update::{BorderSide, SwitchesMessage, update};

@@ -16,7 +16,7 @@ mod update;
 pub mod view;
 
 pub use gutter::click_gutter;
-pub use message::Message;
-pub use state::State;
+pub use message::TimelineMessage;
+pub use state::TimelineState;
 pub use step_move::StepDrop;
 pub use update::update;

@@ -1,7 +1,7 @@
 //! Handles one message: postpones typed text, ends a drag that the message disturbs, and decides what is drawn again.
 
 use super::commands::send;
-use super::{Message, Model, actions, comparison, fault_search, jobs, playback, saved, switches, sync, timeline};
+use super::{Model, PageMessage, actions, comparison, fault_search, jobs, playback, saved, switches, sync, timeline};
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::session::MarkerId;
 
@@ -31,15 +31,15 @@ const SLICES_PER_REDRAW: u32 = 8;
 /// Real time without a key after which the typed text is run. It is longer than the usual time between two keys.
 const TYPING_PAUSE_MS: u32 = 300;
 
-pub fn update(model: &mut Model, message: impl Into<Message>) -> UpdateResult {
+pub fn update(model: &mut Model, message: impl Into<PageMessage>) -> UpdateResult {
     let (effects, redraw) = match (message.into(), model.typed.take()) {
-        (Message::Command(Command::Type(text)), _) => {
+        (PageMessage::Command(Command::Type(text)), _) => {
             model.typed = Some(text);
             (vec![Effect::AwaitPause(TYPING_PAUSE_MS)], Redraw::Typing)
         }
         (message, None) => return handle(model, message),
         // Slices would delay the next key, and their result is about to be replaced.
-        (Message::NextSlice, typed) => {
+        (PageMessage::NextSlice, typed) => {
             model.typed = typed;
             (Vec::new(), Redraw::Nothing)
         }
@@ -55,28 +55,30 @@ pub fn update(model: &mut Model, message: impl Into<Message>) -> UpdateResult {
     UpdateResult { effects, redraw }
 }
 
-fn handle(model: &mut Model, message: Message) -> UpdateResult {
+fn handle(model: &mut Model, message: PageMessage) -> UpdateResult {
     let mut effects = Vec::new();
     let message = action(model, message);
     let had_more = model.has_more_to_do();
     let before = (model.session.tab, model.session.lockstep.is_some());
     let drag = model.timeline.drag.as_ref();
     if drag.is_some_and(|drag| ends_drag(&message, Some(drag.marker))) {
-        send(model, timeline::Message::DragCancel.into(), &mut effects);
+        send(model, timeline::TimelineMessage::DragCancel.into(), &mut effects);
     }
     if model.switches.is_sliding() && ends_slide(&message) {
-        send(model, switches::Message::SlideCancel.into(), &mut effects);
+        send(model, switches::SwitchesMessage::SlideCancel.into(), &mut effects);
     }
-    let is_slice = message == Message::NextSlice;
+    let is_slice = message == PageMessage::NextSlice;
     let finds_row = model.switches.needs_row(&model.session) && !model.session.is_dragging();
     let redraw = match &message {
-        Message::Timeline(message) if message.is_drag_step() => Redraw::Drag,
+        PageMessage::Timeline(message) if message.is_drag_step() => Redraw::Drag,
         // The answer of a search can go onto the timeline.
-        Message::FaultSearch(fault_search::Message::Update { update, .. }) if update.answer.is_some() => {
+        PageMessage::FaultSearch(fault_search::FaultSearchMessage::Update { update, .. })
+            if update.answer.is_some() =>
+        {
             Redraw::Everything
         }
-        Message::FaultSearch(message) if message.is_local() => Redraw::Search,
-        Message::Saved(message) if message.is_silent() => Redraw::Nothing,
+        PageMessage::FaultSearch(message) if message.is_local() => Redraw::Search,
+        PageMessage::Saved(message) if message.is_silent() => Redraw::Nothing,
         _ => Redraw::Everything,
     };
     let text = model.session.text.clone();
@@ -105,8 +107,8 @@ fn handle(model: &mut Model, message: Message) -> UpdateResult {
 }
 
 /// The message of an action that was asked for by its id.
-fn action(model: &Model, message: Message) -> Message {
-    let Message::Command(Command::Act(id)) = message else {
+fn action(model: &Model, message: PageMessage) -> PageMessage {
+    let PageMessage::Command(Command::Act(id)) = message else {
         return message;
     };
     let mut actions = actions::all(&model.session).into_iter();
@@ -117,22 +119,22 @@ fn action(model: &Model, message: Message) -> Message {
 
 /// A drag continues until something else changes what is open. Taking hold of a marker also moves the focus from the editor to the
 /// marker, which selects it a moment later.
-fn ends_drag(message: &Message, dragged: Option<MarkerId>) -> bool {
+fn ends_drag(message: &PageMessage, dragged: Option<MarkerId>) -> bool {
     match message {
-        Message::NextSlice | Message::Pause => false,
-        Message::Timeline(message) => !message.continues_drag(),
-        Message::Switches(_) => true,
-        Message::Playback(message) => *message != playback::Message::Tick,
-        Message::Result(_) | Message::Data(_) | Message::Import(_) | Message::Lesson(_) => true,
-        Message::Comparison(message) => !matches!(
+        PageMessage::NextSlice | PageMessage::Pause => false,
+        PageMessage::Timeline(message) => !message.continues_drag(),
+        PageMessage::Switches(_) => true,
+        PageMessage::Playback(message) => *message != playback::PlaybackMessage::Tick,
+        PageMessage::Result(_) | PageMessage::Data(_) | PageMessage::Import(_) | PageMessage::Lesson(_) => true,
+        PageMessage::Comparison(message) => !matches!(
             message,
-            comparison::Message::CopyMatrix | comparison::Message::MatrixCopied(_)
+            comparison::ComparisonMessage::CopyMatrix | comparison::ComparisonMessage::MatrixCopied(_)
         ),
-        Message::FaultSearch(message) => !message.is_local(),
-        Message::Saved(message) => !matches!(message, saved::Message::Answer(_)),
-        Message::ShareMenu(_) | Message::Following(_) => false,
-        Message::Command(Command::Select(selected)) => *selected != dragged,
-        Message::Command(command) => !matches!(
+        PageMessage::FaultSearch(message) => !message.is_local(),
+        PageMessage::Saved(message) => !matches!(message, saved::SavedMessage::Answer(_)),
+        PageMessage::ShareMenu(_) | PageMessage::Following(_) => false,
+        PageMessage::Command(Command::Select(selected)) => *selected != dragged,
+        PageMessage::Command(command) => !matches!(
             command,
             Command::EditDone
                 | Command::SetLanguage(_)
@@ -146,10 +148,10 @@ fn ends_drag(message: &Message, dragged: Option<MarkerId>) -> bool {
 }
 
 /// The timeline unfolds by itself if a previewed run opens at a folded step.
-fn ends_slide(message: &Message) -> bool {
+fn ends_slide(message: &PageMessage) -> bool {
     match message {
-        Message::Switches(message) => !message.continues_slide(),
-        Message::Timeline(message) => *message != timeline::Message::Unfold,
+        PageMessage::Switches(message) => !message.continues_slide(),
+        PageMessage::Timeline(message) => *message != timeline::TimelineMessage::Unfold,
         other => ends_drag(other, None),
     }
 }

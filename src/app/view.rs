@@ -1,6 +1,6 @@
 //! The view of the whole page, and the parts of it that each kind of update redraws.
 
-use super::{Message, Model, Redraw, actions};
+use super::{Model, PageMessage, Redraw, actions};
 use super::{
     comparison, data, editor, fault_search, import, lesson, picker, picture, playback, result, saved, share_menu,
     switches, timeline,
@@ -76,7 +76,7 @@ pub fn view(model: &Model) -> View {
 /// `before` is the view that the page shows.
 fn view_after(model: &Model, before: Option<&View>) -> View {
     let session = &model.session;
-    let actions = actions::all::<Message>(session);
+    let actions = actions::all::<PageMessage>(session);
     let help = actions::help(session.language, &actions);
     let context = &ViewContext {
         buttons: actions.into_iter().map(|action| action.button).collect(),

@@ -10,7 +10,7 @@ fn each_shortcut_has_one_action_and_stands_in_the_help() {
     let model = open_at("");
     let (_, help) = view(&model).help.pop().expect("the keys of the actions");
     let mut taken = BTreeSet::new();
-    for action in actions::all::<Message>(&model.session) {
+    for action in actions::all::<PageMessage>(&model.session) {
         for key in action.keys {
             assert!(taken.insert(key), "{key} has two actions");
             assert!(

@@ -1,13 +1,13 @@
 //! The product a broker is like: chosen in place, its rules and what it has no meaning for.
 
 use super::*;
-use crashpoint::app::data::Message as StateMessage;
+use crashpoint::app::data::DataMessage;
 use crashpoint::app::data::view::BrokerView;
 use crashpoint::language;
 use crashpoint::model::program::product;
 
 fn set(model: &mut Model, product: Option<&str>) -> Vec<Effect> {
-    let message = StateMessage::SetProduct {
+    let message = DataMessage::SetProduct {
         broker: "sqs".into(),
         product: product.map(Into::into),
     };
@@ -126,7 +126,7 @@ fn a_text_with_errors_an_unknown_product_and_an_unknown_broker_change_nothing() 
     let mut model = preset("P5");
     let before = model.session.text.clone();
     assert_eq!(set(&mut model, Some("no-such-product")), []);
-    let other = StateMessage::SetProduct {
+    let other = DataMessage::SetProduct {
         broker: "kafka".into(),
         product: Some("kafka".into()),
     };
@@ -160,7 +160,7 @@ fn unsupported_clauses_of_a_product_are_noted_with_their_line() {
     let mut model = preset("I14-redrive");
     let (before, broker) = (model.session.text.clone(), view(&model).brokers.list[0].name.clone());
     let product = Some("kafka".into());
-    update(&mut model, StateMessage::SetProduct { broker, product });
+    update(&mut model, DataMessage::SetProduct { broker, product });
     let shown = view(&model);
     assert!(!shown.brokers.locked && !shown.verdict.outdated);
     let redrive = model

@@ -18,7 +18,7 @@ fn compare(id: &str) -> Model {
 
 /// Lets the page do what it asked for time to do.
 fn finish(model: &mut Model) {
-    while !update(model, Message::NextSlice).is_empty() {}
+    while !update(model, PageMessage::NextSlice).is_empty() {}
 }
 
 fn shown(model: &Model) -> Rc<ComparisonView> {

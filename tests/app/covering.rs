@@ -4,7 +4,7 @@ use super::lessons::{act, looks, step, tone};
 use super::*;
 use crashpoint::analysis::lessons::{self, Task};
 use crashpoint::app::core::session::{Overlay, Tab};
-use crashpoint::app::lesson::Message as Step;
+use crashpoint::app::lesson::LessonMessage as Step;
 use crashpoint::app::lesson::view::{AnswerLook, ReplyTone};
 use crashpoint::app::timeline::layout::{Sheet, TimelineRoom};
 use crashpoint::app::{result, share_menu};
@@ -181,7 +181,7 @@ fn playing_stops_at_the_cover() {
 fn a_covered_run_cannot_be_changed() {
     let mut model = open_at("predict/O5");
     let text = model.session.text.clone();
-    let attempts: [Message; 4] = [
+    let attempts: [PageMessage; 4] = [
         Timeline::RemoveMarker(0).into(),
         Timeline::DragStart(0).into(),
         Command::Act("add-crash").into(),
@@ -252,7 +252,7 @@ fn a_changed_design_is_covered_for_a_new_bet() {
 #[test]
 fn a_moved_crash_or_a_typed_change_withdraws_the_reply_and_covers_nothing() {
     let typed = won_bet().session.text.replace("120", "121");
-    let changes: [Message; 2] = [
+    let changes: [PageMessage; 2] = [
         Timeline::NudgeMarker { marker: 0, later: true }.into(),
         Command::EditText(typed.into()).into(),
     ];

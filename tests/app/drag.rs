@@ -228,7 +228,7 @@ fn a_drag_updates_verdict_and_timeline_at_once_and_other_panels_when_the_marker_
         );
     }
     let step = view(&model);
-    update(&mut model, crashpoint::app::Message::Pause);
+    update(&mut model, crashpoint::app::PageMessage::Pause);
     assert_eq!(view(&model), step);
 }
 

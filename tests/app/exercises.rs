@@ -4,7 +4,7 @@ use super::lessons::{act, line_of, step, tone};
 use super::*;
 use crashpoint::analysis::edits::moves::Direction;
 use crashpoint::app::core::command::Preference;
-use crashpoint::app::lesson::Message as Step;
+use crashpoint::app::lesson::LessonMessage as Step;
 use crashpoint::app::lesson::view::{ExerciseView, ReplyTone, TaskView, Tool};
 use crashpoint::catalog::challenges;
 use crashpoint::export::link::learning::LessonSource;

@@ -4,12 +4,12 @@ use super::*;
 use crashpoint::app::core::search_protocol::{SearchRequest, SearchUpdate, WorkerCommand};
 use crashpoint::app::fault_search::view::FaultSearchView;
 use crashpoint::app::fault_search::worker::SearchWorker;
-use crashpoint::app::fault_search::{Message as SearchMessage, TAB};
+use crashpoint::app::fault_search::{FaultSearchMessage, TAB};
 use crashpoint::app::{Redraw, redraw};
 use crashpoint::engine::simulation::FaultFilter;
 use crashpoint::model::program::FaultKind;
 
-fn find(model: &mut Model, find: SearchMessage) -> Vec<Effect> {
+fn find(model: &mut Model, find: FaultSearchMessage) -> Vec<Effect> {
     update(model, find)
 }
 
@@ -45,11 +45,11 @@ fn news_in_slices(ask: &SearchRequest, work: u64) -> Vec<SearchUpdate> {
 }
 
 /// Begins and hears everything.
-fn run_to_the_end(model: &mut Model, beginning: SearchMessage) {
+fn run_to_the_end(model: &mut Model, beginning: FaultSearchMessage) {
     update(model, Command::SelectTab(TAB));
     let (round, ask) = begun(&find(model, beginning));
     for updates in all_news(&ask) {
-        find(model, SearchMessage::Update { round, update: updates });
+        find(model, FaultSearchMessage::Update { round, update: updates });
     }
     assert!(!shown(model).running);
 }
@@ -58,18 +58,18 @@ fn run_to_the_end(model: &mut Model, beginning: SearchMessage) {
 fn search_updates_change_only_the_search_panel() {
     let mut model = preset("O10");
     update(&mut model, Command::SelectTab(TAB));
-    let (round, ask) = begun(&find(&mut model, SearchMessage::Map));
+    let (round, ask) = begun(&find(&mut model, FaultSearchMessage::Map));
     let all = news_in_slices(&ask, 1_000);
     assert!(all.len() > 1, "it takes several slices");
     let last = all.len() - 1;
     for (index, updates) in all.into_iter().enumerate() {
         let before = view(&model);
-        let other = SearchMessage::Update {
+        let other = FaultSearchMessage::Update {
             round: round + 1,
             update: updates.clone(),
         };
         assert_eq!(find(&mut model, other), [], "of another search");
-        let effects = find(&mut model, SearchMessage::Update { round, update: updates });
+        let effects = find(&mut model, FaultSearchMessage::Update { round, update: updates });
         let told = |order| effects.contains(&Effect::Search(order));
         assert_eq!(
             (told(WorkerCommand::Shown), told(WorkerCommand::End)),
@@ -81,7 +81,7 @@ fn search_updates_change_only_the_search_panel() {
 
 fn only(model: &mut Model, kinds: &[FaultFilter]) {
     for kind in FaultFilter::all() {
-        find(model, SearchMessage::Kind(kind.clone(), kinds.contains(&kind)));
+        find(model, FaultSearchMessage::Kind(kind.clone(), kinds.contains(&kind)));
     }
 }
 
@@ -89,7 +89,7 @@ fn only(model: &mut Model, kinds: &[FaultFilter]) {
 fn one_crash_loses_the_order_that_is_saved_first() {
     let mut model = preset("O1");
     only(&mut model, &[FaultFilter::CRASH]);
-    run_to_the_end(&mut model, SearchMessage::Begin);
+    run_to_the_end(&mut model, FaultSearchMessage::Begin);
     let said = shown(&model).answer;
     assert_eq!(
         said,
@@ -104,8 +104,8 @@ fn a_found_combination_is_shown_on_the_timeline_as_one_undo_step() {
     update(&mut model, Timeline::RemoveMarker(0));
     let before = model.session.text.clone();
     only(&mut model, &[FaultFilter::CRASH]);
-    run_to_the_end(&mut model, SearchMessage::Begin);
-    find(&mut model, SearchMessage::PlaceResult);
+    run_to_the_end(&mut model, FaultSearchMessage::Begin);
+    find(&mut model, FaultSearchMessage::PlaceResult);
     assert_eq!(faults(&model), ["crash after Shop.commit.1 restart 5s"]);
     assert_eq!(verdict(&model), LOST);
     assert!(!shown(&model).is_outdated, "crashes are no part of what was searched");
@@ -119,7 +119,7 @@ fn the_answer_replaces_a_healthy_run_on_the_timeline_by_itself() {
     update(&mut model, Timeline::RemoveMarker(0));
     update(&mut model, Command::SelectTab(crashpoint::app::fault_search::TAB));
     only(&mut model, &[FaultFilter::CRASH]);
-    run_to_the_end(&mut model, SearchMessage::Begin);
+    run_to_the_end(&mut model, FaultSearchMessage::Begin);
     assert_eq!(verdict(&model), LOST);
     update(&mut model, Command::Undo);
     assert!(faults(&model).is_empty());
@@ -151,17 +151,17 @@ promise at least one rabbit.events for each shop.orders matching effect.id = cau
 fn two_faults_are_found_if_no_single_one_breaks_a_promise() {
     let mut model = text(TWO_TRIES);
     only(&mut model, &[FaultFilter::CRASH]);
-    run_to_the_end(&mut model, SearchMessage::Begin);
+    run_to_the_end(&mut model, FaultSearchMessage::Begin);
     let said = shown(&model).answer;
     assert!(
         said.starts_with("It takes both: First crashes after insert-orders; Second crashes before select-orders"),
         "{said}"
     );
-    find(&mut model, SearchMessage::PlaceResult);
+    find(&mut model, FaultSearchMessage::PlaceResult);
     assert_eq!(faults(&model).len(), 2);
     assert_eq!(verdict(&model), LOST);
-    find(&mut model, SearchMessage::UpTo(1));
-    run_to_the_end(&mut model, SearchMessage::Begin);
+    find(&mut model, FaultSearchMessage::UpTo(1));
+    run_to_the_end(&mut model, FaultSearchMessage::Begin);
     let said = shown(&model).answer;
     assert!(
         said.starts_with("None of these faults breaks a promise on its own"),
@@ -173,7 +173,7 @@ fn two_faults_are_found_if_no_single_one_breaks_a_promise() {
 fn the_map_has_a_cell_for_each_pair_that_adds_both_faults() {
     let mut model = text(TWO_TRIES);
     only(&mut model, &[FaultFilter::CRASH]);
-    run_to_the_end(&mut model, SearchMessage::Map);
+    run_to_the_end(&mut model, FaultSearchMessage::Map);
     let map = shown(&model).map.expect("a map");
     // First: before and after insert, after publish; Second: before and after select, after publish.
     assert_eq!(map.size, 6);
@@ -193,17 +193,17 @@ fn the_map_has_a_cell_for_each_pair_that_adds_both_faults() {
     // A process that is started again does not get its request again: what comes after is not reached, three pairs of each
     // process. And what was never saved is never published.
     assert_eq!(of("impossible").map(|cells| cells.len()), Some(7));
-    find(&mut model, SearchMessage::SelectPair(3, 1));
+    find(&mut model, FaultSearchMessage::SelectPair(3, 1));
     let sentence = shown(&model).map.expect("a map").sentence.clone();
     assert!(
         sentence.contains("First crashes after insert-orders") && sentence.contains("Lost."),
         "{sentence}"
     );
     let past = model.session.text.clone();
-    find(&mut model, SearchMessage::PlacePair(3, 1));
+    find(&mut model, FaultSearchMessage::PlacePair(3, 1));
     assert_eq!((faults(&model).len(), verdict(&model)), (2, LOST));
     assert!(!shown(&model).is_outdated);
-    find(&mut model, SearchMessage::PlacePair(2, 2));
+    find(&mut model, FaultSearchMessage::PlacePair(2, 2));
     assert_eq!(
         faults(&model),
         ["crash after First.publish-events.1 restart 5s"],
@@ -219,8 +219,8 @@ fn faults_added_from_a_result_do_not_make_it_outdated() {
     let mut model = preset("O1");
     update(&mut model, Timeline::RemoveMarker(0));
     only(&mut model, &[FaultFilter::of_kind(FaultKind::LoseRequest)]);
-    run_to_the_end(&mut model, SearchMessage::Map);
-    find(&mut model, SearchMessage::PlacePair(0, 1));
+    run_to_the_end(&mut model, FaultSearchMessage::Map);
+    find(&mut model, FaultSearchMessage::PlacePair(0, 1));
     assert_eq!(faults(&model).len(), 2, "{:?}", faults(&model));
     assert!(!shown(&model).is_outdated);
     update(&mut model, Timeline::RemoveMarker(0));
@@ -231,12 +231,12 @@ fn faults_added_from_a_result_do_not_make_it_outdated() {
 fn cells_are_pending_until_their_result_arrives() {
     let mut model = text(TWO_TRIES);
     update(&mut model, Command::SelectTab(TAB));
-    let (round, ask) = begun(&find(&mut model, SearchMessage::Map));
+    let (round, ask) = begun(&find(&mut model, FaultSearchMessage::Map));
     let mut worker = SearchWorker::begin(&ask).expect("a text without errors");
     let map = loop {
         let updates = worker.advance(20);
         assert!(updates.answer.is_none(), "not at the end yet");
-        find(&mut model, SearchMessage::Update { round, update: updates });
+        find(&mut model, FaultSearchMessage::Update { round, update: updates });
         match shown(&model).map {
             Some(map) if map.size > 1 => break map,
             _ => {}
@@ -253,15 +253,15 @@ fn cells_are_pending_until_their_result_arrives() {
 fn updates_of_an_earlier_search_are_ignored() {
     let mut model = text(TWO_TRIES);
     update(&mut model, Command::SelectTab(TAB));
-    let (old, ask) = begun(&find(&mut model, SearchMessage::Begin));
+    let (old, ask) = begun(&find(&mut model, FaultSearchMessage::Begin));
     let updates = all_news(&ask);
-    find(&mut model, SearchMessage::Cancel);
-    let (round, _) = begun(&find(&mut model, SearchMessage::Begin));
+    find(&mut model, FaultSearchMessage::Cancel);
+    let (round, _) = begun(&find(&mut model, FaultSearchMessage::Begin));
     assert_ne!(round, old);
     for updates in updates {
         find(
             &mut model,
-            SearchMessage::Update {
+            FaultSearchMessage::Update {
                 round: old,
                 update: updates,
             },
@@ -270,7 +270,7 @@ fn updates_of_an_earlier_search_are_ignored() {
     assert!(shown(&model).running && shown(&model).answer.is_empty());
     find(
         &mut model,
-        SearchMessage::Failed {
+        FaultSearchMessage::Failed {
             round: old,
             reason: "gone".to_owned(),
         },
@@ -278,7 +278,7 @@ fn updates_of_an_earlier_search_are_ignored() {
     assert!(shown(&model).running);
     find(
         &mut model,
-        SearchMessage::Failed {
+        FaultSearchMessage::Failed {
             round,
             reason: "no workers here".to_owned(),
         },
@@ -294,7 +294,7 @@ fn updates_of_an_earlier_search_are_ignored() {
 fn an_edit_stops_a_search_with_a_notice_and_a_drag_does_not() {
     let mut model = preset("O1");
     update(&mut model, Command::SelectTab(TAB));
-    begun(&find(&mut model, SearchMessage::Begin));
+    begun(&find(&mut model, FaultSearchMessage::Begin));
     update(&mut model, Timeline::DragStart(0));
     let effects = update(&mut model, Timeline::DragTo(1));
     assert!(!effects.contains(&Effect::Search(WorkerCommand::End)));
@@ -317,7 +317,7 @@ fn an_edit_stops_a_search_with_a_notice_and_a_drag_does_not() {
 fn a_result_is_marked_as_outdated_until_its_text_is_back() {
     let mut model = preset("O1");
     only(&mut model, &[FaultFilter::CRASH]);
-    run_to_the_end(&mut model, SearchMessage::Begin);
+    run_to_the_end(&mut model, FaultSearchMessage::Begin);
     let edited = model.session.text.replace("1001", "1002");
     update(&mut model, Command::EditText(edited.as_str().into()));
     assert!(shown(&model).is_outdated);
@@ -329,23 +329,23 @@ fn a_result_is_marked_as_outdated_until_its_text_is_back() {
 fn pause_and_resume_are_sent_once() {
     let mut model = preset("O1");
     update(&mut model, Command::SelectTab(TAB));
-    assert_eq!(find(&mut model, SearchMessage::Pause), [], "nothing goes on");
-    begun(&find(&mut model, SearchMessage::Begin));
+    assert_eq!(find(&mut model, FaultSearchMessage::Pause), [], "nothing goes on");
+    begun(&find(&mut model, FaultSearchMessage::Begin));
     assert_eq!(
-        find(&mut model, SearchMessage::Pause),
+        find(&mut model, FaultSearchMessage::Pause),
         [Effect::Search(WorkerCommand::Pause)]
     );
-    assert_eq!(find(&mut model, SearchMessage::Pause), []);
+    assert_eq!(find(&mut model, FaultSearchMessage::Pause), []);
     assert!(shown(&model).paused);
     assert_eq!(
-        find(&mut model, SearchMessage::Resume),
+        find(&mut model, FaultSearchMessage::Resume),
         [Effect::Search(WorkerCommand::Resume)]
     );
     assert_eq!(
-        find(&mut model, SearchMessage::Cancel),
+        find(&mut model, FaultSearchMessage::Cancel),
         [Effect::Search(WorkerCommand::End)]
     );
-    assert_eq!(find(&mut model, SearchMessage::Resume), []);
+    assert_eq!(find(&mut model, FaultSearchMessage::Resume), []);
 }
 
 #[test]
@@ -354,11 +354,11 @@ fn a_search_needs_a_fault_kind_and_a_valid_text() {
     update(&mut model, Command::SelectTab(TAB));
     only(&mut model, &[]);
     assert!(shown(&model).locked);
-    assert_eq!(find(&mut model, SearchMessage::Begin), []);
+    assert_eq!(find(&mut model, FaultSearchMessage::Begin), []);
     only(&mut model, &[FaultFilter::of_kind(FaultKind::Pause)]);
     update(&mut model, Command::EditText("not a scenario".into()));
     assert!(shown(&model).locked);
-    assert_eq!(find(&mut model, SearchMessage::Map), []);
+    assert_eq!(find(&mut model, FaultSearchMessage::Map), []);
     assert_eq!(view(&model).notices.len(), 1);
 }
 
@@ -368,7 +368,7 @@ fn an_endless_run_is_stopped_at_its_budget() {
     let poison = "scenario F\n\nbroker b\n  queue q attempts 999999\n\nservice S\n  at 0s publish q (id = 1)\n\n\
                   service R\n  receive q as m\n    nack m\n\npromise no b.q\n";
     let mut model = text(poison);
-    run_to_the_end(&mut model, SearchMessage::Map);
+    run_to_the_end(&mut model, FaultSearchMessage::Map);
     let said = shown(&model).answer;
     assert!(said.starts_with("The search took too long"), "{said}");
     assert!(said.contains("unknown: "), "{said}");
@@ -381,8 +381,8 @@ fn pauses_and_lost_replies_are_tried_by_default_and_the_other_kinds_are_named() 
     let chosen = shown(&model).kinds.into_iter().filter(|kind| kind.chosen);
     let chosen: Vec<String> = chosen.map(|kind| kind.kind.name()).collect();
     assert_eq!(chosen, ["crash", "pause", "lose-reply"]);
-    find(&mut model, SearchMessage::UpTo(1));
-    run_to_the_end(&mut model, SearchMessage::Begin);
+    find(&mut model, FaultSearchMessage::UpTo(1));
+    run_to_the_end(&mut model, FaultSearchMessage::Begin);
     let view = shown(&model);
     let (_, untried) = view.answer.split_once("Not tried: ").expect(&view.answer);
     let named: Vec<&str> = untried.trim_end_matches('.').split(", ").collect();
@@ -394,9 +394,9 @@ fn pauses_and_lost_replies_are_tried_by_default_and_the_other_kinds_are_named() 
 fn a_new_scenario_opens_with_its_program_and_without_the_old_result() {
     let mut model = preset("O1");
     only(&mut model, &[FaultFilter::CRASH]);
-    run_to_the_end(&mut model, SearchMessage::Begin);
+    run_to_the_end(&mut model, FaultSearchMessage::Begin);
     assert_ne!(shown(&model).answer, "");
-    update(&mut model, crashpoint::app::saved::Message::New(0));
+    update(&mut model, crashpoint::app::saved::SavedMessage::New(0));
     assert_eq!(model.session.tab, crashpoint::app::editor::TAB);
     update(&mut model, Command::SelectTab(TAB));
     assert_eq!(shown(&model).answer, "");

@@ -6,8 +6,8 @@ use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::kept::StorageRequest;
 use crashpoint::app::core::play_head::PlayHead;
 use crashpoint::app::core::session::Tab;
-use crashpoint::app::following::{FileContent, Message};
-use crashpoint::app::import::Message as Import;
+use crashpoint::app::following::{FileContent, FollowingMessage};
+use crashpoint::app::import::ImportMessage as Import;
 use crashpoint::app::{Model, view};
 
 const CRASH: &str = "crash after Shop.commit.1 restart 5s";
@@ -32,7 +32,7 @@ const DIAGRAM: &str = include_str!("../../src/app/import/example.mmd");
 
 fn report(model: &mut Model, content: FileContent) -> Vec<Effect> {
     let name = "my.crash".into();
-    update(model, Message { name, content })
+    update(model, FollowingMessage { name, content })
 }
 
 fn save(model: &mut Model, text: &str) -> Vec<Effect> {

@@ -6,7 +6,7 @@ use crashpoint::app::core::session::Tab;
 use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::app::picker::view::PresetChange;
 use crashpoint::app::result::view::{CardAction, CardHold};
-use crashpoint::app::result::{AdviceAction, Message as Result};
+use crashpoint::app::result::{AdviceAction, ResultMessage as Result};
 use crashpoint::app::{editor, result, saved};
 use crashpoint::base::texts;
 use crashpoint::catalog::scenarios;
@@ -186,9 +186,13 @@ fn the_program_opens_by_itself_for_own_texts_and_exercises_only() {
         "crash after Shop.commit.1",
     );
     assert_eq!(view(&open_at(&model.session.link)).tab, Tab::CLOSED, "a moved marker");
-    let pasted = saved::Message::OpenFiles(vec!["scenario mine\n".to_owned()]);
+    let pasted = saved::SavedMessage::OpenFiles(vec!["scenario mine\n".to_owned()]);
     let exercise = Command::Open(Opening::Preset("faulty-line".into()));
-    for opening in [Message::from(saved::Message::New(0)), pasted.into(), exercise.into()] {
+    for opening in [
+        PageMessage::from(saved::SavedMessage::New(0)),
+        pasted.into(),
+        exercise.into(),
+    ] {
         update(&mut model, opening);
         assert_eq!(view(&model).tab, editor::TAB);
         assert_eq!(view(&open_at(&model.session.link)).tab, editor::TAB, "its link");

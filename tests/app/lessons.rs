@@ -7,8 +7,8 @@ use crashpoint::app::core::command::Preference;
 use crashpoint::app::core::design_controls::Offered;
 use crashpoint::app::lesson::keys::LessonKey;
 use crashpoint::app::lesson::view::{AnswerLook, LessonView, ReplyTone, TaskView, Tool};
-use crashpoint::app::lesson::{self, Message as Step, ProgressMark};
-use crashpoint::app::saved::Message as Saved;
+use crashpoint::app::lesson::{self, LessonMessage as Step, ProgressMark};
+use crashpoint::app::saved::SavedMessage as Saved;
 use crashpoint::export::link::learning::LessonSource;
 
 /// The right answers are B, A; the line and the crash come after `publish`.
@@ -47,10 +47,10 @@ step order
 "#;
 
 /// Sends a message, and computes until the open step has its grade. Returns all effects.
-pub fn act(model: &mut Model, message: impl Into<Message>) -> Vec<Effect> {
+pub fn act(model: &mut Model, message: impl Into<PageMessage>) -> Vec<Effect> {
     let mut effects = update(model, message);
     while model.lesson.is_grading(&model.session) {
-        effects.extend(update(model, Message::NextSlice));
+        effects.extend(update(model, PageMessage::NextSlice));
     }
     effects
 }

@@ -35,7 +35,7 @@ fn a_long_run_is_shown_in_part_and_finished_in_slices() {
     assert!(first.contains("running: 5,000"), "{first}");
     let mut slices = 0;
     while model.session.long_run.is_some() {
-        update(&mut model, Message::NextSlice);
+        update(&mut model, PageMessage::NextSlice);
         slices += 1;
     }
     assert!(slices > 3, "{slices} slices");
@@ -147,7 +147,7 @@ fn a_previewed_run_may_be_longer_than_the_run_without_its_fault() {
     use crashpoint::app::core::scenario::events_max;
     let mut model = text(&LONG.replace("15000", "1000"));
     while model.session.long_run.is_some() {
-        update(&mut model, Message::NextSlice);
+        update(&mut model, PageMessage::NextSlice);
     }
     let trace = &model.session.loaded.run.trace;
     assert_eq!(trace.events.len(), 6_000);

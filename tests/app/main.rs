@@ -1,14 +1,14 @@
 //! The application as the page uses it: messages in, a view out. No browser.
 
 use crashpoint::analysis::verdict::Verdict;
-use crashpoint::app::comparison::Message as Comparison;
+use crashpoint::app::comparison::ComparisonMessage as Comparison;
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::play_head::PlayHead;
 use crashpoint::app::core::session::{StartOptions, ThemeChoice};
-use crashpoint::app::playback::Message as Playback;
-use crashpoint::app::timeline::Message as Timeline;
+use crashpoint::app::playback::PlaybackMessage as Playback;
+use crashpoint::app::timeline::TimelineMessage as Timeline;
 use crashpoint::app::timeline::view::{Lane, Marker, StripView};
-use crashpoint::app::{Message, Model, View, open, view};
+use crashpoint::app::{Model, PageMessage, View, open, view};
 use crashpoint::base::texts::Language;
 use crashpoint::model::program::FindingKind;
 use std::collections::BTreeMap;
@@ -46,7 +46,7 @@ mod strips;
 mod switches;
 mod typing;
 
-fn update(model: &mut Model, message: impl Into<Message>) -> Vec<Effect> {
+fn update(model: &mut Model, message: impl Into<PageMessage>) -> Vec<Effect> {
     crashpoint::app::update(model, message).effects
 }
 
@@ -69,7 +69,7 @@ fn open_at(fragment: &str) -> Model {
 /// Computes everything that is computed in slices.
 fn finish(model: &mut Model) {
     for _ in 0..100_000 {
-        if !update(model, Message::NextSlice).contains(&Effect::NextSliceSoon) {
+        if !update(model, PageMessage::NextSlice).contains(&Effect::NextSliceSoon) {
             return;
         }
     }

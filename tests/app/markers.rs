@@ -3,7 +3,7 @@
 use super::*;
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::editor::view::Gutter;
-use crashpoint::app::result::Message as ResultMessage;
+use crashpoint::app::result::ResultMessage;
 use crashpoint::app::timeline::keys::MarkerKey;
 use crashpoint::model::program::FaultKind;
 use crashpoint::model::program::Side;
@@ -232,29 +232,29 @@ fn markers_that_do_not_exist_change_nothing() {
     let mut model = open_at("");
     let before = model.session.text.clone();
     for message in [
-        Message::from(Timeline::RemoveMarker(7)),
-        Message::from(Timeline::DragStart(7)),
-        Message::from(Timeline::MoveMarker { marker: 7, point: 0 }),
-        Message::from(Timeline::MoveMarker { marker: 0, point: 99 }),
-        Message::from(Timeline::SetSide {
+        PageMessage::from(Timeline::RemoveMarker(7)),
+        PageMessage::from(Timeline::DragStart(7)),
+        PageMessage::from(Timeline::MoveMarker { marker: 7, point: 0 }),
+        PageMessage::from(Timeline::MoveMarker { marker: 0, point: 99 }),
+        PageMessage::from(Timeline::SetSide {
             marker: 7,
             side: Side::Before,
         }),
-        Message::from(Timeline::Key {
+        PageMessage::from(Timeline::Key {
             marker: 7,
             key: MarkerKey::Delete,
         }),
-        Message::from(Timeline::PutMarker { lane: 99, point: 0 }),
-        Message::from(Timeline::PutMarker { lane: 0, point: 99 }),
-        Message::from(Command::Gutter { line: 0 }),
-        Message::from(Command::Gutter { line: u32::MAX }),
-        Message::from(Command::Select(Some(7))),
-        Message::from(Command::Show(Some(Overlay::Menu(7)))),
-        Message::from(ResultMessage::SelectFinding(99)),
-        Message::from(Command::MovePlayHead(PlayHead::after_event(u32::MAX))),
-        Message::from(Command::Scrub(i32::MIN)),
-        Message::from(Command::Scrub(i32::MAX)),
-        Message::from(Command::ConfirmReplace(99)),
+        PageMessage::from(Timeline::PutMarker { lane: 99, point: 0 }),
+        PageMessage::from(Timeline::PutMarker { lane: 0, point: 99 }),
+        PageMessage::from(Command::Gutter { line: 0 }),
+        PageMessage::from(Command::Gutter { line: u32::MAX }),
+        PageMessage::from(Command::Select(Some(7))),
+        PageMessage::from(Command::Show(Some(Overlay::Menu(7)))),
+        PageMessage::from(ResultMessage::SelectFinding(99)),
+        PageMessage::from(Command::MovePlayHead(PlayHead::after_event(u32::MAX))),
+        PageMessage::from(Command::Scrub(i32::MIN)),
+        PageMessage::from(Command::Scrub(i32::MAX)),
+        PageMessage::from(Command::ConfirmReplace(99)),
     ] {
         update(&mut model, message.clone());
         view(&model);

@@ -3,10 +3,10 @@
 use super::*;
 use crashpoint::analysis::edits::moves::Direction;
 use crashpoint::app::core::session::Overlay;
-use crashpoint::app::data::{self, Message as StateMessage};
-use crashpoint::app::fault_search::{self, Message as SearchMessage};
-use crashpoint::app::lesson::{Message as Lesson, keys::LessonKey};
-use crashpoint::app::switches::Message as Switches;
+use crashpoint::app::data::{self, DataMessage};
+use crashpoint::app::fault_search::{self, FaultSearchMessage};
+use crashpoint::app::lesson::{LessonMessage as Lesson, keys::LessonKey};
+use crashpoint::app::switches::SwitchesMessage as Switches;
 use crashpoint::app::timeline::keys::MarkerKey;
 use crashpoint::app::{comparison, playback};
 use crashpoint::engine::simulation::FaultFilter;
@@ -15,7 +15,7 @@ use crashpoint::model::program::FaultKind;
 use crashpoint::model::program::{Point, Side, StepName};
 use proptest::prelude::*;
 
-fn message() -> impl Strategy<Value = Message> {
+fn message() -> impl Strategy<Value = PageMessage> {
     let id = prop::sample::select(vec![
         "O1",
         "O2",
@@ -44,32 +44,35 @@ fn message() -> impl Strategy<Value = Message> {
     let markers = prop_oneof![
         (0..6_usize, 0..8_usize)
             .prop_map(|(lane, point)| Timeline::PutMarker { lane, point })
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         (0..6_usize, 0..8_usize)
             .prop_map(|(lane, point)| Timeline::AddMarker { lane, point })
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         (1..60_u32)
             .prop_map(|line| Command::Gutter { line })
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         (marker.clone(), key)
             .prop_map(|(marker, key)| Timeline::Key { marker, key })
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         (marker.clone(), prop::sample::select(kinds))
             .prop_map(|(marker, kind)| Timeline::SetKind { marker, kind })
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         (
             marker.clone(),
             prop::sample::select(vec![Side::Before, Side::During, Side::After])
         )
             .prop_map(|(marker, side)| Timeline::SetSide { marker, side })
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         (marker.clone(), prop::option::of(0..60_000_i64))
             .prop_map(|(marker, restart)| Timeline::SetRestart { marker, restart })
-            .prop_map(Message::from),
-        marker.clone().prop_map(Timeline::RemoveMarker).prop_map(Message::from),
+            .prop_map(PageMessage::from),
+        marker
+            .clone()
+            .prop_map(Timeline::RemoveMarker)
+            .prop_map(PageMessage::from),
         prop::option::of(marker.clone())
             .prop_map(Command::Select)
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
     ];
     let drag = prop_oneof![
         marker.clone().prop_map(Timeline::DragStart),
@@ -77,48 +80,48 @@ fn message() -> impl Strategy<Value = Message> {
         Just(Timeline::DragEnd),
         Just(Timeline::DragCancel),
     ]
-    .prop_map(Message::from);
+    .prop_map(PageMessage::from);
     let head = prop_oneof![
-        Just(Playback::StepForward).prop_map(Message::from),
-        Just(Playback::StepBack).prop_map(Message::from),
-        Just(Playback::ToStart).prop_map(Message::from),
-        Just(Playback::PlayPause).prop_map(Message::from),
-        Just(Playback::Tick).prop_map(Message::from),
-        at.prop_map(Command::Scrub).prop_map(Message::from),
+        Just(Playback::StepForward).prop_map(PageMessage::from),
+        Just(Playback::StepBack).prop_map(PageMessage::from),
+        Just(Playback::ToStart).prop_map(PageMessage::from),
+        Just(Playback::PlayPause).prop_map(PageMessage::from),
+        Just(Playback::Tick).prop_map(PageMessage::from),
+        at.prop_map(Command::Scrub).prop_map(PageMessage::from),
         (0..40_u32)
             .prop_map(|event| Command::MovePlayHead(PlayHead::after_event(event)))
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
     ];
     let page = prop_oneof![
         id.clone()
             .prop_map(|id| Command::Open(Opening::Preset(id.into())))
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         id.prop_map(|id| Command::Open(Opening::Variant(id.into())))
-            .prop_map(Message::from),
-        Just(Command::Undo).prop_map(Message::from),
-        Just(Command::Redo).prop_map(Message::from),
-        Just(Command::OpenLink("1/broken".into())).prop_map(Message::from),
-        Just(Command::EditText("scenario X".into())).prop_map(Message::from),
-        Just(Command::EditText("not a scenario".into())).prop_map(Message::from),
-        Just(Command::Type("scenario Y".into())).prop_map(Message::from),
-        Just(Command::Act("add-crash")).prop_map(Message::from),
-        Just(Command::Show(Some(Overlay::Picker))).prop_map(Message::from),
+            .prop_map(PageMessage::from),
+        Just(Command::Undo).prop_map(PageMessage::from),
+        Just(Command::Redo).prop_map(PageMessage::from),
+        Just(Command::OpenLink("1/broken".into())).prop_map(PageMessage::from),
+        Just(Command::EditText("scenario X".into())).prop_map(PageMessage::from),
+        Just(Command::EditText("not a scenario".into())).prop_map(PageMessage::from),
+        Just(Command::Type("scenario Y".into())).prop_map(PageMessage::from),
+        Just(Command::Act("add-crash")).prop_map(PageMessage::from),
+        Just(Command::Show(Some(Overlay::Picker))).prop_map(PageMessage::from),
         marker
             .prop_map(|marker| Command::Show(Some(Overlay::Menu(marker))))
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         prop::sample::select(vec![None, Some("rabbitmq"), Some("sqs-fifo"), Some("kafka")])
             .prop_map(|product| {
-                StateMessage::SetProduct {
+                DataMessage::SetProduct {
                     broker: "rabbit".into(),
                     product: product.map(Into::into),
                 }
             })
-            .prop_map(Message::from),
-        Just(Command::SelectTab(playback::TAB)).prop_map(Message::from),
-        Just(Command::SelectTab(comparison::TAB)).prop_map(Message::from),
-        Just(Command::SetLanguage(Language::De)).prop_map(Message::from),
-        Just(Command::Share).prop_map(Message::from),
-        Just(Message::NextSlice).prop_map(Message::from),
+            .prop_map(PageMessage::from),
+        Just(Command::SelectTab(playback::TAB)).prop_map(PageMessage::from),
+        Just(Command::SelectTab(comparison::TAB)).prop_map(PageMessage::from),
+        Just(Command::SetLanguage(Language::De)).prop_map(PageMessage::from),
+        Just(Command::Share).prop_map(PageMessage::from),
+        Just(PageMessage::NextSlice).prop_map(PageMessage::from),
         prop::sample::select(vec![FaultKind::LoseReply, FaultKind::Pause])
             .prop_map(|kind| {
                 Timeline::SetFaultFilter(FaultFilter {
@@ -126,46 +129,50 @@ fn message() -> impl Strategy<Value = Message> {
                     ..FaultFilter::CRASH
                 })
             })
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         prop::sample::select(vec![
-            SearchMessage::Begin,
-            SearchMessage::Map,
-            SearchMessage::Pause,
-            SearchMessage::Cancel,
-            SearchMessage::PlaceResult,
-            SearchMessage::SelectPair(1, 0),
-            SearchMessage::PlacePair(0, 2),
-            SearchMessage::Kind(FaultFilter::CRASH, false),
+            FaultSearchMessage::Begin,
+            FaultSearchMessage::Map,
+            FaultSearchMessage::Pause,
+            FaultSearchMessage::Cancel,
+            FaultSearchMessage::PlaceResult,
+            FaultSearchMessage::SelectPair(1, 0),
+            FaultSearchMessage::PlacePair(0, 2),
+            FaultSearchMessage::Kind(FaultFilter::CRASH, false),
         ])
-        .prop_map(Message::from),
-        Just(Command::SelectTab(fault_search::TAB)).prop_map(Message::from),
-        (0..4_u32).prop_map(Command::ConfirmReplace).prop_map(Message::from),
+        .prop_map(PageMessage::from),
+        Just(Command::SelectTab(fault_search::TAB)).prop_map(PageMessage::from),
+        (0..4_u32).prop_map(Command::ConfirmReplace).prop_map(PageMessage::from),
     ];
     let designs = prop_oneof![
-        Just(Command::SelectTab(comparison::TAB)).prop_map(Message::from),
-        Just(Command::SelectTab(data::TAB)).prop_map(Message::from),
+        Just(Command::SelectTab(comparison::TAB)).prop_map(PageMessage::from),
+        Just(Command::SelectTab(data::TAB)).prop_map(PageMessage::from),
         prop::sample::select(vec!["O1", "I1", "nothing"])
             .prop_map(|id| Comparison::AddDesign(id.into()))
-            .prop_map(Message::from),
-        (0..7_usize).prop_map(Comparison::RemoveDesign).prop_map(Message::from),
+            .prop_map(PageMessage::from),
+        (0..7_usize)
+            .prop_map(Comparison::RemoveDesign)
+            .prop_map(PageMessage::from),
         (0..7_usize, any::<bool>())
             .prop_map(|(design, later)| Comparison::ShiftDesign { design, later })
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         (0..4_usize)
             .prop_map(Comparison::CompareExample)
-            .prop_map(Message::from),
+            .prop_map(PageMessage::from),
         (0..7_usize, prop::option::of(crash_point()))
             .prop_map(|(design, crash)| Comparison::OpenDesign { design, crash })
-            .prop_map(Message::from),
-        (0..40_usize).prop_map(Comparison::GoToInstant).prop_map(Message::from),
-        Just(Message::NextSlice).prop_map(Message::from),
-        Just(Comparison::CompareVariants).prop_map(Message::from),
-        Just(Comparison::CopyMatrix).prop_map(Message::from),
+            .prop_map(PageMessage::from),
+        (0..40_usize)
+            .prop_map(Comparison::GoToInstant)
+            .prop_map(PageMessage::from),
+        Just(PageMessage::NextSlice).prop_map(PageMessage::from),
+        Just(Comparison::CompareVariants).prop_map(PageMessage::from),
+        Just(Comparison::CopyMatrix).prop_map(PageMessage::from),
     ];
     prop_oneof![3 => lesson_message(), 2 => design_message(), 4 => markers, 4 => drag, 2 => head, 2 => page, 3 => designs]
 }
 
-fn lesson_message() -> impl Strategy<Value = Message> {
+fn lesson_message() -> impl Strategy<Value = PageMessage> {
     let plain = prop::sample::select(vec![
         Lesson::ShowLessons,
         Lesson::Predict,
@@ -189,16 +196,16 @@ fn lesson_message() -> impl Strategy<Value = Message> {
     ]);
     let direction = prop::sample::select(vec![Direction::Earlier, Direction::Later]);
     prop_oneof![
-        4 => plain.prop_map(Message::from),
+        4 => plain.prop_map(PageMessage::from),
         2 => links.prop_map(|link| Command::OpenLink(link.into()).into()),
         2 => (0..5_usize).prop_map(|answer| Lesson::Answer(answer).into()),
         1 => (0..60_u32).prop_map(|line| Lesson::PointAt(line).into()),
         1 => (0..60_u32, direction).prop_map(|(line, direction)| Lesson::Move(line, direction).into()),
-        3 => Just(Message::NextSlice),
+        3 => Just(PageMessage::NextSlice),
     ]
 }
 
-fn design_message() -> impl Strategy<Value = Message> {
+fn design_message() -> impl Strategy<Value = PageMessage> {
     let key = prop::sample::select(vec![
         "outbox:Shop",
         "broker:rabbit",
@@ -208,12 +215,12 @@ fn design_message() -> impl Strategy<Value = Message> {
     ]);
     let choice = prop::sample::select(vec!["on", "off", "kafka", "nothing"]);
     prop_oneof![
-        key.prop_map(|key| Message::from(Switches::Toggle(key.to_owned()))),
-        choice.prop_map(|choice| Message::from(Switches::Take(choice.to_owned()))),
-        (-1..90_000_i64).prop_map(|value| Message::from(Switches::Slide(value))),
-        (-1..90_000_i64).prop_map(|value| Message::from(Switches::SetValue(value))),
-        Just(Message::from(Switches::SlideEnd)),
-        any::<bool>().prop_map(|later| Message::from(Timeline::MoveStep { later })),
+        key.prop_map(|key| PageMessage::from(Switches::Toggle(key.to_owned()))),
+        choice.prop_map(|choice| PageMessage::from(Switches::Take(choice.to_owned()))),
+        (-1..90_000_i64).prop_map(|value| PageMessage::from(Switches::Slide(value))),
+        (-1..90_000_i64).prop_map(|value| PageMessage::from(Switches::SetValue(value))),
+        Just(PageMessage::from(Switches::SlideEnd)),
+        any::<bool>().prop_map(|later| PageMessage::from(Timeline::MoveStep { later })),
     ]
 }
 

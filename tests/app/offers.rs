@@ -41,14 +41,14 @@ fn button(model: &Model) -> Option<String> {
 
 /// Opens the dialog and waits for its search.
 pub fn changes(model: &mut Model) -> Vec<ChangeView> {
-    update(model, result::Message::Accept(result::AdviceAction::ShowChanges));
+    update(model, result::ResultMessage::Accept(result::AdviceAction::ShowChanges));
     finish(model);
     view(model).changes.list.clone()
 }
 
 fn take_first(model: &mut Model) -> ChangeView {
     let first = changes(model).into_iter().next().expect("an offer");
-    update(model, result::Message::TakeChange(0));
+    update(model, result::ResultMessage::TakeChange(0));
     finish(model);
     first
 }
@@ -89,7 +89,10 @@ fn a_repair_is_shown_with_its_lines_before_it_is_taken_and_can_be_undone() {
         Some("Fix it"),
         "the search waits for the click"
     );
-    update(&mut model, result::Message::Accept(result::AdviceAction::ShowChanges));
+    update(
+        &mut model,
+        result::ResultMessage::Accept(result::AdviceAction::ShowChanges),
+    );
     assert!(view(&model).changes.remark.starts_with("Trying the known changes"));
     let first = changes(&mut model).remove(0);
     assert_eq!(button(&model).as_deref(), Some("Fix it"));
@@ -101,7 +104,7 @@ fn a_repair_is_shown_with_its_lines_before_it_is_taken_and_can_be_undone() {
     let added = first.difference.iter().filter(|line| line.change == LineChange::Added);
     let added: Vec<&str> = added.map(|line| &*line.text).collect();
 
-    update(&mut model, result::Message::TakeChange(0));
+    update(&mut model, result::ResultMessage::TakeChange(0));
     assert_eq!((verdict(&model), model.session.overlay), (Verdict::Healthy, None));
     assert_eq!(&*view(&model).header.id, "mine", "it is not another program");
     let lines = view(&model).editor.lines.clone();
@@ -132,7 +135,7 @@ fn an_assumption_is_in_the_offer_the_result_the_comment_and_the_result_of_the_li
     let assumed =
         |(index, offer): (usize, &ChangeView)| Some((index, offer.caveats.iter().find(is_assumption)?.clone()));
     let (index, assumption) = offers.iter().enumerate().find_map(assumed).expect("a key at the bank");
-    update(&mut model, result::Message::TakeChange(index));
+    update(&mut model, result::ResultMessage::TakeChange(index));
     finish(&mut model);
     assert_eq!(view(&model).verdict.design.assumptions, assumption);
     assert!(comment(&mut model).replace('\\', "").contains(&assumption));
@@ -156,7 +159,7 @@ fn a_step_says_what_still_fails_and_the_result_leads_on_from_there() {
         "{:?}",
         offers[step].caveats
     );
-    update(&mut model, result::Message::TakeChange(step));
+    update(&mut model, result::ResultMessage::TakeChange(step));
     assert!(
         !changes(&mut model).is_empty(),
         "the design still fails, so the search goes on"
@@ -196,7 +199,7 @@ fn the_comparison_has_the_design_before_a_repair_until_the_reader_removes_it() {
         taken.counts.ends_with(&format!("{was} → {is}").replace(" hold", "")),
         "{shown:?}"
     );
-    update(&mut model, comparison::Message::RemoveDesign(0));
+    update(&mut model, comparison::ComparisonMessage::RemoveDesign(0));
     assert_eq!(rows(&mut model).len(), shown.len() - 1);
 }
 
@@ -291,11 +294,11 @@ fn copy_for_a_comment_copies_it_as_soon_as_it_is_ready() {
     let slices = |model: &mut Model| {
         let mut effects = Vec::new();
         while model.has_more_to_do() {
-            effects.extend(update(model, Message::NextSlice));
+            effects.extend(update(model, PageMessage::NextSlice));
         }
         effects
     };
-    let choose = share_menu::Message::Choose(share_menu::Pane::Comment);
+    let choose = share_menu::ShareMenuMessage::Choose(share_menu::Pane::Comment);
     let mut model = preset("O1");
     update(&mut model, Command::Show(Some(share_menu::DIALOG)));
     assert_eq!(copies(&update(&mut model, choose.clone())), 0);

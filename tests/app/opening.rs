@@ -42,7 +42,7 @@ fn missing_promises_are_offered_on_the_page_as_it_opens() {
     };
     let (mut model, mut effects) = open(&start);
     while effects.contains(&Effect::NextSliceSoon) {
-        effects = update(&mut model, Message::NextSlice);
+        effects = update(&mut model, PageMessage::NextSlice);
     }
     assert_eq!(verdict(&model), Verdict::NothingPromised);
     let findings = view(&model).findings.clone();

@@ -4,9 +4,9 @@ use super::*;
 use crate::drafts::copied;
 use crate::import::pasted;
 use crate::offers::{changes, comment};
-use crashpoint::app::import::Message as Import;
+use crashpoint::app::import::ImportMessage as Import;
 use crashpoint::app::result;
-use crashpoint::app::switches::Message as Switches;
+use crashpoint::app::switches::SwitchesMessage as Switches;
 
 const SIGNUP: &str = include_str!("../fixtures/own-flow/signup.mmd");
 
@@ -27,7 +27,7 @@ fn repaired() -> Model {
     let twice = changes(&mut model)
         .iter()
         .position(|offer| offer.name == "perhaps twice");
-    update(&mut model, result::Message::TakeChange(twice.expect("a choice")));
+    update(&mut model, result::ResultMessage::TakeChange(twice.expect("a choice")));
     finish(&mut model);
     model
 }

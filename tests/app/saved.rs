@@ -3,7 +3,7 @@
 use super::*;
 use crashpoint::app::core::kept::{self, KeptKey, Storage, StorageRequest};
 use crashpoint::app::core::session::Overlay;
-use crashpoint::app::saved::Message as Saved;
+use crashpoint::app::saved::SavedMessage as Saved;
 use std::cell::RefCell;
 
 /// A browser's storage with room for a number of texts.
@@ -57,7 +57,7 @@ impl Tab<'_> {
     }
 
     /// Sends a message and lets the browser answer. Returns the other effects.
-    fn send(&mut self, message: impl Into<Message>) -> Vec<Effect> {
+    fn send(&mut self, message: impl Into<PageMessage>) -> Vec<Effect> {
         let mut others = Vec::new();
         for effect in update(&mut self.model, message) {
             match effect {
@@ -194,7 +194,7 @@ fn a_text_that_no_link_holds_is_shared_without_one() {
     update(&mut model, Command::EditText(long.into()));
     update(&mut model, Command::Show(Some(share_menu::DIALOG)));
     while model.share_menu.is_pending() {
-        update(&mut model, Message::NextSlice);
+        update(&mut model, PageMessage::NextSlice);
     }
     assert_eq!(view(&model).share.text, "too long for a link");
     let shown = view(&model).share_menu;
@@ -464,10 +464,10 @@ fn an_own_scenario_can_be_added_to_a_comparison_once() {
             .clone()
     };
     update(&mut tab.model, Command::SelectTab(comparison::TAB));
-    update(&mut tab.model, comparison::Message::RemoveDesign(1));
+    update(&mut tab.model, comparison::ComparisonMessage::RemoveDesign(1));
     let offered = entry(&mut tab.model);
     assert_eq!((offered.open, offered.opening), (false, Opening::Design(mine.into())));
-    update(&mut tab.model, comparison::Message::AddOwn(mine.into()));
+    update(&mut tab.model, comparison::ComparisonMessage::AddOwn(mine.into()));
     let matrix = view(&tab.model).comparison.matrix.clone();
     assert_eq!(matrix.rows.last().map(|row| &*row.title), Some("My flow"));
     assert_eq!(&*view(&tab.model).header.id, "O1", "the open design stays");

@@ -322,7 +322,7 @@ fn missing_previews_are_pending_and_computed_in_slices() {
     let at_first = open(&model);
     assert!(at_first > 0);
     assert!(count(&model).contains("are still being computed"), "{}", count(&model));
-    update(&mut model, Message::NextSlice);
+    update(&mut model, PageMessage::NextSlice);
     assert!(open(&model) <= at_first);
     finish(&mut model);
     assert_eq!(open(&model), 0);
@@ -338,7 +338,7 @@ fn missing_previews_are_pending_and_computed_in_slices() {
 fn an_edit_removes_outdated_previews() {
     let mut model = open_at("");
     update(&mut model, Command::EditText(many(120).as_str().into()));
-    update(&mut model, Message::NextSlice);
+    update(&mut model, PageMessage::NextSlice);
     // The same steps in another order: save first, then send. Now a crash after the commit loses the order.
     let safe = many(120).replace(
         "    publish events (id = n)\n    commit\n",

@@ -2,7 +2,7 @@
 
 use super::*;
 use crashpoint::app::core::design_controls::{DesignControls, Offered};
-use crashpoint::app::switches::Message as Switches;
+use crashpoint::app::switches::SwitchesMessage as Switches;
 use crashpoint::app::switches::view::{ChoiceView, EntryView, SliderView, TrayContent};
 use crashpoint::app::{Redraw, redraw};
 use crashpoint::catalog::scenarios;
@@ -12,7 +12,7 @@ use std::rc::Rc;
 const DUPLICATE: Verdict = Verdict::Broken(FindingKind::Duplicate);
 
 fn entries(model: &mut Model) -> Vec<EntryView> {
-    update(model, Message::NextSlice);
+    update(model, PageMessage::NextSlice);
     let row = view(model).switches.row.clone();
     row.map_or_else(Vec::new, |row| row.entries.clone())
 }
@@ -33,7 +33,7 @@ fn toggle(model: &mut Model, kind: &str) {
 /// Computes the open tray and the result card, but no repairs.
 fn settle(model: &mut Model) {
     while model.switches.needs_outcomes(&model.session) || model.result.is_pending(&model.session) {
-        update(model, Message::NextSlice);
+        update(model, PageMessage::NextSlice);
     }
 }
 
@@ -174,7 +174,7 @@ fn a_drag_of_a_marker_computes_and_redraws_nothing_of_the_switches() {
         &redraw(&model, &before, Redraw::Drag).switches,
         &before.switches
     ));
-    (0..20).for_each(|_| drop(update(&mut model, Message::NextSlice)));
+    (0..20).for_each(|_| drop(update(&mut model, PageMessage::NextSlice)));
     assert_eq!(view(&model).switches, before.switches);
     update(&mut model, Timeline::DragEnd);
     assert!(!model.switches.needs_row(&model.session));
@@ -225,7 +225,7 @@ fn a_slide_previews_each_value_and_is_one_undo() {
     assert_eq!(entry(&mut model, "lease").value, "50 s");
     undo_gives(&mut model, &before);
 
-    for end in [Message::from(Switches::SlideCancel), Switches::Close.into()] {
+    for end in [PageMessage::from(Switches::SlideCancel), Switches::Close.into()] {
         let mut model = model.clone();
         update(&mut model, Switches::Slide(50_000));
         update(&mut model, end);

@@ -14,9 +14,9 @@ fn type_healthy_text(model: &mut Model) -> Redraw {
 fn a_typed_text_is_run_at_the_pause_and_not_by_a_slice() {
     let mut model = open_at("");
     assert_eq!(type_healthy_text(&mut model), Redraw::Typing);
-    assert_eq!(update(&mut model, Message::NextSlice), []);
+    assert_eq!(update(&mut model, PageMessage::NextSlice), []);
     assert_eq!(verdict(&model), LOST);
-    let effects = update(&mut model, Message::Pause);
+    let effects = update(&mut model, PageMessage::Pause);
     assert_eq!(verdict(&model), Verdict::Healthy);
     assert!(effects.contains(&Effect::NextSliceSoon));
 }
@@ -42,7 +42,7 @@ proptest! {
             update(&mut model, Command::Type(text.into()));
             shown = redraw(&model, &shown, Redraw::Typing);
         }
-        update(&mut model, Message::Pause);
+        update(&mut model, PageMessage::Pause);
         let lines = |view: &View| view.editor.lines.iter().map(|line| (line.number, line.pieces.clone())).collect::<Vec<_>>();
         prop_assert_eq!(lines(&shown), lines(&view(&model)));
     }

@@ -137,10 +137,10 @@ fn a_room_knows_only_the_levels_below_it() {
 #[test]
 fn an_import_of_another_feature_is_found_however_it_is_written() {
     for import in [
-        "use crate::app::comparison::State;",
-        "use crate::app::{core::session::Session, comparison::State};",
+        "use crate::app::comparison::ComparisonState;",
+        "use crate::app::{core::session::Session, comparison::ComparisonState};",
         "use crate::{app::{core, comparison as other}, export};",
-        "use super::super::comparison::State;",
+        "use super::super::comparison::ComparisonState;",
         "fn f() { crate::app::comparison::view(); }",
         "use crate::app::Model;",
         "use super::super::Model;",

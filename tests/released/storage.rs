@@ -4,8 +4,8 @@ use crate::{read, start_at};
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::kept::{self, InvalidEdit, KeptKey, Storage, StorageRequest};
 use crashpoint::app::core::session::{Overlay, StartOptions};
-use crashpoint::app::saved::Message as Own;
-use crashpoint::app::{self, Message, Model, lesson};
+use crashpoint::app::saved::SavedMessage as Own;
+use crashpoint::app::{self, Model, PageMessage, lesson};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
@@ -60,7 +60,7 @@ impl Page {
         page
     }
 
-    fn send(&mut self, message: impl Into<Message>) {
+    fn send(&mut self, message: impl Into<PageMessage>) {
         let effects = app::update(&mut self.model, message).effects;
         self.answer(effects);
     }

@@ -60,7 +60,7 @@ pub(super) fn open_permitted(model: &mut Model, opening: Opening, effects: &mut 
         model.session.address.get_or_insert(AddressChange::Push);
     }
     if predicts {
-        send(model, lesson::Message::Predict.into(), effects);
+        send(model, lesson::LessonMessage::Predict.into(), effects);
     }
 }
 
@@ -92,7 +92,7 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
                 session.overlay = None;
                 session.tab = comparison::TAB;
                 session.open_shared(text, Some(compared.head));
-                model.comparison = comparison::State::linked(&compared);
+                model.comparison = comparison::ComparisonState::linked(&compared);
             }
         }
     }

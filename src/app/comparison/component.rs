@@ -1,7 +1,7 @@
 //! The compared designs: their columns with a common play head, the matrix of crash points, effects over time.
 
 use super::state::DESIGNS_MAX;
-use crate::app::comparison::Message;
+use crate::app::comparison::ComparisonMessage;
 use crate::app::comparison::view;
 use crate::app::core::command::Command;
 use crate::app::core::session::Overlay;
@@ -33,7 +33,7 @@ pub fn focus_shift(design: usize, later: bool) {
 pub struct ComparisonProps {
     pub language: Language,
     pub designs: Rc<view::ComparisonView>,
-    pub send: Callback<Message>,
+    pub send: Callback<ComparisonMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -58,11 +58,11 @@ pub fn Comparison(
                     <span key="label" class="designs-label">{ texts::examples(*language) }</span>
                     { for designs.variants.iter().map(|set| html! {
                         <button key="variants" type="button" class="designs-set" aria-pressed={set.chosen.to_string()}
-                            onclick={sends(send, Message::CompareVariants)}>{ &set.title }</button>
+                            onclick={sends(send, ComparisonMessage::CompareVariants)}>{ &set.title }</button>
                     }) }
                     { for designs.examples.iter().enumerate().map(|(index, set)| html! {
                         <button key={index} type="button" class="designs-set" aria-pressed={set.chosen.to_string()}
-                            onclick={sends(send, Message::CompareExample(index))}>{ &set.title }</button>
+                            onclick={sends(send, ComparisonMessage::CompareExample(index))}>{ &set.title }</button>
                     }) }
                 </div>
             </div>
@@ -70,7 +70,7 @@ pub fn Comparison(
                 <h3 id="matrix-heading">{ texts::matrix(*language) }</h3>
                 <p class="designs-hint">{ texts::matrix_hint(*language) }</p>
                 <Matrix language={*language} matrix={designs.matrix.clone()} {send} />
-                <button type="button" class="button designs-copy" onclick={sends(send, Message::CopyMatrix)}>
+                <button type="button" class="button designs-copy" onclick={sends(send, ComparisonMessage::CopyMatrix)}>
                     <Icon drawing={IconPath(if designs.copied { icons::CHECK } else { icons::SHARE })} />
                     <span>{ if designs.copied { texts::matrix_copied(*language) } else { texts::matrix_copy(*language) } }</span>
                 </button>

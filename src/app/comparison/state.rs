@@ -24,7 +24,7 @@ pub const TAB: Tab = Tab("designs");
 pub const DESIGNS_MAX: usize = crate::base::limits::COMPARED_DESIGNS;
 
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub struct ComparisonState {
     /// The designs' texts in the reader's sequence. Only the fault lines of the open one count.
     texts: Vec<Rc<str>>,
     open: usize,
@@ -51,34 +51,34 @@ pub struct ComparedRuns {
     sweeping: Option<Sliced<DesignCheck>>,
 }
 
-impl State {
-    pub fn linked(compared: &SharedComparison) -> State {
-        State {
+impl ComparisonState {
+    pub fn linked(compared: &SharedComparison) -> ComparisonState {
+        ComparisonState {
             texts: compared.texts.iter().map(|text| text.as_str().into()).collect(),
             open: compared.open,
             chosen: true,
             head: Some(compared.head),
-            ..State::default()
+            ..ComparisonState::default()
         }
     }
 
     /// Replaces all designs by these; the play head stays.
     pub fn choose(&mut self, texts: &[&str], open: usize) {
-        *self = State {
+        *self = ComparisonState {
             texts: texts.iter().map(|text| (*text).into()).collect(),
             open,
             chosen: true,
             before: self.before.take(),
             head: self.head,
-            ..State::default()
+            ..ComparisonState::default()
         };
     }
 
     /// Back to the designs that the open scenario names; the play head stays.
     pub fn reset(&mut self) {
-        *self = State {
+        *self = ComparisonState {
             head: self.head,
-            ..State::default()
+            ..ComparisonState::default()
         };
     }
 
@@ -271,7 +271,7 @@ fn crash_points(designs: &[Rc<ComparedDesign>]) -> CrashPointGroups {
 }
 
 impl ComparedRuns {
-    fn of(state: &State, loaded: &Rc<LoadedScenario>) -> ComparedRuns {
+    fn of(state: &ComparisonState, loaded: &Rc<LoadedScenario>) -> ComparedRuns {
         let before = state.runs.as_ref().map_or(&[][..], |runs| &runs.list);
         let texts = state.texts.iter().enumerate();
         let list: Vec<Rc<ComparedDesign>> = texts

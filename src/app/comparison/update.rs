@@ -1,6 +1,6 @@
 //! Choosing, opening and sorting the compared designs; the matrix on the clipboard.
 
-use super::state::State;
+use super::state::ComparisonState;
 use super::view::matrix_table;
 use crate::app::core::command::{Command, Effect, Opening};
 use crate::app::core::design_text::{with_crash, with_faults_of};
@@ -15,7 +15,7 @@ use std::rc::Rc;
 
 /// Designs are named by their index.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum ComparisonMessage {
     AddDesign(Name),
     /// Adds one of the reader's scenarios.
     AddOwn(Rc<str>),
@@ -41,44 +41,44 @@ pub enum Message {
     MatrixCopied(bool),
 }
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut ComparisonState, message: ComparisonMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::AddDesign(id) => {
+        ComparisonMessage::AddDesign(id) => {
             let Some(preset) = scenarios::find(&id) else {
                 return vec![Command::Notify(NoticeKind::UnknownPreset(id))];
             };
             add(state, preset.text)
         }
-        Message::AddOwn(text) => add(state, &text),
-        Message::RemoveDesign(design) => {
+        ComparisonMessage::AddOwn(text) => add(state, &text),
+        ComparisonMessage::RemoveDesign(design) => {
             state.remove(design);
             vec![Command::UpdateAddress]
         }
-        Message::ShiftDesign { design, later } => {
+        ComparisonMessage::ShiftDesign { design, later } => {
             state.shift(design, later);
             let design = if later { design + 1 } else { design.saturating_sub(1) };
             let focus = Effect::FocusShift { design, later };
             vec![Command::UpdateAddress, Command::Do(focus)]
         }
-        Message::CompareExample(index) => compare_example(state, index, session),
-        Message::CompareVariants => {
+        ComparisonMessage::CompareExample(index) => compare_example(state, index, session),
+        ComparisonMessage::CompareVariants => {
             state.reset();
             vec![Command::UpdateAddress]
         }
-        Message::OpenDesign { design, crash } => open_design(state, design, crash, session),
-        Message::GoToInstant(happened) => {
+        ComparisonMessage::OpenDesign { design, crash } => open_design(state, design, crash, session),
+        ComparisonMessage::GoToInstant(happened) => {
             let lockstep = session.lockstep.as_ref();
             let head = lockstep.map(|lockstep| lockstep.head_after(happened));
             head.map(Command::MovePlayHead).into_iter().collect()
         }
-        Message::CopyMatrix => {
+        ComparisonMessage::CopyMatrix => {
             let table = matrix_table(state, session);
             table
                 .map(|table| Command::Do(Effect::CopyText(table)))
                 .into_iter()
                 .collect()
         }
-        Message::MatrixCopied(done) => {
+        ComparisonMessage::MatrixCopied(done) => {
             state.copied = done;
             vec![match done {
                 true => Command::Do(Effect::Announce(texts::matrix_copied(session.language).to_owned())),
@@ -88,14 +88,14 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
     }
 }
 
-fn add(state: &mut State, text: &str) -> Vec<Command> {
+fn add(state: &mut ComparisonState, text: &str) -> Vec<Command> {
     state.add(text);
     vec![Command::Show(None), Command::UpdateAddress]
 }
 
 /// The open text stays open if it is one of the designs, or if it is edited: then it comes before them. Otherwise the first design
 /// is opened.
-fn compare_example(state: &mut State, index: usize, session: &Session) -> Vec<Command> {
+fn compare_example(state: &mut ComparisonState, index: usize, session: &Session) -> Vec<Command> {
     let Some(ComparisonExample { ids, .. }) = EXAMPLES.get(index) else {
         return Vec::new();
     };
@@ -114,7 +114,7 @@ fn compare_example(state: &mut State, index: usize, session: &Session) -> Vec<Co
     first.map(Command::Open).into_iter().collect()
 }
 
-fn open_design(state: &State, index: usize, crash: Option<Point>, session: &Session) -> Vec<Command> {
+fn open_design(state: &ComparisonState, index: usize, crash: Option<Point>, session: &Session) -> Vec<Command> {
     let Some(source) = state.texts().get(index) else {
         return Vec::new();
     };

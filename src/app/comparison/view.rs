@@ -1,7 +1,7 @@
 //! A column for each design with verdict, costs, state and events; the matrix of crash points; effects over time.
 
 use super::design::ComparedDesign;
-use super::state::{ComparedRuns, State, TAB};
+use super::state::{ComparedRuns, ComparisonState, TAB};
 use crate::app::core::examples::EXAMPLES;
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::Session;
@@ -64,7 +64,7 @@ pub struct Series {
 }
 
 /// Empty while another tab is chosen.
-pub fn view(state: &State, context: &ViewContext<'_>) -> Rc<ComparisonView> {
+pub fn view(state: &ComparisonState, context: &ViewContext<'_>) -> Rc<ComparisonView> {
     let session = context.session;
     let Some(runs) = state.runs().filter(|_| session.tab == TAB) else {
         return Rc::default();
@@ -121,7 +121,7 @@ fn curves(runs: &ComparedRuns, language: Language) -> Vec<Series> {
         .collect()
 }
 
-fn variants(state: &State, session: &Session) -> Option<ExampleOption> {
+fn variants(state: &ComparisonState, session: &Session) -> Option<ExampleOption> {
     let scenario = &session.loaded.scenario;
     let is_known = |id: &Name| *id != scenario.id && session.presets.iter().any(|entry| *entry.preset.id == **id);
     scenario.variants.iter().any(is_known).then(|| ExampleOption {
@@ -130,7 +130,7 @@ fn variants(state: &State, session: &Session) -> Option<ExampleOption> {
     })
 }
 
-fn examples(state: &State, session: &Session) -> Rc<[ExampleOption]> {
+fn examples(state: &ComparisonState, session: &Session) -> Rc<[ExampleOption]> {
     let ids = state.ids();
     let examples = EXAMPLES.iter().map(|example| ExampleOption {
         title: example.title(session.language),

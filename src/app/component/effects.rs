@@ -4,7 +4,7 @@ use super::{Page, storage};
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::kept;
 use crate::app::ui::browser;
-use crate::app::{Message, comparison, import, playback, saved, share_menu, timeline};
+use crate::app::{PageMessage, comparison, import, playback, saved, share_menu, timeline};
 use gloo::timers::callback::Timeout;
 
 impl Page {
@@ -32,27 +32,29 @@ impl Page {
                 self.send.ask.reform(Command::Copied),
             ),
             Effect::CopyText(text) => {
-                let copied = self.send.comparison.reform(comparison::Message::MatrixCopied);
+                let copied = self.send.comparison.reform(comparison::ComparisonMessage::MatrixCopied);
                 browser::copy_text(text, copied);
             }
             Effect::CopyShared(text) => {
-                browser::copy_text(text, self.send.share_menu.reform(share_menu::Message::Copied));
+                browser::copy_text(text, self.send.share_menu.reform(share_menu::ShareMenuMessage::Copied));
             }
-            Effect::CopyDiagram(text) => browser::copy_text(text, self.send.import.reform(import::Message::Copied)),
+            Effect::CopyDiagram(text) => {
+                browser::copy_text(text, self.send.import.reform(import::ImportMessage::Copied))
+            }
             Effect::SavePng { name, svg } => browser::dispatch("crashpoint-save-png", &[&name, &svg]),
             Effect::OpenSystemSheet { title, address } => browser::dispatch("crashpoint-share", &[&title, &address]),
             Effect::Reload => browser::reload(),
             Effect::Store(preference) => storage::store(preference),
             Effect::Storage(request) => {
                 let answer = kept::answer(&mut storage::LocalStorage, request);
-                self.send.saved.emit(saved::Message::Answer(answer));
+                self.send.saved.emit(saved::SavedMessage::Answer(answer));
             }
             Effect::SaveFile { name, text } => browser::save_file(&name, &text),
             Effect::StartTimer(milliseconds) => {
-                self.tick = Some(self.send_after(milliseconds, playback::Message::Tick.into()));
+                self.tick = Some(self.send_after(milliseconds, playback::PlaybackMessage::Tick.into()));
             }
-            Effect::AwaitPause(milliseconds) => self.pause = Some(self.send_after(milliseconds, Message::Pause)),
-            Effect::NextSliceSoon => self.slice = Some(self.send_after(0, Message::NextSlice)),
+            Effect::AwaitPause(milliseconds) => self.pause = Some(self.send_after(milliseconds, PageMessage::Pause)),
+            Effect::NextSliceSoon => self.slice = Some(self.send_after(0, PageMessage::NextSlice)),
             Effect::FocusNextPart { backwards } => browser::focus_next_part(backwards),
             Effect::Search(command) => self.search.run_command(command, &self.send.fault_search),
             Effect::FocusMarker(marker) => timeline::component::focus_marker(marker),
@@ -64,7 +66,7 @@ impl Page {
         }
     }
 
-    fn send_after(&self, milliseconds: u32, message: Message) -> Timeout {
+    fn send_after(&self, milliseconds: u32, message: PageMessage) -> Timeout {
         let send = self.send.root.clone();
         browser::after(milliseconds, move || send.emit(message))
     }

@@ -14,7 +14,7 @@ use crate::app::share_menu::component::ShareMenu;
 use crate::app::timeline::{self, component::Menu};
 use crate::app::ui::dialog::Dialog;
 use crate::app::ui::send::sends;
-use crate::app::{Message, View, comparison, data, fault_search, result, switches};
+use crate::app::{PageMessage, View, comparison, data, fault_search, result, switches};
 use crate::base::texts;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -22,46 +22,46 @@ use yew::prelude::*;
 /// A callback for each feature. They are made once, so that components stay equal.
 pub struct Senders {
     pub ask: Callback<Command>,
-    pub timeline: Callback<timeline::Message>,
-    pub result: Callback<result::Message>,
-    pub switches: Callback<switches::Message>,
-    pub data: Callback<data::Message>,
-    pub comparison: Callback<comparison::Message>,
-    pub fault_search: Callback<fault_search::Message>,
-    pub lesson: Callback<lesson::Message>,
-    pub saved: Callback<saved::Message>,
-    pub import: Callback<import::Message>,
-    pub share_menu: Callback<share_menu::Message>,
+    pub timeline: Callback<timeline::TimelineMessage>,
+    pub result: Callback<result::ResultMessage>,
+    pub switches: Callback<switches::SwitchesMessage>,
+    pub data: Callback<data::DataMessage>,
+    pub comparison: Callback<comparison::ComparisonMessage>,
+    pub fault_search: Callback<fault_search::FaultSearchMessage>,
+    pub lesson: Callback<lesson::LessonMessage>,
+    pub saved: Callback<saved::SavedMessage>,
+    pub import: Callback<import::ImportMessage>,
+    pub share_menu: Callback<share_menu::ShareMenuMessage>,
     pub open: Callback<Opening>,
     pub add: Callback<Opening>,
     pub close: Callback<()>,
     pub show_rows: Callback<()>,
-    pub root: Callback<Message>,
+    pub root: Callback<PageMessage>,
 }
 
 impl Senders {
     pub fn of(page: &Scope<Page>) -> Senders {
         Senders {
-            ask: page.callback(Message::from),
-            timeline: page.callback(Message::from),
-            result: page.callback(Message::from),
-            switches: page.callback(Message::from),
-            data: page.callback(Message::from),
-            comparison: page.callback(Message::from),
-            fault_search: page.callback(Message::from),
-            lesson: page.callback(Message::from),
-            saved: page.callback(Message::from),
-            import: page.callback(Message::from),
-            share_menu: page.callback(Message::from),
-            open: page.callback(|opening| Message::from(Command::Open(opening))),
+            ask: page.callback(PageMessage::from),
+            timeline: page.callback(PageMessage::from),
+            result: page.callback(PageMessage::from),
+            switches: page.callback(PageMessage::from),
+            data: page.callback(PageMessage::from),
+            comparison: page.callback(PageMessage::from),
+            fault_search: page.callback(PageMessage::from),
+            lesson: page.callback(PageMessage::from),
+            saved: page.callback(PageMessage::from),
+            import: page.callback(PageMessage::from),
+            share_menu: page.callback(PageMessage::from),
+            open: page.callback(|opening| PageMessage::from(Command::Open(opening))),
             add: page.callback(|opening| match opening {
-                Opening::Preset(id) => Message::from(comparison::Message::AddDesign(id)),
-                Opening::Design(text) => Message::from(comparison::Message::AddOwn(text)),
-                other => Message::from(Command::Open(other)),
+                Opening::Preset(id) => PageMessage::from(comparison::ComparisonMessage::AddDesign(id)),
+                Opening::Design(text) => PageMessage::from(comparison::ComparisonMessage::AddOwn(text)),
+                other => PageMessage::from(Command::Open(other)),
             }),
-            close: page.callback(|()| Message::from(Command::Show(None))),
-            show_rows: page.callback(|()| Message::from(Command::SelectTab(data::TAB))),
-            root: page.callback(|message: Message| message),
+            close: page.callback(|()| PageMessage::from(Command::Show(None))),
+            show_rows: page.callback(|()| PageMessage::from(Command::SelectTab(data::TAB))),
+            root: page.callback(|message: PageMessage| message),
         }
     }
 }

@@ -4,26 +4,26 @@ use super::features::Senders;
 use crate::app::core::command::Command;
 use crate::app::core::session::NoticeKind;
 use crate::app::ui::browser;
-use crate::app::{Message, Model, actions, following, saved};
+use crate::app::{Model, PageMessage, actions, following, saved};
 use gloo::events::EventListener;
 
 pub fn listeners(model: &Model, send: &Senders) -> Vec<EventListener> {
     let ask = &send.ask;
-    let actions = actions::all::<Message>(&model.session).into_iter();
+    let actions = actions::all::<PageMessage>(&model.session).into_iter();
     let keys: Vec<_> = actions.map(|action| (action.keys, action.button.id)).collect();
     let ask_for = ask.clone();
     let root = send.root.clone();
-    let [dragged, dropped] = browser::on_dropped_files(send.saved.reform(saved::Message::OpenBytes));
+    let [dragged, dropped] = browser::on_dropped_files(send.saved.reform(saved::SavedMessage::OpenBytes));
     let [reloaded, hidden] = browser::on_leave(&ask.reform(|()| Command::EditDone));
     vec![
         dragged,
         dropped,
         reloaded,
         hidden,
-        browser::on_pasted_text(send.saved.reform(|text| saved::Message::OpenFiles(vec![text]))),
+        browser::on_pasted_text(send.saved.reform(|text| saved::SavedMessage::OpenFiles(vec![text]))),
         browser::on_new_version(ask.reform(|()| Command::Notify(NoticeKind::NewVersion))),
         browser::on_followed_file(move |texts| {
-            if let Some(message) = following::Message::of(texts) {
+            if let Some(message) = following::FollowingMessage::of(texts) {
                 root.emit(message.into());
             }
         }),

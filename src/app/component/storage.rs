@@ -49,7 +49,7 @@ pub fn skip_repeated_welcome(session: &mut Session) {
     }
 }
 
-pub fn restore_lessons(lessons: &mut lesson::State) {
+pub fn restore_lessons(lessons: &mut lesson::LessonState) {
     lessons.progress.restore(browser::all_stored(STEP));
     lessons.is_large = browser::stored(LARGE_TYPE).is_some();
 }

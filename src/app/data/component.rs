@@ -1,6 +1,6 @@
 //! The rows of databases, the messages of queues, the effects at outside parties, and the processes at the play head.
 
-use crate::app::data::Message;
+use crate::app::data::DataMessage;
 use crate::app::data::view;
 use crate::base::texts;
 use crate::base::texts::Language;
@@ -21,7 +21,7 @@ pub struct DataProps {
     pub language: Language,
     pub data: Rc<view::DataView>,
     pub brokers: Rc<view::BrokersView>,
-    pub send: Callback<Message>,
+    pub send: Callback<DataMessage>,
 }
 
 #[component]

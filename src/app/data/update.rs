@@ -7,13 +7,13 @@ use crate::language::edit;
 use crate::model::program::product;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum DataMessage {
     /// `None`: the broker is like no product.
     SetProduct { broker: Name, product: Option<Name> },
 }
 
-pub fn update(message: &Message, session: &Session) -> Vec<Command> {
-    let Message::SetProduct { broker, product } = message;
+pub fn update(message: &DataMessage, session: &Session) -> Vec<Command> {
+    let DataMessage::SetProduct { broker, product } = message;
     if session.is_outdated() {
         return vec![Command::Notify(NoticeKind::ErrorsFirst)];
     }

@@ -1,7 +1,7 @@
 //! The search for the smallest set of faults that breaks a promise: its settings, progress and result.
 
 use crate::analysis::verdict::Verdict;
-use crate::app::fault_search::Message;
+use crate::app::fault_search::FaultSearchMessage;
 use crate::app::fault_search::view;
 use crate::app::ui::browser;
 use crate::app::ui::send::sends;
@@ -21,7 +21,7 @@ pub use worker::run as run_worker;
 pub struct FaultSearchProps {
     pub language: Language,
     pub search: Rc<view::FaultSearchView>,
-    pub send: Callback<Message>,
+    pub send: Callback<FaultSearchMessage>,
 }
 
 #[component]
@@ -48,19 +48,20 @@ pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProp
                     <span class="search-symbol" aria-hidden="true">{ search.verdict.map(Verdict::symbol) }</span>
                     <span>{ &search.answer }</span>
                 </p>
-                <button type="button" class="button search-show" hidden={!search.can_place} onclick={sends(send, Message::PlaceResult)}>{ texts::show_on_timeline(*language) }</button>
+                <button type="button" class="button search-show" hidden={!search.can_place} onclick={sends(send, FaultSearchMessage::PlaceResult)}>{ texts::show_on_timeline(*language) }</button>
             </div>
             <div class="search-map">{ map(*language, search, send) }</div>
         </div>
     }
 }
 
-fn settings(language: Language, search: &view::FaultSearchView, send: &Callback<Message>) -> Html {
+fn settings(language: Language, search: &view::FaultSearchView, send: &Callback<FaultSearchMessage>) -> Html {
     let sizes = search.sizes.iter().map(|size| {
         html! { <option key={*size} value={size.to_string()} selected={*size == search.up_to}>{ *size }</option> }
     });
-    let up_to = send.reform(|event: Event| Message::UpTo(browser::chosen_option(&event).parse().unwrap_or(1)));
-    let orders = send.reform(|event: Event| Message::Orders(browser::is_checked(&event)));
+    let up_to =
+        send.reform(|event: Event| FaultSearchMessage::UpTo(browser::chosen_option(&event).parse().unwrap_or(1)));
+    let orders = send.reform(|event: Event| FaultSearchMessage::Orders(browser::is_checked(&event)));
     html! {
         <div class="search-asked">
             <fieldset class="search-kinds">
@@ -79,9 +80,9 @@ fn settings(language: Language, search: &view::FaultSearchView, send: &Callback<
     }
 }
 
-fn kind(choice: &view::KindChoice, send: &Callback<Message>) -> Html {
+fn kind(choice: &view::KindChoice, send: &Callback<FaultSearchMessage>) -> Html {
     let (kind, name) = (choice.kind.clone(), choice.kind.name());
-    let onchange = send.reform(move |event: Event| Message::Kind(kind.clone(), browser::is_checked(&event)));
+    let onchange = send.reform(move |event: Event| FaultSearchMessage::Kind(kind.clone(), browser::is_checked(&event)));
     html! {
         <label key={name.clone()} class="search-choice">
             <input type="checkbox" data-kind={name} checked={choice.chosen} {onchange} />
@@ -90,23 +91,23 @@ fn kind(choice: &view::KindChoice, send: &Callback<Message>) -> Html {
     }
 }
 
-fn buttons(language: Language, search: &view::FaultSearchView, send: &Callback<Message>) -> Html {
+fn buttons(language: Language, search: &view::FaultSearchView, send: &Callback<FaultSearchMessage>) -> Html {
     let (hold, held) = if search.paused {
-        (Message::Resume, texts::search_resume(language))
+        (FaultSearchMessage::Resume, texts::search_resume(language))
     } else {
-        (Message::Pause, texts::pause(language))
+        (FaultSearchMessage::Pause, texts::pause(language))
     };
     html! {
         <div class="search-buttons">
-            <button type="button" class="button search-begin" disabled={search.locked || search.running} onclick={sends(send, Message::Begin)}>{ texts::search_begin(language) }</button>
-            <button type="button" class="button search-all" disabled={search.locked || search.running} onclick={sends(send, Message::Map)}>{ texts::search_map(language) }</button>
+            <button type="button" class="button search-begin" disabled={search.locked || search.running} onclick={sends(send, FaultSearchMessage::Begin)}>{ texts::search_begin(language) }</button>
+            <button type="button" class="button search-all" disabled={search.locked || search.running} onclick={sends(send, FaultSearchMessage::Map)}>{ texts::search_map(language) }</button>
             <button type="button" class="button search-hold" hidden={!search.running} onclick={sends(send, hold)}>{ held }</button>
-            <button type="button" class="button search-cancel" hidden={!search.running} onclick={sends(send, Message::Cancel)}>{ texts::search_cancel(language) }</button>
+            <button type="button" class="button search-cancel" hidden={!search.running} onclick={sends(send, FaultSearchMessage::Cancel)}>{ texts::search_cancel(language) }</button>
         </div>
     }
 }
 
-fn map(language: Language, search: &view::FaultSearchView, send: &Callback<Message>) -> Html {
+fn map(language: Language, search: &view::FaultSearchView, send: &Callback<FaultSearchMessage>) -> Html {
     match &search.map {
         Some(map) => html! { <Pairs key="map" {language} map={map.clone()} is_final={!search.running} {send} /> },
         None => html! { <span key="none" hidden=true /> },

@@ -20,7 +20,7 @@ use std::rc::Rc;
 pub const TAB: Tab = Tab("search");
 
 #[derive(Clone, Debug)]
-pub struct State {
+pub struct FaultSearchState {
     /// In the sequence of [`FaultFilter::all_named()`].
     pub kinds: Vec<FaultFilter>,
     pub faults_max: usize,
@@ -53,9 +53,9 @@ pub struct StartedSearch {
     pub selected: (usize, usize),
 }
 
-impl Default for State {
-    fn default() -> State {
-        State {
+impl Default for FaultSearchState {
+    fn default() -> FaultSearchState {
+        FaultSearchState {
             kinds: [FaultKind::Crash, FaultKind::Pause, FaultKind::LoseReply]
                 .map(FaultFilter::of_kind)
                 .into(),
@@ -70,7 +70,7 @@ impl Default for State {
     }
 }
 
-impl State {
+impl FaultSearchState {
     pub fn choose(&mut self, kind: FaultFilter, chosen: bool) {
         let kept = |each: &FaultFilter| {
             if *each == kind {

@@ -1,6 +1,6 @@
 //! Requests to the search worker, its updates, and faults that go onto the timeline.
 
-use super::state::State;
+use super::state::FaultSearchState;
 use super::view::announcement;
 use crate::analysis::search::{FAULTS_MAX, FaultFilter, SearchStage};
 use crate::app::core::command::{Command, Effect};
@@ -10,7 +10,7 @@ use crate::app::run_view::ViewContext;
 use crate::model::program::Fault;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum FaultSearchMessage {
     /// Whether faults of this kind are tried.
     Kind(FaultFilter, bool),
     UpTo(usize),
@@ -40,17 +40,17 @@ pub enum Message {
     PlacePair(usize, usize),
 }
 
-impl Message {
+impl FaultSearchMessage {
     /// True if the message changes the panel of the search, and nothing else on the page.
     pub fn is_local(&self) -> bool {
         matches!(
             self,
-            Message::Update { .. } | Message::Failed { .. } | Message::SelectPair(..)
+            FaultSearchMessage::Update { .. } | FaultSearchMessage::Failed { .. } | FaultSearchMessage::SelectPair(..)
         )
     }
 }
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut FaultSearchState, message: FaultSearchMessage, session: &Session) -> Vec<Command> {
     let post = |is_new: bool, command| {
         is_new
             .then_some(Command::Do(Effect::Search(command)))
@@ -58,16 +58,18 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             .collect()
     };
     match message {
-        Message::Kind(kind, chosen) => state.choose(kind, chosen),
-        Message::UpTo(faults) => state.faults_max = faults.clamp(1, FAULTS_MAX),
-        Message::Orders(all) => state.orders = all,
-        Message::Begin => return begin(state, session, false),
-        Message::OpenAndBegin => return [vec![Command::SelectTab(super::TAB)], begin(state, session, false)].concat(),
-        Message::Map => return begin(state, session, true),
-        Message::Pause => return post(state.set_stage(SearchStage::Paused), WorkerCommand::Pause),
-        Message::Resume => return post(state.set_stage(SearchStage::Running), WorkerCommand::Resume),
-        Message::Cancel => return post(state.set_stage(SearchStage::Cancelled), WorkerCommand::End),
-        Message::Update { round, update } if state.is_running(round) => {
+        FaultSearchMessage::Kind(kind, chosen) => state.choose(kind, chosen),
+        FaultSearchMessage::UpTo(faults) => state.faults_max = faults.clamp(1, FAULTS_MAX),
+        FaultSearchMessage::Orders(all) => state.orders = all,
+        FaultSearchMessage::Begin => return begin(state, session, false),
+        FaultSearchMessage::OpenAndBegin => {
+            return [vec![Command::SelectTab(super::TAB)], begin(state, session, false)].concat();
+        }
+        FaultSearchMessage::Map => return begin(state, session, true),
+        FaultSearchMessage::Pause => return post(state.set_stage(SearchStage::Paused), WorkerCommand::Pause),
+        FaultSearchMessage::Resume => return post(state.set_stage(SearchStage::Running), WorkerCommand::Resume),
+        FaultSearchMessage::Cancel => return post(state.set_stage(SearchStage::Cancelled), WorkerCommand::End),
+        FaultSearchMessage::Update { round, update } if state.is_running(round) => {
             let is_end = update.answer.is_some();
             state.apply_update(update);
             if !is_end {
@@ -88,14 +90,14 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             commands.extend([Effect::Search(WorkerCommand::End), Effect::Announce(announced)].map(Command::Do));
             return commands;
         }
-        Message::Failed { round, reason } if state.is_running(round) => {
+        FaultSearchMessage::Failed { round, reason } if state.is_running(round) => {
             state.set_stage(SearchStage::Failed(reason));
         }
         // The update belongs to an earlier search.
-        Message::Update { .. } | Message::Failed { .. } => {}
-        Message::PlaceResult => return place(state, session, found(state)),
-        Message::SelectPair(one, other) => state.select_pair(one, other),
-        Message::PlacePair(one, other) => {
+        FaultSearchMessage::Update { .. } | FaultSearchMessage::Failed { .. } => {}
+        FaultSearchMessage::PlaceResult => return place(state, session, found(state)),
+        FaultSearchMessage::SelectPair(one, other) => state.select_pair(one, other),
+        FaultSearchMessage::PlacePair(one, other) => {
             state.select_pair(one, other);
             let pair = state.last.as_ref().map(|search| search.pair(one, other));
             return place(state, session, pair);
@@ -104,7 +106,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
     Vec::new()
 }
 
-fn begin(state: &mut State, session: &Session, map: bool) -> Vec<Command> {
+fn begin(state: &mut FaultSearchState, session: &Session, map: bool) -> Vec<Command> {
     if session.is_outdated() {
         return vec![Command::Notify(NoticeKind::ErrorsFirst)];
     }
@@ -116,7 +118,7 @@ fn begin(state: &mut State, session: &Session, map: bool) -> Vec<Command> {
 }
 
 /// The smallest set of faults that breaks a promise.
-fn found(state: &State) -> Option<Vec<Fault>> {
+fn found(state: &FaultSearchState) -> Option<Vec<Fault>> {
     let search = state.last.as_ref()?;
     match &search.answer {
         Some(SearchResult::Broken(set)) => Some(search.faults_of(set)),
@@ -125,7 +127,7 @@ fn found(state: &State) -> Option<Vec<Fault>> {
 }
 
 /// Puts faults on the timeline: one step that can be undone.
-fn place(state: &mut State, session: &Session, faults: Option<Vec<Fault>>) -> Vec<Command> {
+fn place(state: &mut FaultSearchState, session: &Session, faults: Option<Vec<Fault>>) -> Vec<Command> {
     let faults = faults.unwrap_or_default();
     let Some(first) = faults.first().cloned() else {
         return Vec::new();

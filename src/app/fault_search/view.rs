@@ -1,6 +1,6 @@
 //! The search and the map of pairs, as shown.
 
-use super::state::{StartedSearch, State, TAB};
+use super::state::{FaultSearchState, StartedSearch, TAB};
 use crate::analysis::describe;
 use crate::analysis::search::{FAULTS_MAX, FaultFilter, KEPT_MAX, SearchProgress, SearchStage};
 use crate::analysis::verdict;
@@ -78,7 +78,7 @@ pub struct PairStretch {
 }
 
 /// Empty while another tab is chosen.
-pub fn view(state: &State, context: &ViewContext<'_>) -> Rc<FaultSearchView> {
+pub fn view(state: &FaultSearchState, context: &ViewContext<'_>) -> Rc<FaultSearchView> {
     let language = context.language;
     if context.session.tab != TAB {
         return Rc::default();
@@ -103,7 +103,7 @@ pub fn view(state: &State, context: &ViewContext<'_>) -> Rc<FaultSearchView> {
 }
 
 /// The answer of the last search, for the live region.
-pub fn announcement(state: &State, context: &ViewContext<'_>) -> String {
+pub fn announcement(state: &FaultSearchState, context: &ViewContext<'_>) -> String {
     let search = state.last.as_deref();
     search.and_then(|search| answer(context, search)).unwrap_or_default()
 }

@@ -11,7 +11,7 @@ use std::rc::Rc;
 
 /// The file as it is now.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Message {
+pub struct FollowingMessage {
     /// Empty for standard input, which is shown once and not followed.
     pub name: Rc<str>,
     pub content: FileContent,
@@ -29,9 +29,9 @@ pub enum FileContent {
     Stopped,
 }
 
-impl Message {
+impl FollowingMessage {
     /// Reads the texts that `page/open.js` sends: kind of content, name of the file, text.
-    pub fn of(texts: &[String]) -> Option<Message> {
+    pub fn of(texts: &[String]) -> Option<FollowingMessage> {
         let [kind, name, text] = texts else { return None };
         let content = match kind.as_str() {
             "scenario" => FileContent::Scenario(text.as_str().into()),
@@ -41,14 +41,14 @@ impl Message {
             _ => FileContent::Unreadable,
         };
         let name = name.as_str().into();
-        Some(Message { name, content })
+        Some(FollowingMessage { name, content })
     }
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub struct FollowingState {
     /// Waits for the end of a drag.
-    pending: Option<Message>,
+    pending: Option<FollowingMessage>,
     /// The latest text of the file.
     saved: Option<Rc<str>>,
     /// The document that shows the file.
@@ -57,8 +57,8 @@ pub struct State {
     with_faults: Rc<str>,
 }
 
-impl State {
-    pub fn receive(&mut self, message: Message) -> Vec<Command> {
+impl FollowingState {
+    pub fn receive(&mut self, message: FollowingMessage) -> Vec<Command> {
         self.pending = Some(message);
         Vec::new()
     }
@@ -72,7 +72,7 @@ impl State {
         if self.document.is_none() && self.saved.as_ref() == Some(&session.text) {
             self.document = Some(session.document);
         }
-        let Some(Message { name, content }) = self.pending.take_if(|_| !session.is_dragging()) else {
+        let Some(FollowingMessage { name, content }) = self.pending.take_if(|_| !session.is_dragging()) else {
             return Vec::new();
         };
         let notify = |notice| Command::Notify(NoticeKind::File(name.clone(), notice));

@@ -1,6 +1,6 @@
 //! The field for a text that is to be imported, and the panel of an imported diagram.
 
-use crate::app::import::Message;
+use crate::app::import::ImportMessage;
 use crate::app::import::view::ImportForm;
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
@@ -19,18 +19,18 @@ pub use table::{Reading, focus_guess, next_guess};
 pub struct ImportFieldProps {
     pub language: Language,
     pub form: Rc<ImportForm>,
-    pub send: Callback<Message>,
+    pub send: Callback<ImportMessage>,
 }
 
 /// In the dialog for a new scenario, before the templates.
 #[component]
 pub fn ImportField(ImportFieldProps { language, form, send }: &ImportFieldProps) -> Html {
     let language = *language;
-    let oninput = send.reform(|event: InputEvent| Message::SetDraft {
+    let oninput = send.reform(|event: InputEvent| ImportMessage::SetDraft {
         text: browser::typed_text(&event).into(),
         is_pasted: browser::is_pasted(&event),
     });
-    let keep = send.reform(|event: Event| Message::KeepValues(browser::is_checked(&event)));
+    let keep = send.reform(|event: Event| ImportMessage::KeepValues(browser::is_checked(&event)));
     html! {
         <section class="import">
             <h3>{ texts::from_diagram(language) }</h3>
@@ -41,7 +41,7 @@ pub fn ImportField(ImportFieldProps { language, form, send }: &ImportFieldProps)
             <ul class="import-choices">
                 { for form.choices.iter().enumerate().map(|(index, choice)| html! {
                     <li key={index}>
-                        <button type="button" class="preset" onclick={sends(send, Message::Import(index))}>
+                        <button type="button" class="preset" onclick={sends(send, ImportMessage::Import(index))}>
                             <span class="preset-title">{ format!("{}. {}", index + 1, choice.title) }</span>
                             <span class="import-lines">{ &choice.lines }</span>
                         </button>
@@ -49,10 +49,10 @@ pub fn ImportField(ImportFieldProps { language, form, send }: &ImportFieldProps)
                 }) }
             </ul>
             <div class="import-actions">
-                <button type="button" class="button import-start" disabled={!form.can_import} onclick={sends(send, Message::Import(0))}>
+                <button type="button" class="button import-start" disabled={!form.can_import} onclick={sends(send, ImportMessage::Import(0))}>
                     { texts::import_start(language) }
                 </button>
-                <button type="button" class="button import-example" onclick={sends(send, Message::ImportExample)}>
+                <button type="button" class="button import-example" onclick={sends(send, ImportMessage::ImportExample)}>
                     { texts::import_example(language) }
                 </button>
                 <label class="import-values">

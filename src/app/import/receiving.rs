@@ -1,12 +1,12 @@
 //! Imports a text that was typed into the field, pasted or dropped, and opens its scenario.
 
 use super::source::ImportedText;
-use super::state::State;
+use super::state::ImportState;
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::session::{NoticeKind, Overlay, Session};
 use std::rc::Rc;
 
-pub(super) fn receive(state: &mut State, text: Rc<str>, session: &Session) -> Vec<Command> {
+pub(super) fn receive(state: &mut ImportState, text: Rc<str>, session: &Session) -> Vec<Command> {
     let before = std::mem::take(&mut state.draft);
     state.set_draft(text);
     match state.choices.len() {
@@ -21,7 +21,7 @@ pub(super) fn receive(state: &mut State, text: Rc<str>, session: &Session) -> Ve
     }
 }
 
-pub(super) fn import(state: &mut State, diagram: usize) -> Vec<Command> {
+pub(super) fn import(state: &mut ImportState, diagram: usize) -> Vec<Command> {
     let Some(imported) = ImportedText::read(&state.draft, diagram, state.keeps_values) else {
         return Vec::new();
     };

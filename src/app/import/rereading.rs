@@ -2,7 +2,7 @@
 
 use super::receiving::receive;
 use super::source::{ImportInput, ImportVersion, ImportedText};
-use super::state::State;
+use super::state::ImportState;
 use crate::app::core::carried::CarriedDiagram;
 use crate::app::core::command::Command;
 use crate::app::core::design_text::same_design;
@@ -13,7 +13,7 @@ use crate::language::input::{self, TextKind};
 use std::mem::discriminant;
 use std::rc::Rc;
 
-pub fn reread(state: &mut State, text: Rc<str>, session: &Session) -> Vec<Command> {
+pub fn reread(state: &mut ImportState, text: Rc<str>, session: &Session) -> Vec<Command> {
     let followed = state.open().and_then(|open| {
         let (origin, diagram) = open.origin.as_ref()?;
         (state.followed.as_ref() == Some(origin)).then_some((open, *diagram))
@@ -31,7 +31,7 @@ pub fn reread(state: &mut State, text: Rc<str>, session: &Session) -> Vec<Comman
 }
 
 /// The address of a reloaded page has the scenario with the reader's answers, faults and play head.
-fn read_first(state: &mut State, text: Rc<str>, session: &Session) -> Vec<Command> {
+fn read_first(state: &mut ImportState, text: Rc<str>, session: &Session) -> Vec<Command> {
     if state.followed.replace(text.clone()).is_some() || session.greeting != Greeting::None {
         return receive(state, text, session);
     }
@@ -57,7 +57,7 @@ fn read_first(state: &mut State, text: Rc<str>, session: &Session) -> Vec<Comman
     }
 }
 
-fn replace(state: &mut State, before: &ImportVersion, mut after: ImportedText, session: &Session) -> Command {
+fn replace(state: &mut ImportState, before: &ImportVersion, mut after: ImportedText, session: &Session) -> Command {
     // An import without a document counts as new, and would open its panel.
     after.document = Some(session.document);
     let reload = Reload {

@@ -22,7 +22,7 @@ pub const TAB: Tab = Tab("diagram");
 const IMPORTS_MAX: usize = 20;
 
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub struct ImportState {
     /// The text in the field of the dialog.
     pub draft: Rc<str>,
     /// Its importable content.
@@ -51,7 +51,7 @@ pub struct DiagramChoice {
     pub lines: String,
 }
 
-impl State {
+impl ImportState {
     pub fn set_draft(&mut self, text: Rc<str>) {
         let clean = (text.len() <= TEXT_MAX).then(|| input::clean(&text, TextKind::Document));
         let source = clean.as_deref().and_then(ImportSource::of);

@@ -1,8 +1,8 @@
 //! The table of a diagram: its rows in words, and the choices of the open row.
 
 use super::source::ImportedText;
-use super::state::State;
-use super::update::Message;
+use super::state::ImportState;
+use super::update::ImportMessage;
 use super::view::question;
 use crate::app::core::kept::DocumentId;
 use crate::app::core::session::Session;
@@ -60,11 +60,11 @@ pub struct MeaningView {
     pub outcome: Option<(String, &'static str)>,
     pub is_draft: bool,
     pub is_chosen: bool,
-    pub message: Message,
+    pub message: ImportMessage,
 }
 
 /// The table of the diagram that the open text is from. Logs and scripts have none, and that of the exact form has no rows.
-pub fn table(state: &State, session: &Session) -> Option<MeaningTableView> {
+pub fn table(state: &ImportState, session: &Session) -> Option<MeaningTableView> {
     let (imported, language) = (state.open()?, session.language);
     let table = &imported.version().import.table;
     let is_changed_diagram = imported.is_edited && imported.version().diagram().is_some();
@@ -129,7 +129,7 @@ fn choices(row: &Row, imported: &ImportedText, language: Language) -> Vec<Meanin
             outcome: None,
             is_draft: false,
             is_chosen: *meaning == row.meaning,
-            message: Message::SetRow(row.id, meaning.clone()),
+            message: ImportMessage::SetRow(row.id, meaning.clone()),
         };
         return row.choices.iter().map(choice).collect();
     };
@@ -139,7 +139,7 @@ fn choices(row: &Row, imported: &ImportedText, language: Language) -> Vec<Meanin
         outcome: Some((answer.outcome, answer.slug)),
         is_draft: answer.is_draft,
         is_chosen: answer.is_chosen,
-        message: Message::AnswerRow(asked.id, answer.kind),
+        message: ImportMessage::AnswerRow(asked.id, answer.kind),
     });
     choices.collect()
 }

@@ -3,7 +3,7 @@
 use super::receiving::{import, receive};
 use super::rewriting::rewritten;
 use super::source::ImportInput;
-use super::state::State;
+use super::state::ImportState;
 use crate::analysis::load;
 use crate::app::core::carried;
 use crate::app::core::command::{Command, Effect, Opening};
@@ -16,7 +16,7 @@ use crate::import::{self, AnswerKind, QuestionId, RowId, TableError};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum ImportMessage {
     /// The text in the field of the dialog. If it was pasted there and has one diagram, it is imported at once.
     SetDraft {
         text: Rc<str>,
@@ -55,9 +55,9 @@ pub enum Message {
 
 const EXAMPLE: &str = include_str!("example.mmd");
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut ImportState, message: ImportMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::SetDraft { text, is_pasted } => {
+        ImportMessage::SetDraft { text, is_pasted } => {
             if let Some(lesson) = Opening::of_lesson(&text).filter(|_| is_pasted) {
                 return vec![Command::Open(lesson)];
             }
@@ -67,16 +67,16 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
                 _ => Vec::new(),
             }
         }
-        Message::Receive(text) => receive(state, text, session),
-        Message::Reread(text) => super::rereading::reread(state, text, session),
-        Message::Import(diagram) => import(state, diagram),
-        Message::ImportExample => {
+        ImportMessage::Receive(text) => receive(state, text, session),
+        ImportMessage::Reread(text) => super::rereading::reread(state, text, session),
+        ImportMessage::Import(diagram) => import(state, diagram),
+        ImportMessage::ImportExample => {
             state.set_draft(EXAMPLE.into());
             import(state, 0)
         }
-        Message::KeepValues(keeps_values) => keep_values(state, keeps_values, session),
-        Message::Answer(question, kind) => answer(state, question, kind, session),
-        Message::SetRow(row, meaning) => {
+        ImportMessage::KeepValues(keeps_values) => keep_values(state, keeps_values, session),
+        ImportMessage::Answer(question, kind) => answer(state, question, kind, session),
+        ImportMessage::SetRow(row, meaning) => {
             let set = |document: &str| import::set(document, 0, row, meaning.trim());
             match change_diagram(state, set, session) {
                 Ok(commands) => go_on(state, Some(row), commands),
@@ -86,58 +86,58 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
                 }
             }
         }
-        Message::AnswerRow(question, kind) => {
+        ImportMessage::AnswerRow(question, kind) => {
             let commands = answer(state, question, kind, session);
             go_on(state, Some(RowId::Question(question)), commands)
         }
-        Message::ConfirmAll => {
+        ImportMessage::ConfirmAll => {
             let commands = change_diagram(state, |document| Ok(import::confirm_all(document, 0)), session);
             go_on(state, None, commands.unwrap_or_default())
         }
-        Message::ToggleRow(row) => {
+        ImportMessage::ToggleRow(row) => {
             state.table.current = Some(row).filter(|row| state.table.current != Some(*row));
             state.table.refusal = None;
             Vec::new()
         }
-        Message::GoToGuess => {
+        ImportMessage::GoToGuess => {
             state.table.is_shown = true;
             go_on(state, None, vec![Command::SelectTab(super::TAB)])
         }
-        Message::ShowTable(is_shown) => {
+        ImportMessage::ShowTable(is_shown) => {
             state.table.is_shown = is_shown;
             Vec::new()
         }
-        Message::CopyDiagram if session.is_outdated() => vec![Command::Notify(NoticeKind::ErrorsFirst)],
-        Message::CopyDiagram => Vec::from_iter(diagram(state, session).map(Effect::CopyDiagram).map(Command::Do)),
-        Message::Copied(true) => {
+        ImportMessage::CopyDiagram if session.is_outdated() => vec![Command::Notify(NoticeKind::ErrorsFirst)],
+        ImportMessage::CopyDiagram => Vec::from_iter(diagram(state, session).map(Effect::CopyDiagram).map(Command::Do)),
+        ImportMessage::Copied(true) => {
             state.table.is_copied = true;
             vec![Command::Do(Effect::Announce(
                 texts::copied(session.language).to_owned(),
             ))]
         }
-        Message::Copied(false) => {
+        ImportMessage::Copied(false) => {
             state.set_draft(diagram(state, session).unwrap_or_default().into());
             let announced = Effect::Announce(texts::copy_by_hand(session.language).to_owned());
             vec![Command::Show(Some(Overlay::New)), Command::Do(announced)]
         }
-        Message::Compare(question) => compare(state, question, session).into_iter().collect(),
-        Message::EditText => {
+        ImportMessage::Compare(question) => compare(state, question, session).into_iter().collect(),
+        ImportMessage::EditText => {
             let text = state.open().map(|import| Rc::from(import.version().input.text().0));
             state.set_draft(text.unwrap_or_default());
             vec![Command::Show(Some(Overlay::New))]
         }
-        Message::Close => {
+        ImportMessage::Close => {
             state.close();
             vec![Command::Edit(carried::without_diagram(&session.text).into())]
         }
     }
 }
 
-fn open_input(state: &State) -> Option<ImportInput> {
+fn open_input(state: &ImportState) -> Option<ImportInput> {
     Some(state.open()?.version().input.clone())
 }
 
-fn keep_values(state: &mut State, is_kept: bool, session: &Session) -> Vec<Command> {
+fn keep_values(state: &mut ImportState, is_kept: bool, session: &Session) -> Vec<Command> {
     state.keeps_values = is_kept;
     let Some(ImportInput::Sql { text, answers, .. }) = open_input(state).filter(|_| session.overlay.is_none()) else {
         return Vec::new();
@@ -150,7 +150,7 @@ fn keep_values(state: &mut State, is_kept: bool, session: &Session) -> Vec<Comma
     choose(state, input, session)
 }
 
-fn answer(state: &mut State, question: QuestionId, kind: AnswerKind, session: &Session) -> Vec<Command> {
+fn answer(state: &mut ImportState, question: QuestionId, kind: AnswerKind, session: &Session) -> Vec<Command> {
     let Some(mut input) = open_input(state) else {
         return Vec::new();
     };
@@ -167,7 +167,7 @@ fn answer(state: &mut State, question: QuestionId, kind: AnswerKind, session: &S
 }
 
 fn change_diagram(
-    state: &mut State,
+    state: &mut ImportState,
     change: impl FnOnce(&str) -> Result<String, TableError>,
     session: &Session,
 ) -> Result<Vec<Command>, TableError> {
@@ -179,14 +179,14 @@ fn change_diagram(
 }
 
 /// Opens the next guess, and gives it the focus after these commands.
-fn go_on(state: &mut State, after: Option<RowId>, mut commands: Vec<Command>) -> Vec<Command> {
+fn go_on(state: &mut ImportState, after: Option<RowId>, mut commands: Vec<Command>) -> Vec<Command> {
     state.table.go_to_guess(after);
     commands.push(Command::Do(Effect::FocusGuess));
     commands
 }
 
 /// Returns the reader's diagram with the table in its comments or, after a change of the program, the exact form of the new design.
-fn diagram(state: &State, session: &Session) -> Option<String> {
+fn diagram(state: &ImportState, session: &Session) -> Option<String> {
     if state.open()?.is_edited {
         return Some(mermaid::design(&session.text, &load::read(&session.text).ok()?));
     }
@@ -195,7 +195,7 @@ fn diagram(state: &State, session: &Session) -> Option<String> {
 }
 
 /// Writes the scenario with other answers.
-fn choose(state: &mut State, input: ImportInput, session: &Session) -> Vec<Command> {
+fn choose(state: &mut ImportState, input: ImportInput, session: &Session) -> Vec<Command> {
     let Some(import) = state.open_mut() else {
         return Vec::new();
     };
@@ -207,7 +207,7 @@ fn choose(state: &mut State, input: ImportInput, session: &Session) -> Vec<Comma
 }
 
 /// The open text stays open; the other designs are named after their answers.
-fn compare(state: &State, question: QuestionId, session: &Session) -> Option<Command> {
+fn compare(state: &ImportState, question: QuestionId, session: &Session) -> Option<Command> {
     if session.is_outdated() {
         return Some(Command::Notify(NoticeKind::ErrorsFirst));
     }

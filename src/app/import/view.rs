@@ -2,7 +2,7 @@
 
 use super::rereading::is_answer;
 use super::source::{ImportVersion, ImportedKind, ImportedText};
-use super::state::{DiagramChoice, State};
+use super::state::{DiagramChoice, ImportState};
 use crate::app::core::session::{Overlay, Session};
 use crate::base::texts::{self, Language};
 use crate::import::{
@@ -83,7 +83,7 @@ pub struct ImportAnswerView {
     pub slug: &'static str,
 }
 
-pub fn form(state: &State, session: &Session) -> ImportForm {
+pub fn form(state: &ImportState, session: &Session) -> ImportForm {
     if session.overlay != Some(Overlay::New) {
         return ImportForm::default();
     }
@@ -104,7 +104,7 @@ pub fn form(state: &State, session: &Session) -> ImportForm {
 }
 
 /// The panel of the import that the open text is from.
-pub fn panel(state: &State, session: &Session) -> Option<DiagramPanel> {
+pub fn panel(state: &ImportState, session: &Session) -> Option<DiagramPanel> {
     let language = session.language;
     let imported = state.open()?;
     let import = &imported.version().import;

@@ -3,7 +3,7 @@
 use crate::app::core::command::Command;
 use crate::app::core::keys::meaning;
 use crate::app::lesson::view::{LessonView, ReplyTone, Tool, VisitKind};
-use crate::app::lesson::{Message, ProgressMark, keys};
+use crate::app::lesson::{LessonMessage, ProgressMark, keys};
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
@@ -22,7 +22,7 @@ pub use overview::Learn;
 pub struct LessonProps {
     pub language: Language,
     pub lesson: Rc<LessonView>,
-    pub send: Callback<Message>,
+    pub send: Callback<LessonMessage>,
     pub ask: Callback<Command>,
     /// In another page, the focus stays where the reader has it.
     pub is_embedded: bool,
@@ -74,24 +74,24 @@ pub fn card_reply(lesson: &LessonView) -> Option<Html> {
 }
 
 /// The button of the result card while a step is open; none if the card keeps its own.
-pub fn card_action(lesson: &LessonView, send: &Callback<Message>) -> Option<Html> {
+pub fn card_action(lesson: &LessonView, send: &Callback<LessonMessage>) -> Option<Html> {
     if lesson.is_done && !lesson.next.is_empty() {
         return Some(
-            html! { <button type="button" class="offer lesson-onward" onclick={sends(send, Message::Next)}>{ &lesson.next }</button> },
+            html! { <button type="button" class="offer lesson-onward" onclick={sends(send, LessonMessage::Next)}>{ &lesson.next }</button> },
         );
     }
     (lesson.kind == VisitKind::Lesson).then(Html::default)
 }
 
 #[hook]
-fn use_keys(lesson: &Rc<LessonView>, send: &Callback<Message>) {
+fn use_keys(lesson: &Rc<LessonView>, send: &Callback<LessonMessage>) {
     let latest = use_mut_ref(|| lesson.clone());
     *latest.borrow_mut() = lesson.clone();
     use_effect_with(send.clone(), move |send| {
         let send = send.clone();
         let listener = browser::on_presenter_key(move |pressed| {
             let key = meaning(keys::LESSON, pressed).filter(|key| latest.borrow().takes(*key));
-            key.into_iter().for_each(|key| send.emit(Message::Key(key)));
+            key.into_iter().for_each(|key| send.emit(LessonMessage::Key(key)));
             key.is_some()
         });
         move || drop(listener)
@@ -136,12 +136,12 @@ fn bar(
             <span class="lesson-place">{ &lesson.place }</span>
             <span class="lesson-ways">
                 <button type="button" class="lesson-back" hidden={is_alone} disabled={!lesson.can_go_back} aria-keyshortcuts="PageUp"
-                    onclick={sends(send, Message::Back)}>{ texts::learn_back(language) }</button>
+                    onclick={sends(send, LessonMessage::Back)}>{ texts::learn_back(language) }</button>
                 <button type="button" class="lesson-next" hidden={is_alone} disabled={lesson.next.is_empty()}
-                    onclick={sends(send, Message::Next)}>{ texts::learn_next(language) }</button>
+                    onclick={sends(send, LessonMessage::Next)}>{ texts::learn_next(language) }</button>
                 <button type="button" class="lesson-large" aria-pressed={lesson.is_large.to_string()}
-                    onclick={sends(send, Message::ToggleLarge)}>{ texts::learn_large(language) }</button>
-                <button type="button" class="lesson-leave" onclick={sends(send, Message::Leave)}>{ leave }</button>
+                    onclick={sends(send, LessonMessage::ToggleLarge)}>{ texts::learn_large(language) }</button>
+                <button type="button" class="lesson-leave" onclick={sends(send, LessonMessage::Leave)}>{ leave }</button>
             </span>
         </div>
     }
@@ -157,15 +157,23 @@ fn look(tone: ReplyTone) -> (&'static str, &'static str) {
     }
 }
 
-fn tool(tool: Tool, language: Language, send: &Callback<Message>) -> Html {
+fn tool(tool: Tool, language: Language, send: &Callback<LessonMessage>) -> Html {
     let (name, label, message) = match tool {
-        Tool::Hint => ("hint", texts::learn_hint(language), Message::ShowHint),
-        Tool::Answer => ("answer", texts::learn_show_answer(language), Message::ShowSolution),
-        Tool::Solution => ("solution", texts::learn_show_solution(language), Message::ShowSolution),
-        Tool::Scene => ("scene", texts::show_on_timeline(language), Message::ShowScene),
-        Tool::RestoreTask => ("restore", texts::restore_task(language), Message::RestoreTask),
-        Tool::Restart => ("restart", texts::exercise_restart(language), Message::Restart),
-        Tool::PredictAgain => ("predict", texts::learn_predict_again(language), Message::Predict),
+        Tool::Hint => ("hint", texts::learn_hint(language), LessonMessage::ShowHint),
+        Tool::Answer => (
+            "answer",
+            texts::learn_show_answer(language),
+            LessonMessage::ShowSolution,
+        ),
+        Tool::Solution => (
+            "solution",
+            texts::learn_show_solution(language),
+            LessonMessage::ShowSolution,
+        ),
+        Tool::Scene => ("scene", texts::show_on_timeline(language), LessonMessage::ShowScene),
+        Tool::RestoreTask => ("restore", texts::restore_task(language), LessonMessage::RestoreTask),
+        Tool::Restart => ("restart", texts::exercise_restart(language), LessonMessage::Restart),
+        Tool::PredictAgain => ("predict", texts::learn_predict_again(language), LessonMessage::Predict),
     };
     html! { <button key={name} type="button" class="link" data-tool={name} onclick={sends(send, message)}>{ label }</button> }
 }

@@ -1,7 +1,7 @@
 //! Begins a step: from a link or a file, for the text of an exercise, or as a bet on the open scenario.
 
 use super::exam::Exam;
-use super::state::State;
+use super::state::LessonState;
 use super::visit::{Visit, VisitKind, link_to};
 use crate::analysis::lessons::{self, Lesson, LessonCheck, LessonError, SOLVED_WITH_HELP};
 use crate::app::core::command::Command;
@@ -33,12 +33,12 @@ fn listed(errors: &[LessonError], language: Language) -> String {
 }
 
 /// Opens the step of a link. A lesson with errors changes nothing but the notices.
-pub fn open(state: &mut State, link: &LessonLink, session: &Session) -> Vec<Command> {
+pub fn open(state: &mut LessonState, link: &LessonLink, session: &Session) -> Vec<Command> {
     // A dialog would cover the notice.
     try_open(state, link, session).unwrap_or_else(|why| vec![Command::Show(None), notice(why), Command::UpdateAddress])
 }
 
-fn try_open(state: &mut State, link: &LessonLink, session: &Session) -> Result<Vec<Command>, String> {
+fn try_open(state: &mut LessonState, link: &LessonLink, session: &Session) -> Result<Vec<Command>, String> {
     let language = session.language;
     let lesson = lesson_of(state, link, language)?;
     let unknown = link.step.as_ref().filter(|id| lesson.step(id).is_none());
@@ -62,7 +62,7 @@ fn try_open(state: &mut State, link: &LessonLink, session: &Session) -> Result<V
     Ok([open].into_iter().chain(unknown).collect())
 }
 
-fn lesson_of(state: &mut State, link: &LessonLink, language: Language) -> Result<Rc<Lesson>, String> {
+fn lesson_of(state: &mut LessonState, link: &LessonLink, language: Language) -> Result<Rc<Lesson>, String> {
     let source = &link.source;
     match (source, &state.own) {
         (LessonSource::BuiltIn(id), _) => lessons::find(id)
@@ -81,7 +81,7 @@ fn lesson_of(state: &mut State, link: &LessonLink, language: Language) -> Result
 
 /// `index` is that of a step: a lesson has at least one.
 fn begin(
-    state: &State,
+    state: &LessonState,
     lesson: Rc<Lesson>,
     source: &LessonSource,
     (index, round): (usize, Round),
@@ -103,7 +103,7 @@ fn begin(
 }
 
 /// Opens the exercise that the open text belongs to, if any.
-fn attach_exercise(state: &mut State, session: &Session) {
+fn attach_exercise(state: &mut LessonState, session: &Session) {
     let id = &*session.loaded.scenario.id;
     // Spares a first visit the reading of all lessons.
     let Some((lesson, _)) = crate::catalog::challenges::find(id).and_then(|_| lessons::exercise(id)) else {
@@ -117,7 +117,7 @@ fn attach_exercise(state: &mut State, session: &Session) {
 }
 
 /// Covers the open scenario with a bet on its result, or says why no bet is possible.
-pub fn predict(state: &mut State, session: &Session) -> Vec<Command> {
+pub fn predict(state: &mut LessonState, session: &Session) -> Vec<Command> {
     let language = session.language;
     let step = lessons::predict(&session.text).map_err(|why| why.text(language).to_owned());
     let exam = step.and_then(|step| Exam::of(&step).map_err(|error| error.cause.text(language).to_owned()));
@@ -156,7 +156,7 @@ fn needs_new_bet(exam: &Exam, session: &Session) -> bool {
     }
 }
 
-impl State {
+impl LessonState {
     /// Opens and closes an exercise with its text, and grades changes of the text.
     pub fn sync(&mut self, session: &Session) -> Vec<Command> {
         let mut commands = Vec::new();

@@ -17,7 +17,7 @@ use std::rc::Rc;
 pub const DIALOG: Overlay = Overlay::Dialog("learn");
 
 #[derive(Clone, Debug)]
-pub struct State {
+pub struct LessonState {
     pub progress: Progress,
     pub is_large: bool,
     /// Stays while another document is open, since redo or undo can return to it.
@@ -28,9 +28,9 @@ pub struct State {
     pub(super) check: Option<Sliced<LessonCheck>>,
 }
 
-impl State {
-    pub fn new(bests: BTreeMap<String, u32>) -> State {
-        State {
+impl LessonState {
+    pub fn new(bests: BTreeMap<String, u32>) -> LessonState {
+        LessonState {
             progress: Progress::new(bests),
             is_large: false,
             visit: None,

@@ -4,7 +4,7 @@ use super::exam::{Exam, Slice};
 use super::keys::LessonKey;
 use super::opening::{self, errors_notice};
 use super::progress::{Progress, ProgressMark};
-use super::state::{DIALOG, State};
+use super::state::{DIALOG, LessonState};
 use super::view::announcement;
 use super::visit::{Visit, VisitKind, go_to};
 use crate::analysis::edits::moves::{Direction, move_step};
@@ -15,7 +15,7 @@ use crate::app::core::slices::SLICE;
 use crate::export::link::learning::{LessonSource, Round};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum LessonMessage {
     /// Opens the list of lessons.
     ShowLessons,
     /// Covers the open scenario with a bet.
@@ -49,22 +49,22 @@ pub enum Message {
     Restart,
 }
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut LessonState, message: LessonMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::ShowLessons => vec![Command::Show(Some(DIALOG))],
-        Message::Predict => opening::predict(state, session),
-        Message::ToggleLarge => {
+        LessonMessage::ShowLessons => vec![Command::Show(Some(DIALOG))],
+        LessonMessage::Predict => opening::predict(state, session),
+        LessonMessage::ToggleLarge => {
             state.is_large = !state.is_large;
             vec![Command::Do(Effect::Store(Preference::LargeType(state.is_large)))]
         }
-        Message::Reset(source) => {
+        LessonMessage::Reset(source) => {
             let lesson = match &source {
                 LessonSource::BuiltIn(id) => lessons::find(id),
                 LessonSource::Text(_) => state.own.as_ref().map(|(_, lesson)| &**lesson),
             };
             lesson.map_or_else(Vec::new, |lesson| state.progress.reset(&source, lesson))
         }
-        Message::Leave => leave(state, session),
+        LessonMessage::Leave => leave(state, session),
         message => match state.visit.as_mut().filter(|visit| visit.document == session.document) {
             Some(visit) => in_step(visit, &mut state.progress, message, session),
             None => Vec::new(),
@@ -72,7 +72,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
     }
 }
 
-fn leave(state: &mut State, session: &Session) -> Vec<Command> {
+fn leave(state: &mut LessonState, session: &Session) -> Vec<Command> {
     let Some(visit) = state.visit(session) else {
         return Vec::new();
     };
@@ -84,20 +84,22 @@ fn leave(state: &mut State, session: &Session) -> Vec<Command> {
     vec![Command::PushAddress]
 }
 
-fn in_step(visit: &mut Visit, progress: &mut Progress, message: Message, session: &Session) -> Vec<Command> {
+fn in_step(visit: &mut Visit, progress: &mut Progress, message: LessonMessage, session: &Session) -> Vec<Command> {
     let has_open_bet = visit.task().is_some_and(Exam::is_open_bet);
     let message = match message {
-        Message::Key(LessonKey::Answer(answer)) => Message::Answer(answer),
-        Message::Key(LessonKey::Forward) if has_open_bet => Message::ShowSolution,
-        Message::Key(LessonKey::Forward) => Message::Next,
-        Message::Key(LessonKey::Back) => Message::Back,
+        LessonMessage::Key(LessonKey::Answer(answer)) => LessonMessage::Answer(answer),
+        LessonMessage::Key(LessonKey::Forward) if has_open_bet => LessonMessage::ShowSolution,
+        LessonMessage::Key(LessonKey::Forward) => LessonMessage::Next,
+        LessonMessage::Key(LessonKey::Back) => LessonMessage::Back,
         message => message,
     };
     match message {
         // The reader is about to see the reply.
-        Message::Next | Message::ShowSolution if has_open_bet && visit.exam.is_pending() => Vec::new(),
-        Message::Next if visit.round == Round::End => Vec::from_iter(visit.following().map(|(_, link)| go_to(link))),
-        Message::Next => {
+        LessonMessage::Next | LessonMessage::ShowSolution if has_open_bet && visit.exam.is_pending() => Vec::new(),
+        LessonMessage::Next if visit.round == Round::End => {
+            Vec::from_iter(visit.following().map(|(_, link)| go_to(link)))
+        }
+        LessonMessage::Next => {
             let is_over = visit.round == Round::Again || matches!(visit.exam.step.task, Task::Watch);
             let mut commands = Vec::from_iter(
                 outcome(&visit.exam)
@@ -107,10 +109,10 @@ fn in_step(visit: &mut Visit, progress: &mut Progress, message: Message, session
             commands.extend(visit.next(progress).and_then(|place| visit.link(place)).map(go_to));
             commands
         }
-        Message::Back => Vec::from_iter(visit.previous().and_then(|place| visit.link(place)).map(go_to)),
+        LessonMessage::Back => Vec::from_iter(visit.previous().and_then(|place| visit.link(place)).map(go_to)),
         _ if visit.round == Round::End => Vec::new(),
-        Message::ShowSolution if visit.exam.is_done || visit.kind() == VisitKind::Exercise => Vec::new(),
-        Message::ShowSolution => {
+        LessonMessage::ShowSolution if visit.exam.is_done || visit.kind() == VisitKind::Exercise => Vec::new(),
+        LessonMessage::ShowSolution => {
             visit.exam.give_up();
             Vec::new()
         }
@@ -118,20 +120,20 @@ fn in_step(visit: &mut Visit, progress: &mut Progress, message: Message, session
     }
 }
 
-fn attempt(exam: &mut Exam, message: Message, session: &Session) -> Option<Command> {
+fn attempt(exam: &mut Exam, message: LessonMessage, session: &Session) -> Option<Command> {
     let edit = |text: String| Command::Edit(text.into());
     exam.moved = None;
     match message {
-        Message::Answer(answer) => {
+        LessonMessage::Answer(answer) => {
             let exists = matches!(&exam.step.task, Task::Bet(answers) if answer < answers.len());
             if exists && !exam.is_done && !exam.is_pending() {
                 exam.choose(Attempt::Answer(answer));
             }
         }
-        Message::PointAt(line) if matches!(exam.target(), Some(Target::Line)) => exam.choose(Attempt::Line(line)),
-        Message::AskForHelp(party) if exam.exercise().is_some() => exam.submit(Attempt::Help(party)),
-        Message::ShowHint => exam.shows_hint = true,
-        Message::Move(line, direction)
+        LessonMessage::PointAt(line) if matches!(exam.target(), Some(Target::Line)) => exam.choose(Attempt::Line(line)),
+        LessonMessage::AskForHelp(party) if exam.exercise().is_some() => exam.submit(Attempt::Help(party)),
+        LessonMessage::ShowHint => exam.shows_hint = true,
+        LessonMessage::Move(line, direction)
             if exam.repair().is_some_and(|repair| repair.moves) && !session.is_outdated() =>
         {
             let moved = move_step(&session.text, &session.loaded.scenario, line, direction);
@@ -143,12 +145,12 @@ fn attempt(exam: &mut Exam, message: Message, session: &Session) -> Option<Comma
             );
             return moved.ok().map(|moved| edit(moved.text));
         }
-        Message::Toggle(change) => return exam.examiner.borrow_mut().toggled(&session.text, change).map(edit),
-        Message::RestoreTask if exam.repair().is_some() => {
+        LessonMessage::Toggle(change) => return exam.examiner.borrow_mut().toggled(&session.text, change).map(edit),
+        LessonMessage::RestoreTask if exam.repair().is_some() => {
             return Some(edit(exam.examiner.borrow_mut().restored(&session.text)));
         }
-        Message::Restart if !exam.is_bet() => return Some(Command::Edit(exam.text.clone())),
-        Message::ShowScene if !exam.is_open_bet() => return exam.show_scene(),
+        LessonMessage::Restart if !exam.is_bet() => return Some(Command::Edit(exam.text.clone())),
+        LessonMessage::ShowScene if !exam.is_open_bet() => return exam.show_scene(),
         _ => {}
     }
     None
@@ -165,7 +167,7 @@ fn outcome(exam: &Exam) -> Option<ProgressMark> {
 }
 
 /// Computes one slice: of the open step if it has work, else of the check of a trainer's lesson.
-pub fn advance(state: &mut State, session: &Session) -> Vec<Command> {
+pub fn advance(state: &mut LessonState, session: &Session) -> Vec<Command> {
     let visit = state.visit.as_mut().filter(|visit| visit.document == session.document);
     let Some(visit) = visit.filter(|visit| visit.exam.is_pending()) else {
         return advance_check(state, session);
@@ -193,7 +195,7 @@ pub fn advance(state: &mut State, session: &Session) -> Vec<Command> {
     }
 }
 
-fn advance_check(state: &mut State, session: &Session) -> Vec<Command> {
+fn advance_check(state: &mut LessonState, session: &Session) -> Vec<Command> {
     let check = state.check.take_if(|check| check.borrow_mut().advance(SLICE));
     let errors = check.map_or_else(Vec::new, |check| check.borrow_mut().errors());
     Vec::from_iter((!errors.is_empty()).then(|| errors_notice(&errors, session.language)))

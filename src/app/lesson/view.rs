@@ -3,7 +3,7 @@
 use super::exam::Exam;
 use super::keys::LessonKey;
 use super::progress::ProgressMark;
-use super::state::State;
+use super::state::LessonState;
 use super::visit::Visit;
 use crate::analysis::lessons::{Standing, Target, Task};
 use crate::app::core::design_text::same_design;
@@ -90,7 +90,7 @@ impl LessonView {
     }
 }
 
-pub fn view(state: &State, session: &Session) -> Option<LessonView> {
+pub fn view(state: &LessonState, session: &Session) -> Option<LessonView> {
     let (visit, language) = (state.visit(session)?, session.language);
     let (exam, step) = (&visit.exam, &visit.exam.step);
     let reply = reply::reply(exam, language).filter(|_| !exam.is_outdated(&session.text));
@@ -168,7 +168,7 @@ fn place(visit: &Visit, language: Language) -> String {
     }
 }
 
-fn next(state: &State, visit: &Visit, language: Language) -> String {
+fn next(state: &LessonState, visit: &Visit, language: Language) -> String {
     match visit.next(&state.progress) {
         None => String::new(),
         Some((_, Round::First)) if visit.kind() == VisitKind::Exercise => texts::learn_to_exercise(language).to_owned(),

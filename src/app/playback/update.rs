@@ -17,7 +17,7 @@ const TURN_MS: u32 = 2_000;
 const IDLE_MS: u32 = 800;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum PlaybackMessage {
     StepForward,
     StepBack,
     /// Before the first event.
@@ -28,20 +28,22 @@ pub enum Message {
     Tick,
 }
 
-pub fn update(message: Message, session: &Session) -> Vec<Command> {
+pub fn update(message: PlaybackMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::StepForward => vec![Command::MovePlayHead(step(session, true))],
-        Message::StepBack => vec![Command::MovePlayHead(step(session, false))],
-        Message::ToStart => vec![Command::MovePlayHead(PlayHead::After(0))],
-        Message::ToEnd => vec![Command::MovePlayHead(PlayHead::End)],
-        Message::PlayPause if session.playing => vec![Command::MovePlayHead(session.head)],
+        PlaybackMessage::StepForward => vec![Command::MovePlayHead(step(session, true))],
+        PlaybackMessage::StepBack => vec![Command::MovePlayHead(step(session, false))],
+        PlaybackMessage::ToStart => vec![Command::MovePlayHead(PlayHead::After(0))],
+        PlaybackMessage::ToEnd => vec![Command::MovePlayHead(PlayHead::End)],
+        PlaybackMessage::PlayPause if session.playing => vec![Command::MovePlayHead(session.head)],
         // A run opens at its decisive step, and its story begins at the start.
-        Message::PlayPause if session.is_at_end() || session.is_at_opening() => play(session, PlayHead::After(0)),
-        Message::PlayPause => play(session, session.head),
-        Message::Tick if !session.playing => Vec::new(),
+        PlaybackMessage::PlayPause if session.is_at_end() || session.is_at_opening() => {
+            play(session, PlayHead::After(0))
+        }
+        PlaybackMessage::PlayPause => play(session, session.head),
+        PlaybackMessage::Tick if !session.playing => Vec::new(),
         // The rest of the run is covered.
-        Message::Tick if session.is_at_end() => vec![Command::MovePlayHead(session.head)],
-        Message::Tick => match step(session, true) {
+        PlaybackMessage::Tick if session.is_at_end() => vec![Command::MovePlayHead(session.head)],
+        PlaybackMessage::Tick => match step(session, true) {
             PlayHead::End => vec![Command::MovePlayHead(PlayHead::End)],
             head => play(session, head),
         },

@@ -7,7 +7,7 @@ use crate::analysis::verdict::Verdict as Outcome;
 use crate::app::core::command::Command;
 use crate::app::core::kept::DocumentId;
 use crate::app::result::view::{self, CardAction, CardHold, NoteView, OfferView};
-use crate::app::result::{AdviceAction, Message, TAB};
+use crate::app::result::{AdviceAction, ResultMessage, TAB};
 use crate::app::ui::band::{caveat, optional, use_band};
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
@@ -37,7 +37,7 @@ pub struct VerdictProps {
     /// The reply of a lesson, which comes first.
     #[prop_or_default]
     pub reply: Option<Html>,
-    pub send: Callback<Message>,
+    pub send: Callback<ResultMessage>,
     pub ask: Callback<Command>,
     /// Takes the place of the card's own button.
     #[prop_or_default]
@@ -202,7 +202,7 @@ fn action(props: &VerdictProps) -> Html {
 }
 
 /// Notes on the verdict, each with buttons for the changes that would help.
-pub fn notes(notes: &[NoteView], send: &Callback<Message>) -> Html {
+pub fn notes(notes: &[NoteView], send: &Callback<ResultMessage>) -> Html {
     html! {
         <ul class="verdict-notes" hidden={notes.is_empty()}>
             { for notes.iter().enumerate().map(|(index, note)| html! {
@@ -212,9 +212,9 @@ pub fn notes(notes: &[NoteView], send: &Callback<Message>) -> Html {
     }
 }
 
-fn offer(offer: &OfferView, send: &Callback<Message>) -> Html {
+fn offer(offer: &OfferView, send: &Callback<ResultMessage>) -> Html {
     html! {
         <button type="button" class="offer" title={offer.text.replace('`', "")} aria-haspopup={(offer.offer == AdviceAction::ShowChanges).then_some("dialog")}
-             onclick={sends(send, Message::Accept(offer.offer))}>{ offer.label.replace('`', "") }</button>
+             onclick={sends(send, ResultMessage::Accept(offer.offer))}>{ offer.label.replace('`', "") }</button>
     }
 }

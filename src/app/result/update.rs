@@ -12,7 +12,7 @@ use crate::base::texts;
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
-pub struct State {
+pub struct ResultState {
     pub finding: usize,
     /// The text that the finding belongs to.
     text: Rc<str>,
@@ -25,7 +25,7 @@ pub struct State {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum ResultMessage {
     SelectFinding(usize),
     /// Makes an offered change.
     Accept(AdviceAction),
@@ -33,9 +33,9 @@ pub enum Message {
     TakeChange(usize),
 }
 
-impl Default for State {
-    fn default() -> State {
-        State {
+impl Default for ResultState {
+    fn default() -> ResultState {
+        ResultState {
             finding: 0,
             text: "".into(),
             advice: AdviceState::default(),
@@ -47,7 +47,7 @@ impl Default for State {
     }
 }
 
-impl State {
+impl ResultState {
     /// True while work is left that comes before the previews.
     pub fn is_pending(&self, session: &Session) -> bool {
         self.advice.is_pending(session) || self.design.is_pending(session) || self.alternatives.is_pending(session)
@@ -95,15 +95,15 @@ impl State {
     }
 }
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut ResultState, message: ResultMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::SelectFinding(finding) => {
+        ResultMessage::SelectFinding(finding) => {
             state.finding = finding;
             Vec::new()
         }
-        Message::TakeChange(index) => take_change(state, index, session),
-        Message::Accept(AdviceAction::ShowChanges) => vec![Command::Show(Some(DIALOG))],
-        Message::Accept(offer) => {
+        ResultMessage::TakeChange(index) => take_change(state, index, session),
+        ResultMessage::Accept(AdviceAction::ShowChanges) => vec![Command::Show(Some(DIALOG))],
+        ResultMessage::Accept(offer) => {
             let text = match offer {
                 AdviceAction::ShowFailure => state.design.failing_text(session),
                 _ => state.advice.apply(offer, session),
@@ -119,7 +119,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
     }
 }
 
-fn take_change(state: &mut State, index: usize, session: &Session) -> Vec<Command> {
+fn take_change(state: &mut ResultState, index: usize, session: &Session) -> Vec<Command> {
     let found = state.changes.current(session);
     let Some(offer) = found.and_then(|found| found.offers.get(index)).cloned() else {
         return Vec::new();

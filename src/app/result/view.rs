@@ -4,7 +4,7 @@ mod card;
 mod notes;
 mod room;
 
-use super::State;
+use super::ResultState;
 use super::advice::AdviceAction;
 use crate::analysis::describe;
 use crate::analysis::verdict::{self, Verdict};
@@ -86,7 +86,7 @@ pub struct FindingView {
 /// Findings that are shown, the worst.
 const FINDINGS_SHOWN: usize = 24;
 
-pub fn findings(state: &State, context: &ViewContext<'_>) -> FindingsView {
+pub fn findings(state: &ResultState, context: &ViewContext<'_>) -> FindingsView {
     let findings = context.run.findings();
     let selected = state.finding.min(findings.len().min(FINDINGS_SHOWN).saturating_sub(1));
     FindingsView {
@@ -113,7 +113,7 @@ fn survived(context: &ViewContext<'_>) -> Option<SurvivedView> {
 }
 
 /// "Lost. Order 1001 …", with the reason of a broken run or the warning beside a healthy one.
-pub fn announcement(state: &State, context: &ViewContext<'_>) -> String {
+pub fn announcement(state: &ResultState, context: &ViewContext<'_>) -> String {
     let card = verdict(state, context);
     let more = match card.verdict {
         Verdict::Broken(_) => &card.reason,

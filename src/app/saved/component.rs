@@ -2,7 +2,7 @@
 
 use crate::app::core::command::Command;
 use crate::app::core::values::Opening;
-use crate::app::saved::Message;
+use crate::app::saved::SavedMessage;
 use crate::app::saved::view::{SavedEntry, SavedView};
 use crate::app::ui::browser;
 use crate::app::ui::icon::tool;
@@ -22,7 +22,7 @@ const DELETE: &str = "M3 4.5h10M6.5 4.5V3h3v1.5M4.5 4.5l.5 8.5h6l.5-8.5";
 pub struct SavedProps {
     pub language: Language,
     pub saved: Rc<SavedView>,
-    pub send: Callback<Message>,
+    pub send: Callback<SavedMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -55,7 +55,7 @@ pub fn SavedScenarios(props: &SavedProps) -> Html {
             </ul>
             <p class="own-deleted" role="status">
                 <span>{ &saved.deleted }</span>
-                <button type="button" class="button" hidden={saved.deleted.is_empty()} onclick={sends(send, Message::Restore)}>
+                <button type="button" class="button" hidden={saved.deleted.is_empty()} onclick={sends(send, SavedMessage::Restore)}>
                     { texts::undo(language) }
                 </button>
             </p>
@@ -73,7 +73,7 @@ fn scenario(props: &SavedProps, entry: &SavedEntry, renamed: &UseStateHandle<Opt
         let done = Callback::from(move |title: Option<String>| {
             renamed.set(None);
             if let Some(title) = title {
-                send.emit(Message::Rename(key, title));
+                send.emit(SavedMessage::Rename(key, title));
             }
         });
         return html! { <NameField {language} title={entry.title.clone()} {done} /> };
@@ -93,8 +93,8 @@ fn scenario(props: &SavedProps, entry: &SavedEntry, renamed: &UseStateHandle<Opt
                 </span>
             </button>
             { tool(texts::rename(language), RENAME, true, rename) }
-            { tool(texts::duplicate_scenario(language), DUPLICATE, true, sends(send, Message::Duplicate(key))) }
-            { tool(texts::delete_scenario(language), DELETE, true, sends(send, Message::Delete(key))) }
+            { tool(texts::duplicate_scenario(language), DUPLICATE, true, sends(send, SavedMessage::Duplicate(key))) }
+            { tool(texts::delete_scenario(language), DELETE, true, sends(send, SavedMessage::Delete(key))) }
         </>
     }
 }
@@ -139,7 +139,7 @@ fn NameField(NameProps { language, title, done }: &NameProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub struct FilesProps {
     pub language: Language,
-    pub send: Callback<Message>,
+    pub send: Callback<SavedMessage>,
     #[prop_or_default]
     pub can_save: bool,
     #[prop_or_default]
@@ -153,10 +153,10 @@ pub fn Files(props: &FilesProps) -> Html {
     html! {
         <div class="own-files">
             <OpenFile label={texts::open_file(language)} {send} />
-            <button type="button" class="button" hidden={!props.can_save} onclick={sends(send, Message::SaveFile)}>
+            <button type="button" class="button" hidden={!props.can_save} onclick={sends(send, SavedMessage::SaveFile)}>
                 { texts::save_file(language) }
             </button>
-            <button type="button" class="button" hidden={!props.can_save_all} onclick={sends(send, Message::SaveAll)}>
+            <button type="button" class="button" hidden={!props.can_save_all} onclick={sends(send, SavedMessage::SaveAll)}>
                 { texts::save_all(language) }
             </button>
             <p class="own-note">{ texts::stays_in_browser(language) }</p>
@@ -167,13 +167,13 @@ pub fn Files(props: &FilesProps) -> Html {
 #[derive(PartialEq, Properties)]
 pub struct OpenFileProps {
     pub label: &'static str,
-    pub send: Callback<Message>,
+    pub send: Callback<SavedMessage>,
 }
 
 /// The button that opens scenarios, diagrams or a lesson.
 #[component]
 pub fn OpenFile(OpenFileProps { label, send }: &OpenFileProps) -> Html {
-    let opened = send.reform(Message::OpenBytes);
+    let opened = send.reform(SavedMessage::OpenBytes);
     let onchange = Callback::from(move |event: Event| browser::read_chosen_files(&event, opened.clone()));
     html! {
         <label class="button own-file">
@@ -187,7 +187,7 @@ pub fn OpenFile(OpenFileProps { label, send }: &OpenFileProps) -> Html {
 pub struct TemplatesProps {
     pub language: Language,
     pub saved: Rc<SavedView>,
-    pub send: Callback<Message>,
+    pub send: Callback<SavedMessage>,
 }
 
 /// The beginnings of a new scenario.
@@ -199,7 +199,7 @@ pub fn Templates(TemplatesProps { language, saved, send }: &TemplatesProps) -> H
             <ul>
                 { for saved.templates.iter().enumerate().map(|(index, template)| html! {
                     <li key={index}>
-                        <button type="button" class="preset" onclick={sends(send, Message::New(index))}>
+                        <button type="button" class="preset" onclick={sends(send, SavedMessage::New(index))}>
                             <span class="preset-title">{ template.title }</span>
                             <span class="preset-about">{ template.about }</span>
                         </button>

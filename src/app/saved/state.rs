@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub struct SavedState {
     /// The latest first, as far as this page knows: other tabs may have changed them.
     pub scenarios: Vec<SavedScenario>,
     /// Can be restored while the page is open.
@@ -69,11 +69,11 @@ fn kept_as(text: &str, scenarios: &[SavedScenario], edit: Option<&InvalidEdit>) 
     saved.map(|saved| saved.kept.clone())
 }
 
-impl State {
-    pub fn new(invalid_edit: Option<InvalidEdit>) -> State {
-        State {
+impl SavedState {
+    pub fn new(invalid_edit: Option<InvalidEdit>) -> SavedState {
+        SavedState {
             invalid_edit,
-            ..State::default()
+            ..SavedState::default()
         }
     }
 

@@ -1,6 +1,6 @@
 //! Messages of the feature.
 
-use super::state::State;
+use super::state::SavedState;
 use super::template::TEMPLATES;
 use super::{file, header};
 use crate::app::core::command::{Command, Effect, Opening};
@@ -13,7 +13,7 @@ use crate::language::input;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum SavedMessage {
     /// The answer to [`Effect::Storage`].
     Answer(StorageAnswer),
     /// Opens a template, by its index.
@@ -31,25 +31,25 @@ pub enum Message {
     SaveAll,
 }
 
-impl Message {
+impl SavedMessage {
     /// True if the message only confirms that typed text was stored, so that nothing needs a redraw.
     pub fn is_silent(&self) -> bool {
-        let Message::Answer(StorageAnswer::Written { document, is_copy, .. }) = self else {
+        let SavedMessage::Answer(StorageAnswer::Written { document, is_copy, .. }) = self else {
             return false;
         };
         document.is_some() && !is_copy
     }
 }
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut SavedState, message: SavedMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::Answer(answer) => state.receive(answer, session),
-        Message::New(index) => {
+        SavedMessage::Answer(answer) => state.receive(answer, session),
+        SavedMessage::New(index) => {
             let text = TEMPLATES.get(index).map(|template| template.text(session.language));
             text.map(open).into_iter().collect()
         }
-        Message::Rename(key, title) => rename(state, key, title.trim(), session),
-        Message::Duplicate(key) => {
+        SavedMessage::Rename(key, title) => rename(state, key, title.trim(), session),
+        SavedMessage::Duplicate(key) => {
             let Some(saved) = state.find(key) else {
                 return Vec::new();
             };
@@ -58,28 +58,28 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             let text = header::with_title(&saved.kept.text, &title, session.language);
             vec![ask(StorageRequest::Add(vec![text.into()]))]
         }
-        Message::Delete(key) => {
+        SavedMessage::Delete(key) => {
             let removed = state.delete(key).map(StorageRequest::Remove);
             removed.map(ask).into_iter().collect()
         }
-        Message::Restore => {
+        SavedMessage::Restore => {
             let deleted = state.deleted.take();
             let text = deleted.map(|saved| StorageRequest::Add(vec![saved.kept.text]));
             text.map(ask).into_iter().collect()
         }
-        Message::OpenFiles(files) => open_files(&files),
-        Message::OpenBytes(files) => match files.iter().map(|bytes| input::decode(bytes)).collect() {
+        SavedMessage::OpenFiles(files) => open_files(&files),
+        SavedMessage::OpenBytes(files) => match files.iter().map(|bytes| input::decode(bytes)).collect() {
             Ok::<Vec<String>, _>(files) => open_files(&files),
             Err(error) => vec![Command::Show(None), Command::Notify(NoticeKind::NotText(error))],
         },
-        Message::SaveFile => {
+        SavedMessage::SaveFile => {
             let title = in_language(&session.loaded.scenario.title, session.language);
             vec![Command::Do(Effect::SaveFile {
                 name: file::name(&title.unwrap_or_default()),
                 text: session.text.to_string(),
             })]
         }
-        Message::SaveAll => vec![Command::Do(Effect::SaveFile {
+        SavedMessage::SaveAll => vec![Command::Do(Effect::SaveFile {
             name: file::ALL.to_owned(),
             text: input::joined(state.scenarios.iter().rev().map(|saved| &*saved.kept.text)),
         })],
@@ -119,7 +119,7 @@ fn open(text: Rc<str>) -> Command {
 }
 
 /// The name is the title in the text. Renaming the open scenario is an edit, which can be undone.
-fn rename(state: &State, key: KeptKey, title: &str, session: &Session) -> Vec<Command> {
+fn rename(state: &SavedState, key: KeptKey, title: &str, session: &Session) -> Vec<Command> {
     let Some(saved) = state.find(key).filter(|_| !title.is_empty()) else {
         return Vec::new();
     };

@@ -1,6 +1,6 @@
 //! The reader's scenarios and the templates, ready to be shown.
 
-use super::state::{SavedScenario, State};
+use super::state::{SavedScenario, SavedState};
 use super::template::TEMPLATES;
 use crate::app::core::design_text::same_design;
 use crate::app::core::kept::KeptKey;
@@ -38,7 +38,7 @@ pub struct TemplateView {
     pub about: &'static str,
 }
 
-pub fn view(state: &State, session: &Session) -> SavedView {
+pub fn view(state: &SavedState, session: &Session) -> SavedView {
     let latest = state.scenarios.first().filter(|_| session.greeting != Greeting::None);
     let latest = latest.filter(|saved| !state.is_open(saved.kept.key, session));
     SavedView {
@@ -53,7 +53,7 @@ pub fn view(state: &State, session: &Session) -> SavedView {
     }
 }
 
-fn lists(state: &State, session: &Session) -> SavedView {
+fn lists(state: &SavedState, session: &Session) -> SavedView {
     let language = session.language;
     match session.overlay {
         Some(Overlay::Picker) => SavedView {
@@ -77,7 +77,7 @@ fn lists(state: &State, session: &Session) -> SavedView {
 }
 
 /// Scenarios with the same title get numbers: "My flow (2)".
-fn scenarios(state: &State, session: &Session) -> Vec<SavedEntry> {
+fn scenarios(state: &SavedState, session: &Session) -> Vec<SavedEntry> {
     let mut entries: Vec<SavedEntry> = Vec::new();
     let titles: Vec<String> = state
         .scenarios
@@ -103,7 +103,7 @@ fn scenarios(state: &State, session: &Session) -> Vec<SavedEntry> {
 }
 
 /// The same scenarios for the picker: for its search, or as designs to add to the `compared` ones.
-pub fn group(state: &State, session: &Session, compared: &[Rc<str>]) -> PickerGroup {
+pub fn group(state: &SavedState, session: &Session, compared: &[Rc<str>]) -> PickerGroup {
     let is_adding = session.overlay == Some(Overlay::Adding);
     let entry = |(entry, saved): (SavedEntry, &SavedScenario)| PresetEntry {
         id: format!("own-{}", entry.key).into(),

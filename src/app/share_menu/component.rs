@@ -1,7 +1,7 @@
 //! The menu: the forms on the left, the chosen one with its preview on the right.
 
 use super::view::ShareMenuView;
-use super::{Message, Pane};
+use super::{Pane, ShareMenuMessage};
 use crate::app::run_view::component::difference;
 use crate::app::ui::browser;
 use crate::app::ui::icon::{Icon, IconPath};
@@ -18,7 +18,7 @@ const SHARE: &str =
 pub struct ShareMenuProps {
     pub language: Language,
     pub menu: Rc<ShareMenuView>,
-    pub send: Callback<Message>,
+    pub send: Callback<ShareMenuMessage>,
 }
 
 #[component]
@@ -28,7 +28,7 @@ pub fn ShareMenu(props: &ShareMenuProps) -> Html {
         <div class="sharing">
             <div class="sharing-choices" role="group" aria-label={texts::share(*language)}>
                 { for Pane::offered(menu.is_covered).iter().map(|pane| choice(props, *pane)) }
-                <button type="button" class="sharing-choice sharing-sheet" disabled={menu.address.is_empty()} onclick={sends(send, Message::OpenSystemSheet)}>
+                <button type="button" class="sharing-choice sharing-sheet" disabled={menu.address.is_empty()} onclick={sends(send, ShareMenuMessage::OpenSystemSheet)}>
                     <Icon drawing={IconPath(SHARE)} />
                     <span>{ texts::share_elsewhere(*language) }</span>
                     <small>{ texts::share_elsewhere_hint(*language) }</small>
@@ -65,7 +65,7 @@ fn choice(ShareMenuProps { language, menu, send }: &ShareMenuProps, pane: Pane) 
     };
     html! {
         <button key={name} type="button" class="sharing-choice" aria-pressed={(menu.pane == pane).to_string()}
-            autofocus={pane == Pane::Link} onclick={sends(send, Message::Choose(pane))}>
+            autofocus={pane == Pane::Link} onclick={sends(send, ShareMenuMessage::Choose(pane))}>
             <Icon drawing={IconPath(icon)} />
             <span>{ name }</span>
             <small>{ hint }</small>
@@ -99,7 +99,7 @@ fn pane(props: &ShareMenuProps) -> Html {
                     <h3>{ texts::preview(language) }</h3>
                     { for [(Theme::Light, texts::theme_light(language)), (Theme::Dark, texts::theme_dark(language))].into_iter().map(|(theme, name)| html! {
                         <button key={name} type="button" class="button" aria-pressed={(menu.theme == theme).to_string()}
-                            onclick={sends(send, Message::ChooseTheme(theme))}>{ name }</button>
+                            onclick={sends(send, ShareMenuMessage::ChooseTheme(theme))}>{ name }</button>
                     }) }
                     { save(props, "SVG", false) }
                     { save(props, "PNG", true) }
@@ -132,7 +132,7 @@ fn head(ShareMenuProps { language, send, .. }: &ShareMenuProps, title: &'static 
             <h3>{ title }</h3>
             // The page's own live region is hidden behind the menu.
             <span class="off-screen" role="status">{ if is_copied { texts::copied(*language) } else { "" } }</span>
-            <button type="button" class="button sharing-copy" onclick={sends(send, Message::Copy)}>{ label }</button>
+            <button type="button" class="button sharing-copy" onclick={sends(send, ShareMenuMessage::Copy)}>{ label }</button>
         </div>
     }
 }
@@ -181,7 +181,7 @@ fn comment(ShareMenuProps { language, menu, .. }: &ShareMenuProps) -> Html {
 
 fn save(ShareMenuProps { language, menu, send }: &ShareMenuProps, name: &'static str, as_png: bool) -> Html {
     let svg = menu.picture.clone();
-    let message = Message::SavePicture {
+    let message = ShareMenuMessage::SavePicture {
         svg: svg.clone().unwrap_or_default(),
         as_png,
     };

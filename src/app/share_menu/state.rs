@@ -54,7 +54,7 @@ pub struct SharedResult {
 }
 
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub struct ShareMenuState {
     pub pane: Pane,
     /// Colours of the picture; `None`: those of the page.
     pub theme: Option<Theme>,
@@ -73,7 +73,7 @@ pub struct State {
     pub result: Option<Rc<SharedResult>>,
 }
 
-impl State {
+impl ShareMenuState {
     /// Begins when the menu is opened, and stops when it is closed.
     pub fn sync(&mut self, session: &Session) {
         if session.overlay != Some(super::DIALOG) {

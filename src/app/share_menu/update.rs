@@ -1,6 +1,6 @@
 //! Messages of the menu.
 
-use super::state::{Pane, State};
+use super::state::{Pane, ShareMenuState};
 use super::view::{embed_snippet, file_name};
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::session::Session;
@@ -9,7 +9,7 @@ use crate::export::share::Theme;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum ShareMenuMessage {
     /// Shows a form; link and comment are copied, too.
     Choose(Pane),
     ChooseTheme(Theme),
@@ -26,20 +26,20 @@ pub enum Message {
     OpenSystemSheet,
 }
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut ShareMenuState, message: ShareMenuMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::Choose(pane) => {
+        ShareMenuMessage::Choose(pane) => {
             (state.pane, state.copies_when_ready) = (pane, false);
             match pane {
-                Pane::Link | Pane::Comment => update(state, Message::Copy, session),
+                Pane::Link | Pane::Comment => update(state, ShareMenuMessage::Copy, session),
                 Pane::Picture | Pane::Embed => Vec::new(),
             }
         }
-        Message::ChooseTheme(theme) => {
+        ShareMenuMessage::ChooseTheme(theme) => {
             state.theme = Some(theme);
             Vec::new()
         }
-        Message::Copy => Vec::from_iter(match state.pane {
+        ShareMenuMessage::Copy => Vec::from_iter(match state.pane {
             Pane::Link => Some(Command::Share),
             Pane::Comment => state.copy_comment(),
             Pane::Embed => Some(embed_snippet(state, session))
@@ -47,7 +47,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
                 .map(|snippet| Command::Do(Effect::CopyShared(snippet))),
             Pane::Picture => None,
         }),
-        Message::Copied(true) => {
+        ShareMenuMessage::Copied(true) => {
             state.copied = Some(state.pane);
             let announced = texts::copied(session.language).to_owned();
             // The link in the copied text contains the program.
@@ -56,13 +56,13 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
                 .chain([Command::Do(Effect::Announce(announced))])
                 .collect()
         }
-        Message::Copied(false) => {
+        ShareMenuMessage::Copied(false) => {
             state.copied = None;
             vec![Command::Do(Effect::Announce(
                 texts::copy_by_hand(session.language).to_owned(),
             ))]
         }
-        Message::SavePicture { svg, as_png } => {
+        ShareMenuMessage::SavePicture { svg, as_png } => {
             let (name, text) = (file_name(session), svg.to_string());
             vec![Command::Do(match as_png {
                 true => Effect::SavePng {
@@ -75,7 +75,7 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
                 },
             })]
         }
-        Message::OpenSystemSheet => vec![Command::Do(Effect::OpenSystemSheet {
+        ShareMenuMessage::OpenSystemSheet => vec![Command::Do(Effect::OpenSystemSheet {
             title: super::view::title(session),
             address: super::view::address(session),
         })],

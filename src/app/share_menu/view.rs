@@ -1,6 +1,6 @@
 //! The menu as data. Empty while it is closed.
 
-use super::state::{Pane, SharedResult, State};
+use super::state::{Pane, ShareMenuState, SharedResult};
 use crate::app::core::presets::in_language;
 use crate::app::core::session::Session;
 use crate::base::texts;
@@ -29,7 +29,7 @@ pub struct ShareMenuView {
 
 /// `matrix`: the compared designs, which the picture then shows, and whether one of them is a draft.
 pub fn view(
-    state: &State,
+    state: &ShareMenuState,
     session: &Session,
     matrix: impl FnOnce() -> Option<(MatrixPicture, bool)>,
 ) -> Rc<ShareMenuView> {
@@ -66,7 +66,7 @@ pub fn view(
     })
 }
 
-pub fn theme(state: &State, session: &Session) -> Theme {
+pub fn theme(state: &ShareMenuState, session: &Session) -> Theme {
     let of_page = match session.theme {
         crate::app::core::session::ThemeChoice::Dark => Theme::Dark,
         _ => Theme::Light,
@@ -93,7 +93,7 @@ pub fn address(session: &Session) -> String {
 }
 
 /// HTML that shows the open run in another page. It has no `style`, which MDX reads differently.
-pub fn embed_snippet(state: &State, session: &Session) -> String {
+pub fn embed_snippet(state: &ShareMenuState, session: &Session) -> String {
     if session.no_link.is_some() {
         return String::new();
     }

@@ -1,6 +1,6 @@
 //! The switch beside the title, the row behind *Design*, and the tray of the open switch. Timeline and picture make room for them.
 
-use super::Message;
+use super::SwitchesMessage;
 use super::view::{ChoiceView, EntryView, SwitchesView, TrayContent, TrayView};
 use crate::app::core::command::Command;
 use crate::app::run_view::component::dots;
@@ -19,7 +19,7 @@ mod slider;
 pub struct SwitchesProps {
     pub language: Language,
     pub switches: Rc<SwitchesView>,
-    pub send: Callback<Message>,
+    pub send: Callback<SwitchesMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -53,7 +53,7 @@ pub fn Switches(props: &SwitchesProps) -> Html {
     let onkeydown = Callback::from(move |event: KeyboardEvent| {
         if event.key() == "Escape" && can_close && !event.default_prevented() {
             browser::focus_first(&[".switch[data-switch][aria-expanded=true]".to_owned()]);
-            close.emit(Message::Close);
+            close.emit(SwitchesMessage::Close);
         }
     });
     html! {
@@ -74,10 +74,10 @@ pub fn Switches(props: &SwitchesProps) -> Html {
     }
 }
 
-fn entry(entry: &EntryView, send: &Callback<Message>) -> Html {
+fn entry(entry: &EntryView, send: &Callback<SwitchesMessage>) -> Html {
     html! {
         <button key={entry.key.clone()} type="button" class="switch" data-switch={entry.key.clone()} aria-expanded={entry.is_open.to_string()}
-            aria-controls={entry.is_open.then_some(TRAY)} onclick={sends(send, Message::Toggle(entry.key.clone()))}>
+            aria-controls={entry.is_open.then_some(TRAY)} onclick={sends(send, SwitchesMessage::Toggle(entry.key.clone()))}>
             <span><span class="switch-label">{ format!("{}: ", entry.label) }</span><b>{ &entry.value }</b></span>
             <Icon drawing={icon::DOWN} />
         </button>
@@ -85,7 +85,7 @@ fn entry(entry: &EntryView, send: &Callback<Message>) -> Html {
 }
 
 /// The featured switch, and *Design* if there are others.
-pub fn beside_title(language: Language, switches: &SwitchesView, send: &Callback<Message>) -> Html {
+pub fn beside_title(language: Language, switches: &SwitchesView, send: &Callback<SwitchesMessage>) -> Html {
     let row = switches.row.as_ref().filter(|row| !row.is_task);
     let entries = || row.iter().flat_map(|row| &row.entries);
     let is_open = row.is_some_and(|row| row.shows_all);
@@ -93,7 +93,7 @@ pub fn beside_title(language: Language, switches: &SwitchesView, send: &Callback
         <div class="scenario-switches">
             <div>{ for entries().filter(|own| own.is_featured).map(|own| entry(own, send)) }</div>
             <button type="button" class="switch switches-toggle" hidden={entries().all(|own| own.is_featured)} aria-expanded={is_open.to_string()}
-                onclick={sends(send, Message::ShowAll(!is_open))}>
+                onclick={sends(send, SwitchesMessage::ShowAll(!is_open))}>
                 { texts::tray_design(language) }
                 <Icon drawing={icon::DOWN} />
             </button>
@@ -123,12 +123,12 @@ fn to_neighbour(event: KeyboardEvent) {
     browser::focus_sibling(&event, is_next);
 }
 
-fn choice(choice: &ChoiceView, send: &Callback<Message>) -> Html {
+fn choice(choice: &ChoiceView, send: &Callback<SwitchesMessage>) -> Html {
     let separator = if choice.findings.is_empty() { "" } else { ": " };
     html! {
         <button key={choice.name.clone()} type="button" class="tray-choice" data-choice={choice.name.clone()}
             aria-pressed={choice.is_current.to_string()} aria-disabled={(!choice.is_possible).then_some("true")}
-            onclick={sends(send, Message::Take(choice.name.clone()))}>
+            onclick={sends(send, SwitchesMessage::Take(choice.name.clone()))}>
             <b>{ &choice.label }</b>
             { " " }
             <span class="tray-outcome">

@@ -11,7 +11,7 @@ use crate::app::core::session::Session;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, Default)]
-pub struct State {
+pub struct SwitchesState {
     /// That of an earlier design stays for a moment, until a slice has found the new one.
     pub(super) row: Option<Rc<SwitchRow>>,
     is_row_current: bool,
@@ -35,7 +35,7 @@ pub(super) enum Tray {
     Slider(Slider),
 }
 
-impl State {
+impl SwitchesState {
     pub fn is_sliding(&self) -> bool {
         self.slide.is_some()
     }

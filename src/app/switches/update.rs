@@ -1,7 +1,7 @@
 //! Every choice and every value is an edit of the text.
 
 use super::choices::SwitchInText;
-use super::state::State;
+use super::state::SwitchesState;
 use crate::analysis::load;
 use crate::app::core::command::Command;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
@@ -9,7 +9,7 @@ use crate::app::core::session::{NoticeKind, Session};
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum SwitchesMessage {
     /// Opens the tray of the switch or number with this key, or closes it.
     Toggle(String),
     Close,
@@ -35,51 +35,56 @@ pub struct BorderSide {
     pub is_above: bool,
 }
 
-impl Message {
+impl SwitchesMessage {
     /// True if the message belongs to the present move of the slider; any other message ends it.
     pub fn continues_slide(&self) -> bool {
-        matches!(self, Message::Slide(_) | Message::SlideEnd | Message::SlideCancel)
+        matches!(
+            self,
+            SwitchesMessage::Slide(_) | SwitchesMessage::SlideEnd | SwitchesMessage::SlideCancel
+        )
     }
 }
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut SwitchesState, message: SwitchesMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::Toggle(key) => state.open = (state.open.as_ref() != Some(&key)).then_some(key),
-        Message::Close => state.open = None,
-        Message::ShowAll(shows_all) => {
+        SwitchesMessage::Toggle(key) => state.open = (state.open.as_ref() != Some(&key)).then_some(key),
+        SwitchesMessage::Close => state.open = None,
+        SwitchesMessage::ShowAll(shows_all) => {
             state.shows_all = shows_all;
             state.open.take_if(|_| !shows_all);
         }
-        Message::SlideEnd | Message::SlideCancel => return end_slide(state, message == Message::SlideEnd),
+        SwitchesMessage::SlideEnd | SwitchesMessage::SlideCancel => {
+            return end_slide(state, message == SwitchesMessage::SlideEnd);
+        }
         _ if session.is_outdated() => return vec![Command::Notify(NoticeKind::ErrorsFirst)],
-        Message::Take(choice) => return take(state, &choice, session).into_iter().collect(),
-        Message::Slide(value) => return slide(state, value).unwrap_or_default(),
-        Message::SetValue(value) => return set_value(state, value).into_iter().collect(),
-        Message::ShowRun(side) => return show_run(state, side, session).into_iter().collect(),
+        SwitchesMessage::Take(choice) => return take(state, &choice, session).into_iter().collect(),
+        SwitchesMessage::Slide(value) => return slide(state, value).unwrap_or_default(),
+        SwitchesMessage::SetValue(value) => return set_value(state, value).into_iter().collect(),
+        SwitchesMessage::ShowRun(side) => return show_run(state, side, session).into_iter().collect(),
     }
     Vec::new()
 }
 
-fn take(state: &State, choice: &str, session: &Session) -> Option<Command> {
+fn take(state: &SwitchesState, choice: &str, session: &Session) -> Option<Command> {
     let text = SwitchInText::find(&session.text, state.open.as_ref()?)?.apply(choice)?;
     Some(Command::Edit(text.into()))
 }
 
 /// Returns the text with a value, which is kept within the scale.
-fn with_value(state: &State, value: i64) -> Option<(i64, Rc<str>)> {
+fn with_value(state: &SwitchesState, value: i64) -> Option<(i64, Rc<str>)> {
     let slider = state.slider()?;
     let value = value.min(slider.scale.max).max(slider.scale.min);
     Some((value, slider.with_value(value).into()))
 }
 
-fn slide(state: &mut State, value: i64) -> Option<Vec<Command>> {
+fn slide(state: &mut SwitchesState, value: i64) -> Option<Vec<Command>> {
     let (value, text) = with_value(state, value)?;
     let loaded = LoadedScenario::of(text, EVENTS_AT_ONCE).ok()?;
     let start = state.slide.replace(value).is_none().then_some(Command::StartPreview);
     Some(start.into_iter().chain([Command::Preview(Rc::new(loaded))]).collect())
 }
 
-fn end_slide(state: &mut State, is_kept: bool) -> Vec<Command> {
+fn end_slide(state: &mut SwitchesState, is_kept: bool) -> Vec<Command> {
     let Some(value) = state.slide.take() else {
         return Vec::new();
     };
@@ -89,12 +94,12 @@ fn end_slide(state: &mut State, is_kept: bool) -> Vec<Command> {
     }]
 }
 
-fn set_value(state: &State, value: i64) -> Option<Command> {
+fn set_value(state: &SwitchesState, value: i64) -> Option<Command> {
     let (_, text) = with_value(state, value)?;
     load::read(&text).is_ok().then_some(Command::Adjust(text))
 }
 
-fn show_run(state: &State, side: BorderSide, session: &Session) -> Option<Command> {
+fn show_run(state: &SwitchesState, side: BorderSide, session: &Session) -> Option<Command> {
     let bound = state.slider()?.bound.as_ref();
     let bound = bound.filter(|_| session.controls().shows_outcomes)?;
     let border = bound.rows.get(side.strip)?.borders.get(side.border)?;

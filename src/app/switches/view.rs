@@ -2,7 +2,7 @@
 
 use super::choices::{ChoiceOutcome, Choices};
 use super::row::SwitchEntry;
-use super::state::{State, Tray};
+use super::state::{SwitchesState, Tray};
 use crate::analysis::describe;
 use crate::analysis::edits::switches::Choice;
 use crate::analysis::verdict::Verdict;
@@ -81,14 +81,14 @@ pub struct ChoiceView {
     pub note: String,
 }
 
-pub fn view(state: &State, session: &Session) -> SwitchesView {
+pub fn view(state: &SwitchesState, session: &Session) -> SwitchesView {
     SwitchesView {
         row: row(state, session).map(Rc::new),
         tray: state.tray.as_ref().map(|own| Rc::new(tray(own, state, session))),
     }
 }
 
-fn row(state: &State, session: &Session) -> Option<RowView> {
+fn row(state: &SwitchesState, session: &Session) -> Option<RowView> {
     let (offered, language) = (&session.controls().offered, session.language);
     let entries = state.row.as_ref().map_or_else(Vec::new, |row| row.offered(offered));
     if matches!(offered, Offered::Number(_)) || entries.is_empty() && !state.needs_row(session) {
@@ -117,7 +117,7 @@ fn row(state: &State, session: &Session) -> Option<RowView> {
     })
 }
 
-fn tray(tray: &Tray, state: &State, session: &Session) -> TrayView {
+fn tray(tray: &Tray, state: &SwitchesState, session: &Session) -> TrayView {
     let language = session.language;
     let (key, label, content) = match tray {
         Tray::Choices(own) => (

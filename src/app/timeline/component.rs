@@ -5,7 +5,7 @@ use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::MarkerId;
 use crate::app::run_view::component::Player;
 use crate::app::run_view::controls;
-use crate::app::timeline::Message;
+use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::layout::{Band, HANDLE, Sheet, TimelineRoom};
 use crate::app::timeline::view;
 use crate::app::ui::browser::{self, Viewports};
@@ -72,7 +72,7 @@ pub struct TimelineProps {
     pub language: Language,
     pub timeline: Rc<view::Timeline>,
     pub controls: Rc<controls::Controls>,
-    pub send: Callback<Message>,
+    pub send: Callback<TimelineMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -102,7 +102,7 @@ pub fn Timeline(
     let is_too_high = sheet.height > band.height && !room.is_narrow;
     *surface.sheet.borrow_mut() = Some(sheet.clone());
     use_following(timeline, &band, &surface, send);
-    let zoomed = send.reform(Message::Zoom);
+    let zoomed = send.reform(TimelineMessage::Zoom);
     use_effect_with((), move |()| {
         let listeners = browser::on_zoom(zoomed);
         move || drop(listeners)
@@ -113,7 +113,7 @@ pub fn Timeline(
         if let Some(id) = browser::closest_number(&event, "data-event").and_then(|id| u32::try_from(id).ok()) {
             ask.emit(Command::MovePlayHead(PlayHead::after_event(id)));
         } else if browser::closest_attribute(&event, "data-fold").is_some() {
-            send.emit(Message::Unfold);
+            send.emit(TimelineMessage::Unfold);
         }
     });
     let (onpointerdown, carried) = carried::use_carried_step(&surface, send);
@@ -196,7 +196,7 @@ fn use_room(timeline: &view::Timeline, viewport: &Viewports) -> TimelineRoom {
 
 /// Keeps the play head and the selected marker in view, whichever has moved.
 #[hook]
-fn use_following(timeline: &view::Timeline, band: &Band, surface: &Surface, send: &Callback<Message>) {
+fn use_following(timeline: &view::Timeline, band: &Band, surface: &Surface, send: &Callback<TimelineMessage>) {
     let (sheet, height) = (&band.sheet, band.height);
     let reveal = {
         let (viewport, names) = (surface.viewport.clone(), sheet.names);
@@ -206,7 +206,7 @@ fn use_following(timeline: &view::Timeline, band: &Band, surface: &Surface, send
     let show = reveal.clone();
     use_effect_with((timeline.document, timeline.head.happened), move |_| {
         if hides_head && !is_dragging {
-            send.emit(Message::Unfold);
+            send.emit(TimelineMessage::Unfold);
         }
     });
     use_effect_with((timeline.document, head, sheet.width), move |_| {

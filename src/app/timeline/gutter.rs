@@ -2,14 +2,14 @@
 
 use super::previews::SnapPoints;
 use super::snap_points::SnapPoint;
-use super::state::State;
+use super::state::TimelineState;
 use super::update::{add, move_to, remove};
 use crate::app::core::command::Command;
 use crate::app::core::session::{MarkerId, Session};
 use crate::model::program::{Fault, FaultKind, FaultLocation, Instruction, Point, RESTART_DEFAULT, Side, StepName};
 
 /// A crash after the first visit that happened on a line; then after the next; after the last none.
-pub fn click_gutter(state: &State, session: &Session, line: u32) -> Vec<Command> {
+pub fn click_gutter(state: &TimelineState, session: &Session, line: u32) -> Vec<Command> {
     if let Some((marker, own)) = crash_on_line(state, session, line) {
         let later = own.now.map_or(0, |now| now + 1);
         let mut points = own.points.iter().enumerate().skip(later);
@@ -34,7 +34,7 @@ fn is_after_line(point: &SnapPoint, line: u32) -> bool {
 }
 
 /// The crash after a line's step: the selected one first.
-fn crash_on_line<'a>(state: &'a State, session: &Session, line: u32) -> Option<(MarkerId, &'a SnapPoints)> {
+fn crash_on_line<'a>(state: &'a TimelineState, session: &Session, line: u32) -> Option<(MarkerId, &'a SnapPoints)> {
     let crash = |marker: MarkerId| {
         let fault = &session.loaded.faults.get(marker)?.fault;
         let own = state.previews.snap_points.get(marker)?;

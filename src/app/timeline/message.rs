@@ -9,7 +9,7 @@ use crate::export::columns::HalfColumns;
 use crate::model::program::{FaultKind, Side};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Message {
+pub enum TimelineMessage {
     /// Puts the lane's marker on a snap point, adds one if the lane has none.
     PutMarker {
         lane: usize,
@@ -95,22 +95,28 @@ pub enum Message {
     Scrub(HalfColumns),
 }
 
-impl Message {
+impl TimelineMessage {
     /// True if the message belongs to the present drag; any other message ends it.
     pub fn continues_drag(&self) -> bool {
         matches!(
             self,
-            Message::DragTo(_) | Message::DragOver { .. } | Message::DragEnd | Message::DragCancel
+            TimelineMessage::DragTo(_)
+                | TimelineMessage::DragOver { .. }
+                | TimelineMessage::DragEnd
+                | TimelineMessage::DragCancel
         )
     }
 
     /// True if the message changes the view of the run, and not the scenario.
     pub fn is_looking(&self) -> bool {
-        matches!(self, Message::Zoom(_) | Message::Unfold | Message::Scrub(_))
+        matches!(
+            self,
+            TimelineMessage::Zoom(_) | TimelineMessage::Unfold | TimelineMessage::Scrub(_)
+        )
     }
 
     /// True if the message moves the dragged marker.
     pub fn is_drag_step(&self) -> bool {
-        matches!(self, Message::DragTo(_) | Message::DragOver { .. })
+        matches!(self, TimelineMessage::DragTo(_) | TimelineMessage::DragOver { .. })
     }
 }

@@ -14,7 +14,7 @@ use crate::model::program::InstanceId;
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
-pub struct State {
+pub struct TimelineState {
     pub previews: Rc<FaultPreviews>,
     /// Previews that are still to be computed.
     pub preview_queue: Option<PreviewQueue>,
@@ -35,9 +35,9 @@ pub struct State {
     document: Option<DocumentId>,
 }
 
-impl State {
-    pub fn new(first_drag_done: bool) -> State {
-        State {
+impl TimelineState {
+    pub fn new(first_drag_done: bool) -> TimelineState {
+        TimelineState {
             previews: Rc::default(),
             preview_queue: None,
             fault_filter: FaultFilter::CRASH,

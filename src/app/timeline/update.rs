@@ -2,9 +2,9 @@
 
 use super::drag::Drag;
 use super::keys::MarkerKey;
-use super::message::Message;
+use super::message::TimelineMessage;
 use super::snap_points::{self, SnapPoint};
-use super::state::{State, process_of};
+use super::state::{TimelineState, process_of};
 use super::step_move;
 use crate::app::core::command::{Command, Effect, Preference};
 use crate::app::core::lanes::{self, LaneOwner};
@@ -25,29 +25,31 @@ const ZOOM_MAX: i32 = 12;
 /// Snap points that a page key moves by.
 const PAGE: isize = 5;
 
-pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Command> {
+pub fn update(state: &mut TimelineState, message: TimelineMessage, session: &Session) -> Vec<Command> {
     match message {
-        Message::PutMarker { lane, point } => put_at(state, session, lane, point),
-        Message::AddMarker { lane, point } => add_at(state, session, lane, point),
-        Message::AddFault(filter) => add_near_head(state, session, filter),
-        Message::DropCrash { lane, position } => drop_crash(session, lane, position),
-        Message::MoveMarker { marker, point } => move_to(state, session, marker, point),
-        Message::NudgeMarker { marker, later } => nudge(state, session, marker, if later { 1 } else { -1 }),
-        Message::Key { marker, key } => press(state, session, marker, key),
-        Message::SetFaultFilter(filter) => set_fault_filter(state, session, filter),
-        Message::SetKind { marker, kind } => change(session, marker, |fault| {
+        TimelineMessage::PutMarker { lane, point } => put_at(state, session, lane, point),
+        TimelineMessage::AddMarker { lane, point } => add_at(state, session, lane, point),
+        TimelineMessage::AddFault(filter) => add_near_head(state, session, filter),
+        TimelineMessage::DropCrash { lane, position } => drop_crash(session, lane, position),
+        TimelineMessage::MoveMarker { marker, point } => move_to(state, session, marker, point),
+        TimelineMessage::NudgeMarker { marker, later } => nudge(state, session, marker, if later { 1 } else { -1 }),
+        TimelineMessage::Key { marker, key } => press(state, session, marker, key),
+        TimelineMessage::SetFaultFilter(filter) => set_fault_filter(state, session, filter),
+        TimelineMessage::SetKind { marker, kind } => change(session, marker, |fault| {
             fault.with_kind(kind, other_party(session, fault))
         }),
-        Message::SetSide { marker, side } => change(session, marker, |fault| fault.with_side(side)),
-        Message::SetRestart { marker, restart } => change(session, marker, |fault| fault.with_restart(restart)),
-        Message::SetDuration { marker, duration } => change(session, marker, |fault| fault.with_duration(duration)),
-        Message::SetAllLater { marker, all } => change(session, marker, |fault| fault.with_repetition(all)),
-        Message::RemoveMarker(marker) => remove(state, session, marker),
-        Message::DropStep(drop) => step_move::drop_step(drop, session),
-        Message::MoveStep { later } => step_move::press(&mut state.keyed_step, later, session),
-        Message::DragStart(marker) => start_drag(state, session, marker),
-        Message::DragTo(position) => drag_to(state, None, position),
-        Message::DragOver { lane, position } => {
+        TimelineMessage::SetSide { marker, side } => change(session, marker, |fault| fault.with_side(side)),
+        TimelineMessage::SetRestart { marker, restart } => change(session, marker, |fault| fault.with_restart(restart)),
+        TimelineMessage::SetDuration { marker, duration } => {
+            change(session, marker, |fault| fault.with_duration(duration))
+        }
+        TimelineMessage::SetAllLater { marker, all } => change(session, marker, |fault| fault.with_repetition(all)),
+        TimelineMessage::RemoveMarker(marker) => remove(state, session, marker),
+        TimelineMessage::DropStep(drop) => step_move::drop_step(drop, session),
+        TimelineMessage::MoveStep { later } => step_move::press(&mut state.keyed_step, later, session),
+        TimelineMessage::DragStart(marker) => start_drag(state, session, marker),
+        TimelineMessage::DragTo(position) => drag_to(state, None, position),
+        TimelineMessage::DragOver { lane, position } => {
             let own = state
                 .drag
                 .as_ref()
@@ -55,22 +57,22 @@ pub fn update(state: &mut State, message: Message, session: &Session) -> Vec<Com
             let over = process_of(lane, session).filter(|over| Some(*over) != own);
             drag_to(state, over, position)
         }
-        Message::DragEnd => end_drag(state),
-        Message::DragCancel => {
+        TimelineMessage::DragEnd => end_drag(state),
+        TimelineMessage::DragCancel => {
             let drag = state.drag.take();
             drag.map(|_| Command::EndPreview { keep: false }).into_iter().collect()
         }
-        Message::Zoom(by) => {
+        TimelineMessage::Zoom(by) => {
             let zoom = if by == 0 { 0 } else { state.zoom.saturating_add(by) };
             state.zoom = zoom.clamp(ZOOM_MIN, ZOOM_MAX);
             state.is_unfolded &= by > 0;
             Vec::new()
         }
-        Message::Unfold => {
+        TimelineMessage::Unfold => {
             state.is_unfolded = true;
             Vec::new()
         }
-        Message::Scrub(position) => vec![Command::MovePlayHead(session.head_at(position))],
+        TimelineMessage::Scrub(position) => vec![Command::MovePlayHead(session.head_at(position))],
     }
 }
 
@@ -81,7 +83,7 @@ fn locked(session: &Session) -> Option<Vec<Command>> {
 }
 
 /// A selected marker of another kind of fault is no longer what the previews are about.
-fn set_fault_filter(state: &mut State, session: &Session, filter: FaultFilter) -> Vec<Command> {
+fn set_fault_filter(state: &mut TimelineState, session: &Session, filter: FaultFilter) -> Vec<Command> {
     if filter == state.fault_filter {
         return Vec::new();
     }
@@ -93,7 +95,7 @@ fn set_fault_filter(state: &mut State, session: &Session, filter: FaultFilter) -
 
 /// Moves the previewed marker to a snap point, or puts the previewed fault there in place of the one that it replaces. Without
 /// either it adds the fault.
-fn put_at(state: &State, session: &Session, lane: usize, point: usize) -> Vec<Command> {
+fn put_at(state: &TimelineState, session: &Session, lane: usize, point: usize) -> Vec<Command> {
     let found = state.strip(lane, session).and_then(|strip| strip.points.get(point));
     match (
         found.map(|point| &point.location),
@@ -107,7 +109,7 @@ fn put_at(state: &State, session: &Session, lane: usize, point: usize) -> Vec<Co
     }
 }
 
-fn add_at(state: &State, session: &Session, lane: usize, point: usize) -> Vec<Command> {
+fn add_at(state: &TimelineState, session: &Session, lane: usize, point: usize) -> Vec<Command> {
     let found = state.strip(lane, session).and_then(|strip| strip.points.get(point));
     let fault = found.and_then(|point| state.fault_filter.fault_at(&point.location));
     fault.map_or_else(Vec::new, |fault| add(session, fault))
@@ -123,7 +125,7 @@ fn free_points(session: &Session, filter: &FaultFilter, instance: InstanceId) ->
 
 /// Takes the free snap point that is nearest to the play head. At the end of the run it takes the first one after a step that follows
 /// the other faults: an earlier fault could prevent them.
-fn add_near_head(state: &mut State, session: &Session, filter: FaultFilter) -> Vec<Command> {
+fn add_near_head(state: &mut TimelineState, session: &Session, filter: FaultFilter) -> Vec<Command> {
     let run = &session.loaded.run;
     let instances = lanes::instances(&session.loaded).into_iter();
     let free = instances.flat_map(|instance| free_points(session, &filter, instance));
@@ -164,7 +166,7 @@ pub(super) fn add(session: &Session, fault: Fault) -> Vec<Command> {
     })
 }
 
-pub(super) fn move_to(state: &State, session: &Session, marker: MarkerId, point: usize) -> Vec<Command> {
+pub(super) fn move_to(state: &TimelineState, session: &Session, marker: MarkerId, point: usize) -> Vec<Command> {
     let own = state.previews.snap_points.get(marker);
     match own.and_then(|own| own.points.get(point)).cloned() {
         Some(point) => change(session, marker, |fault| Some(fault.moved(&point.location))),
@@ -173,7 +175,7 @@ pub(super) fn move_to(state: &State, session: &Session, marker: MarkerId, point:
 }
 
 /// Moves a marker by a number of snap points, or to the last one. A marker that is not reached goes to the first or last one.
-fn nudge(state: &State, session: &Session, marker: MarkerId, by: isize) -> Vec<Command> {
+fn nudge(state: &TimelineState, session: &Session, marker: MarkerId, by: isize) -> Vec<Command> {
     let own = state.previews.snap_points.get(marker);
     let Some((own, last)) = own.and_then(|own| Some((own, own.points.len().checked_sub(1)?))) else {
         return Vec::new();
@@ -186,7 +188,7 @@ fn nudge(state: &State, session: &Session, marker: MarkerId, by: isize) -> Vec<C
     move_to(state, session, marker, point)
 }
 
-fn press(state: &mut State, session: &Session, marker: MarkerId, key: MarkerKey) -> Vec<Command> {
+fn press(state: &mut TimelineState, session: &Session, marker: MarkerId, key: MarkerKey) -> Vec<Command> {
     let by = match key {
         MarkerKey::Left => -1,
         MarkerKey::Right => 1,
@@ -203,7 +205,7 @@ fn press(state: &mut State, session: &Session, marker: MarkerId, key: MarkerKey)
                 None => 1,
             }
         }
-        MarkerKey::CancelDrag => return update(state, Message::DragCancel, session),
+        MarkerKey::CancelDrag => return update(state, TimelineMessage::DragCancel, session),
         MarkerKey::Delete => return remove(state, session, marker),
         MarkerKey::Menu => return vec![Command::Show(Some(Overlay::Menu(marker)))],
     };
@@ -211,7 +213,7 @@ fn press(state: &mut State, session: &Session, marker: MarkerId, key: MarkerKey)
 }
 
 /// The place of a marker in the strip of the next process below or above, as near as possible; none if there is no other process.
-fn beside(state: &State, session: &Session, marker: MarkerId, is_below: bool) -> Option<FaultLocation> {
+fn beside(state: &TimelineState, session: &Session, marker: MarkerId, is_below: bool) -> Option<FaultLocation> {
     let (points, now) = state.snap_points(marker)?;
     let position = points.get(now?)?.position;
     let own = session.loaded.instance_of(marker)?;
@@ -244,7 +246,7 @@ fn change(session: &Session, marker: MarkerId, change: impl FnOnce(&Fault) -> Op
 }
 
 /// Removes a marker and moves the focus to the next marker. After the last marker, the focus moves to its cell.
-pub(super) fn remove(state: &State, session: &Session, marker: MarkerId) -> Vec<Command> {
+pub(super) fn remove(state: &TimelineState, session: &Session, marker: MarkerId) -> Vec<Command> {
     let markers = session.loaded.faults.len();
     let Some(line) = session.loaded.faults.get(marker).map(|line| line.line) else {
         return Vec::new();
@@ -265,7 +267,7 @@ pub(super) fn remove(state: &State, session: &Session, marker: MarkerId) -> Vec<
 
 /// The lane and the snap point of a marker on an instance's lane. Both are still there when it is gone: snap points belong to the
 /// run without it.
-fn cell_of(state: &State, session: &Session, marker: MarkerId) -> Option<(usize, usize)> {
+fn cell_of(state: &TimelineState, session: &Session, marker: MarkerId) -> Option<(usize, usize)> {
     let lane = LaneOwner::Instance(session.loaded.instance_of(marker)?);
     let index = lanes::of(&session.loaded).iter().position(|other| *other == lane)?;
     Some((index, state.previews.snap_points.get(marker)?.now.unwrap_or(0)))
@@ -280,7 +282,7 @@ fn other_party(session: &Session, fault: &Fault) -> Option<Name> {
 
 // --- Dragging ---------------------------------------------------------------------------------------------------------
 
-fn start_drag(state: &mut State, session: &Session, marker: MarkerId) -> Vec<Command> {
+fn start_drag(state: &mut TimelineState, session: &Session, marker: MarkerId) -> Vec<Command> {
     locked(session).unwrap_or_else(|| {
         state.drag = Drag::start(&session.loaded, &state.previews, marker);
         let mut commands = vec![Command::Show(None), Command::Select(Some(marker))];
@@ -289,7 +291,7 @@ fn start_drag(state: &mut State, session: &Session, marker: MarkerId) -> Vec<Com
     })
 }
 
-fn drag_to(state: &mut State, over: Option<InstanceId>, position: HalfColumns) -> Vec<Command> {
+fn drag_to(state: &mut TimelineState, over: Option<InstanceId>, position: HalfColumns) -> Vec<Command> {
     let Some(mut drag) = state.drag.take() else {
         return Vec::new();
     };
@@ -300,7 +302,7 @@ fn drag_to(state: &mut State, over: Option<InstanceId>, position: HalfColumns) -
 }
 
 /// One step that can be undone, whatever way the marker went.
-fn end_drag(state: &mut State) -> Vec<Command> {
+fn end_drag(state: &mut TimelineState) -> Vec<Command> {
     let Some(drag) = state.drag.take() else {
         return Vec::new();
     };

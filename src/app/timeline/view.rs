@@ -1,6 +1,6 @@
 //! The timeline as shown: columns, lanes, markers, play head.
 
-use super::state::State;
+use super::state::TimelineState;
 use crate::analysis::journey::{ItemId, Journeys};
 use crate::analysis::story::Breach;
 use crate::app::core::lanes::{self, LaneOwner};
@@ -44,7 +44,7 @@ const DECISIVE_MAX: usize = 10;
 /// The run, and the timeline's own state.
 struct TimelineContext<'a> {
     view: &'a ViewContext<'a>,
-    state: &'a State,
+    state: &'a TimelineState,
     /// The timeline one step of a drag before.
     before: Option<&'a Timeline>,
     head: Head,
@@ -67,7 +67,7 @@ impl<'a> Deref for TimelineContext<'a> {
 }
 
 impl<'a> TimelineContext<'a> {
-    fn new(state: &'a State, view: &'a ViewContext<'a>, before: Option<&'a Timeline>) -> TimelineContext<'a> {
+    fn new(state: &'a TimelineState, view: &'a ViewContext<'a>, before: Option<&'a Timeline>) -> TimelineContext<'a> {
         if let Some(shown) = view.session.cover.shown_events() {
             return TimelineContext::covered(state, view, shown);
         }
@@ -94,7 +94,7 @@ impl<'a> TimelineContext<'a> {
     }
 
     /// A covered run has no breach, and its last shown event stands for the decisive one.
-    fn covered(state: &'a State, view: &'a ViewContext<'a>, shown: EventId) -> TimelineContext<'a> {
+    fn covered(state: &'a TimelineState, view: &'a ViewContext<'a>, shown: EventId) -> TimelineContext<'a> {
         TimelineContext {
             view,
             state,
@@ -110,7 +110,7 @@ impl<'a> TimelineContext<'a> {
     }
 }
 
-pub fn view(state: &State, view: &ViewContext<'_>, before: Option<&Timeline>) -> Timeline {
+pub fn view(state: &TimelineState, view: &ViewContext<'_>, before: Option<&Timeline>) -> Timeline {
     let context = &TimelineContext::new(state, view, before);
     let (run, language) = (context.run, context.language);
     let (markers, not_reached) = markers::markers(context);

@@ -2,7 +2,7 @@
 //! on an instant puts the play head there.
 
 use crate::analysis::verdict::Verdict;
-use crate::app::comparison::Message;
+use crate::app::comparison::ComparisonMessage;
 use crate::app::comparison::view::{self, COSTS, DesignColumn, InstantEntry, InstantRow, StateCount, cost_names};
 use crate::app::run_view::icons;
 use crate::app::ui::browser;
@@ -18,7 +18,7 @@ use yew::prelude::*;
 pub struct LockstepProps {
     pub language: Language,
     pub designs: Rc<view::ComparisonView>,
-    pub send: Callback<Message>,
+    pub send: Callback<ComparisonMessage>,
 }
 
 #[component]
@@ -79,9 +79,9 @@ fn tone(column: &DesignColumn) -> &'static str {
 }
 
 /// Name and verdict stay in sight while the instants scroll below.
-fn head(language: Language, column: &DesignColumn, all: usize, send: &Callback<Message>) -> Html {
+fn head(language: Language, column: &DesignColumn, all: usize, send: &Callback<ComparisonMessage>) -> Html {
     let id = column.id.to_string();
-    let open = Message::OpenDesign {
+    let open = ComparisonMessage::OpenDesign {
         design: column.design,
         crash: None,
     };
@@ -97,7 +97,7 @@ fn head(language: Language, column: &DesignColumn, all: usize, send: &Callback<M
                     <span class="design-title">{ &column.title }</span>
                 </button>
                 <button type="button" class="tool design-remove" title={remove.clone()} aria-label={remove} hidden={column.open}
-                    onclick={sends(send, Message::RemoveDesign(column.design))}>
+                    onclick={sends(send, ComparisonMessage::RemoveDesign(column.design))}>
                     <Icon drawing={icon::CLOSE} />
                 </button>
             </div>
@@ -112,12 +112,18 @@ fn head(language: Language, column: &DesignColumn, all: usize, send: &Callback<M
     }
 }
 
-fn shift(word: &'static str, column: &DesignColumn, later: bool, is_last: bool, send: &Callback<Message>) -> Html {
+fn shift(
+    word: &'static str,
+    column: &DesignColumn,
+    later: bool,
+    is_last: bool,
+    send: &Callback<ComparisonMessage>,
+) -> Html {
     let design = column.design;
     html! {
         <button type="button" class={classes!("tool", "design-shift", later.then_some("design-later"))} title={word}
             aria-label={format!("{word}: {}", column.id)} disabled={is_last}
-            onclick={sends(send, Message::ShiftDesign { design, later })}>
+            onclick={sends(send, ComparisonMessage::ShiftDesign { design, later })}>
             <Icon drawing={IconPath(if later { icons::FORWARD } else { icons::BACK })} />
         </button>
     }
@@ -194,7 +200,7 @@ struct InstantProps {
     index: usize,
     row: ListItem<InstantRow>,
     phase: LockstepPhase,
-    send: Callback<Message>,
+    send: Callback<ComparisonMessage>,
 }
 
 /// The button is for the pointer; keys move the play head itself.
@@ -208,7 +214,7 @@ fn Instant(
     }: &InstantProps,
 ) -> Html {
     html! {
-        <tr class={phase.class()} data-instant={index.to_string()} onclick={sends(send, Message::GoToInstant(index + 1))}>
+        <tr class={phase.class()} data-instant={index.to_string()} onclick={sends(send, ComparisonMessage::GoToInstant(index + 1))}>
             <th key="time" scope="row">
                 <span class="instant-idle" hidden={row.idle.is_empty()}>{ &row.idle }</span>
                 <button type="button" class="instant-time" tabindex="-1" aria-current={(*phase == LockstepPhase::Now).then_some("time")}>{ &row.time }</button>

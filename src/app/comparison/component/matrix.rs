@@ -2,7 +2,7 @@
 //! to cell, Enter or a click opens the design with that crash.
 
 use crate::app::comparison::view::{self, MatrixCell, MatrixPlace, MatrixRow};
-use crate::app::comparison::{Message, keys};
+use crate::app::comparison::{ComparisonMessage, keys};
 use crate::app::core::keys::meaning;
 use crate::app::ui::browser;
 use crate::app::ui::list_item::ListItem;
@@ -18,7 +18,7 @@ const BROKEN_CELL: &str = ".matrix-cell:not(.tone-healthy, .tone-absent, .tone-p
 pub struct MatrixProps {
     pub language: Language,
     pub matrix: Rc<view::CrashMatrix>,
-    pub send: Callback<Message>,
+    pub send: Callback<ComparisonMessage>,
 }
 
 #[component]
@@ -77,7 +77,7 @@ pub fn Matrix(MatrixProps { language, matrix, send }: &MatrixProps) -> Html {
 struct RowProps {
     row: ListItem<MatrixRow>,
     places: Rc<[MatrixPlace]>,
-    send: Callback<Message>,
+    send: Callback<ComparisonMessage>,
     point: Callback<Option<AttrValue>>,
 }
 
@@ -119,7 +119,7 @@ fn inside(
     cell: &MatrixCell,
     design: usize,
     reachable: bool,
-    send: &Callback<Message>,
+    send: &Callback<ComparisonMessage>,
     point: &Callback<Option<AttrValue>>,
 ) -> Html {
     let title = AttrValue::from(cell.title.clone());
@@ -134,7 +134,7 @@ fn inside(
             </div>
         };
     }
-    let open = Message::OpenDesign {
+    let open = ComparisonMessage::OpenDesign {
         design,
         crash: Some(cell.point.clone()),
     };

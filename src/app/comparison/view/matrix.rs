@@ -5,7 +5,7 @@ use crate::analysis::search::SweptPoint;
 use crate::analysis::verdict;
 use crate::analysis::verdict::{Finding, FindingDetails, Verdict};
 use crate::app::comparison::design::ComparedDesign;
-use crate::app::comparison::state::{ComparedRuns, State, TAB};
+use crate::app::comparison::state::{ComparedRuns, ComparisonState, TAB};
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::Session;
 use crate::base::texts;
@@ -310,7 +310,7 @@ fn legend(rows: &[MatrixRow]) -> Vec<(char, String, &'static str)> {
 }
 
 /// The matrix as data of a picture, and whether it has a draft; none while another tab is chosen, and for one design.
-pub fn matrix_picture(state: &State, session: &Session) -> Option<(MatrixPicture, bool)> {
+pub fn matrix_picture(state: &ComparisonState, session: &Session) -> Option<(MatrixPicture, bool)> {
     let runs = state.runs().filter(|runs| session.tab == TAB && runs.list.len() > 1)?;
     let matrix = matrix(session, runs);
     let parties = matrix.groups.iter();
@@ -347,7 +347,7 @@ pub fn matrix_picture(state: &State, session: &Session) -> Option<(MatrixPicture
 }
 
 /// The matrix as a Markdown table; none while another tab is chosen.
-pub fn matrix_table(state: &State, session: &Session) -> Option<String> {
+pub fn matrix_table(state: &ComparisonState, session: &Session) -> Option<String> {
     let runs = state.runs().filter(|_| session.tab == TAB)?;
     let matrix = matrix(session, runs);
     let parties = matrix

@@ -1,6 +1,6 @@
 //! The product that each broker is like, to be chosen, with its rules, and the words of the text that have no effect.
 
-use crate::app::data::Message;
+use crate::app::data::DataMessage;
 use crate::app::data::view::{self, BrokerChoice, BrokerNote, BrokerView, DocumentPage};
 use crate::app::ui::browser;
 use crate::base::texts;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub struct BrokersProps {
     pub language: Language,
     pub brokers: Rc<view::BrokersView>,
-    pub send: Callback<Message>,
+    pub send: Callback<DataMessage>,
 }
 
 #[component]
@@ -60,7 +60,7 @@ fn products(brokers: &[BrokerView]) -> String {
 struct ProductProps {
     broker: BrokerView,
     locked: bool,
-    send: Callback<Message>,
+    send: Callback<DataMessage>,
 }
 
 #[component]
@@ -72,7 +72,7 @@ fn Product(ProductProps { broker, locked, send }: &ProductProps) -> Html {
     let shown = select.clone();
     use_effect(move || browser::choose(&shown, chosen));
     let name = broker.name.clone();
-    let onchange = send.reform(move |event: Event| Message::SetProduct {
+    let onchange = send.reform(move |event: Event| DataMessage::SetProduct {
         broker: name.clone(),
         product: Some(browser::chosen_option(&event))
             .filter(|product| !product.is_empty())

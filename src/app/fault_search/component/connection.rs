@@ -2,7 +2,7 @@
 
 use super::worker::{FAILED, PAUSE, READY, RESUME, SEARCH, SHOWN, UPDATE};
 use crate::app::core::search_protocol::{SearchUpdate, WorkerCommand};
-use crate::app::fault_search::Message;
+use crate::app::fault_search::FaultSearchMessage;
 use crate::app::ui::browser::worker::Worker;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -12,7 +12,7 @@ use yew::Callback;
 pub struct SearchConnection(Rc<RefCell<Option<Worker>>>);
 
 impl SearchConnection {
-    pub fn run_command(&self, command: WorkerCommand, send: &Callback<Message>) {
+    pub fn run_command(&self, command: WorkerCommand, send: &Callback<FaultSearchMessage>) {
         match command {
             WorkerCommand::Begin { round, request } => self.begin(round, vec![SEARCH.to_owned(), request.pack()], send),
             WorkerCommand::Pause => self.post(&[PAUSE.to_owned()]),
@@ -28,15 +28,15 @@ impl SearchConnection {
         }
     }
 
-    fn begin(&self, round: u32, search: Vec<String>, send: &Callback<Message>) {
-        let failed = send.reform(move |reason| Message::Failed { round, reason });
+    fn begin(&self, round: u32, search: Vec<String>, send: &Callback<FaultSearchMessage>) {
+        let failed = send.reform(move |reason| FaultSearchMessage::Failed { round, reason });
         let (connection, updated, broken) = (self.clone(), send.clone(), failed.clone());
         let received = move |words: Vec<String>| match words.split_first() {
             // A message that is sent before READY would be lost.
             Some((what, _)) if what == READY => connection.post(&search),
             Some((what, [packed])) if what == UPDATE => {
                 if let Some(update) = SearchUpdate::unpack(packed) {
-                    updated.emit(Message::Update { round, update });
+                    updated.emit(FaultSearchMessage::Update { round, update });
                 }
             }
             Some((what, rest)) if what == FAILED => broken.emit(rest.join(" ")),

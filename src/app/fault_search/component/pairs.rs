@@ -2,7 +2,7 @@
 //! faults on the timeline.
 
 use crate::app::core::keys::meaning;
-use crate::app::fault_search::Message;
+use crate::app::fault_search::FaultSearchMessage;
 use crate::app::fault_search::keys::{self, PairKey};
 use crate::app::fault_search::view::{PairGroup, PairMapView, PairStretch};
 use crate::app::ui::browser;
@@ -16,7 +16,7 @@ pub struct PairsProps {
     pub map: Rc<PairMapView>,
     /// The search has ended.
     pub is_final: bool,
-    pub send: Callback<Message>,
+    pub send: Callback<FaultSearchMessage>,
 }
 
 #[component]
@@ -47,7 +47,7 @@ pub fn Pairs(
         let (send, drawing) = (send.clone(), drawing.clone());
         Callback::from(move |event: MouseEvent| {
             if let Some((row, column)) = hit(&event, &drawing, cell, size) {
-                send.emit(Message::PlacePair(row, column));
+                send.emit(FaultSearchMessage::PlacePair(row, column));
             }
         })
     };
@@ -55,7 +55,7 @@ pub fn Pairs(
         let (send, drawing) = (send.clone(), drawing.clone());
         Callback::from(move |event: PointerEvent| {
             if let Some((row, column)) = hit(&event, &drawing, cell, size).filter(|hit| *hit != selected) {
-                send.emit(Message::SelectPair(row, column));
+                send.emit(FaultSearchMessage::SelectPair(row, column));
             }
         })
     };
@@ -113,9 +113,9 @@ fn hit(event: &MouseEvent, drawing: &NodeRef, cell: usize, size: usize) -> Optio
     (column <= row && row < size).then_some((row, column))
 }
 
-fn pressed(key: &str, (row, column): (usize, usize), size: usize) -> Option<Message> {
+fn pressed(key: &str, (row, column): (usize, usize), size: usize) -> Option<FaultSearchMessage> {
     let last = size.checked_sub(1)?;
-    let selected = |row: usize, column: usize| Some(Message::SelectPair(row, column.min(row)));
+    let selected = |row: usize, column: usize| Some(FaultSearchMessage::SelectPair(row, column.min(row)));
     match meaning(keys::PAIRS, key)? {
         PairKey::Left => selected(row, column.saturating_sub(1)),
         PairKey::Right => selected(row, column + 1),
@@ -125,7 +125,7 @@ fn pressed(key: &str, (row, column): (usize, usize), size: usize) -> Option<Mess
         PairKey::RowEnd => selected(row, row),
         PairKey::ColumnStart => selected(column, column),
         PairKey::ColumnEnd => selected(last, column),
-        PairKey::Put => Some(Message::PlacePair(row, column)),
+        PairKey::Put => Some(FaultSearchMessage::PlacePair(row, column)),
     }
 }
 

@@ -1,6 +1,6 @@
 //! An imported diagram: its text, the questions that it leaves open with their answers, and what was decided without asking.
 
-use crate::app::import::Message;
+use crate::app::import::ImportMessage;
 use crate::app::import::view::{DiagramPanel, QuestionView};
 use crate::app::ui::browser;
 use crate::app::ui::icon::{CLOSE, tool};
@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub struct DiagramProps {
     pub language: Language,
     pub diagram: Rc<DiagramPanel>,
-    pub send: Callback<Message>,
+    pub send: Callback<ImportMessage>,
 }
 
 #[component]
@@ -42,15 +42,15 @@ pub fn Diagram(
         let lit = lit.setter();
         Callback::from(move |line: u32| lit.set(line))
     };
-    let keep = send.reform(|event: Event| Message::KeepValues(browser::is_checked(&event)));
+    let keep = send.reform(|event: Event| ImportMessage::KeepValues(browser::is_checked(&event)));
     html! {
         <div class="diagram">
             <section class="diagram-source">
                 <div class="diagram-head">
                     <h3>{ texts::diagram(language) }</h3>
                     <span class="diagram-note">{ &diagram.source }</span>
-                    <button type="button" class="button" onclick={sends(send, Message::EditText)}>{ texts::import_edit(language) }</button>
-                    { tool(texts::import_close(language), CLOSE.0, true, sends(send, Message::Close)) }
+                    <button type="button" class="button" onclick={sends(send, ImportMessage::EditText)}>{ texts::import_edit(language) }</button>
+                    { tool(texts::import_close(language), CLOSE.0, true, sends(send, ImportMessage::Close)) }
                 </div>
                 <ol class="diagram-text" ref={text} tabindex="0" aria-label={texts::diagram(language)}>
                     { for diagram.lines.iter().map(|line| {
@@ -100,7 +100,7 @@ fn question(
     index: usize,
     own: &QuestionView,
     point: &Callback<u32>,
-    send: &Callback<Message>,
+    send: &Callback<ImportMessage>,
 ) -> Html {
     let name = format!("question-{}", index + 1);
     html! {
@@ -110,10 +110,10 @@ fn question(
                 <span class="guess-flag" hidden={!own.is_guess}>{ texts::reading_guess(language) }</span>
             </legend>
             <button type="button" class="button" aria-label={format!("{}: {}", texts::import_compare(language), own.text)}
-                onclick={sends(send, Message::Compare(own.id))}>{ texts::import_compare(language) }</button>
+                onclick={sends(send, ImportMessage::Compare(own.id))}>{ texts::import_compare(language) }</button>
             { for own.answers.iter().map(|answer| html! {
                 <label key={answer.kind as u8} class={classes!("diagram-answer", format!("tone-{}", answer.slug), answer.is_draft.then_some("design-draft"))}>
-                    <input type="radio" name={name.clone()} checked={answer.is_chosen} onchange={sends(send, Message::Answer(own.id, answer.kind))} />
+                    <input type="radio" name={name.clone()} checked={answer.is_chosen} onchange={sends(send, ImportMessage::Answer(own.id, answer.kind))} />
                     <span class="diagram-answer-text">{ answer.text }</span>
                     <span class="diagram-outcome"><span aria-hidden="true">{ answer.symbol }</span>{ " " }{ &answer.outcome }</span>
                 </label>

@@ -1,6 +1,6 @@
 //! The table of a diagram: the meaning of each party, arrow and promise. The open row shows its choices.
 
-use crate::app::import::Message;
+use crate::app::import::ImportMessage;
 use crate::app::import::table::{ChoicesView, MeaningRowView, MeaningTableView, MeaningView};
 use crate::app::ui::browser;
 use crate::app::ui::icon::{self, Icon};
@@ -18,7 +18,7 @@ const KEYS: usize = 9;
 pub struct ReadingProps {
     pub language: Language,
     pub table: Rc<MeaningTableView>,
-    pub send: Callback<Message>,
+    pub send: Callback<ImportMessage>,
 }
 
 /// Puts the focus on the button that confirms the open row; without a guess, on the button that folds the table.
@@ -27,9 +27,9 @@ pub fn focus_guess() {
 }
 
 /// The button of the result card while guesses are in sight.
-pub fn next_guess(language: Language, table: &MeaningTableView, send: &Callback<Message>) -> Option<Html> {
+pub fn next_guess(language: Language, table: &MeaningTableView, send: &Callback<ImportMessage>) -> Option<Html> {
     (table.is_shown && table.guesses > 0).then(|| {
-        html! { <button type="button" class="offer" onclick={sends(send, Message::GoToGuess)}>{ texts::reading_next(language) }</button> }
+        html! { <button type="button" class="offer" onclick={sends(send, ImportMessage::GoToGuess)}>{ texts::reading_next(language) }</button> }
     })
 }
 
@@ -56,12 +56,12 @@ pub fn Reading(props: &ReadingProps) -> Html {
                     <h2 id="reading-heading">{ texts::reading_title(language) }</h2>
                     <p class="reading-note">{ &table.status }</p>
                 </div>
-                <button type="button" class="button reading-all" hidden={table.guesses < (if table.is_edited { 1 } else { 2 }) || !is_shown} onclick={sends(send, Message::ConfirmAll)}>
+                <button type="button" class="button reading-all" hidden={table.guesses < (if table.is_edited { 1 } else { 2 }) || !is_shown} onclick={sends(send, ImportMessage::ConfirmAll)}>
                     { texts::reading_confirm_all(language) }
                 </button>
-                <button type="button" class="button reading-copy" onclick={sends(send, Message::CopyDiagram)}>{ copy(language) }</button>
+                <button type="button" class="button reading-copy" onclick={sends(send, ImportMessage::CopyDiagram)}>{ copy(language) }</button>
                 <button type="button" class="button reading-fold" hidden={table.rows.is_empty() && table.errors.is_empty()} aria-expanded={is_shown.to_string()}
-                    onclick={sends(send, Message::ShowTable(!is_shown))}>{ fold(language) }</button>
+                    onclick={sends(send, ImportMessage::ShowTable(!is_shown))}>{ fold(language) }</button>
             </div>
             if is_shown {
                 { body(language, table, send) }
@@ -70,7 +70,7 @@ pub fn Reading(props: &ReadingProps) -> Html {
     }
 }
 
-fn body(language: Language, table: &MeaningTableView, send: &Callback<Message>) -> Html {
+fn body(language: Language, table: &MeaningTableView, send: &Callback<ImportMessage>) -> Html {
     html! {
         <div>
             <p class="diagram-edited" hidden={!table.is_edited}>{ texts::import_edited(language) }</p>
@@ -96,7 +96,7 @@ fn body(language: Language, table: &MeaningTableView, send: &Callback<Message>) 
     }
 }
 
-fn row(language: Language, index: usize, row: &MeaningRowView, send: &Callback<Message>) -> Html {
+fn row(language: Language, index: usize, row: &MeaningRowView, send: &Callback<ImportMessage>) -> Html {
     let is_open = row.choices.is_some();
     let [subject, meaning, explanation] =
         ["subject", "meaning", "explanation"].map(|cell| format!("reading-{cell}-{index}"));
@@ -115,7 +115,7 @@ fn row(language: Language, index: usize, row: &MeaningRowView, send: &Callback<M
                 <td id={subject.clone()} class="reading-subject">{ &row.subject }{ " " }<code>{ &row.label }</code></td>
                 <td class="reading-meaning">
                     <button type="button" id={meaning} aria-expanded={is_open.to_string()} aria-describedby={subject}
-                        onclick={sends(send, Message::ToggleRow(row.id))}>
+                        onclick={sends(send, ImportMessage::ToggleRow(row.id))}>
                         <span lang="en">{ &row.meaning }</span><Icon drawing={if is_open { icon::UP } else { icon::DOWN }} />
                     </button>
                 </td>
@@ -124,7 +124,7 @@ fn row(language: Language, index: usize, row: &MeaningRowView, send: &Callback<M
                     if row.state == RowState::Guess {
                         <span class="guess-flag">{ texts::reading_guess(language) }</span>
                         <button type="button" class="button reading-confirm" aria-describedby={described}
-                            onclick={sends(send, Message::SetRow(row.id, row.meaning.clone()))}>{ texts::reading_confirm(language) }</button>
+                            onclick={sends(send, ImportMessage::SetRow(row.id, row.meaning.clone()))}>{ texts::reading_confirm(language) }</button>
                     } else if row.state == RowState::Confirmed {
                         { texts::reading_confirmed(language) }
                     }
@@ -147,7 +147,7 @@ fn row(language: Language, index: usize, row: &MeaningRowView, send: &Callback<M
     }
 }
 
-fn choice(index: usize, choice: &MeaningView, send: &Callback<Message>) -> Html {
+fn choice(index: usize, choice: &MeaningView, send: &Callback<ImportMessage>) -> Html {
     let digit = (index < KEYS).then(|| (index + 1).to_string());
     html! {
         <button type="button" class="reading-choice" aria-pressed={choice.is_chosen.to_string()} aria-keyshortcuts={digit.clone()}
@@ -163,8 +163,8 @@ fn choice(index: usize, choice: &MeaningView, send: &Callback<Message>) -> Html 
     }
 }
 
-fn take_by_digit(choices: &ChoicesView, send: &Callback<Message>) -> Callback<KeyboardEvent> {
-    let messages: Vec<Message> = choices.list.iter().take(KEYS).map(|own| own.message.clone()).collect();
+fn take_by_digit(choices: &ChoicesView, send: &Callback<ImportMessage>) -> Callback<KeyboardEvent> {
+    let messages: Vec<ImportMessage> = choices.list.iter().take(KEYS).map(|own| own.message.clone()).collect();
     let send = send.clone();
     Callback::from(move |event: KeyboardEvent| {
         let is_plain = !(event.ctrl_key() || event.alt_key() || event.meta_key() || browser::is_in(&event, "input"));
@@ -182,7 +182,7 @@ struct OtherProps {
     language: Language,
     row: RowId,
     meaning: String,
-    send: Callback<Message>,
+    send: Callback<ImportMessage>,
 }
 
 /// A field for a meaning that is not among the choices: another name, or several steps.
@@ -195,7 +195,7 @@ fn OtherMeaning(props: &OtherProps) -> Html {
     let oninput = Callback::from(move |event: InputEvent| *typed.borrow_mut() = Some(browser::typed_line(&event)));
     let onsubmit = props.send.reform(move |event: SubmitEvent| {
         event.prevent_default();
-        Message::SetRow(row, taken.borrow().clone().unwrap_or_else(|| meaning.clone()))
+        ImportMessage::SetRow(row, taken.borrow().clone().unwrap_or_else(|| meaning.clone()))
     });
     html! {
         <form class="reading-other" {onsubmit}>

@@ -3,7 +3,7 @@
 use super::progress;
 use crate::app::core::command::{Command, Opening};
 use crate::app::lesson::view::{LessonEntry, Overview, StepEntry};
-use crate::app::lesson::{Message, ProgressMark};
+use crate::app::lesson::{LessonMessage, ProgressMark};
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
@@ -15,7 +15,7 @@ use yew::prelude::*;
 pub struct LearnProps {
     pub language: Language,
     pub overview: Rc<Overview>,
-    pub send: Callback<Message>,
+    pub send: Callback<LessonMessage>,
     pub ask: Callback<Command>,
     /// The button that opens a file.
     pub children: Html,
@@ -41,7 +41,7 @@ pub fn Learn(props: &LearnProps) -> Html {
                 <h3>{ texts::learn_for_class(language) }</h3>
                 <div>
                     <button type="button" class="button learn-predict" disabled={!overview.can_predict}
-                        onclick={sends(&props.send, Message::Predict)}>{ texts::learn_predict(language) }</button>
+                        onclick={sends(&props.send, LessonMessage::Predict)}>{ texts::learn_predict(language) }</button>
                     <p>{ texts::learn_predict_about(language) }</p>
                 </div>
                 <div>
@@ -83,7 +83,7 @@ fn reset(props: &LearnProps, lesson: &LessonEntry) -> Html {
     html! {
         <button type="button" class="link learn-reset" aria-label={format!("{label}: {}", lesson.title)}
             aria-disabled={is_needless.then_some("true")} tabindex={is_needless.then_some("-1")}
-            onclick={sends(&props.send, Message::Reset(lesson.link.source.clone()))}>{ label }</button>
+            onclick={sends(&props.send, LessonMessage::Reset(lesson.link.source.clone()))}>{ label }</button>
     }
 }
 

@@ -4,7 +4,7 @@
 
 use crate::analysis::edits::moves::Direction;
 use crate::app::core::command::{Command, Opening};
-use crate::app::lesson::Message;
+use crate::app::lesson::LessonMessage;
 use crate::app::lesson::view::{
     AnswerLook, AnswerView, ChangeChip, ExerciseView, LessonView, ServiceLines, StatementView, TaskView,
 };
@@ -21,7 +21,7 @@ use yew::prelude::*;
 pub(super) struct TaskProps {
     pub language: Language,
     pub lesson: Rc<LessonView>,
-    pub send: Callback<Message>,
+    pub send: Callback<LessonMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -68,7 +68,7 @@ pub(super) fn Task(props: &TaskProps) -> Html {
     html! { <div class="lesson-task">{ content }</div> }
 }
 
-fn answer(index: usize, key: char, answer: &AnswerView, send: &Callback<Message>) -> Html {
+fn answer(index: usize, key: char, answer: &AnswerView, send: &Callback<LessonMessage>) -> Html {
     let look = match answer.look {
         AnswerLook::Open => "open",
         AnswerLook::Chosen => "chosen",
@@ -79,7 +79,7 @@ fn answer(index: usize, key: char, answer: &AnswerView, send: &Callback<Message>
     html! {
         <button key={index} type="button" class="lesson-answer" data-answer={index.to_string()} data-look={look}
             aria-keyshortcuts={key.to_string()} aria-disabled={(answer.look != AnswerLook::Open).then_some("true")}
-            onclick={sends(send, Message::Answer(index))}>
+            onclick={sends(send, LessonMessage::Answer(index))}>
             <kbd>{ key }</kbd>{ " " }
             <span><b>{ with_code(&answer.label) }</b>{ " " }{ with_code(&answer.detail) }</span>{ " " }
             <em>{ answer.tag }</em>
@@ -113,18 +113,18 @@ fn code(statement: &StatementView) -> Html {
     html! { <><span class="lesson-indent">{ indent }</span><code>{ &statement.text }</code></> }
 }
 
-fn pointable(statement: &StatementView, send: &Callback<Message>) -> Html {
+fn pointable(statement: &StatementView, send: &Callback<LessonMessage>) -> Html {
     html! {
         <button type="button" class="lesson-line" aria-pressed={statement.is_chosen.to_string()}
-            onclick={sends(send, Message::PointAt(statement.line))}>{ code(statement) }</button>
+            onclick={sends(send, LessonMessage::PointAt(statement.line))}>{ code(statement) }</button>
     }
 }
 
-fn movable(language: Language, statement: &StatementView, send: &Callback<Message>) -> Html {
+fn movable(language: Language, statement: &StatementView, send: &Callback<LessonMessage>) -> Html {
     let button = |name: &'static str, drawing: IconPath, direction: Direction, is_up: bool| {
         html! {
             <button type="button" class="tool" data-up={is_up.to_string()} title={name} aria-label={format!("{name}: {}", statement.text)}
-                onclick={sends(send, Message::Move(statement.line, direction))}><Icon {drawing} /></button>
+                onclick={sends(send, LessonMessage::Move(statement.line, direction))}><Icon {drawing} /></button>
         }
     };
     html! {
@@ -136,7 +136,7 @@ fn movable(language: Language, statement: &StatementView, send: &Callback<Messag
     }
 }
 
-fn order(language: Language, services: &[ServiceLines], send: &Callback<Message>) -> Html {
+fn order(language: Language, services: &[ServiceLines], send: &Callback<LessonMessage>) -> Html {
     html! {
         <details class="lesson-order" hidden={services.is_empty()}>
             <summary>{ texts::learn_order(language) }</summary>
@@ -145,7 +145,12 @@ fn order(language: Language, services: &[ServiceLines], send: &Callback<Message>
     }
 }
 
-fn exercise(language: Language, exercise: &ExerciseView, services: &[ServiceLines], send: &Callback<Message>) -> Html {
+fn exercise(
+    language: Language,
+    exercise: &ExerciseView,
+    services: &[ServiceLines],
+    send: &Callback<LessonMessage>,
+) -> Html {
     html! {
         <>
             <ul class="lesson-changes" aria-label={texts::exercise_changes(language)}>
@@ -157,7 +162,7 @@ fn exercise(language: Language, exercise: &ExerciseView, services: &[ServiceLine
                     <summary>{ texts::lesson_help_question(language) }</summary>
                     { for exercise.parties.iter().map(|(party, label)| html! {
                         <button type="button" class="button" data-party={party.clone()}
-                            onclick={sends(send, Message::AskForHelp(party.clone()))}>{ label }</button>
+                            onclick={sends(send, LessonMessage::AskForHelp(party.clone()))}>{ label }</button>
                     }) }
                 </details>
                 <details class="lesson-count" hidden={exercise.count.is_empty()}>
@@ -169,12 +174,12 @@ fn exercise(language: Language, exercise: &ExerciseView, services: &[ServiceLine
     }
 }
 
-fn change(change: &ChangeChip, send: &Callback<Message>) -> Html {
+fn change(change: &ChangeChip, send: &Callback<LessonMessage>) -> Html {
     let is_blocked = !change.blocked.is_empty();
     html! {
         <li key={change.id}>
             <button type="button" class="lesson-change" data-change={change.id} aria-pressed={change.is_made.to_string()}
-                aria-disabled={is_blocked.then_some("true")} onclick={sends(send, Message::Toggle(change.id))}>
+                aria-disabled={is_blocked.then_some("true")} onclick={sends(send, LessonMessage::Toggle(change.id))}>
                 <span aria-hidden="true">{ if change.is_made { "✓" } else { "+" } }</span>
                 <span>{ &change.label }<small hidden={!is_blocked}>{ with_code(&change.blocked) }</small></span>
             </button>
@@ -193,8 +198,8 @@ fn end(props: &TaskProps, next: Option<&(String, LessonLink)>, skipped: Option<&
             { for skipped.map(|link| html! {
                 <button type="button" class="button lesson-skipped" onclick={open(link)}>{ texts::learn_to_skipped(language) }</button>
             }) }
-            <button type="button" class="button" onclick={sends(send, Message::Leave)}>{ texts::learn_explore(language) }</button>
-            <button type="button" class="button" onclick={sends(send, Message::ShowLessons)}>{ texts::learn_all(language) }</button>
+            <button type="button" class="button" onclick={sends(send, LessonMessage::Leave)}>{ texts::learn_explore(language) }</button>
+            <button type="button" class="button" onclick={sends(send, LessonMessage::ShowLessons)}>{ texts::learn_all(language) }</button>
         </div>
     }
 }

@@ -5,7 +5,7 @@ use crate::app::core::presets::{Facets, PickerGroup, PresetEntry, SearchTexts};
 use crate::app::core::session::Session;
 use crate::app::core::values::Opening;
 use crate::app::lesson::progress::{EXERCISES, ProgressMark, is_exercises};
-use crate::app::lesson::state::{DIALOG, State};
+use crate::app::lesson::state::{DIALOG, LessonState};
 use crate::app::lesson::visit::link_to;
 use crate::base::texts::{self, Language};
 use crate::export::link::learning::{LessonLink, LessonSource, Round};
@@ -49,7 +49,7 @@ pub(super) fn best(changes: u32, language: Language) -> String {
     }
 }
 
-pub fn overview(state: &State, session: &Session) -> Overview {
+pub fn overview(state: &LessonState, session: &Session) -> Overview {
     if session.overlay != Some(DIALOG) {
         return Overview::default();
     }
@@ -64,12 +64,12 @@ pub fn overview(state: &State, session: &Session) -> Overview {
     }
 }
 
-fn exercises(state: &State, language: Language) -> Option<LessonEntry> {
+fn exercises(state: &LessonState, language: Language) -> Option<LessonEntry> {
     let source = LessonSource::BuiltIn(EXERCISES.to_owned());
     Some(entry(state, &source, lessons::find(EXERCISES)?, language))
 }
 
-fn entry(state: &State, source: &LessonSource, lesson: &Lesson, language: Language) -> LessonEntry {
+fn entry(state: &LessonState, source: &LessonSource, lesson: &Lesson, language: Language) -> LessonEntry {
     let marks = state.progress.marks(source, lesson);
     let step = |(index, mark): (usize, &Option<ProgressMark>)| {
         let step = &lesson.steps[index];
@@ -107,7 +107,7 @@ fn entry(state: &State, source: &LessonSource, lesson: &Lesson, language: Langua
 }
 
 /// The exercises as a group of the picker, so that its search finds them.
-pub fn picker(state: &State, session: &Session) -> PickerGroup {
+pub fn picker(state: &LessonState, session: &Session) -> PickerGroup {
     let title = texts::exercises(session.language);
     let entry = |step: StepEntry| PresetEntry {
         id: step.id.as_str().into(),

@@ -7,7 +7,7 @@ use crate::analysis::lessons::{self, Answer, Attempt, Target, Task};
 use crate::app::core::highlight;
 use crate::app::core::session::Session;
 use crate::app::lesson::exam::Exam;
-use crate::app::lesson::state::State;
+use crate::app::lesson::state::LessonState;
 use crate::app::lesson::visit::Visit;
 use crate::base::texts;
 use crate::export::link::learning::LessonLink;
@@ -90,7 +90,7 @@ pub struct ChangeChip {
     pub blocked: String,
 }
 
-pub(super) fn view(state: &State, visit: &Visit, session: &Session) -> TaskView {
+pub(super) fn view(state: &LessonState, visit: &Visit, session: &Session) -> TaskView {
     let exam = &visit.exam;
     match &exam.step.task {
         Task::Bet(answers) => {
@@ -174,7 +174,7 @@ fn lines(exam: &Exam, text: &str) -> Vec<ServiceLines> {
     services
 }
 
-fn exercise(state: &State, exam: &Exam, session: &Session) -> Option<ExerciseView> {
+fn exercise(state: &LessonState, exam: &Exam, session: &Session) -> Option<ExerciseView> {
     let (exercise, language) = (exam.exercise()?, session.language);
     let examiner = exam.examiner.borrow_mut();
     let changes = examiner

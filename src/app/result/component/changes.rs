@@ -1,14 +1,14 @@
 //! The offered changes of a design, the best first: each with its sentence, its caveats and its lines.
 
 use crate::analysis::edits::OfferKind;
-use crate::app::result::{ChangeView, ChangesView, Message};
+use crate::app::result::{ChangeView, ChangesView, ResultMessage};
 use crate::app::run_view::component::difference;
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
 use yew::prelude::*;
 
-pub fn changes(language: Language, changes: &ChangesView, send: &Callback<Message>) -> Html {
+pub fn changes(language: Language, changes: &ChangesView, send: &Callback<ResultMessage>) -> Html {
     html! {
         <div class="changes">
             <p class="changes-remark" role="status" hidden={changes.remark.is_empty()}>{ with_code(&changes.remark) }</p>
@@ -17,7 +17,7 @@ pub fn changes(language: Language, changes: &ChangesView, send: &Callback<Messag
     }
 }
 
-fn change(language: Language, index: usize, change: &ChangeView, send: &Callback<Message>) -> Html {
+fn change(language: Language, index: usize, change: &ChangeView, send: &Callback<ResultMessage>) -> Html {
     // Green is for a change that holds everywhere, on the reader's own means.
     let is_whole = change.kind == OfferKind::Repair && change.caveats.is_empty();
     let heading = format!("change-{index}");
@@ -30,7 +30,7 @@ fn change(language: Language, index: usize, change: &ChangeView, send: &Callback
                 { for change.caveats.iter().map(|caveat| html! { <li>{ with_code(caveat) }</li> }) }
             </ul>
             <button type="button" class="offer change-take" autofocus={index == 0} aria-describedby={heading}
-                onclick={sends(send, Message::TakeChange(index))}>{ change.button }</button>
+                onclick={sends(send, ResultMessage::TakeChange(index))}>{ change.button }</button>
             <details open={index == 0} hidden={change.difference.is_empty()}>
                 <summary>{ texts::changed_lines(language) }</summary>
                 { difference(language, &change.difference) }

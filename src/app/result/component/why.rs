@@ -3,7 +3,7 @@
 use super::notes;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::command::Command;
-use crate::app::result::Message;
+use crate::app::result::ResultMessage;
 use crate::app::result::view;
 use crate::app::run_view::component::EventList;
 use crate::app::ui::manual::with_code;
@@ -18,7 +18,7 @@ pub struct WhyProps {
     pub language: Language,
     pub findings: Rc<view::FindingsView>,
     pub verdict: Rc<view::VerdictView>,
-    pub send: Callback<Message>,
+    pub send: Callback<ResultMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -88,7 +88,7 @@ fn explained(language: Language, finding: &view::FindingView, ask: &Callback<Com
 }
 
 /// All findings as a choice. A single one is shown already.
-fn list(language: Language, findings: &view::FindingsView, send: &Callback<Message>) -> Html {
+fn list(language: Language, findings: &view::FindingsView, send: &Callback<ResultMessage>) -> Html {
     let shown = if findings.list.len() > 1 {
         findings.list.as_slice()
     } else {
@@ -100,7 +100,7 @@ fn list(language: Language, findings: &view::FindingsView, send: &Callback<Messa
                 <li key={index}>
                     <button type="button" class={classes!("finding", format!("tone-{}", Verdict::Broken(finding.kind).slug()))}
                         aria-pressed={(index == findings.selected).to_string()} title={finding.sentence.clone()}
-                        onclick={sends(send, Message::SelectFinding(index))}>
+                        onclick={sends(send, ResultMessage::SelectFinding(index))}>
                         <span class="finding-symbol" aria-hidden="true">{ finding.symbol }</span>
                         { format!("{}: {}", finding.word, finding.subject) }
                     </button>

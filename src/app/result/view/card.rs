@@ -5,7 +5,7 @@ use super::notes::notes;
 use crate::analysis::describe;
 use crate::analysis::journey::ChainLink;
 use crate::analysis::verdict::Verdict;
-use crate::app::result::State;
+use crate::app::result::ResultState;
 use crate::app::result::advice::AdviceAction;
 use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::app::run_view::{ViewContext, design_count};
@@ -97,7 +97,7 @@ pub enum CardAction {
     ExplainWithoutRepair,
 }
 
-pub fn verdict(state: &State, context: &ViewContext<'_>) -> VerdictView {
+pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     let (session, language) = (context.session, context.language);
     if session.cover.hides_run() {
         return VerdictView {

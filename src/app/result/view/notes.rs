@@ -4,7 +4,7 @@ use super::{NoteView, OfferView};
 use crate::analysis::describe;
 use crate::analysis::suggest;
 use crate::analysis::verdict::{Note, Verdict};
-use crate::app::result::State;
+use crate::app::result::ResultState;
 use crate::app::result::advice::{Advice, AdviceAction, WeakPlace, missed};
 use crate::app::run_view::ViewContext;
 use crate::base::texts::{self, Language};
@@ -12,7 +12,7 @@ use crate::engine::simulation::trace::EventKind;
 use crate::model::program::{Fault, Relation};
 
 /// The notes of the verdict but the one that is its sentence, and the advice.
-pub(super) fn notes(state: &State, context: &ViewContext<'_>) -> Vec<NoteView> {
+pub(super) fn notes(state: &ResultState, context: &ViewContext<'_>) -> Vec<NoteView> {
     let (assessment, scenario, language) = (&context.run.assessment, &context.loaded.scenario, context.language);
     let advice = state.advice.current(context.session).cloned().unwrap_or_default();
     let deciding = assessment
@@ -95,7 +95,7 @@ fn weak_place(advice: &Advice, context: &ViewContext<'_>) -> Option<NoteView> {
 }
 
 /// The result of the search for changes, with a button that shows them.
-fn changes(state: &State, context: &ViewContext<'_>) -> Option<NoteView> {
+fn changes(state: &ResultState, context: &ViewContext<'_>) -> Option<NoteView> {
     let (found, language) = (state.changes.current(context.session)?, context.language);
     let best = found.offers.first().map(|best| OfferView {
         offer: AdviceAction::ShowChanges,

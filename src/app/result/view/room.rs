@@ -4,7 +4,7 @@ use crate::analysis::journey::ChainLink;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::scenario::JudgedRun;
 use crate::app::core::session::Session;
-use crate::app::result::State;
+use crate::app::result::ResultState;
 use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::base::sentences::split_first;
 use crate::base::texts;
@@ -43,7 +43,7 @@ pub fn first_count(numbers: &str) -> &str {
 }
 
 /// A covered design gets no room, since the texts would tell the answer.
-pub fn room(state: &State, session: &Session) -> CardRoom {
+pub fn room(state: &ResultState, session: &Session) -> CardRoom {
     let (scenario, language) = (&session.loaded.scenario, session.language);
     let mut room = CardRoom::default();
     let DesignOutcome::Swept(result) = state.design.current(session) else {

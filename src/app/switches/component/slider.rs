@@ -1,7 +1,7 @@
 //! The slider of a number: the browser's range input, unseen, over a drawn scale with its strips.
 
 use crate::app::core::command::Command;
-use crate::app::switches::Message;
+use crate::app::switches::SwitchesMessage;
 use crate::app::switches::view::{BoundStripView, RunButton, Segment, SliderMark, SliderView, Summary};
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
@@ -17,7 +17,7 @@ pub(super) struct SliderProps {
     pub language: Language,
     pub label: String,
     pub slider: Rc<SliderView>,
-    pub send: Callback<Message>,
+    pub send: Callback<SwitchesMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -40,8 +40,8 @@ pub(super) fn Slider(props: &SliderProps) -> Html {
         let value = stops.value(usize::try_from(browser::chosen_number(&event)).unwrap_or(0));
         let is_cancelled = on_input.borrow().as_ref().map(|hold| hold.is_cancelled);
         match is_cancelled {
-            None => moved.emit(Message::SetValue(value)),
-            Some(false) => moved.emit(Message::Slide(value)),
+            None => moved.emit(SwitchesMessage::SetValue(value)),
+            Some(false) => moved.emit(SwitchesMessage::Slide(value)),
             Some(true) => {}
         }
     });
@@ -50,7 +50,7 @@ pub(super) fn Slider(props: &SliderProps) -> Html {
         if let Some(hold) = held.borrow_mut().as_mut().filter(|_| event.key() == "Escape") {
             event.prevent_default();
             hold.is_cancelled = true;
-            cancel.emit(Message::SlideCancel);
+            cancel.emit(SwitchesMessage::SlideCancel);
         }
     });
     html! {
@@ -73,13 +73,13 @@ pub(super) fn Slider(props: &SliderProps) -> Html {
 }
 
 /// The input reports no change if it ends where it began, so the pointer itself is followed.
-fn take(held: &Held, send: &Callback<Message>, redraw: UseForceUpdateHandle) -> Callback<PointerEvent> {
+fn take(held: &Held, send: &Callback<SwitchesMessage>, redraw: UseForceUpdateHandle) -> Callback<PointerEvent> {
     let (held, send) = (held.clone(), send.clone());
     Callback::from(move |event: PointerEvent| {
         if event.button() != 0 {
             return;
         }
-        let end = |message: Message| {
+        let end = |message: SwitchesMessage| {
             let (held, send, redraw) = (held.clone(), send.clone(), redraw.clone());
             Callback::from(move |_: PointerEvent| {
                 held.take();
@@ -88,7 +88,7 @@ fn take(held: &Held, send: &Callback<Message>, redraw: UseForceUpdateHandle) -> 
                 redraw.force_update();
             })
         };
-        let (up, lost) = (end(Message::SlideEnd), end(Message::SlideCancel));
+        let (up, lost) = (end(SwitchesMessage::SlideEnd), end(SwitchesMessage::SlideCancel));
         held.replace(Some(Hold {
             is_cancelled: false,
             _followed: browser::track_pointer(event.pointer_id(), Callback::noop(), up, lost),
@@ -126,11 +126,11 @@ fn strip(strip: &BoundStripView) -> Html {
     }
 }
 
-fn runs(language: Language, strips: &[BoundStripView], send: &Callback<Message>) -> Html {
+fn runs(language: Language, strips: &[BoundStripView], send: &Callback<SwitchesMessage>) -> Html {
     let run = |run: &RunButton| {
         html! {
             <button type="button" class={classes!("tray-run", format!("tone-{}", run.verdict.slug()))}
-                aria-current={run.is_shown.then_some("true")} onclick={sends(send, Message::ShowRun(run.side))}>{ &run.label }</button>
+                aria-current={run.is_shown.then_some("true")} onclick={sends(send, SwitchesMessage::ShowRun(run.side))}>{ &run.label }</button>
         }
     };
     let of_strip = |strip: &BoundStripView| {

@@ -1,7 +1,7 @@
 //! A step that is dragged along its lane. The run changes only when it is let go.
 
 use super::{Surface, shape};
-use crate::app::timeline::Message;
+use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::layout::CarriedStep;
 use crate::app::ui::browser;
 use gloo::events::EventListener;
@@ -56,7 +56,7 @@ impl Hand {
         self.shown.set(None);
     }
 
-    fn take(&self, down: PointerEvent, surface: &Surface, send: &Callback<Message>) {
+    fn take(&self, down: PointerEvent, surface: &Surface, send: &Callback<TimelineMessage>) {
         // A second finger zooms, and ends the drag of the first.
         self.release();
         if down.button() != 0 || !down.is_primary() || browser::closest_attribute(&down, "data-step").is_none() {
@@ -69,7 +69,7 @@ impl Hand {
             let landing = on_up.carried(&event).and_then(|carried| carried.landing);
             on_up.release();
             if let Some((drop, _)) = landing {
-                send.emit(Message::DropStep(drop));
+                send.emit(TimelineMessage::DropStep(drop));
             }
         });
         let lost = Callback::from(move |_: PointerEvent| on_cancel.release());
@@ -87,7 +87,7 @@ impl Hand {
 #[hook]
 pub(super) fn use_carried_step(
     surface: &Surface,
-    send: &Callback<Message>,
+    send: &Callback<TimelineMessage>,
 ) -> (Callback<PointerEvent>, Option<CarriedStep>) {
     let shown = use_state_eq(|| None::<CarriedStep>);
     let hand = Hand {

@@ -5,7 +5,7 @@
 use super::strip::Strip;
 use super::{Surface, shape};
 use crate::app::run_view::icons;
-use crate::app::timeline::Message;
+use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::layout::{ICON, LaneRow};
 use crate::app::timeline::view::LaneKind;
 use crate::app::ui::browser;
@@ -24,7 +24,7 @@ pub(super) struct LaneProps {
     pub names: i32,
     pub width: i32,
     pub surface: Surface,
-    pub send: Callback<Message>,
+    pub send: Callback<TimelineMessage>,
     /// Gets the title of the cell under the pointer or focus.
     pub point: Callback<Option<AttrValue>>,
 }
@@ -88,7 +88,7 @@ pub(super) fn Lane(
 fn scrub(
     followed: &Rc<RefCell<Option<[EventListener; 3]>>>,
     surface: &Surface,
-    send: &Callback<Message>,
+    send: &Callback<TimelineMessage>,
 ) -> Callback<PointerEvent> {
     let (followed, surface, send) = (followed.clone(), surface.clone(), send.clone());
     Callback::from(move |event: PointerEvent| {
@@ -98,7 +98,7 @@ fn scrub(
         let moved = Callback::from(move |event: PointerEvent| {
             let position = held.under(&event).map(|(sheet, x, _)| sheet.position_at(x, 0));
             if let Some(position) = position.filter(|_| sent.replace(position) != position) {
-                send.emit(Message::Scrub(position));
+                send.emit(TimelineMessage::Scrub(position));
             }
         });
         moved.emit(event.clone());

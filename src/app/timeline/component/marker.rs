@@ -6,7 +6,7 @@ use super::Surface;
 use crate::app::core::command::Command;
 use crate::app::core::keys;
 use crate::app::core::session::{MarkerId, Overlay};
-use crate::app::timeline::Message;
+use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::keys::{MARKER, MarkerKey};
 use crate::app::timeline::layout::{HANDLE, Pin};
 use crate::app::timeline::view;
@@ -37,7 +37,7 @@ pub(super) struct MarkerProps {
     /// Distance to the button of its menu.
     pub menu: i32,
     pub surface: Surface,
-    pub send: Callback<Message>,
+    pub send: Callback<TimelineMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -123,7 +123,7 @@ fn on_down(
     marker: &view::Marker,
     pin: Pin,
     surface: &Surface,
-    send: &Callback<Message>,
+    send: &Callback<TimelineMessage>,
 ) -> Callback<PointerEvent> {
     let (hold, surface, send) = (hold.clone(), surface.clone(), send.clone());
     let (id, position, lane, has_dots) = (marker.id, marker.position, marker.lane, marker.has_dots);
@@ -149,11 +149,11 @@ fn on_down(
             surface: surface.clone(),
             _followed: followed,
         });
-        send.emit(Message::DragStart(id));
+        send.emit(TimelineMessage::DragStart(id));
     })
 }
 
-fn on_move(hold: &HeldPointer, send: &Callback<Message>) -> Callback<PointerEvent> {
+fn on_move(hold: &HeldPointer, send: &Callback<TimelineMessage>) -> Callback<PointerEvent> {
     let (hold, send) = (hold.clone(), send.clone());
     Callback::from(move |event: PointerEvent| {
         let mut held = hold.borrow_mut();
@@ -169,27 +169,27 @@ fn on_move(hold: &HeldPointer, send: &Callback<Message>) -> Callback<PointerEven
         if (lane, position) != held.sent {
             held.sent = (lane, position);
             send.emit(match lane == held.lane {
-                true => Message::DragTo(position),
-                false => Message::DragOver { lane, position },
+                true => TimelineMessage::DragTo(position),
+                false => TimelineMessage::DragOver { lane, position },
             });
         }
     })
 }
 
-fn on_up(hold: &HeldPointer, send: &Callback<Message>) -> Callback<PointerEvent> {
+fn on_up(hold: &HeldPointer, send: &Callback<TimelineMessage>) -> Callback<PointerEvent> {
     let (hold, send) = (hold.clone(), send.clone());
     Callback::from(move |_| {
         if hold.borrow_mut().take().is_some() {
-            send.emit(Message::DragEnd);
+            send.emit(TimelineMessage::DragEnd);
         }
     })
 }
 
-fn on_cancel(hold: &HeldPointer, send: &Callback<Message>) -> Callback<PointerEvent> {
+fn on_cancel(hold: &HeldPointer, send: &Callback<TimelineMessage>) -> Callback<PointerEvent> {
     let (hold, send) = (hold.clone(), send.clone());
     Callback::from(move |_| {
         if hold.borrow_mut().take().is_some() {
-            send.emit(Message::DragCancel);
+            send.emit(TimelineMessage::DragCancel);
         }
     })
 }
@@ -203,18 +203,18 @@ fn select(marker: &view::Marker, ask: &Callback<Command>) -> Callback<FocusEvent
     })
 }
 
-fn keys(hold: &HeldPointer, marker: &view::Marker, send: &Callback<Message>) -> Callback<KeyboardEvent> {
+fn keys(hold: &HeldPointer, marker: &view::Marker, send: &Callback<TimelineMessage>) -> Callback<KeyboardEvent> {
     let (hold, send, marker) = (hold.clone(), send.clone(), marker.id);
     Callback::from(move |event: KeyboardEvent| {
         match keys::meaning(MARKER, &browser::key_name(&event)) {
             Some(MarkerKey::CancelDrag) => {
                 hold.take();
-                send.emit(Message::DragCancel);
+                send.emit(TimelineMessage::DragCancel);
             }
             Some(key) => {
                 // Neither the page nor the timeline scrolls with it.
                 event.prevent_default();
-                send.emit(Message::Key { marker, key });
+                send.emit(TimelineMessage::Key { marker, key });
             }
             None => {}
         }

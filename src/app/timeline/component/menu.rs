@@ -2,7 +2,7 @@
 
 use super::{focus_marker, marker};
 use crate::app::core::command::Command;
-use crate::app::timeline::Message;
+use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::view::{MarkerMenu, MenuEntry};
 use crate::app::ui::browser;
 use crate::app::ui::icon::{self, Icon};
@@ -16,7 +16,7 @@ use yew::prelude::*;
 pub struct MenuProps {
     pub language: Language,
     pub menu: Rc<MarkerMenu>,
-    pub send: Callback<Message>,
+    pub send: Callback<TimelineMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -69,7 +69,7 @@ pub fn Menu(
     }
 }
 
-fn entry(key: usize, entry: &MenuEntry, send: &Callback<Message>) -> Html {
+fn entry(key: usize, entry: &MenuEntry, send: &Callback<TimelineMessage>) -> Html {
     html! {
         <button {key} type="button" class="menu-entry" aria-pressed={entry.checked.to_string()}
             onclick={sends(send, entry.message.clone())}>
@@ -79,9 +79,9 @@ fn entry(key: usize, entry: &MenuEntry, send: &Callback<Message>) -> Html {
     }
 }
 
-fn drawing(message: &Message) -> Html {
+fn drawing(message: &TimelineMessage) -> Html {
     let kind = match message {
-        Message::SetKind { kind, .. } => Some(*kind),
+        TimelineMessage::SetKind { kind, .. } => Some(*kind),
         _ => None,
     };
     html! { <span hidden={kind.is_none()}>{ for kind.map(|kind| html! { <Icon drawing={icon::fault(kind)} /> }) }</span> }

@@ -6,7 +6,7 @@ use crate::app::core::play_head::Speed;
 use crate::app::core::session::Overlay;
 use crate::app::run_view::controls::Controls;
 use crate::app::run_view::{Button, component::buttons, icons};
-use crate::app::timeline::Message;
+use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::view::{FaultFilterView, Marker, NotReached, Timeline};
 use crate::app::ui::browser;
 use crate::app::ui::icon::{self, Icon, IconPath};
@@ -52,7 +52,7 @@ impl OptionsView {
 pub(super) struct OptionsProps {
     pub language: Language,
     pub view: Rc<OptionsView>,
-    pub send: Callback<Message>,
+    pub send: Callback<TimelineMessage>,
     pub ask: Callback<Command>,
 }
 
@@ -93,7 +93,7 @@ pub(super) fn Options(props: &OptionsProps) -> Html {
                     <span>{ texts::zoom(language) }</span>
                     <div>{ buttons(&view.zoom, ask) }</div>
                 </div>
-                <button type="button" class="link lanes-unfold" hidden={view.folded_lanes == 0} onclick={sends(send, Message::Unfold)}>
+                <button type="button" class="link lanes-unfold" hidden={view.folded_lanes == 0} onclick={sends(send, TimelineMessage::Unfold)}>
                     { texts::show_lanes(language, &view.folded_lanes) }
                 </button>
             </div>
@@ -101,12 +101,12 @@ pub(super) fn Options(props: &OptionsProps) -> Html {
     }
 }
 
-fn what_if(language: Language, filter: &FaultFilterView, select: &NodeRef, send: &Callback<Message>) -> Html {
+fn what_if(language: Language, filter: &FaultFilterView, select: &NodeRef, send: &Callback<TimelineMessage>) -> Html {
     let (choices, send) = (filter.choices.clone(), send.clone());
     let onchange = Callback::from(move |event: Event| {
         let value = browser::chosen_option(&event);
         if let Some(choice) = choices.iter().find(|choice| choice.value == value) {
-            send.emit(Message::SetFaultFilter(choice.filter.clone()));
+            send.emit(TimelineMessage::SetFaultFilter(choice.filter.clone()));
         }
     });
     html! {
@@ -126,11 +126,11 @@ fn what_if(language: Language, filter: &FaultFilterView, select: &NodeRef, send:
     }
 }
 
-fn steps(language: Language, marker: &Marker, send: &Callback<Message>, ask: &Callback<Command>) -> Html {
+fn steps(language: Language, marker: &Marker, send: &Callback<TimelineMessage>, ask: &Callback<Command>) -> Html {
     let nudge = |later| {
         sends(
             send,
-            Message::NudgeMarker {
+            TimelineMessage::NudgeMarker {
                 marker: marker.id,
                 later,
             },

@@ -4,7 +4,7 @@ use super::marker::Marker;
 use super::{Surface, shape};
 use crate::app::core::command::Command;
 use crate::app::timeline::layout::{Shape, Sheet, TimelineWire, menu_offset};
-use crate::app::timeline::{Message, view};
+use crate::app::timeline::{TimelineMessage, view};
 use crate::app::ui::browser;
 use crate::base::texts::Language;
 use std::fmt::Write;
@@ -66,7 +66,7 @@ pub(super) struct OverlayProps {
     pub markers: Vec<view::Marker>,
     pub sheet: Rc<Sheet>,
     pub surface: Surface,
-    pub send: Callback<Message>,
+    pub send: Callback<TimelineMessage>,
     pub ask: Callback<Command>,
 }
 

@@ -2,7 +2,7 @@
 //! the marker there.
 
 use crate::app::core::keys::meaning;
-use crate::app::timeline::Message;
+use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::keys::{self, CellKey};
 use crate::app::timeline::layout::{Dot, Dots};
 use crate::app::ui::browser;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub(super) struct StripProps {
     pub dots: Rc<Dots>,
-    pub send: Callback<Message>,
+    pub send: Callback<TimelineMessage>,
     pub point: Callback<Option<AttrValue>>,
 }
 
@@ -24,9 +24,9 @@ pub(super) fn Strip(StripProps { dots, send, point }: &StripProps) -> Html {
             if let Some(point) = browser::closest_number(&event, "data-stop") {
                 let lane = *lane;
                 send.emit(if adds {
-                    Message::AddMarker { lane, point }
+                    TimelineMessage::AddMarker { lane, point }
                 } else {
-                    Message::PutMarker { lane, point }
+                    TimelineMessage::PutMarker { lane, point }
                 });
             }
         },

@@ -1,7 +1,7 @@
 //! Adding faults: the list of their kinds, and a crash to pick up in a run that has none.
 
 use super::Surface;
-use crate::app::timeline::Message;
+use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::view::FaultFilterOption;
 use crate::app::ui::browser;
 use crate::app::ui::icon::{self, Icon};
@@ -29,7 +29,7 @@ pub(super) struct ToolsProps {
     /// The run has no fault at all.
     pub has_hint: bool,
     pub surface: Surface,
-    pub send: Callback<Message>,
+    pub send: Callback<TimelineMessage>,
 }
 
 #[component]
@@ -56,13 +56,13 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
     let onclick = Callback::from(move |event: MouseEvent| {
         // A click by a key has no count.
         if !is_carried.replace(false) || event.detail() == 0 {
-            add.emit(Message::AddFault(FaultFilter::CRASH));
+            add.emit(TimelineMessage::AddFault(FaultFilter::CRASH));
         }
     });
     let kind = |choice: &FaultFilterOption| {
         html! {
             <button key={choice.value.clone()} type="button" class="fault-kind" data-fault={choice.value.clone()} popovertarget={KINDS}
-                popovertargetaction="hide" onclick={sends(send, Message::AddFault(choice.filter.clone()))}>
+                popovertargetaction="hide" onclick={sends(send, TimelineMessage::AddFault(choice.filter.clone()))}>
                 <Icon drawing={icon::fault(choice.filter.kind)} />
                 <span>{ &choice.label }</span>
             </button>
@@ -97,7 +97,7 @@ struct SpareCrash {
     is_carried: Rc<Cell<bool>>,
     /// Set while the pointer is down.
     listeners: Rc<RefCell<Option<[EventListener; 3]>>>,
-    send: Callback<Message>,
+    send: Callback<TimelineMessage>,
 }
 
 impl SpareCrash {
@@ -135,7 +135,7 @@ impl SpareCrash {
             .under(event)
             .and_then(|(sheet, x, y)| self.places.get(sheet.spare_at(x, y)?).copied());
         if let Some((lane, position)) = place.filter(|_| self.is_carried.get()) {
-            self.send.emit(Message::DropCrash { lane, position });
+            self.send.emit(TimelineMessage::DropCrash { lane, position });
         }
         self.end();
     }

@@ -4,7 +4,7 @@ use super::TimelineContext;
 use crate::analysis::describe;
 use crate::app::core::session::{MarkerId, Overlay};
 use crate::app::run_view::ViewContext;
-use crate::app::timeline::{Message, State};
+use crate::app::timeline::{TimelineMessage, TimelineState};
 use crate::base::texts::{self, Language, duration};
 use crate::base::value::Millis;
 use crate::engine::simulation::FaultFilter;
@@ -31,7 +31,7 @@ pub struct MenuGroup {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct MenuEntry {
     pub label: String,
-    pub message: Message,
+    pub message: TimelineMessage,
     pub checked: bool,
 }
 
@@ -39,7 +39,7 @@ pub struct MenuEntry {
 const RESTARTS: [Option<Millis>; 5] = [Some(1_000), Some(5_000), Some(30_000), Some(60_000), None];
 const DURATIONS: [Millis; 5] = [1_000, 5_000, 30_000, 60_000, 600_000];
 
-pub fn menu(state: &State, view: &ViewContext<'_>) -> Option<MarkerMenu> {
+pub fn menu(state: &TimelineState, view: &ViewContext<'_>) -> Option<MarkerMenu> {
     let Some(Overlay::Menu(marker)) = view.session.overlay else {
         return None;
     };
@@ -58,7 +58,7 @@ pub fn menu(state: &State, view: &ViewContext<'_>) -> Option<MarkerMenu> {
         groups: groups.into_iter().flatten().collect(),
         remove: MenuEntry {
             label: texts::remove(context.language).to_owned(),
-            message: Message::RemoveMarker(marker),
+            message: TimelineMessage::RemoveMarker(marker),
             checked: false,
         },
     })
@@ -76,7 +76,7 @@ fn kinds(context: &TimelineContext<'_>, marker: MarkerId, fault: &Fault) -> Opti
     });
     let entries = possible.map(|kind| MenuEntry {
         label: describe::fault_kind(kind, context.language).to_owned(),
-        message: Message::SetKind { marker, kind },
+        message: TimelineMessage::SetKind { marker, kind },
         checked: kind == present,
     });
     Some(MenuGroup {
@@ -98,7 +98,7 @@ fn sides(context: &TimelineContext<'_>, marker: MarkerId, fault: &Fault) -> Opti
             Side::After => texts::side_after(context.language),
         }
         .to_owned(),
-        message: Message::SetSide { marker, side },
+        message: TimelineMessage::SetSide { marker, side },
         checked: side == present,
     });
     Some(MenuGroup {
@@ -142,7 +142,7 @@ fn restarts(context: &ViewContext<'_>, marker: MarkerId, fault: &Fault) -> Optio
             || texts::restart_never(context.language).to_owned(),
             |time| duration(time, context.language),
         ),
-        message: Message::SetRestart { marker, restart },
+        message: TimelineMessage::SetRestart { marker, restart },
         checked: restart == present,
     });
     Some(MenuGroup {
@@ -159,7 +159,7 @@ fn durations(context: &ViewContext<'_>, marker: MarkerId, fault: &Fault) -> Opti
     }
     let entries = offered.into_iter().map(|duration| MenuEntry {
         label: texts::duration(duration, context.language),
-        message: Message::SetDuration { marker, duration },
+        message: TimelineMessage::SetDuration { marker, duration },
         checked: duration == present,
     });
     let label = match fault.kind() {
@@ -180,7 +180,7 @@ fn repetition(marker: MarkerId, fault: &Fault, language: Language) -> Option<Men
     ]
     .map(|(all, label)| MenuEntry {
         label: label.to_owned(),
-        message: Message::SetAllLater { marker, all },
+        message: TimelineMessage::SetAllLater { marker, all },
         checked: all == present,
     });
     Some(MenuGroup {

@@ -37,7 +37,7 @@ pub struct StripView {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PreviewCell {
-    /// Index of the snap point, for [`Message::PutMarker`](crate::app::timeline::Message::PutMarker).
+    /// Index of the snap point, for [`TimelineMessage::PutMarker`](crate::app::timeline::TimelineMessage::PutMarker).
     pub point: usize,
     pub position: HalfColumns,
     /// Position of the dot: at its step, which has another column in the shown run if an earlier fault changes its way.
