@@ -226,7 +226,7 @@ pub fn exercise(id: &str) -> Option<(&'static Lesson, &'static Step)> {
         let mut steps = lesson.steps.iter();
         Some((
             lesson,
-            steps.find(|step| step.exercise().is_some_and(|own| own.id == id))?,
+            steps.find(|step| step.exercise().is_some_and(|exercise| exercise.id == id))?,
         ))
     })
 }

@@ -200,10 +200,10 @@ fn waiting(
             Relation::Queue(_) if flow.is_received(holder) => None,
             _ => return None,
         };
-        let own = flow.holds(holder, cause, key)?.condition(OWN);
+        let condition = flow.holds(holder, cause, key)?.condition(OWN);
         Some(RowSet {
             relation: holder,
-            filter: all_of([own].into_iter().chain(open)),
+            filter: all_of([condition].into_iter().chain(open)),
         })
     });
     sets.collect()

@@ -78,8 +78,8 @@ impl Explanation {
             .symptoms
             .iter()
             .map(|symptom| symptom.text(&scenario.program, language));
-        let own = signature(finding, scenario, language);
-        symptoms.chain([own]).collect::<Vec<String>>().join("; ")
+        let of_finding = signature(finding, scenario, language);
+        symptoms.chain([of_finding]).collect::<Vec<String>>().join("; ")
     }
 }
 

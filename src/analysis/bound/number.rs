@@ -191,18 +191,18 @@ impl Number {
 
     /// Values that may repair a design, the nearest first: a little more than each longer duration among `all`, much more, and less.
     pub(crate) fn other_values(&self, all: &[Number]) -> Vec<i64> {
-        let (scale, own) = (self.scale, self.value.unwrap_or(0));
+        let (scale, written) = (self.scale, self.value.unwrap_or(0));
         let times = all
             .iter()
             .filter_map(Number::duration)
-            .filter(|time| *time >= own && !self.kind.is_count());
+            .filter(|time| *time >= written && !self.kind.is_count());
         let mut values: Vec<i64> = times.map(|time| scale.above(time + time / 10)).collect();
         values.arrange();
         values.dedup();
         values.truncate(3);
-        values.extend([scale.max, scale.snapped(own / 4)]);
+        values.extend([scale.max, scale.snapped(written / 4)]);
         let mut distinct = Vec::new();
-        for value in values.into_iter().filter(|value| *value != own) {
+        for value in values.into_iter().filter(|value| *value != written) {
             distinct.extend(Some(value).filter(|value| !distinct.contains(value)));
         }
         distinct

@@ -207,13 +207,13 @@ impl BoundSearch {
             OtherChange::Offer(index) => self.offers()[index].text.clone(),
         };
         let scale = self.values.scale;
-        let own = question.value.filter(|_| !scale.is_of_counts());
+        let written = question.value.filter(|_| !scale.is_of_counts());
         let plan = TimingPlan {
             horizon: question.value.map(|value| self.horizon(value)).unwrap_or_default(),
             phases_max: PHASES_MAX,
             step: if scale.is_of_counts() { SECOND } else { scale.step },
             meetings_max: MEETINGS_MAX,
-            durations: self.durations.iter().copied().chain(own).collect(),
+            durations: self.durations.iter().copied().chain(written).collect(),
             suspects: self.suspects.clone(),
             ..TimingPlan::coarse(if question.is_thorough {
                 THOROUGH_WORK

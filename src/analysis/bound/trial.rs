@@ -103,7 +103,7 @@ pub(super) fn check(text: &str, with_crash: bool, plan: TimingPlan) -> Option<De
             .filter(|fault| fault.kind() != FaultKind::Crash)
             .cloned()
             .collect(),
-        own: with_crash.then_some(faults),
+        extra_run: with_crash.then_some(faults),
         faults_max: usize::from(with_crash),
         ..CheckOptions::crashes(&[])
     };

@@ -15,7 +15,7 @@ const FAR: i64 = 10;
 
 pub(super) struct Values {
     pub scale: Scale,
-    own: Option<i64>,
+    written: Option<i64>,
     /// The other durations of the text, without repeats.
     durations: Vec<Millis>,
     reach: Reach,
@@ -30,10 +30,10 @@ enum Reach {
 }
 
 impl Values {
-    pub fn new(scale: Scale, own: Option<i64>, durations: Vec<Millis>) -> Values {
+    pub fn new(scale: Scale, written: Option<i64>, durations: Vec<Millis>) -> Values {
         Values {
             scale,
-            own,
+            written,
             durations,
             reach: Reach::Initial,
         }
@@ -48,7 +48,7 @@ impl Values {
                 .borders(scale, false)
                 .into_iter()
                 .flat_map(|(below, above)| [below, above]);
-            for value in self.own.into_iter().chain([scale.max, scale.min]).chain(sides) {
+            for value in self.written.into_iter().chain([scale.max, scale.min]).chain(sides) {
                 samples.at(value, with_crash)?;
             }
             for (below, above) in samples.steps(scale, with_crash) {
@@ -62,7 +62,7 @@ impl Values {
                 .borders(scale, with_crash)
                 .into_iter()
                 .flat_map(|(below, above)| [below, above]);
-            for value in sides.map(Some).chain([self.own, Some(scale.max), Some(scale.min)]) {
+            for value in sides.map(Some).chain([self.written, Some(scale.max), Some(scale.min)]) {
                 samples.get(TrialKey::thorough(value, with_crash))?;
             }
         }

@@ -36,9 +36,9 @@ fn handler(trace: &Trace, event: &Event) -> Option<usize> {
         event.kind,
         EventKind::Crash { .. } | EventKind::Exit { .. } | EventKind::Pause { .. }
     );
-    let first = trace.events.partition_point(|own| own.at < event.at);
-    let mut simultaneous = trace.events[first..].iter().take_while(|own| own.at == event.at);
-    let index = first + simultaneous.position(|own| std::ptr::eq(own, event))?;
+    let first = trace.events.partition_point(|other| other.at < event.at);
+    let mut simultaneous = trace.events[first..].iter().take_while(|other| other.at == event.at);
+    let index = first + simultaneous.position(|other| std::ptr::eq(other, event))?;
     trace.handler_of(u32::try_from(index).ok()?).filter(|_| !is_of_process)
 }
 
@@ -103,7 +103,9 @@ fn sentence(
         let name = service.and_then(|service| service.steps.get(usize::from(index)));
         let name: &str = name.map_or("?", |name| name);
         match event.kind {
-            EventKind::Step { line, .. } if visit > 1 && service.is_some_and(|own| own.has_entries(index, line)) => {
+            EventKind::Step { line, .. }
+                if visit > 1 && service.is_some_and(|service| service.has_entries(index, line)) =>
+            {
                 format!("{who}: {}", texts::step_entry(language, &visit, &name))
             }
             _ => format!("{who}: {}", step(name, visit, language)),

@@ -47,7 +47,7 @@ pub fn note(note: &Note, language: Language) -> String {
             texts::key_missing(language, broker, &title, &reason.trim_end_matches('.'))
         }
         (None, Clause::Dedupe | Clause::DedupeWhileQueued)
-            if product.is_some_and(|own| own.dedupe_instead.is_some()) =>
+            if product.is_some_and(|product| product.dedupe_instead.is_some()) =>
         {
             texts::clause_replaced(language, broker, &clause, &title, &reason)
         }
@@ -60,16 +60,16 @@ pub fn assumed_settings(scenario: &Scenario, length: Millis, language: Language)
     let assumed = settings::assumed(scenario, length);
     let sentences = |(number, broker): (u16, &BrokerSchema)| {
         let product = broker.product?;
-        let own: Vec<_> = assumed.iter().filter(|one| one.broker == number).collect();
-        let each = own.iter().map(|one| match one.default.equivalent_words() {
+        let of_broker: Vec<_> = assumed.iter().filter(|one| one.broker == number).collect();
+        let each = of_broker.iter().map(|one| match one.default.equivalent_words() {
             Some(words) => format!("{} (`{words}`)", one.default.name),
             None => one.default.name.to_owned(),
         });
         let list = each.collect::<Vec<_>>().join(", ");
         let evidence = evidence(product, language);
         let defaults = texts::settings_assumed(language, &broker.name, &evidence, &product.title, &list);
-        let defaults = Some(defaults.as_str()).filter(|_| !own.is_empty());
-        let caveats = settings::caveats(scenario, length, number, &own).into_iter();
+        let defaults = Some(defaults.as_str()).filter(|_| !of_broker.is_empty());
+        let caveats = settings::caveats(scenario, length, number, &of_broker).into_iter();
         let all: Vec<&str> = defaults
             .into_iter()
             .chain(caveats.map(|rule| rule.sentence(language.code())))

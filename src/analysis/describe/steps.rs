@@ -30,7 +30,7 @@ impl<'a> StepWords<'a> {
     /// As [`StepWords::of`], but knows a label that looks like the name of a statement: `insert-order` before `insert into orders`.
     pub(crate) fn in_program(program: &Program, service: &'a Service, step: u16) -> Option<StepWords<'a>> {
         let words = StepWords::of(service.steps.get(usize::from(step))?);
-        let mut requests = service.requests().filter(|(own, ..)| *own == step);
+        let mut requests = service.requests().filter(|(index, ..)| *index == step);
         if words.target == words.name || requests.all(|(.., request)| words.describe(program, request)) {
             return Some(words);
         }

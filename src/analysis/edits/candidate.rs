@@ -38,7 +38,7 @@ pub(super) struct Proposal {
 /// A valid proposal whose faults strike.
 pub(super) struct Candidate {
     pub proposal: Proposal,
-    pub own: OwnRun,
+    pub run: OwnRun,
     /// The verdict without any fault.
     pub undisturbed: Verdict,
     /// For each promise the number of its causes without any fault, or 1 if its query or its sequence has rows.
@@ -113,13 +113,14 @@ impl Candidate {
     /// `None` if the text is invalid or endless, has a word that its product ignores, has less evidence than the original, or
     /// drops changes that the original kept: then it might hold for that reason, and not for the one that its offer gives.
     pub fn of(proposal: Proposal, original: &Candidate) -> Option<Candidate> {
-        let scenario = read(&proposal.text).filter(|own| own.notes.len() <= original.own.scenario.notes.len())?;
+        let scenario =
+            read(&proposal.text).filter(|changed| changed.notes.len() <= original.run.scenario.notes.len())?;
         let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
         if trace.ended == Ended::Bound {
             return None;
         }
-        let own = OwnRun::of(proposal.text.clone(), scenario).with_faults_placed(&trace)?;
-        let mut candidate = Candidate::new(proposal, own.with_telling_crash(&trace), &trace);
+        let run = OwnRun::of(proposal.text.clone(), scenario).with_faults_placed(&trace)?;
+        let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace);
         let (before, now) = (&original.side_effects, &candidate.side_effects);
         if now.drops_changes && !before.drops_changes {
             return None;
@@ -133,9 +134,9 @@ impl Candidate {
         evidence.all(|(now, before)| now >= before).then_some(candidate)
     }
 
-    fn new(proposal: Proposal, own: OwnRun, undisturbed: &Trace) -> Candidate {
-        let assessment = verdict::assess(&own.scenario, &[], &undisturbed.last, undisturbed.ended);
-        let promises = own.scenario.promises.iter().zip(&assessment.counts);
+    fn new(proposal: Proposal, run: OwnRun, undisturbed: &Trace) -> Candidate {
+        let assessment = verdict::assess(&run.scenario, &[], &undisturbed.last, undisturbed.ended);
+        let promises = run.scenario.promises.iter().zip(&assessment.counts);
         let evidence = promises.map(|(promise, count)| match promise.scope() {
             PromiseScope::Query { database, select } => {
                 usize::from(!undisturbed.last.rows(database, select.table).is_empty())
@@ -144,21 +145,21 @@ impl Candidate {
             PromiseScope::History(_) => causes(count).min(1),
             _ => causes(count),
         });
-        let disturbed = Some(faults(&own.scenario)).filter(|faults| !faults.is_empty());
-        let disturbed = disturbed.map(|faults| simulation::run(&own.scenario.program, &faults, REPAIR_EVENTS));
+        let disturbed = Some(faults(&run.scenario)).filter(|faults| !faults.is_empty());
+        let disturbed = disturbed.map(|faults| simulation::run(&run.scenario.program, &faults, REPAIR_EVENTS));
         Candidate {
             side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
             spanned: None,
             evidence: evidence.collect(),
             undisturbed: assessment.verdict,
             proposal,
-            own,
+            run,
         }
     }
 
     /// A check of every crash point, not yet begun.
     pub fn check(&self) -> DesignCheck {
-        DesignCheck::with_own_run(&self.own.scenario, &faults(&self.own.scenario), LIMITS)
+        DesignCheck::with_own_run(&self.run.scenario, &faults(&self.run.scenario), LIMITS)
     }
 
     /// `None` unless the check has tried every crash point.
@@ -170,7 +171,7 @@ impl Candidate {
             .iter()
             .filter(|swept| swept.verdict != Some(Verdict::Healthy));
         let findings = sweep.points.iter().filter_map(|swept| swept.worst.as_deref());
-        let findings = findings.chain(&self.own.assessment.findings);
+        let findings = findings.chain(&self.run.assessment.findings);
         Some(Swept {
             count: check.count()?,
             without: sweep.without,
@@ -188,12 +189,12 @@ impl Swept {
     }
 
     pub fn scenario(&self) -> &Rc<Scenario> {
-        &self.candidate.own.scenario
+        &self.candidate.run.scenario
     }
 
     /// The verdicts other than *healthy* of its own run and of its sweep, worst first.
     pub fn verdicts(&self) -> BTreeSet<Verdict> {
-        let runs = [self.without, self.candidate.own.assessment.verdict];
+        let runs = [self.without, self.candidate.run.assessment.verdict];
         let all = self.failing.iter().copied().chain(runs);
         all.filter(|verdict| !verdict.is_healthy()).inserted()
     }
@@ -210,7 +211,7 @@ impl Swept {
     pub fn kinds_to_cure(&self) -> Vec<FindingKind> {
         let repeats = |note: &Note| matches!(note, Note::Repeats(_));
         match self.kinds() {
-            kinds if kinds.is_empty() && self.candidate.own.assessment.notes.iter().any(repeats) => {
+            kinds if kinds.is_empty() && self.candidate.run.assessment.notes.iter().any(repeats) => {
                 vec![FindingKind::Duplicate, FindingKind::Blocked]
             }
             kinds => kinds,
@@ -243,6 +244,6 @@ impl Swept {
             .faults
             .iter()
             .any(|line| line.fault.kind() == FaultKind::Crash);
-        self.without.kind().is_some() || !has_crash && self.candidate.own.assessment.verdict.kind().is_some()
+        self.without.kind().is_some() || !has_crash && self.candidate.run.assessment.verdict.kind().is_some()
     }
 }

@@ -29,8 +29,8 @@ pub(super) fn after_switch(old: &Scenario, text: &str, new: &Scenario) -> String
     let (from, to) = (ProgramRun::of(old), ProgramRun::of(new));
     let outline = Outline::new(text);
     let mut splices = Vec::new();
-    for (block, own) in outline.faults().zip(&new.faults) {
-        splices.extend(followed(&outline, block, &own.fault, &from, &to));
+    for (block, written) in outline.faults().zip(&new.faults) {
+        splices.extend(followed(&outline, block, &written.fault, &from, &to));
     }
     for (number, line) in (1..).zip(text.lines()) {
         let fault = line.strip_prefix(SET_ASIDE).and_then(read);
@@ -51,7 +51,7 @@ pub(super) fn after_move(old: &Scenario, text: &str, new: &Scenario, moved_line:
     let renumbered = |(block, fault): (&Block<'_>, &Fault)| {
         let mut fault = fault.clone();
         let step = fault.step_mut()?;
-        let (_, line) = from.steps.iter().find(|(own, _)| own == step)?;
+        let (_, line) = from.steps.iter().find(|(name, _)| name == step)?;
         let count = from
             .visits_in(step, *line)
             .iter()
@@ -60,7 +60,7 @@ pub(super) fn after_move(old: &Scenario, text: &str, new: &Scenario, moved_line:
         let has_changed = std::mem::replace(&mut step.visit, visit) != visit;
         has_changed.then(|| (block.words.span(), fault.to_string()))
     };
-    let faults = outline.faults().zip(new.faults.iter().map(|own| &own.fault));
+    let faults = outline.faults().zip(new.faults.iter().map(|written| &written.fault));
     outline.spliced(faults.filter_map(renumbered).collect())
 }
 
@@ -85,8 +85,11 @@ fn followed(
         if placed(&home, to, from).as_ref() == Some(fault) {
             return Some((line, format!("{note}{comment}")));
         }
-        let own = placed(fault, from, to).filter(|own| own != fault);
-        return Some((line, format!("{}{comment}", own.map_or(code, |own| own.to_string()))));
+        let moved = placed(fault, from, to).filter(|moved| moved != fault);
+        return Some((
+            line,
+            format!("{}{comment}", moved.map_or(code, |moved| moved.to_string())),
+        ));
     }
     let changed = match placed(fault, from, to) {
         _ if !from.has_site(fault) => return None,
@@ -110,43 +113,43 @@ fn placed(fault: &Fault, from: &ProgramRun<'_>, to: &ProgramRun<'_>) -> Option<F
     if to.reaches(fault) || !from.reaches(fault) && (unchanged.is_some() || lacks_instance) {
         return unchanged;
     }
-    let at = |side: Side, own: &StepName| {
-        let step = counterpart(own, from, to)?.clone();
+    let at = |side: Side, name: &StepName| {
+        let step = counterpart(name, from, to)?.clone();
         Some(fault.moved(&FaultLocation::Point(Point { side, step }))).filter(|moved| to.has_site(moved))
     };
     let same = at(fault.side().unwrap_or(Side::After), step);
     let beside = || {
-        let steps = from.steps.iter().map(|(own, _)| own);
-        let steps: Vec<&StepName> = steps.filter(|own| own.process() == step.process()).collect();
+        let steps = from.steps.iter().map(|(name, _)| name);
+        let steps: Vec<&StepName> = steps.filter(|name| name.process() == step.process()).collect();
         let index = steps
             .iter()
-            .position(|own| *own == step)
+            .position(|name| *name == step)
             .filter(|_| fault.side().is_some())?;
-        let earlier = steps[..index].iter().rev().find_map(|own| at(Side::After, own));
-        earlier.or_else(|| steps[index..].iter().find_map(|own| at(Side::Before, own)))
+        let earlier = steps[..index].iter().rev().find_map(|name| at(Side::After, name));
+        earlier.or_else(|| steps[index..].iter().find_map(|name| at(Side::Before, name)))
     };
     same.or_else(beside).or(unchanged)
 }
 
 /// The step of this name in its own service, or in a service that has taken it over; the nearest visit, in the same instance if possible.
 fn counterpart<'r>(step: &StepName, from: &ProgramRun<'_>, to: &'r ProgramRun<'_>) -> Option<&'r StepName> {
-    let is_taken_over = |own: &StepName| {
+    let is_taken_over = |name: &StepName| {
         let mut services = from.program.services.iter();
-        !services.any(|service| service.name == own.service && service.steps.contains(&own.step))
+        !services.any(|service| service.name == name.service && service.steps.contains(&name.step))
     };
-    let steps = to.steps.iter().map(|(own, _)| own);
-    let same = steps.filter(|own| own.step == step.step && (own.service == step.service || is_taken_over(own)));
-    same.min_by_key(|own| {
+    let steps = to.steps.iter().map(|(name, _)| name);
+    let same = steps.filter(|name| name.step == step.step && (name.service == step.service || is_taken_over(name)));
+    same.min_by_key(|name| {
         (
-            own.service != step.service,
-            own.instance != step.instance,
-            own.visit.abs_diff(step.visit),
+            name.service != step.service,
+            name.instance != step.instance,
+            name.visit.abs_diff(step.visit),
         )
     })
 }
 
 fn read(line: &str) -> Option<Fault> {
-    fault_lines(line).pop().map(|own| own.fault)
+    fault_lines(line).pop().map(|written| written.fault)
 }
 
 impl<'p> ProgramRun<'p> {
@@ -173,14 +176,14 @@ impl<'p> ProgramRun<'p> {
 
     /// True if the run gets to the fault's step, or may do so after its end.
     fn reaches(&self, fault: &Fault) -> bool {
-        let is_visited = |step: &StepName| !self.is_complete || self.steps.iter().any(|(own, _)| own == step);
+        let is_visited = |step: &StepName| !self.is_complete || self.steps.iter().any(|(name, _)| name == step);
         self.has_site(fault) && fault.location().step().is_none_or(is_visited)
     }
 
     /// The visits of a step that one line made.
     fn visits_in(&self, step: &StepName, line: u32) -> Vec<u32> {
         let is_it =
-            |(own, at): &&(StepName, u32)| *at == line && own.step == step.step && own.process() == step.process();
-        self.steps.iter().filter(is_it).map(|(own, _)| own.visit).collect()
+            |(name, at): &&(StepName, u32)| *at == line && name.step == step.step && name.process() == step.process();
+        self.steps.iter().filter(is_it).map(|(name, _)| name.visit).collect()
     }
 }

@@ -54,7 +54,8 @@ impl Finalist {
         let (place, design) = match self {
             Finalist::Edited(place, design) => (place, design),
             Finalist::Sibling(preset) => {
-                let scenario = read(preset.text).filter(|own| Design::of(own) != Design::of(original.scenario()))?;
+                let scenario =
+                    read(preset.text).filter(|scenario| Design::of(scenario) != Design::of(original.scenario()))?;
                 let sibling = Candidate::original(preset.text, scenario);
                 let check = sibling.check().with_assumptions();
                 return Some((sibling, check));
@@ -68,7 +69,7 @@ impl Finalist {
         let candidate = Candidate::of(proposal, &original.candidate)?;
         let check = candidate
             .check()
-            .with_variations_of(&candidate.own.text, &original.proposal().text);
+            .with_variations_of(&candidate.run.text, &original.proposal().text);
         let check = match design.is_long_shot(original) {
             true => check.with_moved_faults(),
             false => check,
@@ -92,33 +93,35 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     if repair.is_some() {
         return finalists;
     }
-    let holding = |is_it: &dyn Fn(&Swept) -> bool| Vec::from_iter(tried.iter().filter(|own| own.holds() && is_it(own)));
-    let mut lesser = holding(&|own| {
-        own.proposal().is_own() && (own.proposal().setting.is_some() || own.candidate.spanned.is_some())
+    let holding =
+        |is_it: &dyn Fn(&Swept) -> bool| Vec::from_iter(tried.iter().filter(|design| design.holds() && is_it(design)));
+    let mut lesser = holding(&|design| {
+        design.proposal().is_own() && (design.proposal().setting.is_some() || design.candidate.spanned.is_some())
     });
-    lesser.arrange_by_key(|own| (own.candidate.spanned.is_some(), own.proposal().size));
+    lesser.arrange_by_key(|design| (design.candidate.spanned.is_some(), design.proposal().size));
     add(OfferSlot::LesserRepair, lesser);
-    let assumes =
-        |own: &&Rc<Swept>| own.proposal().has(EditRole::Assumption) && !own.proposal().has(EditRole::AtMostOnce);
-    let mut assuming: Vec<_> = tried.iter().filter(|own| own.holds()).filter(assumes).collect();
-    assuming.arrange_by_key(|own| (own.candidate.spanned.is_some(), own.proposal().size));
+    let assumes = |design: &&Rc<Swept>| {
+        design.proposal().has(EditRole::Assumption) && !design.proposal().has(EditRole::AtMostOnce)
+    };
+    let mut assuming: Vec<_> = tried.iter().filter(|design| design.holds()).filter(assumes).collect();
+    assuming.arrange_by_key(|design| (design.candidate.spanned.is_some(), design.proposal().size));
     add(OfferSlot::AssumingRepair, assuming);
     add(
         OfferSlot::OtherProduct,
-        holding(&|own| own.proposal().setting_kind() == Some(SettingKind::Product)),
+        holding(&|design| design.proposal().setting_kind() == Some(SettingKind::Product)),
     );
     for weaker in [Weaker::AtLeastOne, Weaker::AtMostOne] {
         let mut choices: Vec<_> = tried
             .iter()
             .chain([original])
-            .filter(|own| own.proposal().setting.is_none() && is_choice(own, weaker))
+            .filter(|design| design.proposal().setting.is_none() && is_choice(design, weaker))
             .collect();
-        choices.arrange_by_key(|own| {
+        choices.arrange_by_key(|design| {
             (
-                own.broken.len(),
-                own.proposal().has(EditRole::Assumption),
-                own.fails_without_crash(),
-                own.proposal().size,
+                design.broken.len(),
+                design.proposal().has(EditRole::Assumption),
+                design.fails_without_crash(),
+                design.proposal().size,
             )
         });
         add(OfferSlot::Choice(weaker), choices);
@@ -128,32 +131,32 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
 }
 
 fn steps<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) -> Vec<&'t Rc<Swept>> {
-    let is_step = |own: &&Rc<Swept>| match (own.proposal(), repair) {
+    let is_step = |design: &&Rc<Swept>| match (design.proposal(), repair) {
         (proposal, Some(repair)) => {
             let names = proposal.names();
             let is_part = names.len() < repair.len() && names.iter().all(|name| repair.contains(name));
-            is_part && !own.holds() && own.worst() > original.worst()
+            is_part && !design.holds() && design.worst() > original.worst()
         }
-        (proposal, None) if proposal.has(EditRole::Receiver) => own.holds(),
+        (proposal, None) if proposal.has(EditRole::Receiver) => design.holds(),
         // If such a design holds, it belongs in `LesserRepair` or `OtherProduct`.
-        (proposal, None) if proposal.setting.is_some() || own.candidate.spanned.is_some() => {
-            proposal.is_own() && !own.holds()
+        (proposal, None) if proposal.setting.is_some() || design.candidate.spanned.is_some() => {
+            proposal.is_own() && !design.holds()
         }
         (proposal, None) => proposal.is_own(),
     };
     let mut steps: Vec<_> = tried
         .iter()
         .filter(is_step)
-        .filter(|own| is_progress(original, own))
+        .filter(|design| is_progress(original, design))
         .collect();
     // A repeated request may be unavoidable; a repeated write to the service's database is not.
-    steps.arrange_by_key(|own| {
+    steps.arrange_by_key(|design| {
         (
-            Reverse(own.worst()),
-            own.fails_without_crash(),
-            !own.fails_only_in_requests(),
-            own.candidate.spanned.is_some(),
-            own.proposal().size,
+            Reverse(design.worst()),
+            design.fails_without_crash(),
+            !design.fails_only_in_requests(),
+            design.candidate.spanned.is_some(),
+            design.proposal().size,
         )
     });
     steps
@@ -183,11 +186,11 @@ fn siblings(original: &Swept) -> Vec<&'static Preset> {
     let holds = |preset: &&Preset| {
         numbers
             .get(preset.id)
-            .is_some_and(|own| own.points > 0 && own.holding == own.points)
+            .is_some_and(|count| count.points > 0 && count.holding == count.points)
     };
     let variants = original.scenario().variants.iter().filter_map(|id| scenarios::find(id));
     let is_comparable =
-        |preset: &&Preset| read(preset.text).is_some_and(|own| has_same_task(original.scenario(), &own));
+        |preset: &&Preset| read(preset.text).is_some_and(|scenario| has_same_task(original.scenario(), &scenario));
     let (mut siblings, others): (Vec<_>, Vec<_>) = variants.filter(holds).take(SIBLINGS_MAX).partition(is_comparable);
     siblings.extend(others);
     siblings

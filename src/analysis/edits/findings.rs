@@ -96,7 +96,7 @@ impl Findings {
         let offer = Offer {
             kind: OfferKind::Sibling,
             edits: offered.proposal.names(),
-            text: offered.own.text.clone(),
+            text: offered.run.text.clone(),
             sibling: None,
             before: self.original.count,
             after: check.count()?,
@@ -122,7 +122,7 @@ impl Findings {
     /// True if no offered edit holds, or each needs an assumption while the sibling solves the same task without one.
     fn needs_sibling(&self, sibling: &Candidate, offer: &Offer) -> bool {
         let is_better =
-            offer.assumptions.is_empty() && finalists::has_same_task(self.original.scenario(), &sibling.own.scenario);
+            offer.assumptions.is_empty() && finalists::has_same_task(self.original.scenario(), &sibling.run.scenario);
         let holds = |other: &&Offer| {
             other.kind != OfferKind::Choice && other.setting.is_none() && other.after.holding == other.after.points
         };
@@ -185,14 +185,14 @@ impl Findings {
                 .remaining
                 .insert(0, Caveat::RepeatsInQueue(self.original.failing.len()));
         }
-        offer.text = offered.own.text_with_expectation();
+        offer.text = offered.run.text_with_expectation();
         offer.difference = difference(&self.original.proposal().text, &offer.text);
         offer
     }
 }
 
 fn holds(offered: &Candidate, check: &DesignCheck) -> bool {
-    check.holds() && offered.own.assessment.verdict.is_healthy()
+    check.holds() && offered.run.assessment.verdict.is_healthy()
 }
 
 /// Sort key of an offer: changes to the user's system come before changes that rely on another system.

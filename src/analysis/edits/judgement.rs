@@ -28,9 +28,10 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
         _ => before.contains(verdict) || may_repeat && *verdict == Verdict::Broken(Duplicate),
     };
     // A failure that only moves behind `until` is not gone.
-    let unknown = |own: &Swept| {
-        let runs = [own.without, own.candidate.own.assessment.verdict];
-        own.failing
+    let unknown = |design: &Swept| {
+        let runs = [design.without, design.candidate.run.assessment.verdict];
+        design
+            .failing
             .iter()
             .chain(&runs)
             .filter(|verdict| **verdict == Verdict::Unknown)
@@ -117,7 +118,7 @@ pub(super) fn caveats(original: &Swept, before: &[DesignFailure], design: &Swept
 fn at_crash_points(design: &Swept, mut gone: Option<FindingKind>) -> Vec<Caveat> {
     let are_sent = design.fails_only_in_requests();
     let caveat = |verdict: Verdict| {
-        let points = design.failing.iter().filter(|own| **own == verdict).count();
+        let points = design.failing.iter().filter(|other| **other == verdict).count();
         match points == 0 || design.without == verdict && verdict.kind().is_some() {
             true => Caveat::OwnFaults(verdict),
             false => Caveat::CrashPoints {
@@ -134,18 +135,21 @@ fn at_crash_points(design: &Swept, mut gone: Option<FindingKind>) -> Vec<Caveat>
 /// New dead letters, and the kinds of failure that only other faults show.
 fn under_other_faults(before: &[DesignFailure], check: &DesignCheck, known: &BTreeSet<Verdict>) -> Vec<Caveat> {
     let failures = || {
-        let is_single = |own: &&DesignFailure| matches!(own.circumstance, Circumstance::Fault { alone: true, .. });
-        let is_dead_letter = |own: &DesignFailure| own.verdict.kind() == Some(DeadLettered);
-        let is_new = move |own: &DesignFailure| !has(before, &own.circumstance, &[DeadLettered]);
-        under_faults(check.failures()).filter(move |own| match is_dead_letter(own) {
-            true => is_new(own),
-            false => is_single(own) && own.fault.is_some() && !known.contains(&own.verdict),
+        let is_single =
+            |failure: &&DesignFailure| matches!(failure.circumstance, Circumstance::Fault { alone: true, .. });
+        let is_dead_letter = |failure: &DesignFailure| failure.verdict.kind() == Some(DeadLettered);
+        let is_new = move |failure: &DesignFailure| !has(before, &failure.circumstance, &[DeadLettered]);
+        under_faults(check.failures()).filter(move |failure| match is_dead_letter(failure) {
+            true => is_new(failure),
+            false => is_single(failure) && failure.fault.is_some() && !known.contains(&failure.verdict),
         })
     };
     let kinds: BTreeSet<FindingKind> = failures().filter_map(|failure| failure.verdict.kind()).inserted();
     let caveat = |kind| {
         let of_kind = failures().filter(|failure| failure.verdict.kind() == Some(kind));
-        let mut faults: Vec<FaultFilter> = of_kind.filter_map(|own| own.circumstance.filter().cloned()).collect();
+        let mut faults: Vec<FaultFilter> = of_kind
+            .filter_map(|failure| failure.circumstance.filter().cloned())
+            .collect();
         faults.dedup();
         match kind {
             DeadLettered => Caveat::NewDeadLetters(faults),
@@ -156,19 +160,19 @@ fn under_other_faults(before: &[DesignFailure], check: &DesignCheck, known: &BTr
 }
 
 fn has(failures: &[DesignFailure], circumstance: &Circumstance, kinds: &[FindingKind]) -> bool {
-    let mut same = under_faults(failures).filter(|own| own.circumstance == *circumstance);
-    same.any(|own| own.verdict.kind().is_some_and(|kind| kinds.contains(&kind)))
+    let mut same = under_faults(failures).filter(|failure| failure.circumstance == *circumstance);
+    same.any(|failure| failure.verdict.kind().is_some_and(|kind| kinds.contains(&kind)))
 }
 
 fn under_faults(failures: &[DesignFailure]) -> impl Iterator<Item = &DesignFailure> {
     failures
         .iter()
-        .filter(|own| own.circumstance.filter().is_some() && !own.is_waiting())
+        .filter(|failure| failure.circumstance.filter().is_some() && !failure.is_waiting())
 }
 
 fn variations(check: &DesignCheck) -> impl Iterator<Item = &DesignFailure> {
     check
         .failures()
         .iter()
-        .filter(|own| own.circumstance.filter().is_none())
+        .filter(|failure| failure.circumstance.filter().is_none())
 }

@@ -51,7 +51,8 @@ pub fn move_step(text: &str, scenario: &Scenario, line: u32, direction: Directio
     let bodies = outline.bodies();
     // Inner blocks come after the outer ones.
     let mut inner_first = bodies.iter().rev().map(|body| &*body.statements);
-    let found = inner_first.find_map(|all| Some((all, all.iter().position(|own| lines(own).contains(&line))?)));
+    let found =
+        inner_first.find_map(|all| Some((all, all.iter().position(|statement| lines(statement).contains(&line))?)));
     let (statements, index) = found.ok_or(Refusal::NoStatement)?;
     let start = index.checked_sub(usize::from(direction == Direction::Earlier));
     let Some([first, second]) = start.and_then(|start| statements.get(start..start + 2)) else {
@@ -63,7 +64,7 @@ pub fn move_step(text: &str, scenario: &Scenario, line: u32, direction: Directio
     let swapped = [(first, second), (second, first)];
     let swapped = outline.spliced(
         swapped
-            .map(|(place, own)| (place.lines.clone(), outline.whole(&own.lines)))
+            .map(|(place, moved)| (place.lines.clone(), outline.whole(&moved.lines)))
             .into(),
     );
     let moved = language::parse(&swapped).map_err(Refusal::of)?;

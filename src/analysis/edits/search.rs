@@ -125,7 +125,7 @@ impl OfferSearch {
             let Some(candidate) = Candidate::of(proposal, &findings.original.candidate) else {
                 return;
             };
-            self.work += u64::from(candidate.own.events) * 20;
+            self.work += u64::from(candidate.run.events) * 20;
             let check = candidate.check();
             self.running = Some((CheckSubject::Proposal(candidate), check));
         }

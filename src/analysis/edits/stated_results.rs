@@ -14,7 +14,7 @@ pub(super) fn after_edit(old: &str, new: &str) -> String {
     let line = |(number, line): (u32, &str)| {
         let is_expected = expectations
             .iter()
-            .any(|own| (own.line..=own.last_line).contains(&number));
+            .any(|expectation| (expectation.line..=expectation.last_line).contains(&number));
         let is_stated = is_expected || line.starts_with("-- end ") && line.contains(':');
         match line.strip_prefix(&new_mark) {
             _ if old_mark == new_mark => line.to_owned(),
@@ -34,7 +34,7 @@ fn mark(text: &str) -> String {
     let mut hash: u32 = 0x811c_9dc5;
     for block in blocks
         .flat_map(Block::descendants)
-        .filter(|own| !descriptions.contains(&own.line))
+        .filter(|block| !descriptions.contains(&block.line))
     {
         let shape = block.children.len().to_string();
         let words = block.words.iter().map(|word| word.text).chain([&*shape]);

@@ -43,7 +43,8 @@ pub enum EditRole {
     Receiver,
 }
 
-const fn own(name: &'static str, cures: &'static [FindingKind], propose: Propose) -> Edit {
+/// An edit that changes only the user's system.
+const fn plain(name: &'static str, cures: &'static [FindingKind], propose: Propose) -> Edit {
     Edit {
         name,
         role: EditRole::Own,
@@ -56,7 +57,7 @@ const fn own(name: &'static str, cures: &'static [FindingKind], propose: Propose
 const fn with_trade_off(name: &'static str, role: EditRole, propose: Propose) -> Edit {
     Edit {
         role,
-        ..own(name, &[Duplicate], propose)
+        ..plain(name, &[Duplicate], propose)
     }
 }
 
@@ -66,33 +67,33 @@ const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
 /// All edits, in the order in which an offer names them. New ones go to the end ([`super::RULES`]).
 pub const EDITS: [Edit; 29] = [
-    own("outbox", &[Phantom, Lost, Stuck, WrongValue], switched::outbox),
-    own("inbox", REPEATED, switched::inbox),
-    own("inbox-key", MISSING, inbox::key_by_consumer),
-    own(
+    plain("outbox", &[Phantom, Lost, Stuck, WrongValue], switched::outbox),
+    plain("inbox", REPEATED, switched::inbox),
+    plain("inbox-key", MISSING, inbox::key_by_consumer),
+    plain(
         "one-transaction",
         &[Phantom, Lost, Duplicate, WrongValue, Stuck],
         transactions::one_transaction,
     ),
-    own("acknowledge-last", MISSING, switched::acknowledge_last),
-    own("mark-after-sending", MISSING, switched::mark_after_sending),
-    own("send-after-commit", &[Phantom, Duplicate], sequence::send_after_commit),
-    own("await-confirmation", MISSING, declarations::await_confirmation),
-    own("durable-queue", MISSING, declarations::durable_queue),
-    own("lock-rows", &[Duplicate, WrongValue, OutOfOrder], switched::lock_rows),
-    own(
+    plain("acknowledge-last", MISSING, switched::acknowledge_last),
+    plain("mark-after-sending", MISSING, switched::mark_after_sending),
+    plain("send-after-commit", &[Phantom, Duplicate], sequence::send_after_commit),
+    plain("await-confirmation", MISSING, declarations::await_confirmation),
+    plain("durable-queue", MISSING, declarations::durable_queue),
+    plain("lock-rows", &[Duplicate, WrongValue, OutOfOrder], switched::lock_rows),
+    plain(
         "renew-lease",
         &[Lost, Duplicate, WrongValue, OutOfOrder, Stuck, Blocked, DeadLettered],
         declarations::renew_lease,
     ),
-    own("unlimited-attempts", GIVEN_UP, declarations::unlimited_attempts),
-    own("delete-processed", &[Growth], declarations::delete_processed),
-    own("stable-key", REPEATED, declarations::stable_key),
+    plain("unlimited-attempts", GIVEN_UP, declarations::unlimited_attempts),
+    plain("delete-processed", &[Growth], declarations::delete_processed),
+    plain("stable-key", REPEATED, declarations::stable_key),
     with_trade_off("idempotency-key", EditRole::Assumption, declarations::idempotency_key),
     with_trade_off("deduplication", EditRole::Assumption, declarations::deduplication),
-    own("unique-index", REPEATED, inbox::unique_index),
-    own("more-attempts", GIVEN_UP, declarations::more_attempts),
-    own("no-deduplication", MISSING, declarations::no_deduplication),
+    plain("unique-index", REPEATED, inbox::unique_index),
+    plain("more-attempts", GIVEN_UP, declarations::more_attempts),
+    plain("no-deduplication", MISSING, declarations::no_deduplication),
     with_trade_off("acknowledge-first", EditRole::AtMostOnce, switched::acknowledge_first),
     with_trade_off(
         "mark-before-sending",
@@ -100,25 +101,25 @@ pub const EDITS: [Edit; 29] = [
         switched::mark_before_sending,
     ),
     with_trade_off("receiver-inbox", EditRole::Receiver, promises::receiver_with_inbox),
-    own("start-at-beginning", MISSING, clients::start_at_beginning),
-    own(
+    plain("start-at-beginning", MISSING, clients::start_at_beginning),
+    plain(
         "read-committed",
         &[Phantom, Duplicate, WrongValue],
         clients::read_committed,
     ),
-    own(
+    plain(
         "idempotent-producer",
         &[Duplicate, WrongValue, OutOfOrder],
         clients::idempotent_producer,
     ),
-    own("commit-after-work", MISSING, clients::commit_after_work),
-    own("stop-batch", &[OutOfOrder, WrongValue], batches::stop_batch),
-    own(
+    plain("commit-after-work", MISSING, clients::commit_after_work),
+    plain("stop-batch", &[OutOfOrder, WrongValue], batches::stop_batch),
+    plain(
         "one-handler",
         &[Lost, Duplicate, WrongValue, OutOfOrder],
         batches::one_handler,
     ),
-    own("resend-failed", MISSING, batches::resend_failed),
+    plain("resend-failed", MISSING, batches::resend_failed),
 ];
 
 /// "outbox + inbox".

@@ -117,7 +117,7 @@ impl Journeys {
 
     /// Returns the items of the first list that has any. Shared rows count last: a position in a log says nothing about the next row.
     fn of_first(&self, origins: Vec<&Vec<Source>>) -> Vec<ItemId> {
-        let own = origins.iter().map(|sources| self.of_sources(sources));
+        let direct = origins.iter().map(|sources| self.of_sources(sources));
         let shared = origins.iter().map(|sources| {
             union(
                 sources
@@ -125,7 +125,7 @@ impl Journeys {
                     .flat_map(|source| self.of_entry_at(source.entry, source.at)),
             )
         });
-        own.chain(shared).find(|items| !items.is_empty()).unwrap_or_default()
+        direct.chain(shared).find(|items| !items.is_empty()).unwrap_or_default()
     }
 
     fn of_sources(&self, sources: &[Source]) -> Vec<ItemId> {
@@ -266,17 +266,17 @@ impl Journeys {
 /// Returns the steps around one in its pass, in the pass that called it, and in the passes that it called.
 fn neighbours(trace: &Trace, event: EventId) -> Vec<EventId> {
     let history = trace.history();
-    let Some(own) = history.pass_of(event) else {
+    let Some(of_event) = history.pass_of(event) else {
         return Vec::new();
     };
     let called = history
         .passes
         .iter()
-        .skip(own)
+        .skip(of_event)
         .take(NEIGHBOURS_MAX)
-        .filter(|pass| pass.caller == Some(own));
-    let caller = history.passes[own].caller.map(|caller| &history.passes[caller]);
-    let passes = caller.into_iter().chain([&history.passes[own]]).chain(called);
+        .filter(|pass| pass.caller == Some(of_event));
+    let caller = history.passes[of_event].caller.map(|caller| &history.passes[caller]);
+    let passes = caller.into_iter().chain([&history.passes[of_event]]).chain(called);
     let around = |pass: &Pass| {
         let first = pass
             .steps

@@ -80,17 +80,17 @@ pub(super) fn tell_apart(program: &Program, items: &mut [Item]) {
             .or_default()
             .push(index);
     }
-    for ((relation, key), own) in namesakes.into_iter().filter(|(_, own)| own.len() > 1) {
+    for ((relation, key), group) in namesakes.into_iter().filter(|(_, group)| group.len() > 1) {
         let value = |item: usize, column: usize| items[item].row.values().get(column);
         let differs = |column: &usize| {
-            let values: BTreeSet<Option<&Value>> = own.iter().map(|item| value(*item, *column)).inserted();
-            values.len() == own.len()
+            let values: BTreeSet<Option<&Value>> = group.iter().map(|item| value(*item, *column)).inserted();
+            values.len() == group.len()
         };
-        let columns = (0..items[own[0]].row.values().len()).filter(differs);
+        let columns = (0..items[group[0]].row.values().len()).filter(differs);
         let Some(column) = columns.min_by_key(|column| is_generated(program.table_schema(relation), *column)) else {
             continue;
         };
-        for item in own {
+        for item in group {
             items[item].key = shortened(&format!("{key}, {}", items[item].row.values()[column]));
         }
     }

@@ -95,8 +95,8 @@ impl Writes {
     /// Returns the index of the version before a write.
     pub fn previous(&self, write: usize) -> Option<usize> {
         let versions = self.versions.get(&self.all[write].entry()?)?;
-        let own = versions.partition_point(|other| *other < write);
-        versions.get(own.checked_sub(1)?).copied()
+        let position = versions.partition_point(|other| *other < write);
+        versions.get(position.checked_sub(1)?).copied()
     }
 
     /// Returns the indices of an event's writes.

@@ -49,7 +49,7 @@ impl Bet {
             return Some(self.true_answer());
         };
         let mut answers = self.answers.iter().zip(&self.design_of);
-        let with_sweep = answers.any(|(answer, own)| *own == index && answer.outcome.needs_sweep());
+        let with_sweep = answers.any(|(answer, design)| *design == index && answer.outcome.needs_sweep());
         match design.load(spent) {
             Ok(loaded) => self.observations.push(Observation::new(&loaded, with_sweep, spent)),
             Err(error) => return Some(Err(error)),

@@ -72,11 +72,11 @@ impl NumberExam {
     pub fn value_in(&self, text: &str, spent: &mut u64) -> Result<i64, Box<Grade>> {
         let design = Loaded::read(text, spent).map_err(|_| Grade::altered(texts::exercise_unreadable))?;
         let numbers = bound::numbers(text, &design.scenario);
-        let own = numbers.iter().find(|number| number.key() == self.number.key());
-        let value = own.and_then(|own| own.value);
+        let number = numbers.iter().find(|number| number.key() == self.number.key());
+        let value = number.and_then(|number| number.value);
         let is_only_change = |value: &i64| {
             let plain = |number: &Number, text: &str| number.with_value(text, *value);
-            own.is_some_and(|own| has_same_program(&plain(&self.number, &self.start.text), &plain(own, text)))
+            number.is_some_and(|number| has_same_program(&plain(&self.number, &self.start.text), &plain(number, text)))
         };
         let label = |language| self.number.label(language);
         if has_same_program(&self.start.text, text) {

@@ -238,14 +238,14 @@ struct Scenarios<'a>(&'a [OwnScenario<'a>]);
 
 impl Scenarios<'_> {
     fn text(&self, id: &str, line: &LessonLine<'_>) -> Result<Arc<str>, LessonError> {
-        if let Some(own) = self.0.iter().find(|own| own.id == id) {
-            return Ok(format!("{}\n", own.text.trim_end()).into());
+        if let Some(scenario) = self.0.iter().find(|scenario| scenario.id == id) {
+            return Ok(format!("{}\n", scenario.text.trim_end()).into());
         }
         scenarios::find(id).map(|preset| preset.text.into()).ok_or_else(|| {
             let known = self
                 .0
                 .iter()
-                .map(|own| own.id)
+                .map(|scenario| scenario.id)
                 .chain(scenarios::all().iter().map(|preset| preset.id));
             let id = shown(id);
             let meant = nearest(&id, known);

@@ -172,17 +172,17 @@ impl RepairExam {
         if is_plain || self.repair.switches.is_none() {
             return reference;
         }
-        let mut own = reference.switches(spent);
+        let mut switches = reference.switches(spent);
         for wanted in design
             .switches(spent)
             .iter()
             .filter(|switch| self.repair.offers(switch))
         {
             let choice = wanted.current().name();
-            let differing = switches::find(&own, &wanted.key()).filter(|switch| switch.current().name() != choice);
+            let differing = switches::find(&switches, &wanted.key()).filter(|switch| switch.current().name() != choice);
             let text = differing.and_then(|switch| switch.apply(&reference.text, &reference.scenario, choice));
             if let Some(changed) = text.and_then(|text| Loaded::read(&text, spent).ok()) {
-                own = changed.switches(spent);
+                switches = changed.switches(spent);
                 reference = changed;
             }
         }

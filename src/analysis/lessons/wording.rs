@@ -26,7 +26,7 @@ impl Wording {
 
     /// Returns false if it has this language already.
     pub(super) fn add(&mut self, code: &str, text: &str) -> bool {
-        let is_new = self.0.iter().all(|(own, _)| own != code);
+        let is_new = self.0.iter().all(|(known, _)| known != code);
         if is_new {
             self.0.push((code.to_owned(), text.to_owned()));
         }

@@ -94,8 +94,8 @@ impl Run {
     pub fn notes(&self) -> Vec<String> {
         let scenario = &self.simulation.scenario;
         let mut notes = self.simulation.notes();
-        let own = self.assessment.notes.iter();
-        notes.extend(own.map(|note| note.sentence(scenario, &self.faults, LANGUAGE)));
+        let of_run = self.assessment.notes.iter();
+        notes.extend(of_run.map(|note| note.sentence(scenario, &self.faults, LANGUAGE)));
         if self.assessment.verdict.is_healthy() {
             let assumptions = DesignCheck::conditions_of(&self.simulation.text, scenario, &self.faults);
             notes.extend(assumptions.iter().map(|assumption| assumption.sentence(LANGUAGE)));

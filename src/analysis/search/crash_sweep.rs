@@ -23,7 +23,7 @@ pub(crate) struct CheckOptions {
     /// The faults of every run.
     pub standing: Vec<Fault>,
     /// Faults of one extra run, in place of the standing ones.
-    pub own: Option<Vec<Fault>>,
+    pub extra_run: Option<Vec<Fault>>,
     /// Kinds of the faults that are added, and their largest number in one run.
     pub filters: Vec<FaultFilter>,
     pub faults_max: usize,
@@ -47,7 +47,7 @@ impl CheckOptions {
     pub fn crashes(faults: &[Fault]) -> CheckOptions {
         CheckOptions {
             standing: kept_in_sweeps(faults),
-            own: None,
+            extra_run: None,
             filters: vec![FaultFilter::CRASH],
             faults_max: 1,
             tolerance: Tolerance::default(),
@@ -162,9 +162,9 @@ impl CrashSweep {
             EventLimit::Usual => events_with_fault(events),
             EventLimit::Short => events.saturating_mul(4).saturating_add(1_000),
         };
-        if let Some(own) = options.own.as_ref().filter(|own| *own != standing) {
-            let (world, ended) = end_of(&scenario.program, own, events_max);
-            judged(own, &world, ended, RunFaults::Own);
+        if let Some(faults) = options.extra_run.as_ref().filter(|faults| *faults != standing) {
+            let (world, ended) = end_of(&scenario.program, faults, events_max);
+            judged(faults, &world, ended, RunFaults::Own);
         }
         let points = trace.crash_points.iter().map(|crash_point| SweptPoint {
             point: crash_point.point.clone(),

@@ -201,8 +201,8 @@ impl DesignCheck {
 
     /// Also tries each crash and pause of the text, with its own duration, at the other crash points of its service.
     pub(crate) fn with_moved_faults(mut self) -> DesignCheck {
-        let own = self.subject.options.own.clone().unwrap_or_default();
-        for (index, fault) in own
+        let faults = self.subject.options.extra_run.clone().unwrap_or_default();
+        for (index, fault) in faults
             .iter()
             .enumerate()
             .filter(|(_, fault)| fault.kind().is_replaced_in_sweeps())
@@ -214,7 +214,7 @@ impl DesignCheck {
                 .iter()
                 .filter(|swept| Some(&swept.point.step.service) == service.as_ref())
             {
-                let mut faults = own.clone();
+                let mut faults = faults.clone();
                 faults[index] = fault.moved(&FaultLocation::Point(swept.point.clone()));
                 faults.swap(0, index);
                 self.variants.push_back(Variant::Moved(faults));

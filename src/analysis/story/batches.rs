@@ -18,12 +18,12 @@ impl Story<'_> {
         let EventKind::Delivery { queue, .. } = event.kind else {
             return None;
         };
-        let own = history.pass_of(id)?;
-        let batch = history.batch(&history.passes[own]);
+        let pass = history.pass_of(id)?;
+        let batch = history.batch(&history.passes[pass]);
         if let Some(index) = batch.iter().position(|delivery| *delivery == id) {
             return Some(texts::story_message_of_batch(language, &batch.len(), &(index + 1)));
         }
-        let first = self.trace.events.get(*history.passes[own].steps.first()? as usize)?;
+        let first = self.trace.events.get(*history.passes[pass].steps.first()? as usize)?;
         let is_beside = |other: &Pass| {
             let last = other
                 .steps
@@ -42,7 +42,7 @@ impl Story<'_> {
             .intakes
             .range((service, 0)..=(service, u16::MAX));
         let has_handlers = intakes.any(|(_, intake)| intake.handlers > 1);
-        let mut earlier = history.passes[..own].iter().rev().take(PASSES_MAX);
+        let mut earlier = history.passes[..pass].iter().rev().take(PASSES_MAX);
         (has_handlers && earlier.any(is_beside)).then(|| texts::story_side_by_side(language).to_owned())
     }
 }

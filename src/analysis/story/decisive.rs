@@ -166,7 +166,7 @@ pub fn breaches(
 /// Moves the breach of a cause to the place of its effect. If the item has a row there, only a change of that row is missing.
 fn missing(of_cause: Breach, effect: Relation, trace: &Trace, journeys: &Journeys, language: Language) -> Breach {
     let relation = effect.source();
-    let own = match relation {
+    let left_row = match relation {
         Relation::Table { database, table } if !of_cause.items.is_empty() => {
             let rows = trace.last.database(database).rows(table);
             rows.map(|(identity, _)| Entry { relation, identity })
@@ -174,16 +174,16 @@ fn missing(of_cause: Breach, effect: Relation, trace: &Trace, journeys: &Journey
         }
         _ => None,
     };
-    let is_change = own.is_some() || matches!(effect, Relation::Changes { .. });
+    let is_change = left_row.is_some() || matches!(effect, Relation::Changes { .. });
     Breach {
-        kind: if own.is_some() {
+        kind: if left_row.is_some() {
             BreachKind::Left
         } else {
             BreachKind::Missing
         },
         relation,
-        entry: own,
-        label: own.map_or(of_cause.label, |row| journeys.label(row).to_owned()),
+        entry: left_row,
+        label: left_row.map_or(of_cause.label, |row| journeys.label(row).to_owned()),
         words: if is_change {
             texts::breach_change_missing(language).to_owned()
         } else {

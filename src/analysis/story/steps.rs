@@ -213,12 +213,17 @@ impl Story<'_> {
             Statement::Commit => texts::story_commit(language, about, party, who),
             Statement::Rollback => texts::story_rollback(language, about, party, who),
             Statement::Select(_) if has_rows && !read.is_empty() => {
-                let own: Vec<Entry> = read
+                let entries: Vec<Entry> = read
                     .iter()
                     .copied()
                     .filter(|entry| entry.relation == read[0].relation)
                     .collect();
-                texts::story_read(language, &self.place(own[0].relation), &self.entries(&own, id), who)
+                texts::story_read(
+                    language,
+                    &self.place(entries[0].relation),
+                    &self.entries(&entries, id),
+                    who,
+                )
             }
             Statement::Select(_) if is_empty => {
                 texts::story_read_nothing(language, about, &place(statement.tables_read())?, who)
@@ -231,12 +236,12 @@ impl Story<'_> {
 
     fn change(&self, id: EventId, first: Entry, written: &[Entry]) -> String {
         let (language, who) = (self.language, &self.who(id));
-        let own: Vec<Entry> = written
+        let entries: Vec<Entry> = written
             .iter()
             .copied()
             .filter(|entry| entry.relation == first.relation)
             .collect();
-        let (place, what) = (&self.place(first.relation), &self.entries(&own, id));
+        let (place, what) = (&self.place(first.relation), &self.entries(&entries, id));
         let detail = |event| {
             self.journeys
                 .row(first, event)

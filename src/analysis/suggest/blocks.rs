@@ -59,12 +59,12 @@ impl Blocks {
             .zip(&program.services)
             .filter(|(_, service)| !service.memory.is_empty())
         {
-            let own = || blocks.range((number, 0)..=(number, u16::MAX)).map(|(_, block)| block);
-            for read in own().flat_map(|block| &block.reads) {
+            let of_service = || blocks.range((number, 0)..=(number, u16::MAX)).map(|(_, block)| block);
+            for read in of_service().flat_map(|block| &block.reads) {
                 later
                     .entry(*read)
                     .or_default()
-                    .extend(own().flat_map(|block| &block.writes));
+                    .extend(of_service().flat_map(|block| &block.writes));
             }
         }
         let written_by = |is_request: bool| {

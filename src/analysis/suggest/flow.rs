@@ -104,7 +104,9 @@ impl Flow {
             };
             found.push((rank, quality, *cause, key));
         }
-        found.arrange_by(|(one, own, ..), (other, others, ..)| (one, others).cmp(&(other, own)));
+        found.arrange_by(|(rank, quality, ..), (other_rank, other_quality, ..)| {
+            rank.cmp(other_rank).then(other_quality.cmp(quality))
+        });
         found.into_iter().next().map(|(_, _, cause, key)| (cause, key))
     }
 
@@ -130,10 +132,10 @@ impl Flow {
         let mut keys = PairingKey::between(holders, causes).into_iter();
         if holder == cause {
             // The row holds itself: it is found by its own key.
-            return keys.find(|(_, own)| own.is_own()).map(|(_, own)| own);
+            return keys.find(|(_, found)| found.is_own()).map(|(_, found)| found);
         }
-        keys.find(|(quality, own)| quality.effects >= MOST && (own.cause() == key.cause() || quality.unique == 100))
-            .map(|(_, own)| own)
+        keys.find(|(quality, found)| quality.effects >= MOST && (found.cause() == key.cause() || quality.unique == 100))
+            .map(|(_, found)| found)
     }
 
     /// Returns the condition of the causes that have an effect, if others have none: `topic = 'orders'`. Those others must have brought
@@ -165,7 +167,7 @@ impl Flow {
                 _ => None,
             })
             .find(|(column, text)| {
-                let has = |row: &&ObservedRow| matches!(row.row.get(column), Some(Value::Text(own)) if own == *text);
+                let has = |row: &&ObservedRow| matches!(row.row.get(column), Some(Value::Text(cell)) if cell == *text);
                 with.iter().all(has) && !without.iter().any(has)
             })
             .map(|(name, text)| binary(Operator::Equal, column(OWN, name), text_value(text)))

@@ -153,8 +153,8 @@ impl KeyPart {
 
     /// Both columns have the same name, or both identify something: `order_id` is no `total`.
     fn has_fitting_names(&self, effects: &Observed, causes: &Observed) -> bool {
-        let identifies = |column: &Name, own: &Observed, other: &Observed| {
-            column.to_lowercase().ends_with("id") || own.is_key(column) || other.is_named_by(column)
+        let identifies = |column: &Name, side: &Observed, other: &Observed| {
+            column.to_lowercase().ends_with("id") || side.is_key(column) || other.is_named_by(column)
         };
         self.effect == self.cause
             || identifies(&self.effect, effects, causes) && identifies(&self.cause, causes, effects)

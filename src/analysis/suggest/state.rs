@@ -71,15 +71,15 @@ fn written_condition(program: &Program, relation: Relation) -> Option<Expr> {
 
 /// Returns the condition for a column that all done rows have changed in the same way, with its rank.
 fn condition(name: &Name, changes: &[(&Value, &Value)]) -> Option<(u32, Expr)> {
-    let own = column(OWN, name);
+    let cell = column(OWN, name);
     let (_, done) = changes.first()?;
     let is_same = changes.iter().all(|(_, last)| last == done);
     match done {
-        Value::Bool(true) if is_same => Some((0, Expr::Not(Box::new(own)))),
-        Value::Bool(false) if is_same => Some((0, own)),
-        Value::Text(text) if is_same => Some((1, binary(Operator::NotEqual, own, text_value(text)))),
+        Value::Bool(true) if is_same => Some((0, Expr::Not(Box::new(cell)))),
+        Value::Bool(false) if is_same => Some((0, cell)),
+        Value::Text(text) if is_same => Some((1, binary(Operator::NotEqual, cell, text_value(text)))),
         Value::Time(_) if changes.iter().all(|(first, _)| **first == Value::Null) => {
-            Some((2, Expr::IsNull(Box::new(own))))
+            Some((2, Expr::IsNull(Box::new(cell))))
         }
         _ => None,
     }

@@ -27,7 +27,7 @@ pub(super) fn promise_text(promise: &Promise, program: &Program) -> Option<Strin
     };
     let below = |word: &str, sets: &[RowSet]| -> Option<String> {
         sets.iter()
-            .map(|own| Some(format!("\n  {word} {}", set(own)?)))
+            .map(|rows| Some(format!("\n  {word} {}", set(rows)?)))
             .collect()
     };
     let kind = match &promise.kind {
@@ -66,15 +66,15 @@ pub(super) fn promise_text(promise: &Promise, program: &Program) -> Option<Strin
                 expr_text(matching)?
             )
         }
-        PromiseKind::No(own) => format!("no {}", set(own)?),
-        PromiseKind::AtMost(most, own) => format!("at most {most} {}", set(own)?),
+        PromiseKind::No(rows) => format!("no {}", set(rows)?),
+        PromiseKind::AtMost(most, rows) => format!("at most {most} {}", set(rows)?),
         PromiseKind::InOrder { .. } | PromiseKind::Value { .. } => return None,
     };
     Some(format!("promise {kind}{}", below("unless", &promise.unless)?))
 }
 
 pub(super) fn expr_text(expr: &Expr) -> Option<String> {
-    let own = precedence(expr);
+    let level = precedence(expr);
     let operand = |operand: &Expr, least: u8| {
         let text = expr_text(operand)?;
         Some(if precedence(operand) < least {
@@ -95,17 +95,17 @@ pub(super) fn expr_text(expr: &Expr) -> Option<String> {
             _ => name.to_string(),
         },
         Expr::Binary(operator, left, right) => {
-            let left = operand(left, own + u8::from(own == COMPARISON))?;
-            format!("{left} {} {}", operator.symbol(), operand(right, own + 1)?)
+            let left = operand(left, level + u8::from(level == COMPARISON))?;
+            format!("{left} {} {}", operator.symbol(), operand(right, level + 1)?)
         }
-        Expr::Not(of) => format!("not {}", operand(of, own)?),
-        Expr::Negate(of) => format!("-{}", operand(of, own + 1)?),
-        Expr::IsNull(of) => format!("{} is null", operand(of, own + 1)?),
-        Expr::InList(of, items) => format!("{} in ({})", operand(of, own + 1)?, list(items)?),
-        Expr::Cast(of, SqlType::Int) => format!("{}::int", operand(of, own)?),
-        Expr::Cast(of, SqlType::BigInt) => format!("{}::bigint", operand(of, own)?),
-        Expr::Cast(of, SqlType::Text) => format!("{}::text", operand(of, own)?),
-        Expr::EnumPosition(of, _) => operand(of, own)?,
+        Expr::Not(of) => format!("not {}", operand(of, level)?),
+        Expr::Negate(of) => format!("-{}", operand(of, level + 1)?),
+        Expr::IsNull(of) => format!("{} is null", operand(of, level + 1)?),
+        Expr::InList(of, items) => format!("{} in ({})", operand(of, level + 1)?, list(items)?),
+        Expr::Cast(of, SqlType::Int) => format!("{}::int", operand(of, level)?),
+        Expr::Cast(of, SqlType::BigInt) => format!("{}::bigint", operand(of, level)?),
+        Expr::Cast(of, SqlType::Text) => format!("{}::text", operand(of, level)?),
+        Expr::EnumPosition(of, _) => operand(of, level)?,
         Expr::Call(Function::Now, _) => "now()".to_owned(),
         Expr::Call(Function::SplitPart, arguments) => format!("split_part({})", list(arguments)?),
         Expr::Call(Function::Coalesce, arguments) => format!("coalesce({})", list(arguments)?),

@@ -79,7 +79,9 @@ pub(crate) fn stop_notes(world: &World) -> Vec<Note> {
     if let Some(line) = world.stopped_statement() {
         return vec![Note::StatementStopped { line }];
     }
-    let repetition = world.repetition().filter(|own| own.is_harmful() || world.is_endless());
+    let repetition = world
+        .repetition()
+        .filter(|repetition| repetition.is_harmful() || world.is_endless());
     let is_limit = repetition.is_none() || !world.is_endless();
     let repeats = repetition.map(Box::new).map(Note::Repeats);
     repeats.into_iter().chain(is_limit.then_some(Note::Stopped)).collect()

@@ -62,7 +62,7 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
         true => &runs.undisturbed(scenario).unchecked,
         false => &unchecked,
     };
-    let is_still_so = |(line, _): &&(u32, Note)| unchecked.iter().any(|(own, _)| own == line);
+    let is_still_so = |(line, _): &&(u32, Note)| unchecked.iter().any(|(other, _)| other == line);
     notes.extend(usual.iter().filter(is_still_so).map(|(_, note)| note.clone()));
     notes.dedup();
     if counts(scenario, world)
@@ -83,18 +83,25 @@ fn is_inbox(program: &Program, table: Relation, promised: &BTreeSet<Relation>) -
     };
     let guards = |block: TriggerBlock, pc: Pc| {
         let service = block.service(program);
-        let catches = |own: &Handler| (own.from..own.to).contains(&pc) && own.classes.contains(&ErrorClass::Duplicate);
+        let catches = |handler: &Handler| {
+            (handler.from..handler.to).contains(&pc) && handler.classes.contains(&ErrorClass::Duplicate)
+        };
         let is_asked = matches!(&service.code[pc as usize], Instruction::Step { into: Some(_), request: Request::Sql { statement, .. }, .. }
             if matches!(statement.main(), Statement::Insert(insert) if insert.on_conflict.is_some()));
-        let has_effect = |request| program.written_by(request).iter().any(|own| promised.contains(own));
+        let has_effect = |request| {
+            program
+                .written_by(request)
+                .iter()
+                .any(|relation| promised.contains(relation))
+        };
         matches!(
             block.kind(program),
             TriggerKind::Receive { .. } | TriggerKind::Handle { .. } | TriggerKind::Follow { .. }
         ) && (is_asked || service.handlers.iter().any(catches) || block.inputs(program).contains(&table))
             && block.steps(program).any(|(.., request)| has_effect(request))
     };
-    let steps =
-        TriggerBlock::all(program).flat_map(|block| block.steps(program).map(move |(pc, _, own)| (block, pc, own)));
+    let steps = TriggerBlock::all(program)
+        .flat_map(|block| block.steps(program).map(move |(pc, _, request)| (block, pc, request)));
     let mut writers = steps.filter(|(.., request)| inserts(request)).peekable();
     writers.peek().is_some() && writers.all(|(block, pc, _)| guards(block, pc))
 }

@@ -65,8 +65,8 @@ fn is_met(expected: &[ExpectedFinding], assessment: &Assessment, swept: &[Findin
 fn has_other_faults(scenario: &Scenario) -> bool {
     let preset = scenarios::find(&scenario.id).and_then(|preset| parse(preset.text).ok());
     preset.is_some_and(|preset| {
-        let (own, given) = (preset.faults.iter(), scenario.faults.iter());
-        preset.expected == scenario.expected && !own.map(|line| &line.fault).eq(given.map(|line| &line.fault))
+        let (of_preset, given) = (preset.faults.iter(), scenario.faults.iter());
+        preset.expected == scenario.expected && !of_preset.map(|line| &line.fault).eq(given.map(|line| &line.fault))
     })
 }
 

@@ -96,7 +96,7 @@ impl<'a> RowJoin<'a> {
         let read = self
             .alternatives
             .iter()
-            .flat_map(|own| own.left_keys.iter().chain(&own.left_filters));
+            .flat_map(|alternative| alternative.left_keys.iter().chain(&alternative.left_filters));
         read.map(|expr| evaluate(expr, &scope).ok()).collect()
     }
 

@@ -45,14 +45,14 @@ impl Subject {
 /// Returns the noun for an entry of a relation, and its key: "order 1001", "Bestellung 1001".
 pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, language: Language) -> String {
     let relation = origin(program, relation);
-    let own = program.short_relation_name(relation);
+    let name = program.short_relation_name(relation);
     let noun = match nouns::noun(program, relation, language) {
         Some(noun) => noun.one.to_owned(),
         // A participle such as `failed` or `shipped` is the state of an entry, not its name.
-        None if nouns::is_translated(language) || own.ends_with("ed") => {
+        None if nouns::is_translated(language) || name.ends_with("ed") => {
             texts::entry_noun(language, nouns::kind(relation)).to_owned()
         }
-        None => singular(own),
+        None => singular(name),
     };
     format!("{noun} {key}")
 }
@@ -71,11 +71,11 @@ fn origin(program: &Program, relation: Relation) -> Relation {
 
 /// Returns "1 order", "2 orders"; a relation without a noun gives "2 rows in outbox".
 pub fn number_of(program: &Program, count: usize, relation: Relation, language: Language) -> String {
-    let own = program.short_relation_name(relation);
+    let name = program.short_relation_name(relation);
     let has_own_words = matches!(relation, Relation::Changes { .. } | Relation::Dead(_));
     let noun = match nouns::noun(program, relation, language) {
         Some(noun) => Some((noun.one.to_owned(), noun.several)),
-        None => own_noun(own, language).map(|one| (one, own)),
+        None => own_noun(name, language).map(|one| (one, name)),
     };
     match noun.filter(|_| !has_own_words) {
         Some((one, several)) => format!("{count} {}", if count == 1 { &one } else { several }),
@@ -98,24 +98,24 @@ pub fn number_of_effects(
 }
 
 fn number_in(program: &Program, count: usize, relation: Relation, language: Language) -> String {
-    let own = program.short_relation_name(relation);
+    let name = program.short_relation_name(relation);
     match relation {
-        Relation::Changes { .. } => texts::count_changes(language, &count, &own),
-        Relation::Dead(_) => texts::count_dead_letters(language, &count, &own),
-        Relation::Table { .. } => texts::count_rows(language, &count, &own),
-        Relation::Queue(_) => texts::count_messages(language, &count, &own),
-        Relation::Outside(_) => texts::count_calls(language, &count, &own),
+        Relation::Changes { .. } => texts::count_changes(language, &count, &name),
+        Relation::Dead(_) => texts::count_dead_letters(language, &count, &name),
+        Relation::Table { .. } => texts::count_rows(language, &count, &name),
+        Relation::Queue(_) => texts::count_messages(language, &count, &name),
+        Relation::Outside(_) => texts::count_calls(language, &count, &name),
     }
 }
 
 /// Returns an entry of a relation as the object of a sentence: "the event", "the call to bank".
 pub(super) fn the_entry(program: &Program, relation: Relation, language: Language) -> String {
-    let own = program.short_relation_name(relation);
+    let name = program.short_relation_name(relation);
     match (relation, nouns::noun(program, relation, language)) {
-        (Relation::Changes { .. }, _) => texts::the_entry(language, "changes", &own),
+        (Relation::Changes { .. }, _) => texts::the_entry(language, "changes", &name),
         (_, Some(noun)) => noun.object.to_owned(),
-        _ if let Some(one) = own_noun(own, language) => texts::the_entry(language, "noun", &one),
-        _ => texts::the_entry(language, nouns::kind(relation), &own),
+        _ if let Some(one) = own_noun(name, language) => texts::the_entry(language, "noun", &one),
+        _ => texts::the_entry(language, nouns::kind(relation), &name),
     }
 }
 

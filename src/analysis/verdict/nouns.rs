@@ -41,15 +41,15 @@ pub(super) fn kind(relation: Relation) -> &'static str {
 
 /// Returns the noun for the entries of a relation, if the language has one for its name, or if the name is such a noun.
 pub(super) fn noun(program: &Program, relation: Relation, language: Language) -> Option<Noun> {
-    let own = program.short_relation_name(relation);
+    let short_name = program.short_relation_name(relation);
     let listed = |name: String| lines(language).find(|(names, _)| names.split(", ").any(|known| known == name));
     let is_own = |noun: &Noun| {
         [noun.one, noun.several]
             .iter()
-            .any(|word| word.eq_ignore_ascii_case(own))
+            .any(|word| word.eq_ignore_ascii_case(short_name))
     };
     let (_, noun) = listed(program.relation_name(relation))
-        .or_else(|| listed(format!("{} {own}", kind(relation))))
+        .or_else(|| listed(format!("{} {short_name}", kind(relation))))
         .or_else(|| lines(language).find(|(_, noun)| is_own(noun)))?;
     Some(noun)
 }

@@ -117,8 +117,8 @@ fn decides(context: &CheckContext<'_>, promise: &Promise, row: &OutdatedRow) -> 
 
 /// Returns the names of the columns that a select of this table reads.
 fn columns_read<'p>(program: &'p Program, table: Relation, select: &'p Select) -> Vec<&'p Name> {
-    let own = program.table_schema(table).map(|schema| &schema.names);
-    let names = select.join.as_ref().map(|join| &join.names).or(own);
+    let of_table = program.table_schema(table).map(|schema| &schema.names);
+    let names = select.join.as_ref().map(|join| &join.names).or(of_table);
     let mut read = Vec::new();
     for expr in select.exprs() {
         expr.visit(&mut |part| {

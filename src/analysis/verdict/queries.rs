@@ -57,12 +57,13 @@ pub(super) fn rows_of(evidence: &dyn Evidence, query: &Query, parameters: &[Valu
 
 /// Returns the tables that a select reads, also in its sub-selects.
 pub(super) fn tables_of(database: u16, select: &Select) -> Vec<Relation> {
-    let own = sql::tables(select.table, &select.join).into_iter();
+    let outer = sql::tables(select.table, &select.join).into_iter();
     let inner = select
         .selects()
         .into_iter()
         .flat_map(|inner| tables_of(database, inner));
-    own.map(|table| Relation::Table { database, table })
+    outer
+        .map(|table| Relation::Table { database, table })
         .chain(inner)
         .collect()
 }

@@ -35,7 +35,7 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
     let failure = repetition.failure.as_ref();
     let is_ack = |line| {
         let mut requests = program.services.iter().flat_map(Service::requests);
-        requests.any(|(_, own, request)| own == line && matches!(request, Request::Ack(_)))
+        requests.any(|(_, at_line, request)| at_line == line && matches!(request, Request::Ack(_)))
     };
     sentences.extend(failure.map(|(line, failure)| texts::repeats_error(language, &failure.detail, line)));
     if let RepeatedWork::Delivered(queue, _) = repetition.work

@@ -12,8 +12,8 @@ use crate::model::program::{FindingKind, Program, Promise, PromiseKind, Relation
 /// A finding without its kind: "Order 1001 is saved and paid; nothing will ever be shipped."
 pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> String {
     let promise = scenario.promises.get(finding.promise);
-    let own = promise.and_then(|promise| own_sentence(promise, Some(finding.kind), language, rows(finding)));
-    own.unwrap_or_else(|| {
+    let written = promise.and_then(|promise| own_sentence(promise, Some(finding.kind), language, rows(finding)));
+    written.unwrap_or_else(|| {
         let writer = SentenceWriter {
             program: &scenario.program,
             promise: promise.map(|promise| &promise.kind),
@@ -38,9 +38,9 @@ pub fn headline(findings: &[Finding], scenario: &Scenario, language: Language) -
 
 /// The sentence for a run without findings: the first that a promise has for it.
 pub fn healthy(scenario: &Scenario, language: Language) -> String {
-    let mut own = scenario.promises.iter();
-    let own = own.find_map(|promise| own_sentence(promise, None, language, PromiseRows::default()));
-    own.unwrap_or_else(|| texts::healthy(language).to_owned())
+    let mut promises = scenario.promises.iter();
+    let written = promises.find_map(|promise| own_sentence(promise, None, language, PromiseRows::default()));
+    written.unwrap_or_else(|| texts::healthy(language).to_owned())
 }
 
 /// In English if the scenario has no sentence in this language.

@@ -34,21 +34,21 @@ impl OtherRuns {
         if let Some(known) = self.strikes.borrow().get(&fault) {
             return *known;
         }
-        let Some(own) = faults.get(fault) else { return false };
+        let Some(wanted) = faults.get(fault) else { return false };
         // A fault may make a run longer, but not many times as long.
         let events_max = world.event_count().saturating_mul(4).saturating_add(10_000);
         let strikes = |faults: &[Fault]| {
             let (world, _) = end_of(&scenario.program, faults, events_max);
-            let own = faults.iter().position(|other| other == own);
-            own.is_some_and(|own| world.strikes().nth(own) == Some(true))
+            let position = faults.iter().position(|other| other == wanted);
+            position.is_some_and(|position| world.strikes().nth(position) == Some(true))
         };
         let without = |other: usize| {
             let kept = faults.iter().enumerate().filter(|(index, _)| *index != other);
             kept.map(|(_, fault)| fault.clone()).collect::<Vec<Fault>>()
         };
         let others = (0..faults.len()).filter(|other| *other != fault);
-        let strikes = scenario.program.missing_site(own) == MissingSite::NotReached
-            && (strikes(std::slice::from_ref(own))
+        let strikes = scenario.program.missing_site(wanted) == MissingSite::NotReached
+            && (strikes(std::slice::from_ref(wanted))
                 // The run had more faults than these.
                 || world.strikes().count() > faults.len() && strikes(faults)
                 || (3..=LEFT_OUT_MAX).contains(&faults.len()) && others.into_iter().any(|other| strikes(&without(other))));

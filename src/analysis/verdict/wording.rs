@@ -112,7 +112,7 @@ impl Assessment {
             return String::new();
         };
         let program = &scenario.program;
-        let text = match (*count, scenario.promises.get(promise).map(|own| &own.kind)) {
+        let text = match (*count, scenario.promises.get(promise).map(|promise| &promise.kind)) {
             (PromiseCount::Left { rows, relation }, Some(PromiseKind::No(set) | PromiseKind::AtMost(_, set)))
                 if set.filter.is_some() =>
             {

@@ -26,8 +26,8 @@ impl TraceQuery<'_> {
             let message = self.handled(*delivery);
             message == handled || message.is_some_and(|message| sources.contains(&entry(message)))
         };
-        let mut own = batch.iter().copied().filter(is_source);
-        own.next().filter(|_| own.next().is_none())
+        let mut sources = batch.iter().copied().filter(is_source);
+        sources.next().filter(|_| sources.next().is_none())
     }
 
     /// The delivery and the message that the pass of a step works on in this step.
@@ -39,15 +39,15 @@ impl TraceQuery<'_> {
 
     /// False for a step of a batch that is about another message.
     pub fn concerns(&self, step: EventId, message: MessageRef) -> bool {
-        let own = self.own_delivery(step);
-        own.is_none_or(|delivery| self.handled(delivery) == Some(message))
+        let delivery = self.own_delivery(step);
+        delivery.is_none_or(|delivery| self.handled(delivery) == Some(message))
     }
 
     /// True if two different passes of one `receive … parallel` in one process ran at the same time.
     pub fn are_side_by_side(&self, earlier: &Pass, later: &Pass) -> bool {
         let block = self
             .block(later)
-            .filter(|block| self.block(earlier).is_none_or(|own| own == *block));
+            .filter(|block| self.block(earlier).is_none_or(|other| other == *block));
         let intake = block.map(|block| self.program.settings.intake(block.service, block.trigger));
         intake.is_some_and(|intake| intake.handlers > 1)
             && !std::ptr::eq(earlier, later)
@@ -99,7 +99,7 @@ pub(super) fn entry_refused(case: &Case<'_, '_>) -> Option<Reason> {
     let first = (visit(last)? + 1).checked_sub(number)?;
     let is_accepted = |id: EventId| {
         trace.is_same_step(id, last)
-            && visit(id).is_some_and(|own| (first..first + count).contains(&own))
+            && visit(id).is_some_and(|number| (first..first + count).contains(&number))
             && matches!(trace.outcome(id), Some(StepOutcome::Ok | StepOutcome::Rows(_)))
     };
     // After an interruption the pass had no chance to send the entry again.

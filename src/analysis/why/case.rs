@@ -59,7 +59,7 @@ impl<'a, 's> Case<'a, 's> {
     /// True if the finding disappears without the instruction of this write. If the run cannot be tried, true for a deletion.
     pub fn needs(&self, write: &DecidingWrite) -> bool {
         let service = self.trace.program.process(write.instance).map(|(service, ..)| service);
-        let stays = service.and_then(|own| self.counterfactuals.occurs_without((own, write.pc), self.finding));
+        let stays = service.and_then(|service| self.counterfactuals.occurs_without((service, write.pc), self.finding));
         stays.map_or(write.is(Change::Delete), |stays| !stays)
     }
 

@@ -57,8 +57,8 @@ impl<'a> TraceQuery<'a> {
             let log = self.evidence.facts(relation);
             let first = log.partition_point(|fact| fact.stamp == INITIAL || fact.stamp.event < id);
             let later = (first..).map_while(|at| log.get(at));
-            let own = later.take_while(|fact| fact.stamp.event == id);
-            found.extend(own.map(|fact| (entry_of(relation, fact), fact)));
+            let of_event = later.take_while(|fact| fact.stamp.event == id);
+            found.extend(of_event.map(|fact| (entry_of(relation, fact), fact)));
         }
         found
     }
@@ -213,17 +213,18 @@ impl<'a> TraceQuery<'a> {
     pub fn changed_too_early(&self, id: EventId, table: Relation, row: Option<u64>) -> Option<Reason> {
         let table = table.source();
         (self.touches(id) == Some((table, TableAccess::Changes)) && self.rows(id) == Some(0)).then_some(())?;
-        let own = self.who(id).zip(self.step_of(id))?;
+        let writer = self.who(id).zip(self.step_of(id))?;
         let mut later = self.written(table).filter(|fact| {
             fact.stamp.event > id && fact.change != Change::Delete && row.is_none_or(|row| row == fact.identity)
         });
         let wanted = later.find(|fact| {
             let asked = self.statements_on(entry_of(table, fact));
             // Two statements of a service can have one step name.
-            let is_same = |used: &&UsedStatement<'_>| self.statement(id).is_some_and(|own| own == used.statement);
+            let is_same =
+                |used: &&UsedStatement<'_>| self.statement(id).is_some_and(|statement| statement == used.statement);
             let mut asked = asked
                 .iter()
-                .filter(|used| (used.instance, used.step) == own)
+                .filter(|used| (used.instance, used.step) == writer)
                 .filter(is_same);
             // Skip a statement that ran again after the commit, as in a poller.
             asked.any(|used| used.unmet.is_empty() && used.at < fact.stamp.at)

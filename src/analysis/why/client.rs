@@ -74,9 +74,9 @@ impl TraceQuery<'_> {
                 .filter(|_| self.is_ack(id) && self.failure(id).is_none())?;
             (queue == message.0 && self.who(id) == Some(pass.instance)).then_some((id, number))
         });
-        let (own, _) = acks.find(|(_, number)| *number == message.1)?;
+        let (ack, _) = acks.find(|(_, number)| *number == message.1)?;
         let (back, _) = acks.rfind(|(_, number)| *number < message.1)?;
-        say!(self, [back, own] => why_offset_went_back(place(Relation::Queue(message.0)), who(back)))
+        say!(self, [back, ack] => why_offset_went_back(place(Relation::Queue(message.0)), who(back)))
     }
 
     /// The process of a pass crashed after it, and before the timer had committed its offset.

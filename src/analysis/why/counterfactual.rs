@@ -114,9 +114,9 @@ impl<'a> Counterfactuals<'a> {
         let has_room = self.trace.cost() * (known.len() + 1) <= COUNTERFACTUAL_EVENTS;
         let findings = known.entry((service, pc)).or_insert_with(|| {
             let mut program = Program::clone(&self.trace.program);
-            let own = &mut program.services[usize::from(service)];
-            (has_room && !own.is_batch_entry(pc)).then_some(())?;
-            own.code[pc as usize] = Instruction::Jump(pc + 1);
+            let changed = &mut program.services[usize::from(service)];
+            (has_room && !changed.is_batch_entry(pc)).then_some(())?;
+            changed.code[pc as usize] = Instruction::Jump(pc + 1);
             self.findings_of(&Rc::new(program), self.trace.faults())
         });
         Some(findings.as_ref()?.iter().any(|other| is_same(other, finding)))

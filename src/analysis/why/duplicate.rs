@@ -257,7 +257,7 @@ impl TraceQuery<'_> {
         };
         self.last_before(id, |event| {
             event.instance == self.who(id)
-                && matches!(event.kind, EventKind::GaveUp { step: own, visit: nth, .. } if (own, nth) == (step, visit))
+                && matches!(event.kind, EventKind::GaveUp { step: other, visit: nth, .. } if (other, nth) == (step, visit))
         })
     }
 }

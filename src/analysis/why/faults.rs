@@ -58,7 +58,7 @@ impl TraceQuery<'_> {
             } => {
                 return self.last_before(
                     id,
-                    |cut| matches!(cut.kind, EventKind::Cut { fault: own, .. } if own == *fault),
+                    |cut| matches!(cut.kind, EventKind::Cut { fault: other, .. } if other == *fault),
                 );
             }
             EventKind::Crash { fault: None, .. } => Party::Service(self.program.process(event.instance?)?.0),
@@ -77,7 +77,7 @@ impl TraceQuery<'_> {
             .and_then(|pass| self.event(pass.began_at()))
             .map_or(event.at, |first| first.at);
         self.last_before(id, |down| {
-            matches!(down.kind, EventKind::Down { party: own, until, .. } if own == party && (event.sent_at <= until || until >= began))
+            matches!(down.kind, EventKind::Down { party: other, until, .. } if other == party && (event.sent_at <= until || until >= began))
         })
     }
 
@@ -103,15 +103,15 @@ impl TraceQuery<'_> {
 
     /// The first strike of a fault.
     pub fn strike(&self, fault: usize) -> Option<Incident> {
-        let (own, _) = self.since(0).find(|(id, _)| self.fault_at(*id) == Some(fault))?;
-        Some(self.incident(own))
+        let (strike, _) = self.since(0).find(|(id, _)| self.fault_at(*id) == Some(fault))?;
+        Some(self.incident(strike))
     }
 
     /// Adds a sentence for each of these faults, unless the reason names it or a failure like it.
     pub fn led_by_faults(&self, reason: Reason, faults: &[usize]) -> Reason {
         let named: FaultSet = reason.incidents.iter().filter_map(|id| self.fault_at(*id)).collect();
         let unnamed = faults.iter().copied().filter(|fault| !named.contains(fault));
-        let unnamed = unnamed.filter(|fault| self.state_fault(*fault).is_some_and(|own| !reason.says(&own)));
+        let unnamed = unnamed.filter(|fault| self.state_fault(*fault).is_some_and(|sentence| !reason.says(&sentence)));
         let last = reason.events.iter().copied().max().unwrap_or(EventId::MAX);
         let (before, later): (FaultSet, FaultSet) = unnamed.partition(|fault| self.trace.struck[*fault] <= Some(last));
         reason.after(self.state_faults(&before)).and(self.state_faults(&later))

@@ -45,7 +45,7 @@ pub(super) fn not_deleted(case: &Case<'_, '_>) -> Option<Reason> {
     let is_delete = |statement: &Statement| matches!(statement, Statement::Delete(delete) if delete.table == table);
     let mut requests = trace.program.services.iter().flat_map(|service| service.requests());
     let is_deleted = requests.any(|(.., request)| {
-        matches!(request, Request::Sql { database: own, statement, .. } if *own == database && statement.steps().into_iter().any(is_delete))
+        matches!(request, Request::Sql { database: other, statement, .. } if *other == database && statement.steps().into_iter().any(is_delete))
     });
     if !is_deleted {
         return say!(trace, insert => why_never_deleted(place(relation)));

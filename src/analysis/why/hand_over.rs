@@ -31,7 +31,7 @@ impl TraceQuery<'_> {
 
     /// The statement by which the pass of a step found the row of its item, and that row.
     pub fn row_taken(&self, step: EventId) -> Option<(EventId, Entry)> {
-        let (items, own) = (self.journeys.of_event(step), self.history.pass_of(step));
+        let (items, pass) = (self.journeys.of_event(step), self.history.pass_of(step));
         let earlier = self.before(step);
         let hops = earlier.flat_map(|id| self.journeys.hops_of(id));
         let mut rows = hops.filter(|hop| {
@@ -44,7 +44,7 @@ impl TraceQuery<'_> {
                     .any(|item| items.contains(item))
         });
         let is_foreign = |row: Entry| match self.versions(row).next() {
-            Some(first) => first.stamp == INITIAL || self.history.pass_of(first.stamp.event) != own,
+            Some(first) => first.stamp == INITIAL || self.history.pass_of(first.stamp.event) != pass,
             None => false,
         };
         // If an item has several rows, prefer the row of the current loop round.

@@ -103,15 +103,15 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
     let absorbed = absorbed::after(trace, 0, None);
     let ended = trace.passes().filter_map(|pass| trace.interruption(pass.began_at()));
     let failures = trace.ids_from(0).filter_map(|id| trace.failure(id));
-    let is_absorbing = |own: &Incident| {
+    let is_absorbing = |incident: &Incident| {
         absorbed
             .as_ref()
-            .is_some_and(|reason| reason.events.contains(&own.event))
+            .is_some_and(|reason| reason.events.contains(&incident.event))
     };
     let incident = ended
         .chain(failures)
-        .filter(|own| !is_absorbing(own))
-        .min_by_key(|own| own.event);
+        .filter(|incident| !is_absorbing(incident))
+        .min_by_key(|incident| incident.event);
     let lease = trace.first_between(0, EventId::MAX, |event| {
         matches!(event.kind, EventKind::LeaseEnded { .. })
     });
@@ -141,7 +141,8 @@ fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
                 _ => None,
             });
             let delivery = trace.first_between(id, EventId::MAX, |later| {
-                later.at >= until && matches!(later.kind, EventKind::Delivery { queue: own, .. } if Some(own) == queue)
+                later.at >= until
+                    && matches!(later.kind, EventKind::Delivery { queue: from, .. } if Some(from) == queue)
             });
             let sent = delivery.and_then(|delivery| trace.event(trace.message(trace.handled(delivery)?)?.0?));
             match queue.filter(|_| sent.is_some_and(|sent| sent.at < until)) {
@@ -218,7 +219,7 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
     let (look, row, work) = later.next()?;
     let table = row.relation;
     // A pass that only changes the row has released it for the next one.
-    let (released, work) = match (work, later.find_map(|(_, own, work)| work.filter(|_| own == row))) {
+    let (released, work) = match (work, later.find_map(|(_, other, work)| work.filter(|_| other == row))) {
         (None, Some(work)) if trace.changes_row(look, row) => (look, work),
         _ => {
             let work = work.or(Some(look).filter(|look| trace.changes_row(*look, row)))?;
@@ -248,7 +249,7 @@ fn rolled_back(trace: &TraceQuery<'_>, pass: &Pass, end: Incident) -> Option<Rea
 /// An `on` line caught the error.
 fn handled(trace: &TraceQuery<'_>, failure: Incident) -> Option<Reason> {
     let pass = trace.pass_at(trace.failure(failure.event)?.event)?;
-    let is_error = |read: &BranchRead| matches!(read, BranchRead::Result(Lookup { event: Some(own), .. }) if trace.failure(*own).is_some());
+    let is_error = |read: &BranchRead| matches!(read, BranchRead::Result(Lookup { event: Some(event), .. }) if trace.failure(*event).is_some());
     let mut later = trace
         .branches(pass)
         .filter(|branch| branch.execution.events > failure.event);

@@ -181,10 +181,10 @@ impl TraceQuery<'_> {
         };
         let last = pass.steps.iter().rfind(|step| **step < event);
         let failure = last.filter(|_| pass.end == PassOutcome::Failed(event));
-        let (own, pass) = (pass, Some(id));
+        let (ended, pass) = (pass, Some(id));
         Some(
             failure
-                .and_then(|last| self.failure_of_request(own, *last))
+                .and_then(|last| self.failure_of_request(ended, *last))
                 .unwrap_or(Incident { event, pass }),
         )
     }

@@ -47,8 +47,8 @@ pub(super) fn message(case: &Case<'_, '_>) -> Option<Reason> {
     let Relation::Queue(queue) = held(case).filter(|held| !is_dead(case.trace, held.relation))?.relation else {
         return None;
     };
-    let mut own = case.finding.messages.iter().filter(|message| message.0 == queue);
-    own.find_map(|message| message_left(case.trace, *message))
+    let mut messages = case.finding.messages.iter().filter(|message| message.0 == queue);
+    messages.find_map(|message| message_left(case.trace, *message))
 }
 
 fn is_dead(trace: &TraceQuery<'_>, relation: Relation) -> bool {
@@ -180,7 +180,7 @@ fn receivers_gone(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason>
     let receives = |kind: &TriggerKind| matches!(*kind, TriggerKind::Receive { queue, .. } if queue == message.0);
     let processes = trace.program.processes();
     let receivers = processes.filter(|(_, service, _)| service.triggers.iter().any(|trigger| receives(&trigger.kind)));
-    let receivers: Vec<InstanceId> = receivers.flat_map(|(.., own)| own).collect();
+    let receivers: Vec<InstanceId> = receivers.flat_map(|(.., instances)| instances).collect();
     let ends = receivers.iter().map(|who| trace.final_end(*who));
     let ends: Vec<EventId> = ends.collect::<Option<_>>()?;
     let queue = Relation::Queue(message.0);

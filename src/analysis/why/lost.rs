@@ -83,7 +83,7 @@ impl<'a, 's> LostItem<'a, 's> {
     fn was_in_memory(&self, event: EventId) -> bool {
         let trace = self.trace;
         let service = trace.who(event).and_then(|who| trace.service(who));
-        let leads_on = |service: &Service| service.requests().any(|(.., own)| self.routes.leads_on(own));
+        let leads_on = |service: &Service| service.requests().any(|(.., request)| self.routes.leads_on(request));
         service.is_some_and(|service| !service.memory.is_empty() && leads_on(service))
     }
 
@@ -167,8 +167,8 @@ impl<'a, 's> LostItem<'a, 's> {
         if let Some(end) = trace.process_end(who, made, EventId::MAX) {
             return Some(say!(trace, [end] => why_left_in_memory(who(who)))?.naming(end));
         }
-        let mut own = trace.passes().filter(|pass| pass.instance == who);
-        let (pass, step) = own.find_map(|pass| match pass.end {
+        let mut passes = trace.passes().filter(|pass| pass.instance == who);
+        let (pass, step) = passes.find_map(|pass| match pass.end {
             PassOutcome::Running(step) => Some((pass, step)),
             _ => None,
         })?;

@@ -94,9 +94,12 @@ impl Crossing<'_, '_> {
         let received = trace.received(self.late);
         let message_of = |id| trace.received(id).map(|(_, message)| message);
         let is_own = |id: EventId| {
-            let own = trace.journeys.of_event(id);
+            let carried = trace.journeys.of_event(id);
             let is_same_message = received.is_some_and(|(_, message)| message_of(id) == Some(message));
-            let is_same_item = items != others && own.iter().any(|item| items.contains(item) && !others.contains(item));
+            let is_same_item = items != others
+                && carried
+                    .iter()
+                    .any(|item| items.contains(item) && !others.contains(item));
             (is_same_message || is_same_item)
                 && trace
                     .who(id)

@@ -99,7 +99,7 @@ impl<'a, 's> Phantom<'a, 's> {
         trace.upstream(self.made).find_map(|sent| {
             let pass = trace.pass_at(sent)?;
             routes.has_block(trace.block(pass)?).then_some(())?;
-            let writes = |id: &EventId| trace.request(*id).is_some_and(|own| routes.reaches(own));
+            let writes = |id: &EventId| trace.request(*id).is_some_and(|request| routes.reaches(request));
             // In a loop, the write of this round is the nearest one.
             let attempt = pass
                 .steps
@@ -113,7 +113,7 @@ impl<'a, 's> Phantom<'a, 's> {
                 .or(attempt);
             let failure = attempt
                 .and_then(|id| trace.failure(id))
-                .filter(|own| !trace.is_unanswered(own.event));
+                .filter(|failure| !trace.is_unanswered(failure.event));
             match (failure.or_else(|| trace.interruption(sent)), attempt) {
                 (Some(end), _) if end.event < sent => {
                     say!(trace, [end.event, sent] =>

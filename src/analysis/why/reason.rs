@@ -86,10 +86,10 @@ impl Reason {
     /// Appends the sentences and events of another reason.
     pub fn and(mut self, next: Option<Reason>) -> Reason {
         let Some(next) = next else { return self };
-        for (own, more) in self.sentences.iter_mut().zip(&next.sentences) {
+        for (sentence, more) in self.sentences.iter_mut().zip(&next.sentences) {
             // Two reasons can rest on the same failure, which is said once.
-            if !own.contains(more.trim_end_matches('.')) {
-                *own = [own.as_str(), more].join(" ").trim().to_owned();
+            if !sentence.contains(more.trim_end_matches('.')) {
+                *sentence = [sentence.as_str(), more].join(" ").trim().to_owned();
             }
         }
         self.events.extend(next.events);

@@ -111,7 +111,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
 /// The reasons that fit and name only services of the journey, the best first.
 pub(super) fn reasons<'a>(case: &'a Case<'_, '_>) -> impl Iterator<Item = Reason> + 'a {
     let (shape, services) = (shape(case), case.way.services());
-    let rules = TABLE.iter().filter(move |(own, _)| *own == shape);
+    let rules = TABLE.iter().filter(move |(rule_shape, _)| *rule_shape == shape);
     let is_surplus = matches!(shape, JourneyShape::Forks | JourneyShape::Unfounded);
     let aborted = is_surplus.then(|| client::read_aborted(case)).flatten();
     let found = rules.filter_map(|(_, rule)| rule(case));

@@ -254,10 +254,10 @@ impl<'a> TraceQuery<'a> {
             .clone()
             .find(|id| matches!(self.kind(*id), Some(EventKind::Delivery { .. })))?;
         // In a batch, the chain leads to the first message, whichever one the step is about.
-        let own = chain
+        let received = chain
             .find(|id| self.is_same_pass(*id, delivery))
             .and_then(|step| self.received(step));
-        let delivery = own.map_or(delivery, |(own, _)| own);
+        let delivery = received.map_or(delivery, |(event, _)| event);
         Some((delivery, self.handled(delivery)?))
     }
 

@@ -42,10 +42,10 @@ impl<'a> TraceQuery<'a> {
         let (.., instances) = self.program.processes().nth(usize::from(block.service))?;
         let (range, all) = (block.range(self.program), &self.trace.decisions().branches);
         let last_of = |instance| {
-            let mut own = all.iter().rev().filter(|branch| {
+            let mut branches = all.iter().rev().filter(|branch| {
                 branch.execution.instance == instance && (range.start..wanted).contains(&branch.execution.pc)
             });
-            let last = own.find(|branch| self.leaves_out(branch, wanted) || self.guards(branch, wanted));
+            let last = branches.find(|branch| self.leaves_out(branch, wanted) || self.guards(branch, wanted));
             last.filter(|branch| self.leaves_out(branch, wanted))
         };
         let running = instances.filter(|instance| self.trace.last.instance(*instance).up);
@@ -78,8 +78,8 @@ impl<'a> TraceQuery<'a> {
     /// The row is as it was, but the value that a statement compares it with has moved past it.
     pub fn out_of_reach(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let columns: Vec<u16> = unmet_columns(used).collect();
-        let own = self.last_write(row, &columns, EventId::MAX);
-        (!columns.is_empty() && own.is_none_or(|write| write.is(Change::Insert))).then_some(())?;
+        let last_write = self.last_write(row, &columns, EventId::MAX);
+        (!columns.is_empty() && last_write.is_none_or(|write| write.is(Change::Insert))).then_some(())?;
         let bound = self.write_of_bound(self.lookup_of(used)?, row.relation, &columns)?;
         Some(
             self.no_longer_found(&bound, used, row)?
@@ -99,7 +99,7 @@ impl<'a> TraceQuery<'a> {
             .table_schema(row.relation)?
             .names
             .iter()
-            .position(|own| *own == name)?;
+            .position(|column| *column == name)?;
         self.last_write(row, &[column as u16], EventId::MAX)
     }
 
@@ -117,7 +117,7 @@ impl<'a> TraceQuery<'a> {
     /// The row began to meet the condition of a statement only after the statement last ran.
     pub fn written_too_late(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let (step, first) = ((used.instance, used.step), self.commits(row).next());
-        let is_late = |event: EventId| self.event(event).is_some_and(|own| used.at < own.at);
+        let is_late = |event: EventId| self.event(event).is_some_and(|event| used.at < event.at);
         if self.inserter(row).is_some() && first.is_some_and(is_late) {
             return say!(self, self.last_change(row) => why_read_before(place(row.relation), step(step), who(step.0)));
         }

@@ -40,9 +40,10 @@ impl<'a, 's> Way<'a, 's> {
         let entry_of = |subject: &Subject| trace.journeys.entry_of(subject, trace.trace);
         let messages = finding.messages.iter().take(PASSES_MAX).copied().map(entry);
         let entries = subjects.iter().filter_map(|subject| entry_of(subject)).chain(messages);
-        let own = entry_of(&finding.subject).map(|entry| trace.journeys.of_entry_at(entry, finding.subject.made));
-        let items = match (own, &finding.details) {
-            (Some(own @ [_, ..]), FindingDetails::Pairing { .. } | FindingDetails::Left(_)) => own.to_vec(),
+        let subject_items =
+            entry_of(&finding.subject).map(|entry| trace.journeys.of_entry_at(entry, finding.subject.made));
+        let items = match (subject_items, &finding.details) {
+            (Some(items @ [_, ..]), FindingDetails::Pairing { .. } | FindingDetails::Left(_)) => items.to_vec(),
             _ => trace.items_of(finding.facts.iter().copied()),
         };
         Way::new(trace, items, entries.collect(), &[&finding.facts, known].concat())
@@ -68,9 +69,10 @@ impl<'a, 's> Way<'a, 's> {
             }
         }
         let hops = way.events.iter().flat_map(|id| trace.journeys.hops_of(*id));
-        let own = hops.filter(|hop| hop.kind != HopKind::Refused && way.has_item(trace.journeys.of_entry(hop.entry)));
+        let of_item =
+            hops.filter(|hop| hop.kind != HopKind::Refused && way.has_item(trace.journeys.of_entry(hop.entry)));
         let mut known = BTreeSet::new();
-        let all = entries.first().copied().into_iter().chain(own.map(|hop| hop.entry));
+        let all = entries.first().copied().into_iter().chain(of_item.map(|hop| hop.entry));
         way.entries = all
             .chain(entries.iter().copied())
             .filter(|entry| known.insert(*entry))

@@ -33,10 +33,10 @@ struct CommittedChange<'s> {
 fn writes<'s>(case: &Case<'_, 's>) -> Vec<CommittedChange<'s>> {
     let (trace, relation) = (case.trace, case.effect());
     let wrong = wrong_rows(case).unwrap_or_default();
-    let own = trace.written(relation);
-    let own = own.filter(|fact| wrong.is_empty() || wrong.contains(&fact.identity));
-    let own: Vec<&Fact> = own.collect();
-    let last = own[own.len().saturating_sub(COMPARED_MAX)..].iter();
+    let facts = trace.written(relation);
+    let facts = facts.filter(|fact| wrong.is_empty() || wrong.contains(&fact.identity));
+    let facts: Vec<&Fact> = facts.collect();
+    let last = facts[facts.len().saturating_sub(COMPARED_MAX)..].iter();
     let write = |fact: &&'s Fact| {
         let (step, row) = (trace.writer(relation, fact)?, entry_of(relation, fact));
         Some(CommittedChange { step, row, fact })
@@ -60,8 +60,8 @@ fn wrong_rows(case: &Case<'_, '_>) -> Option<Vec<u64>> {
     let schema = &trace.program.databases[usize::from(*database)].tables;
     let last = trace.trace.last.database(*database);
     let rows = last.found_rows(schema, !0, &statement, &[], trace.evidence.now());
-    let own = rows.into_iter().filter(|(table, _)| *table == select.table);
-    Some(own.map(|(_, row)| row).collect())
+    let of_table = rows.into_iter().filter(|(table, _)| *table == select.table);
+    Some(of_table.map(|(_, row)| row).collect())
 }
 
 /// Each write with each earlier one, the nearest first.
@@ -166,12 +166,12 @@ pub(super) fn write_skew(case: &Case<'_, '_>) -> Option<Reason> {
         let read = read_before(trace, first, second)?;
         let reader = trace.who(read).zip(trace.step_of(read))?;
         let asked = trace.statements_on(first.row);
-        let mut own = asked
+        let mut statements = asked
             .iter()
             .filter(|used| (used.instance, used.step) == reader)
             .peekable();
         // For an aggregate, no conditions are available to test.
-        let would_find = own.peek().is_none() || own.any(|used| used.unmet.is_empty());
+        let would_find = statements.peek().is_none() || statements.any(|used| used.unmet.is_empty());
         race(trace, first, second, read).filter(|_| would_find || trace.finds(read, first.row))
     })
 }

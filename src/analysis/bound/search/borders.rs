@@ -26,9 +26,9 @@ impl BoundSearch {
 
     /// Returns the run of one side of a border. A value that holds uses its neighbour's conditions, so only the number differs.
     fn side(&mut self, value: i64, neighbour: i64, with_crash: bool) -> Option<Witness> {
-        let own = self.samples.at(value, with_crash).ok()?.clone();
-        if !own.verdict.is_healthy() {
-            return self.witness(value, &own.case);
+        let sample = self.samples.at(value, with_crash).ok()?.clone();
+        if !sample.verdict.is_healthy() {
+            return self.witness(value, &sample.case);
         }
         let mut case = self.samples.at(neighbour, with_crash).ok()?.case.clone();
         let witness = self.witness(value, &case)?;

@@ -78,7 +78,7 @@ fn last(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
     let path = main_path(body.trigger);
     let from = outermost.map_or(0, |(_, ack)| ack.block.line);
     let is_early = |block: &Block<'_>| {
-        block.line >= from && settles(place, block, &["ack"]) && path.iter().any(|own| own.line == block.line)
+        block.line >= from && settles(place, block, &["ack"]) && path.iter().any(|step| step.line == block.line)
     };
     let answers = |block: &Block<'_>| settles(place, block, &["ack", "nack"]) && !is_early(block);
     let mut splices = Vec::new();
@@ -116,8 +116,8 @@ fn before_exit(editable: &Editable<'_>, exit: &Block<'_>, line: &str) -> Splice 
     if !is_inline(exit) {
         return editable.new_lines(lines.start, lines.start, line);
     }
-    let (head, own) = exit.words.split_at(exit.words.len() - action(exit).len());
-    let block = format!("{}\n  {line}\n  {}", editable.code(head), editable.code(own));
+    let (head, exit_words) = exit.words.split_at(exit.words.len() - action(exit).len());
+    let block = format!("{}\n  {line}\n  {}", editable.code(head), editable.code(exit_words));
     (lines.clone(), editable.new_lines(lines.start, lines.start, &block).1)
 }
 
@@ -134,7 +134,10 @@ fn removed(editable: &Editable<'_>, place: &MessageScope<'_>, is_gone: &dyn Fn(&
             splices.push((statement.lines.clone(), String::new()));
             continue;
         }
-        for branch in std::iter::once(*block).chain(*handlers).filter(|own| is_emptied(own)) {
+        for branch in std::iter::once(*block)
+            .chain(*handlers)
+            .filter(|branch| is_emptied(branch))
+        {
             splices.push(match branch.children.first() {
                 _ if branch.is("else") && !branch.words.begins("else if") => (editable.lines(branch), String::new()),
                 Some(first) => (
@@ -152,7 +155,7 @@ fn removed(editable: &Editable<'_>, place: &MessageScope<'_>, is_gone: &dyn Fn(&
     };
     let kept = splices
         .iter()
-        .filter(|own| !splices.iter().any(|outer| is_within(own, outer)));
+        .filter(|splice| !splices.iter().any(|outer| is_within(splice, outer)));
     kept.cloned().collect()
 }
 

@@ -52,7 +52,7 @@ impl<'d> Consumer<'d> {
         } else {
             return None;
         };
-        let own = MessageScope {
+        let scope = MessageScope {
             bodies: bodies_of(bodies, trigger),
             message,
             key,
@@ -60,9 +60,9 @@ impl<'d> Consumer<'d> {
         let calls = std::iter::once(trigger).chain(main_path(trigger));
         let handlers = calls.filter_map(|block| inlined(service, block));
         let mut places: Vec<MessageScope<'d>> = handlers
-            .filter_map(|(handle, arguments)| own.passed(editable, bodies_of(bodies, handle), &arguments))
+            .filter_map(|(handle, arguments)| scope.passed(editable, bodies_of(bodies, handle), &arguments))
             .collect();
-        places.insert(0, own);
+        places.insert(0, scope);
         places.retain(|place| !place.bodies.is_empty());
         Some(Consumer {
             service,

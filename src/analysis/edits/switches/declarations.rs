@@ -52,7 +52,7 @@ fn without_keys(editable: &Editable<'_>, columns: &[Word<'_>]) -> Vec<Splice> {
 pub fn instances<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
     let site = |block: &'d Block<'d>| {
         let has = |word: &str| block.children.iter().any(|trigger| trigger.is(word));
-        let is_called = |own: &Block<'_>| own.is("handle") && is_called_again(editable, block, own);
+        let is_called = |trigger: &Block<'_>| trigger.is("handle") && is_called_again(editable, block, trigger);
         let is_worker = has("receive") || has("every") || has("follow");
         let count = service(editable, block)
             .filter(|_| is_worker || block.children.iter().any(is_called))?
@@ -84,8 +84,8 @@ fn with_instances(editable: &Editable<'_>, service: &Block<'_>, current: u16, ch
     let mut splices = vec![(service.words[1].span().end..service.words[1 + count].span().end, words)];
     // Each instance would fire each `at`, and so place the same order again.
     let first = format!("'{}#1'", service.name());
-    for trigger in service.children.iter().filter(|own| current == 1 && own.is("at")) {
-        splices.push(match trigger.children.first().map(|own| editable.lines(own).start) {
+    for trigger in service.children.iter().filter(|child| current == 1 && child.is("at")) {
+        splices.push(match trigger.children.first().map(|line| editable.lines(line).start) {
             Some(start) => editable.new_lines(start, start, &format!("if self <> {first} done")),
             None => {
                 let head = if trigger.words.get(2)?.is("times") { 6 } else { 2 };
@@ -141,8 +141,8 @@ fn duration(editable: &Editable<'_>, block: &Block<'_>) -> Millis {
             ..,
         ] if verb.is("sleep") => *time,
         [verb, party, ..] if verb.is("call") => outsides
-            .find(|own| *own.record.name == *party.text)
-            .map_or(0, |own| own.takes),
+            .find(|outside| *outside.record.name == *party.text)
+            .map_or(0, |outside| outside.takes),
         _ => 0,
     }
 }
@@ -155,13 +155,13 @@ pub fn brokers<'d>(editable: &'d Editable<'d>) -> Vec<Site<'d>> {
         let current = broker.product.map_or(GENERIC, |product| product.name);
         let change = move |choice: &str| {
             let needs_key =
-                product::find(choice).is_some_and(|own| own.unsupported(Clause::PublishWithoutKey).is_some());
+                product::find(choice).is_some_and(|product| product.unsupported(Clause::PublishWithoutKey).is_some());
             let text = editable.spliced(if needs_key {
                 missing_keys(editable, block)
             } else {
                 Vec::new()
             });
-            set_product(&text, block.name(), Some(choice).filter(|own| *own != GENERIC))
+            set_product(&text, block.name(), Some(choice).filter(|name| *name != GENERIC))
         };
         let site = Site::new(
             SwitchKind::Broker,
@@ -179,7 +179,7 @@ fn missing_keys(editable: &Editable<'_>, broker: &Block<'_>) -> Vec<Splice> {
     let keyed = |block: &Block<'_>| {
         let request = block.words.behind("publish")?;
         let (target, fields) = (name_before_columns(request)?, request.inside()?);
-        let is_own = broker.children.iter().any(|own| own.name() == target);
+        let is_own = broker.children.iter().any(|child| child.name() == target);
         let has_key = fields.items().iter().any(|field| field.begins("key ="));
         (is_own && !has_key && !fields.is_empty()).then(|| editable.appended(fields, ", key = 'all'"))
     };

@@ -54,8 +54,11 @@ impl<'d> Guard<'d> {
             None if condition.has("and") || condition.has("or") => return None,
             None => {
                 let is_asked = |name| condition.iter().any(|word| word.text == name);
-                let mut own = self.own_lines().filter(|own| own.line < block.line);
-                does(own.find(|own| variable(own).is_some_and(is_asked))?, &["select"])
+                let mut earlier = self.own_lines().filter(|other| other.line < block.line);
+                does(
+                    earlier.find(|other| variable(other).is_some_and(is_asked))?,
+                    &["select"],
+                )
             }
         };
         let tail = condition.rsplit(|word| word.is(")")).next()?;
@@ -92,9 +95,9 @@ impl<'d> Guard<'d> {
     pub fn shared_work(&self) -> Vec<&'d Block<'d>> {
         let borders = self.borders();
         let transaction = |block: &Block<'_>| transaction_at(&borders, block.line).map(|begin| begin.line);
-        let own = transaction(self.insert);
+        let of_insert = transaction(self.insert);
         let mut work = self.work();
-        work.retain(|block| own.is_some() && transaction(block) == own && self.is_in_database(block));
+        work.retain(|block| of_insert.is_some() && transaction(block) == of_insert && self.is_in_database(block));
         work
     }
 
@@ -146,14 +149,22 @@ impl<'d> Guard<'d> {
     pub fn joined(&self) -> Option<String> {
         let mut span = self.work();
         span.retain(|block| self.is_in_database(block));
-        let first = [*span.first()?, self.insert].into_iter().min_by_key(|own| own.line)?;
-        let last = [*span.last()?, self.insert].into_iter().max_by_key(|own| own.line)?;
+        let first = [*span.first()?, self.insert]
+            .into_iter()
+            .min_by_key(|block| block.line)?;
+        let last = [*span.last()?, self.insert]
+            .into_iter()
+            .max_by_key(|block| block.line)?;
         let is_between = |block: &&Block<'_>| first.line < block.line && block.line < last.line;
         let has_both = |body: &&Body<'_>| around(body, first).and(around(body, last)).is_some();
         let body = self.place.bodies.iter().rfind(has_both)?;
         // A branch that ends the pass, or that commits for itself, would lose its work.
         let path = main_path(body.trigger);
-        let is_nested = |block: &Block<'_>| body.statements.iter().all(|own| own.block.line != block.line);
+        let is_nested = |block: &Block<'_>| {
+            body.statements
+                .iter()
+                .all(|statement| statement.block.line != block.line)
+        };
         let mut between = path.into_iter().filter(is_between);
         if between.any(|block| exits(block) || does(block, &["commit"]) && is_nested(block)) {
             return None;
@@ -167,8 +178,9 @@ impl<'d> Guard<'d> {
         if transaction_at(&borders, last.line).is_none() {
             splices.push(self.closed(around(body, last)?, last, &span)?);
         }
-        let joining = statements(self.place.bodies).filter(|own| (first.line..=last.line).contains(&own.block.line));
-        for statement in joining.filter(|own| transaction_at(&borders, own.block.line).is_none()) {
+        let joining =
+            statements(self.place.bodies).filter(|statement| (first.line..=last.line).contains(&statement.block.line));
+        for statement in joining.filter(|statement| transaction_at(&borders, statement.block.line).is_none()) {
             splices.extend(statement.handlers.iter().filter_map(|handler| self.committed(handler)));
         }
         Some(self.editable.spliced(splices))
@@ -177,9 +189,9 @@ impl<'d> Guard<'d> {
     /// Adds `commit` to an error handler that writes and exits. Before the join, that write was autocommitted.
     fn committed(&self, handler: &Block<'_>) -> Option<Splice> {
         let lines = &handler.children;
-        let ends_transaction = lines.iter().any(|own| does(own, &["commit", "rollback"]));
+        let ends_transaction = lines.iter().any(|line| does(line, &["commit", "rollback"]));
         let is_open = handler.is("on") && lines.iter().any(exits) && !ends_transaction;
-        let write = self.statement(lines.iter().rfind(|own| is_open && writes(own))?)?;
+        let write = self.statement(lines.iter().rfind(|line| is_open && writes(line))?)?;
         let commit = format!("commit{}", self.on());
         Some(self.editable.new_lines(write.lines.end, write.lines.start, &commit))
     }
@@ -192,12 +204,15 @@ impl<'d> Guard<'d> {
             return Vec::from_iter(isolated.map(|begin| (action(open).span(), begin)));
         }
         let begin = isolated.unwrap_or_else(|| format!("begin{}", self.on()));
-        let handlers = self.statement(self.insert).into_iter().flat_map(|own| own.handlers);
-        let leaving =
-            handlers.filter(|on| on.children.iter().any(exits) && !on.children.iter().any(|own| own.is("rollback")));
+        let handlers = self
+            .statement(self.insert)
+            .into_iter()
+            .flat_map(|statement| statement.handlers);
+        let leaving = handlers
+            .filter(|on| on.children.iter().any(exits) && !on.children.iter().any(|child| child.is("rollback")));
         let starts = leaving
             .filter_map(|on| on.children.first())
-            .map(|own| self.editable.lines(own).start);
+            .map(|child| self.editable.lines(child).start);
         let mut splices = vec![self.editable.new_lines(first.lines.start, first.lines.start, &begin)];
         splices.extend(starts.map(|at| self.editable.new_lines(at, at, &format!("rollback{}", self.on()))));
         splices
@@ -206,15 +221,15 @@ impl<'d> Guard<'d> {
     /// The `commit` behind the statement with the last work, or within it if it acknowledges.
     fn closed(&self, outer: &Statement<'d>, last: &Block<'_>, work: &[&Block<'_>]) -> Option<Splice> {
         let path = main_path(self.place.body().trigger);
-        let is_ack = |block: &&Block<'_>| does(block, &["ack"]) && path.iter().any(|own| own.line == block.line);
+        let is_ack = |block: &&Block<'_>| does(block, &["ack"]) && path.iter().any(|step| step.line == block.line);
         let lines = match lines_of(outer).find(is_ack) {
             None => &outer.lines,
             Some(_) => {
-                let (branch, own) = located(self.place.bodies, last).filter(|_| !is_inline(last))?;
+                let (branch, statement) = located(self.place.bodies, last).filter(|_| !is_inline(last))?;
                 let is_elsewhere = |block: &&Block<'_>| {
                     outer.lines.contains(&block.words.span().start) && around(branch, block).is_none()
                 };
-                (!work.iter().any(is_elsewhere)).then_some(&own.lines)?
+                (!work.iter().any(is_elsewhere)).then_some(&statement.lines)?
             }
         };
         Some(

@@ -107,7 +107,8 @@ fn with_own_transaction(editable: &Editable<'_>, place: &MessageScope<'_>) -> Op
     };
     let insert = inbox_insert(&table, body.service.name(), &place.key);
     let lines = format!("begin{on}\n{insert}\non duplicate\n  rollback{on}\n  {exit}\ncommit{on}");
-    let is_work = |own: &&Statement<'_>| own.kind != StatementKind::Acknowledge && !own.block.is("keep");
+    let is_work =
+        |statement: &&Statement<'_>| statement.kind != StatementKind::Acknowledge && !statement.block.is("keep");
     let start = body.statements.iter().find(is_work)?.lines.start;
     let splices = declarations
         .into_iter()
@@ -121,9 +122,9 @@ fn new_database(editable: &Editable<'_>, service: &Block<'_>) -> Vec<Splice> {
     let above = editable
         .declared("database")
         .chain(editable.declared("broker"))
-        .filter(|own| own.line < service.line);
+        .filter(|declaration| declaration.line < service.line);
     let at = above
-        .map(|own| editable.lines(own).end)
+        .map(|declaration| editable.lines(declaration).end)
         .max()
         .unwrap_or(editable.lines(service).start);
     let declaration = format!("database {name}\n  table inbox {INBOX_COLUMNS}");

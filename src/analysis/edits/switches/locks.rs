@@ -31,13 +31,14 @@ fn site<'d>(
 ) -> Option<Site<'d>> {
     let select = select(action(block))?;
     let name = table(select)?;
-    let changes =
-        |own: &&Block<'_>| own.line >= block.line && does(own, &["update", "delete"]) && is_about(action(own), name);
+    let changes = |other: &&Block<'_>| {
+        other.line >= block.line && does(other, &["update", "delete"]) && is_about(action(other), name)
+    };
     let last_change = path
         .iter()
         .copied()
         .rfind(changes)
-        .or(Some(block).filter(|own| does(own, &["with"])))?;
+        .or(Some(block).filter(|block| does(block, &["with"])))?;
     let (body, _) = located(bodies, block)?;
     let (query, lock) = select.split_at(lock_start(select));
     let current = match lock {
@@ -94,7 +95,7 @@ fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, chan
     }
     let index = |block: &Block<'_>| {
         let mut statements = body.statements.iter();
-        statements.position(|own| lines_of(own).any(|line| line.line == block.line))
+        statements.position(|statement| lines_of(statement).any(|line| line.line == block.line))
     };
     let (first, last) = (&body.statements[index(select)?], &body.statements[index(change)?]);
     let is_between = |border: &&&Block<'_>| (first.lines.start..last.lines.end).contains(&border.words.span().start);
@@ -106,7 +107,8 @@ fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, chan
             editable.new_lines(last.lines.end, start, &format!("commit{on}")),
         ]),
         [begin] => {
-            let begin = Some(&body.statements[index(begin)?]).filter(|own| own.kind == StatementKind::Begin)?;
+            let begin =
+                Some(&body.statements[index(begin)?]).filter(|statement| statement.kind == StatementKind::Begin)?;
             Some(editable.moved(&begin.lines, start))
         }
         _ => None,

@@ -22,7 +22,8 @@ pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site
 
 fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> {
     let statements = &*body.statements;
-    let is_sending = |own: &Statement<'_>| lines_of(own).any(|block| sends(block) || does(block, &["confirm"]));
+    let is_sending =
+        |statement: &Statement<'_>| lines_of(statement).any(|block| sends(block) || does(block, &["confirm"]));
     let first = statements
         .iter()
         .position(is_sending)
@@ -40,8 +41,8 @@ fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> 
     let at = (body.service.name(), body.trigger.line);
     let marked = table(statements[marks[0]].request())?;
     let change = move |choice: &str| {
-        let splices = match transaction(body, marks[0]).filter(|own| !own.contains(&requests.start)) {
-            Some(own) => editable.moved(&requests, if choice == BEFORE { own.end } else { own.start }),
+        let splices = match transaction(body, marks[0]).filter(|marking| !marking.contains(&requests.start)) {
+            Some(marking) => editable.moved(&requests, if choice == BEFORE { marking.end } else { marking.start }),
             None => {
                 let to = if choice == BEFORE { requests.start } else { requests.end };
                 let marks = marks.iter().map(|mark| &statements[*mark].lines);
@@ -62,16 +63,16 @@ fn is_mark(body: &Body<'_>, block: &Block<'_>) -> bool {
     let is_standing = |trigger: &Block<'_>| ["every", "follow", "start"].iter().any(|word| trigger.is(word));
     let reads = |trigger: &Block<'_>| {
         let mut lines = trigger.descendants().into_iter();
-        lines.any(|own| variable(own).is_some() && is_about(action(own), marked))
+        lines.any(|line| variable(line).is_some() && is_about(action(line), marked))
     };
     let mut triggers = body.service.children.iter();
-    let is_helper = body.trigger.is("handle") && triggers.any(|own| is_standing(own) && reads(own));
+    let is_helper = body.trigger.is("handle") && triggers.any(|trigger| is_standing(trigger) && reads(trigger));
     is_standing(body.trigger) || body.owner.is("for") && reads(body.trigger) || is_helper
 }
 
 /// The lines from `begin` to `commit` around the statement at this index, if both are in its block.
 fn transaction(body: &Body<'_>, at: usize) -> Option<Range<usize>> {
-    let is_border = |own: &&Statement<'_>| matches!(own.kind, StatementKind::Begin | StatementKind::Commit);
+    let is_border = |statement: &&Statement<'_>| matches!(statement.kind, StatementKind::Begin | StatementKind::Commit);
     let begin = body.statements[..at].iter().rfind(is_border)?;
     let commit = body.next(StatementKind::Commit, at)?;
     (begin.kind == StatementKind::Begin).then_some(begin.lines.start..commit.lines.end)

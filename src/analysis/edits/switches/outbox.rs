@@ -41,12 +41,12 @@ pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site
 fn is_stored(relays: &[Relay<'_>], body: &Body<'_>, send: &Block<'_>) -> bool {
     let lines = body.trigger.descendants();
     relays.iter().any(|relay| {
-        let mut own = lines
+        let mut table_writes = lines
             .iter()
             .filter(|block| writes(block) && is_about(action(block), relay.table));
         match relay.trigger.line == body.trigger.line {
-            true => own.any(|block| block.line > send.line),
-            false => own.next().is_some() && relay.sends.iter().any(|own| target(own) == target(send)),
+            true => table_writes.any(|block| block.line > send.line),
+            false => table_writes.next().is_some() && relay.sends.iter().any(|relayed| target(relayed) == target(send)),
         }
     })
 }
@@ -74,10 +74,10 @@ fn direct<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>, at: usize) -> Opti
         let outbox = format!("{}.{}", database.name(), editable.free_table(body, database, "outbox"));
         let group = body.statements[at..]
             .iter()
-            .take_while(|own| own.kind == StatementKind::Send);
+            .take_while(|statement| statement.kind == StatementKind::Send);
         let waiting = waiting(
             editable,
-            &group.map(|own| target(own.block)).collect::<Vec<_>>(),
+            &group.map(|statement| target(statement.block)).collect::<Vec<_>>(),
             &outbox,
         );
         // A condition may use a field that this request lacks.
@@ -92,10 +92,12 @@ fn direct<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>, at: usize) -> Opti
 
 /// Moves the new `begin` after an earlier request that precedes a write, to keep that request out of the transaction.
 fn begun_late(mut splices: Vec<Splice>, before: &[Statement<'_>]) -> Vec<Splice> {
-    let write = before.iter().rposition(|own| own.kind == StatementKind::Write);
+    let write = before
+        .iter()
+        .rposition(|statement| statement.kind == StatementKind::Write);
     let earlier = before[..write.unwrap_or(0)]
         .iter()
-        .rfind(|own| own.kind == StatementKind::Send);
+        .rfind(|statement| statement.kind == StatementKind::Send);
     let start = earlier.map_or(0, |request| request.lines.end);
     for (place, text) in &mut splices {
         if text.trim_start().starts_with("begin") && place.start < start {
@@ -112,21 +114,25 @@ fn waiting(editable: &Editable<'_>, targets: &[&str], outbox: &str) -> Vec<Splic
         .filter(|topic| targets.contains(&topic.name()));
     let subscribed: Vec<&Block<'_>> = topics.collect();
     let is_target = |set: &[Word<'_>]| {
-        name(set)
-            .is_some_and(|own| targets.contains(&own) || subscribed.iter().any(|topic| mentions(&topic.words, own)))
+        name(set).is_some_and(|relation| {
+            targets.contains(&relation) || subscribed.iter().any(|topic| mentions(&topic.words, relation))
+        })
     };
     let line = |promise: &Block<'_>| {
         let (effect, rest) = head_of(promise);
         let (set, matching) = (effect.behind("one")?, rest.behind("matching")?);
         let parts = if is_target(set) {
             vec![
-                set.behind("where").map(|own| editable.code(own)),
+                set.behind("where").map(|condition| editable.code(condition)),
                 Some(of_own_row(editable, matching)),
             ]
         } else {
-            let mut sets = promise.children.iter().filter_map(|own| own.words.behind("waiting in"));
+            let mut sets = promise
+                .children
+                .iter()
+                .filter_map(|child| child.words.behind("waiting in"));
             let queue = sets.find(|set| is_target(set) && !rest.get(2..).is_some_and(is_target))?;
-            vec![queue.behind("where").map(|own| editable.code(own))]
+            vec![queue.behind("where").map(|condition| editable.code(condition))]
         };
         let parts = parts
             .into_iter()
@@ -146,14 +152,14 @@ fn relayed<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>], relay: &Relay
     let outbox = relay.table;
     let written = relay.trigger.descendants().into_iter().filter(|block| writes(block));
     let mut used = written.filter_map(|block| table(action(block))).chain([outbox]);
-    let database = database_of(editable, bodies, relay).filter(|_| !used.any(|own| is_promised(editable, own)))?;
+    let database = database_of(editable, bodies, relay).filter(|_| !used.any(|table| is_promised(editable, table)))?;
     let is_there = |body: &Body<'_>, insert: &Block<'_>| {
-        database_at(editable, body, insert.line).is_some_and(|own| own.line == database.line)
+        database_at(editable, body, insert.line).is_some_and(|other| other.line == database.line)
     };
     let mut producers: Vec<Producer<'d>> = Vec::new();
     for insert in editable
         .service_blocks()
-        .filter(|own| does(own, &["insert"]) && is_about(action(own), outbox))
+        .filter(|block| does(block, &["insert"]) && is_about(action(block), outbox))
     {
         let producer = located(bodies, insert).filter(|_| !is_inline(insert))?;
         producers.extend(is_there(producer.0, insert).then_some(producer));
@@ -168,7 +174,7 @@ fn database_of<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>], relay: &R
     let body = bodies_of(bodies, relay.trigger).first()?;
     let has_table = |database: &&Block<'_>| {
         mentions(&relay.service.words[2..], database.name())
-            && tables(database).any(|(own, _)| own.eq_ignore_ascii_case(relay.table))
+            && tables(database).any(|(name, _)| name.eq_ignore_ascii_case(relay.table))
     };
     let declared = || editable.declared("database").find(has_table);
     database_at(editable, body, relay.source.line)
@@ -185,20 +191,20 @@ fn sent_directly<'d>(
 ) -> Option<String> {
     let mut relays = relays(editable);
     let is_there =
-        |relay: &Relay<'_>| database_of(editable, bodies, relay).is_some_and(|own| own.line == database.line);
+        |relay: &Relay<'_>| database_of(editable, bodies, relay).is_some_and(|other| other.line == database.line);
     relays.retain(|relay| relay.is_standing() && relay.table.eq_ignore_ascii_case(outbox) && is_there(relay));
     let relay = relays.first().filter(|relay| sends_each_row_alike(bodies, relay))?;
     let (mut removal, mut splices) = (Removal::new(editable), Vec::new());
     for (body, insert) in producers {
-        let mut own = body.trigger.descendants().into_iter().filter(|block| sends(block));
-        let sends_already = own.any(|block| target(block) == target(relay.sends[0]));
+        let mut sending = body.trigger.descendants().into_iter().filter(|block| sends(block));
+        let sends_already = sending.any(|block| target(block) == target(relay.sends[0]));
         let rows = Some(inserted_rows(database, outbox, insert.request())?).filter(|_| !sends_already)?;
         let requests = rows
             .iter()
             .flat_map(|row| relay.sends.iter().map(move |send| relay.request(editable, send, row)));
         let commit = borders(body.trigger, database)
             .into_iter()
-            .find(|own| own.line > insert.block.line);
+            .find(|border| border.line > insert.block.line);
         let commit = commit.and_then(|commit| located(std::slice::from_ref(*body), commit));
         let commit = commit.filter(|(_, commit)| does(commit.block, &["commit"]));
         let at = commit.map_or(insert.lines.start, |(_, commit)| commit.lines.end);
@@ -206,8 +212,8 @@ fn sent_directly<'d>(
         removal.cut(insert.lines.clone());
     }
     for relay in &relays {
-        let is_gone = |own: &Block<'_>| {
-            own.is("memory") || own.is("client") || relays.iter().any(|other| other.trigger.line == own.line)
+        let is_gone = |child: &Block<'_>| {
+            child.is("memory") || child.is("client") || relays.iter().any(|other| other.trigger.line == child.line)
         };
         match relay.service.children.iter().all(is_gone) {
             true => removal.cut_declaration(relay.service),
@@ -236,7 +242,7 @@ fn inserted_rows<'d>(database: &'d Block<'d>, outbox: &str, insert: &'d [Word<'d
     let (head, rest) = insert.split_at(insert.locate("values")?.end);
     let declared = || {
         tables(database)
-            .find(|(own, _)| own.eq_ignore_ascii_case(outbox))?
+            .find(|(name, _)| name.eq_ignore_ascii_case(outbox))?
             .1
             .words
             .inside()

@@ -78,7 +78,7 @@ pub fn table<'w>(words: &[Word<'w>]) -> Option<&'w str> {
 }
 
 pub fn is_about(words: &[Word<'_>], name: &str) -> bool {
-    table(words).is_some_and(|own| own.eq_ignore_ascii_case(name))
+    table(words).is_some_and(|table| table.eq_ignore_ascii_case(name))
 }
 
 /// The name at the start of these words, without its owner: `orders` of `shop.orders`.
@@ -124,7 +124,7 @@ pub fn main_path<'b>(owner: &'b Block<'b>) -> Vec<&'b Block<'b>> {
         let inner = block.descendants();
         let leaves = inner.last().is_some_and(|last| exits(last) || does(last, &["fail"]));
         let is_branch = block.is("if") || block.is("else");
-        block.is("on") || is_branch && leaves && !inner.iter().any(|own| writes(own) || sends(own))
+        block.is("on") || is_branch && leaves && !inner.iter().any(|line| writes(line) || sends(line))
     };
     let blocks = owner.children.iter().filter(|block| !is_aside(block));
     blocks
@@ -153,8 +153,8 @@ pub fn service<'d>(editable: &'d Editable<'d>, block: &Block<'_>) -> Option<&'d 
 pub fn database_at<'d>(editable: &'d Editable<'d>, body: &Body<'_>, line: u32) -> Option<&'d Block<'d>> {
     let index = service(editable, body.service)?
         .requests()
-        .find_map(|(_, own, request)| match request {
-            Request::Sql { database, .. } if own == line => Some(*database),
+        .find_map(|(_, at_line, request)| match request {
+            Request::Sql { database, .. } if at_line == line => Some(*database),
             _ => None,
         });
     editable.declared("database").nth(usize::from(index?))
@@ -175,7 +175,7 @@ pub fn database_of_work<'d>(editable: &'d Editable<'d>, body: &Body<'_>) -> Opti
 pub fn inlined<'b>(service: &'b Block<'b>, block: &'b Block<'b>) -> Option<(&'b Block<'b>, Vec<&'b [Word<'b>]>)> {
     let words = &*block.words;
     let is_call = !block.is("handle") && !writes(block) && !sends(block);
-    let handles = service.children.iter().filter(|own| is_call && own.is("handle"));
+    let handles = service.children.iter().filter(|child| is_call && child.is("handle"));
     let mut calls = handles.filter_map(|handle| Some((handle, words.locate(&format!("{} (", handle.name()))?)));
     let (handle, call) = calls.next()?;
     Some((handle, words[call.start..].inside()?.items()))
@@ -188,10 +188,10 @@ pub fn is_called_again(editable: &Editable<'_>, service: &Block<'_>, handle: &Bl
     for _ in 0..CALLERS_MAX {
         let call = format!("call {} . {}", callee.0.name(), callee.1.name());
         let mut callers = Vec::new();
-        for own in editable.declared("service") {
-            for trigger in &own.children {
+        for service in editable.declared("service") {
+            for trigger in &service.children {
                 let calls = trigger.descendants().into_iter().filter(|block| block.words.has(&call));
-                callers.extend(calls.map(|_| (own, trigger)));
+                callers.extend(calls.map(|_| (service, trigger)));
             }
         }
         let [caller] = callers[..] else {

@@ -39,7 +39,7 @@ impl<'d> Relay<'d> {
             let sending = blocks
                 .iter()
                 .copied()
-                .filter(|own| sends(own) && action(own).has(&field));
+                .filter(|block| sends(block) && action(block).has(&field));
             Some(Relay {
                 service,
                 trigger,
@@ -66,7 +66,7 @@ impl<'d> Relay<'d> {
         while let Some(word) = words.get(index) {
             text.push_str(gap(words, index));
             match &words[index..] {
-                [own, dot, field, rest @ ..] if own.text == self.row && dot.is(".") => {
+                [variable, dot, field, rest @ ..] if variable.text == self.row && dot.is(".") => {
                     let is_alone = ["=", "(", ","].iter().any(|sign| text.trim_end().ends_with(sign))
                         && (rest.begins(",") || rest.begins(")"));
                     text.push_str(&value(editable, row, self.column(field.text), is_alone));
@@ -102,7 +102,7 @@ fn rows<'d>(source: &'d Block<'d>, blocks: &[&'d Block<'d>]) -> Option<(&'d str,
         return Some((table(source.words.inside()?)?, source.name()));
     }
     let list = variable(source).filter(|_| !does(source, &["insert"]))?;
-    let is_loop = |block: &&&Block<'_>| block.is("for") && block.words.get(3).is_some_and(|own| own.text == list);
+    let is_loop = |block: &&&Block<'_>| block.is("for") && block.words.get(3).is_some_and(|word| word.text == list);
     let row = blocks.iter().find(is_loop).map_or(list, |block| block.name());
     Some((table(action(source))?, row))
 }
@@ -113,8 +113,8 @@ fn value(editable: &Editable<'_>, row: &[(&str, &[Word<'_>])], column: &str, is_
         return format!("fresh('{column}')");
     };
     let shown = |(index, word): (usize, &Word<'_>)| {
-        let own = if word.is(":") { "" } else { &editable.text[word.span()] };
-        format!("{}{own}", gap(words, index))
+        let text = if word.is(":") { "" } else { &editable.text[word.span()] };
+        format!("{}{text}", gap(words, index))
     };
     let text: String = words.iter().enumerate().map(shown).collect();
     match is_alone || !text.contains(' ') {

@@ -38,7 +38,7 @@ impl<'d> Removal<'d> {
 
     /// Removes the head of a block; its statements take its place.
     pub fn unwrap(&mut self, block: &Block<'_>) -> Option<()> {
-        let indentation = |own: &Block<'_>| own.words.span().start - self.editable.line_start(own.line);
+        let indentation = |block: &Block<'_>| block.words.span().start - self.editable.line_start(block.line);
         let by = indentation(block.children.first()?).checked_sub(indentation(block))?;
         let (lines, inner) = (self.editable.lines(block), self.editable.line_start(block.line + 1));
         self.outdents.push((inner..lines.end, by));
@@ -58,18 +58,18 @@ impl<'d> Removal<'d> {
         let speaks_of_it = |sentence: &&Block<'_>| editable.code(&sentence.words).to_lowercase().contains(&word);
         let sentences = editable.declared("promise").flat_map(Block::sentences);
         self.cuts
-            .extend(sentences.filter(speaks_of_it).map(|own| editable.lines(own)));
-        let Some((_, table)) = tables(database).find(|(own, _)| own.eq_ignore_ascii_case(name)) else {
+            .extend(sentences.filter(speaks_of_it).map(|sentence| editable.lines(sentence)));
+        let Some((_, table)) = tables(database).find(|(table, _)| table.eq_ignore_ascii_case(name)) else {
             return;
         };
         let set = format!("waiting in {} . {name}", database.name());
         let mut gone: Vec<&Block<'_>> = editable
             .members("promise", "waiting")
-            .filter(|own| own.words.begins(&set))
+            .filter(|member| member.words.begins(&set))
             .collect();
         gone.push(table);
         let is_namesake = |block: &Block<'_>| block.is("table") || block.words.begins("create table");
-        let is_gone = |block: &Block<'_>| self.is_cut(block) || gone.iter().any(|own| own.line == block.line);
+        let is_gone = |block: &Block<'_>| self.is_cut(block) || gone.iter().any(|other| other.line == block.line);
         let mut blocks = editable.blocks.iter().flat_map(Block::descendants);
         let is_used = blocks.any(|block| mentions(&block.words, name) && !is_namesake(block) && !is_gone(block));
         if !is_used && tables(database).count() > 1 && !is_set_aside(editable.text, name) {

@@ -67,7 +67,7 @@ impl<'d> Site<'d> {
 
     /// The text for one of its other choices.
     pub fn changed(&self, choice: &str) -> Option<String> {
-        let is_other = self.current != choice && self.choices.iter().any(|own| own == choice);
+        let is_other = self.current != choice && self.choices.iter().any(|offered| offered == choice);
         is_other.then(|| (self.change)(choice)).flatten()
     }
 }

@@ -25,7 +25,7 @@ pub fn sites<'d>(kind: SwitchKind, editable: &'d Editable<'d>, bodies: &'d [Body
     let names: Vec<(&str, &str)> = sites.iter().map(|site| (site.party, site.detail)).collect();
     for (index, site) in sites.iter_mut().enumerate() {
         let siblings = names.iter().filter(|(party, _)| *party == site.party).count();
-        let twins = names.iter().filter(|own| **own == names[index]).count();
+        let twins = names.iter().filter(|name| **name == names[index]).count();
         site.number = names[..=index].iter().filter(|(party, _)| *party == site.party).count();
         site.subject = match (siblings, twins) {
             (1, _) => site.party.to_owned(),

@@ -9,14 +9,14 @@ pub fn stop_batch(editable: &Editable<'_>) -> Vec<String> {
     let batches = receivers.filter(|block| block.is("receive") && block.words.has("batch"));
     let loops = batches.flat_map(Block::descendants).filter(|block| block.is("for"));
     editable.texts(loops.map(|block| {
-        let handlers = block.descendants().into_iter().filter(|own| own.is("on"));
+        let handlers = block.descendants().into_iter().filter(|line| line.is("on"));
         handlers.filter_map(|handler| with_break(editable, handler)).collect()
     }))
 }
 
 /// Ends an error handler with `break`. `None`: it leaves the loop already, or it only skips a duplicate.
 fn with_break(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice> {
-    let leaves = |own: &&Block<'_>| ["break", "done", "fail"].iter().any(|word| own.words.has(word));
+    let leaves = |line: &&Block<'_>| ["break", "done", "fail"].iter().any(|word| line.words.has(word));
     if handler.descendants().iter().any(leaves) || handler.words.begins("on duplicate") {
         return None;
     }
@@ -58,7 +58,7 @@ fn in_loop(editable: &Editable<'_>, trigger: &Block<'_>, step: &Block<'_>) -> Op
     let (entry, rest) = request.split_at_checked(list_at)?;
     let (list, within) = rest.split_at(rest.locate("within").map_or(rest.len(), |word| word.start));
     let uses = |name: &str| {
-        let words = trigger.descendants().into_iter().flat_map(|own| &own.words);
+        let words = trigger.descendants().into_iter().flat_map(|line| &line.words);
         words.filter(|word| word.is(name)).count()
     };
     let (label, failed) = match &step.words[..step.words.len() - request.len()] {

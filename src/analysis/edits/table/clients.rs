@@ -79,8 +79,8 @@ impl Client<'_> {
     /// Replaces the value of a setting, or adds a line with it.
     fn set(&self, editable: &Editable<'_>, words: &str, value: &str) -> Option<Splice> {
         let lines = self.block.children.iter();
-        let mut own = lines.filter(|line| line.is("client") && line.name() == self.broker);
-        if let Some(stated) = own.find_map(|line| line.words.behind(words)?.first()) {
+        let mut clients = lines.filter(|line| line.is("client") && line.name() == self.broker);
+        if let Some(stated) = clients.find_map(|line| line.words.behind(words)?.first()) {
             return Some((stated.span(), value.to_owned()));
         }
         let first = editable.lines(self.block.children.first()?).start;

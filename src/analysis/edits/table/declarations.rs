@@ -50,8 +50,8 @@ pub fn unlimited_attempts(editable: &Editable<'_>) -> Vec<String> {
         let text = editable.spliced(vec![without_rule(editable, block, "attempts", 1)?]);
         // The product may have a default limit.
         let program = crate::analysis::load::read(&text).ok()?.program;
-        let mut same = program.queues.iter().filter(|own| own.name == queue.name);
-        same.all(|own| own.rules.attempts.is_none()).then_some(text)
+        let mut same = program.queues.iter().filter(|other| other.name == queue.name);
+        same.all(|other| other.rules.attempts.is_none()).then_some(text)
     });
     unlimited.collect()
 }
@@ -60,7 +60,7 @@ pub fn unlimited_attempts(editable: &Editable<'_>) -> Vec<String> {
 pub fn more_attempts(editable: &Editable<'_>) -> Vec<String> {
     let few = editable
         .queues()
-        .filter(|(_, queue)| queue.rules.attempts.is_some_and(|own| own < ATTEMPTS));
+        .filter(|(_, queue)| queue.rules.attempts.is_some_and(|attempts| attempts < ATTEMPTS));
     editable.each(few.filter_map(|(block, _)| {
         let number = block.words.get(2..)?.behind("attempts")?.first()?;
         Some((number.span(), ATTEMPTS.to_string()))
@@ -111,7 +111,7 @@ pub fn with_key(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Optio
     }
     let is_about_it = |promise: &&Block<'_>| {
         let mut compiled = editable.scenario.promises.iter();
-        compiled.any(|own| own.line == promise.line && own.relations().get(1) == Some(&Relation::Outside(index)))
+        compiled.any(|other| other.line == promise.line && other.relations().get(1) == Some(&Relation::Outside(index)))
     };
     let promises: Vec<&Block<'_>> = editable.declared("promise").filter(is_about_it).collect();
     let columns = party.words.inside().unwrap_or_default().items();

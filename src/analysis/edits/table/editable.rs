@@ -69,10 +69,10 @@ impl<'t> Editable<'t> {
 
     /// Returns an unused table name. For a service with several databases, it must be unused in every database.
     pub fn free_table(&self, body: &Body<'_>, database: &Block<'_>, name: &str) -> String {
-        let is_seen = |own: &&Block<'_>| own.line == database.line || body.database().is_none();
+        let is_seen = |other: &&Block<'_>| other.line == database.line || body.database().is_none();
         free(name, |name| {
             let mut known = self.declared("database").filter(is_seen).flat_map(tables);
-            known.any(|(own, _)| own == name)
+            known.any(|(table, _)| table == name)
         })
     }
 
@@ -91,8 +91,9 @@ impl<'t> Editable<'t> {
         let subscribed = topics
             .flat_map(|topic| &topic.queues)
             .map(|queue| Relation::Queue(*queue));
-        let is_target = |own: &Relation| {
-            matches!(own, Relation::Queue(_) | Relation::Outside(_)) && program.short_relation_name(*own) == target
+        let is_target = |relation: &Relation| {
+            matches!(relation, Relation::Queue(_) | Relation::Outside(_))
+                && program.short_relation_name(*relation) == target
         };
         let relations = program.relations().filter(is_target).chain(subscribed);
         let facts = relations.flat_map(|relation| end.facts(relation).iter());

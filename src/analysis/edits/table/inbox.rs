@@ -47,7 +47,7 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
         return None;
     }
     let name = name_before_columns(request)?;
-    let (_, table) = tables(editable.database_of(body)?).find(|(own, _)| *own == name)?;
+    let (_, table) = tables(editable.database_of(body)?).find(|(table, _)| *table == name)?;
     let blocks = body.trigger.descendants();
     let looked_up = blocks
         .iter()
@@ -89,13 +89,13 @@ fn keyed_by_consumer(editable: &Editable<'_>, name: &str, table: &Block<'_>) -> 
     if columns.iter().any(|column| column.begins("consumer")) {
         let key = columns
             .iter()
-            .find(|own| own.begins("unique") || own.begins("primary key"))?
+            .find(|column| column.begins("unique") || column.begins("primary key"))?
             .inside()?;
         return (!key.has("consumer")).then(|| vec![before(key, "consumer, ".to_owned())]);
     }
     let (column, key) = columns
         .iter()
-        .find_map(|own| Some((*own, own.locate("primary key").filter(|key| key.start > 0)?)))?;
+        .find_map(|column| Some((*column, column.locate("primary key").filter(|key| key.start > 0)?)))?;
     let mut splices = vec![
         before(columns[0], "consumer text, ".to_owned()),
         editable.removed(&column[key]),

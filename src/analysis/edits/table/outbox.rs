@@ -18,7 +18,7 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
     // Directly following requests also go through the outbox, or they would overtake this one.
     let count = body.statements[at..]
         .iter()
-        .take_while(|own| own.kind == StatementKind::Send)
+        .take_while(|statement| statement.kind == StatementKind::Send)
         .count();
     let sends = &body.statements[at..at + count];
     // The relay retries, so handlers for outages can be dropped. A handler for refusals cannot, so the edit does not apply.
@@ -62,7 +62,9 @@ fn replaced(
         return Some(splices);
     }
     let is_alone = sends.len() == body.statements.len() && (body.owner.is("if") || body.owner.is("for"));
-    let is_owner = |own: &Statement<'_>| is_alone && own.block.line == body.owner.line && own.handlers.is_empty();
+    let is_owner = |statement: &Statement<'_>| {
+        is_alone && statement.block.line == body.owner.line && statement.handlers.is_empty()
+    };
     let bodies = editable.bodies();
     let (outer, at) = bodies
         .iter()
@@ -117,13 +119,16 @@ fn relayed<'d>(editable: &Editable<'_>, sends: &[Statement<'d>]) -> Option<(Vec<
         let mut sent = Vec::new();
         for field in fields.items() {
             let (name, value) = (field[0].text, field.get(2..)?);
-            let has_other_value = |own: &OutboxColumn<'_>| editable.code(own.value) != editable.code(value);
+            let has_other_value = |column: &OutboxColumn<'_>| editable.code(column.value) != editable.code(value);
             let is_taken = |name: &str| {
-                OWN_COLUMNS.contains(&name) || columns.iter().any(|own| own.name == name && has_other_value(own))
+                OWN_COLUMNS.contains(&name)
+                    || columns
+                        .iter()
+                        .any(|column| column.name == name && has_other_value(column))
             };
             let column = free(name, is_taken);
             sent.push(format!("{name} = row.{column}"));
-            if columns.iter().all(|own| own.name != column) {
+            if columns.iter().all(|other| other.name != column) {
                 let kind = editable.field_type(name_before_columns(request)?, name);
                 columns.push(OutboxColumn {
                     name: column,

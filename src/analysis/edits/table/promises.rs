@@ -81,7 +81,7 @@ pub fn weakened(editable: &Editable<'_>, promises: &[usize], weaker: Weaker) -> 
         let excuses = block
             .children
             .iter()
-            .filter(|own| weaker == Weaker::AtMostOne && own.is("unless"));
+            .filter(|child| weaker == Weaker::AtMostOne && child.is("unless"));
         splices.extend(excuses.map(|excuse| (editable.lines(excuse), String::new())));
     }
     editable.spliced(splices)
@@ -172,7 +172,7 @@ pub fn with_waiting(editable: &Editable<'_>, promise: &Block<'_>, waiting: &str)
 
 /// The deeper lines that continue the head of a promise: `for each …`.
 pub fn continuation<'b>(promise: &'b Block<'b>) -> impl Iterator<Item = &'b Block<'b>> {
-    let is_sentence = |block: &Block<'_>| promise.sentences().any(|own| own.line == block.line);
+    let is_sentence = |block: &Block<'_>| promise.sentences().any(|sentence| sentence.line == block.line);
     let children = promise.children.iter();
     children.take_while(move |block| !block.is("waiting") && !block.is("unless") && !is_sentence(block))
 }

@@ -15,7 +15,10 @@ fn moving(
 ) -> Vec<String> {
     let mut all = Vec::new();
     for body in editable.bodies() {
-        all.extend(body.of_kind(kind).flat_map(|(at, own)| moves(&body, at, own)));
+        all.extend(
+            body.of_kind(kind)
+                .flat_map(|(at, statement)| moves(&body, at, statement)),
+        );
     }
     all.retain(|(lines, to)| ![lines.start, lines.end].contains(to));
     editable.texts(all.iter().map(|(lines, to)| editable.moved(lines, *to)))
@@ -65,8 +68,9 @@ pub fn send_after_commit(editable: &Editable<'_>) -> Vec<String> {
 
 /// The writes up to the next `begin` or `commit`.
 fn near_writes<'s>(statements: impl Iterator<Item = &'s Statement<'s>>) -> impl Iterator<Item = &'s Statement<'s>> {
-    let near = statements.take_while(|own| !matches!(own.kind, StatementKind::Begin | StatementKind::Commit));
-    near.filter(|own| own.kind == StatementKind::Write)
+    let near =
+        statements.take_while(|statement| !matches!(statement.kind, StatementKind::Begin | StatementKind::Commit));
+    near.filter(|statement| statement.kind == StatementKind::Write)
 }
 
 /// True for a change of an existing row. An insert is the work itself, not its mark.

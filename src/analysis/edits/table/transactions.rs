@@ -7,10 +7,14 @@ use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for body in editable.bodies() {
-        let is_sql = |own: &&Statement<'_>| matches!(own.kind, StatementKind::Read | StatementKind::Write);
+        let is_sql = |statement: &&Statement<'_>| matches!(statement.kind, StatementKind::Read | StatementKind::Write);
         for (at, commit) in body.of_kind(StatementKind::Commit) {
             if let Some(begin) = body.next(StatementKind::Begin, at) {
-                changes.push([commit, begin].map(|own| (own.lines.clone(), String::new())).into());
+                changes.push(
+                    [commit, begin]
+                        .map(|border| (border.lines.clone(), String::new()))
+                        .into(),
+                );
             } else if let Some(last) = body.statements[at + 1..].iter().take_while(is_sql).last() {
                 changes.push(editable.moved(&commit.lines, last.lines.end));
             }
@@ -20,7 +24,7 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
                 changes.push(editable.moved(&begin.lines, first.lines.start));
             }
         }
-        if body.statements.iter().filter(|own| has_sql(own)).count() > 1 {
+        if body.statements.iter().filter(|statement| has_sql(statement)).count() > 1 {
             changes.extend(enclosed(editable, &body).map(Vec::from));
         }
         changes.extend(claim_with_work(editable, &body));
@@ -66,12 +70,13 @@ fn enclosed(editable: &Editable<'_>, body: &Body<'_>) -> Option<[Splice; 2]> {
     {
         return None;
     }
-    let is_work = |own: &&Statement<'_>| own.kind != StatementKind::Acknowledge && !own.block.is("keep");
+    let is_work =
+        |statement: &&Statement<'_>| statement.kind != StatementKind::Acknowledge && !statement.block.is("keep");
     let first = body.statements.iter().find(is_work)?.lines.start;
     let end = body
         .statements
         .iter()
-        .rfind(|own| has_sql(own))
+        .rfind(|statement| has_sql(statement))
         .map_or(first, |last| last.lines.end);
     Some([
         editable.new_lines(first, first, "begin"),

@@ -81,9 +81,9 @@ fn read_exercise(step: &mut Step, line: &LessonLine<'_>) -> Result<(), LessonErr
 /// Checks that nothing is missing, and fills in what follows from other lines.
 fn complete(mut step: Step) -> Result<Step, LessonError> {
     if let Some(exercise) = step.exercise() {
-        for (own, given) in [(&mut step.title, &exercise.title), (&mut step.text, &exercise.task)] {
-            if own.is_empty() {
-                *own = Wording::of(|language| given.text(language.code()));
+        for (wording, given) in [(&mut step.title, &exercise.title), (&mut step.text, &exercise.task)] {
+            if wording.is_empty() {
+                *wording = Wording::of(|language| given.text(language.code()));
             }
         }
     }

@@ -19,7 +19,7 @@ const DESIGNS_MAX: usize = 2_000;
 pub(in crate::analysis::lessons) struct SolutionSearch {
     exam: RepairExam,
     /// Edits to try: those that the learner can make alone, and those of designs that need help.
-    own: VecDeque<(Rc<Path>, LearnerEdit)>,
+    unaided: VecDeque<(Rc<Path>, LearnerEdit)>,
     helped: VecDeque<(Rc<Path>, LearnerEdit)>,
     /// Programs without comments, because an edit leaves its undo marks in comments.
     seen: BTreeSet<String>,
@@ -65,7 +65,7 @@ impl SolutionSearch {
         };
         SolutionSearch {
             exam: RepairExam { helper, ..exam.clone() },
-            own: VecDeque::from([(Rc::new(start), LearnerEdit::Nothing)]),
+            unaided: VecDeque::from([(Rc::new(start), LearnerEdit::Nothing)]),
             helped: VecDeque::new(),
             seen: BTreeSet::new(),
             trying: None,
@@ -90,7 +90,7 @@ impl SolutionSearch {
     }
 
     fn begin_next(&mut self, spent: &mut u64) -> Option<Ending> {
-        let Some((before, edit)) = self.own.pop_front().or_else(|| self.helped.pop_front()) else {
+        let Some((before, edit)) = self.unaided.pop_front().or_else(|| self.helped.pop_front()) else {
             return Some(Ending::Exhausted);
         };
         if self.seen.len() >= DESIGNS_MAX {
@@ -142,7 +142,7 @@ impl SolutionSearch {
             let queue = if path.is_helped || edit.needs_help() {
                 &mut self.helped
             } else {
-                &mut self.own
+                &mut self.unaided
             };
             queue.push_back((path.clone(), edit));
         }

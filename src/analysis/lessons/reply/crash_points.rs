@@ -64,8 +64,8 @@ fn example<'o>(observation: &'o Observation, believed: SweepClause, spent: &mut 
     let effects = verdict::effect_events(&without.design.scenario, &without.trace.last);
     let effect = effects.into_iter().flatten().next();
     let suspect = without.trace.crash_points.iter().find(|point| point.after >= effect);
-    let own = observation.run.design.crashes_and_others().0.into_iter().next();
-    let suspect = own.or_else(|| Some(Fault::Crash(suspect?.point.clone(), None)));
+    let written = observation.run.design.crashes_and_others().0.into_iter().next();
+    let suspect = written.or_else(|| Some(Fault::Crash(suspect?.point.clone(), None)));
     let is_suspect = |run: &&SweptRun| matches!((run.faults.last(), &suspect), (Some(Fault::Crash(point, _)), Some(Fault::Crash(other, _))) if point == other);
     let others = || observation.crashed().iter().filter(|run| !run.shows(believed));
     let broken = others().find(|run| run.verdict.kind().is_some());

@@ -67,15 +67,18 @@ impl Assumption {
         let program = Rc::make_mut(&mut scenario.program);
         match self {
             Assumption::IdempotencyKey { party, .. } => {
-                let parties = program.outsides.iter_mut().filter(|own| own.record.name == *party);
-                parties.for_each(|own| own.record.uniques.clear());
+                let parties = program
+                    .outsides
+                    .iter_mut()
+                    .filter(|outside| outside.record.name == *party);
+                parties.for_each(|outside| outside.record.uniques.clear());
             }
             Assumption::Deduplication { broker, queue } => {
                 let brokers = &program.brokers;
                 let queues = program.queues.iter_mut();
-                let queues =
-                    queues.filter(|own| own.name == *queue && brokers[usize::from(own.broker)].name == *broker);
-                queues.for_each(|own| own.rules.dedupe = None);
+                let queues = queues
+                    .filter(|schema| schema.name == *queue && brokers[usize::from(schema.broker)].name == *broker);
+                queues.for_each(|schema| schema.rules.dedupe = None);
             }
             Assumption::Phases { .. } | Assumption::Unshifted(_) | Assumption::WithoutFault(_) => {}
         }

@@ -28,7 +28,7 @@ impl DesignCheck {
     /// Like [`DesignCheck::new`], and also judges the run with all `faults`.
     pub(crate) fn with_own_run(scenario: &Rc<Scenario>, faults: &[Fault], limits: CheckLimits) -> DesignCheck {
         let options = CheckOptions {
-            own: Some(faults.to_vec()),
+            extra_run: Some(faults.to_vec()),
             ..CheckOptions::crashes(faults)
         };
         DesignCheck::with_options(scenario, options, limits)

@@ -145,7 +145,8 @@ impl DesignCheck {
         }
         let mut services = Timer::unshifted(&outline);
         // If no shift was tried, all timers are reported as unshifted.
-        if (self.lacks_phases || self.state != CheckState::Done) && self.timings().all(|(own, _)| !own.shifts_timers())
+        if (self.lacks_phases || self.state != CheckState::Done)
+            && self.timings().all(|(timing, _)| !timing.shifts_timers())
         {
             services = crate::analysis::search::timers(&outline)
                 .iter()

@@ -63,7 +63,7 @@ pub(super) fn added(text: &str, gap: Millis) -> Option<Scenario> {
         let triggers = statements(&outline, &service.children);
         for input in triggers
             .iter()
-            .filter(|own| own.block.is("at") || own.block.is("start"))
+            .filter(|trigger| trigger.block.is("at") || trigger.block.is("start"))
         {
             splices.extend(later_input(&outline, service, input, gap, &mut keys));
         }
@@ -122,7 +122,7 @@ fn values<'o>(words: &[Word<'o>], keys: &mut Vec<&'o str>) -> Vec<Splice> {
     let mut changes = Vec::new();
     for (index, word) in words.iter().enumerate().skip(2) {
         let (name, sign) = (&words[index - 2], &words[index - 1]);
-        let is_value = ["(", ",", "=", "||"].iter().any(|own| sign.is(own)) && !name.is("self");
+        let is_value = ["(", ",", "=", "||"].iter().any(|text| sign.is(text)) && !name.is("self");
         let is_id = sign.is("(") || name.is("id") || keys.contains(&word.text);
         let new = match word.kind {
             WordKind::Int(_) | WordKind::Text if word.text.contains(|c: char| c.is_ascii_digit()) => {

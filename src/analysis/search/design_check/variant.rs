@@ -147,7 +147,7 @@ impl CheckedDesign {
             };
             // Keep pauses: the plan treats them as waits.
             let is_crash = |fault: &Fault| matches!(fault, Fault::Crash(..));
-            let mut faults = options.own.unwrap_or(options.standing);
+            let mut faults = options.extra_run.unwrap_or(options.standing);
             faults.retain(|fault| !is_crash(fault));
             Some(run(&scenario.program, &faults, self.events_max))
         };
@@ -180,7 +180,7 @@ impl CheckedDesign {
         };
         let mut options = CheckOptions {
             standing: moved(&self.options.standing),
-            own: self.options.own.as_ref().map(moved),
+            extra_run: self.options.extra_run.as_ref().map(moved),
             ..self.options.clone()
         };
         // Size limits assume the original `until`, and faults assume the original timing. So tolerate growth and missed faults.
@@ -192,7 +192,7 @@ impl CheckedDesign {
     /// `None` if the variant cannot be made, or its run has no end.
     pub fn sweep_of(&self, variant: &Variant) -> Option<CrashSweep> {
         let short = || CheckOptions {
-            own: None,
+            extra_run: None,
             events_max: EventLimit::Short,
             ..self.options.clone()
         };

@@ -157,7 +157,7 @@ fn prompt(timers: &[Timer<'_, '_>], trace: &Trace) -> Option<Timing> {
         .filter(|event| matches!(event.kind, EventKind::Step { .. }));
     let input = steps.take_while(|step| step.instance != Some(worker)).last()?;
     Some(Timing::LONGER.with_phase(index, phase_for(&timers[index], input.at, 0, trace)))
-        .filter(|own| own.shifts_timers())
+        .filter(|timing| timing.shifts_timers())
 }
 
 /// Returns the timings in which the other timers have a round right before the end of a wait. `trace` is the run of `base`.
@@ -214,8 +214,8 @@ fn ends_of_waits(trace: &Trace) -> Vec<(Millis, InstanceId)> {
     let is_step = |event: &Event| matches!(event.kind, EventKind::Step { .. });
     let cause = |event: &Event| trace.events.get(event.cause? as usize).filter(|cause| is_step(cause));
     let has_waited = |step: &Event| {
-        let before = std::iter::successors(cause(step), |own| cause(own)).take(STEPS_AFTER_WAIT);
-        before.into_iter().any(|own| step.at - own.sent_at >= WAIT_MIN)
+        let before = std::iter::successors(cause(step), |step| cause(step)).take(STEPS_AFTER_WAIT);
+        before.into_iter().any(|earlier| step.at - earlier.sent_at >= WAIT_MIN)
     };
     let ends = trace.events.iter().filter(|event| is_step(event) && has_waited(event));
     ends.filter_map(|step| Some((step.at, step.instance?)))
@@ -235,7 +235,7 @@ fn phase_for(timer: &Timer<'_, '_>, at: Millis, moved: Millis, trace: &Trace) ->
             polls: polls @ 2..,
             until,
         } if is_of(timer, event.instance?, trace) => Some((until - event.at) / Millis::from(polls - 1))
-            .filter(|own| (0..WAIT_MIN).contains(&(own - timer.period))),
+            .filter(|interval| (0..WAIT_MIN).contains(&(interval - timer.period))),
         _ => None,
     });
     let distance = match timer.trigger.is("every") {

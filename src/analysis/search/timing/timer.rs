@@ -74,8 +74,8 @@ impl<'o, 't> Timer<'o, 't> {
     pub fn unshifted(outline: &'o Outline<'t>) -> Vec<&'t str> {
         let shifted = timers(outline);
         let is_left_out = |timer: &Timer<'o, 't>| {
-            let own = shifted.iter().filter(|other| other.trigger.line == timer.trigger.line);
-            own.count() < usize::from(timer.instances.min(INSTANCES_MAX))
+            let of_trigger = shifted.iter().filter(|other| other.trigger.line == timer.trigger.line);
+            of_trigger.count() < usize::from(timer.instances.min(INSTANCES_MAX))
         };
         let left_out = Timer::of_first_instances(outline).into_iter().filter(is_left_out);
         let mut services: Vec<&str> = left_out.map(|timer| timer.service()).collect();

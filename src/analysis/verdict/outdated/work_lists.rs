@@ -47,9 +47,9 @@ struct TableUse {
 }
 
 impl TableUse {
-    fn of(program: &Program, own: (u16, u16), trigger: &TriggerKind, code: &[Instruction]) -> TableUse {
+    fn of(program: &Program, work_list: (u16, u16), trigger: &TriggerKind, code: &[Instruction]) -> TableUse {
         let mut found = TableUse {
-            reads: matches!(*trigger, TriggerKind::Follow { database, table, .. } if (database, table) == own),
+            reads: matches!(*trigger, TriggerKind::Follow { database, table, .. } if (database, table) == work_list),
             ..TableUse::default()
         };
         let is_request = matches!(
@@ -62,7 +62,7 @@ impl TableUse {
             };
             for written in program.written_by(request) {
                 match written {
-                    Relation::Table { database, table } => found.writes_other_table |= (database, table) != own,
+                    Relation::Table { database, table } => found.writes_other_table |= (database, table) != work_list,
                     _ => found.sends = true,
                 }
             }
@@ -70,7 +70,7 @@ impl TableUse {
                 Request::CallService { .. } => found.sends = true,
                 Request::Sql {
                     database, statement, ..
-                } if *database == own.0 => found.add(statement, own.1, is_request),
+                } if *database == work_list.0 => found.add(statement, work_list.1, is_request),
                 _ => {}
             }
         }

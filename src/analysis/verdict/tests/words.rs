@@ -128,17 +128,17 @@ fn a_sentence_of_the_scenario_applies_to_its_kind_and_language() {
     let mut scenario = scenario(vec![each()]);
     let id =
         crate::model::expression::Expr::Field(Box::new(crate::model::expression::Expr::Local(CAUSE)), Rc::from("id"));
-    let own = |kind, parts| Sentence {
+    let written = |kind, parts| Sentence {
         kind,
         language: Rc::from("en"),
         parts,
     };
     scenario.promises[0].sentences = vec![
-        own(
+        written(
             Some(FindingKind::Duplicate),
             vec![SentencePart::Text(Rc::from("wrong kind"))],
         ),
-        own(
+        written(
             Some(FindingKind::Lost),
             vec![
                 SentencePart::Text(Rc::from("Nothing will be shipped for ")),
@@ -146,7 +146,7 @@ fn a_sentence_of_the_scenario_applies_to_its_kind_and_language() {
                 SentencePart::Text(Rc::from(".")),
             ],
         ),
-        own(None, vec![SentencePart::Text(Rc::from("Everything was announced."))]),
+        written(None, vec![SentencePart::Text(Rc::from("Everything was announced."))]),
     ];
     let found = judge(&scenario, &stage);
     assert_eq!(sentence(&found[0], &scenario, En), "Nothing will be shipped for 1001.");

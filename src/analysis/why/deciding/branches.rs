@@ -54,13 +54,14 @@ impl<'a> TraceQuery<'a> {
     ) -> Option<(&'a Branch, Pc)> {
         let found = self.branches(pass).filter_map(|branch| {
             let mut steps = self.block_of_branch(branch)?.steps(self.program);
-            let (pc, ..) = steps.find(|(pc, step, own)| is_wanted(*step, own) && self.leaves_out(branch, *pc))?;
+            let (pc, ..) =
+                steps.find(|(pc, step, request)| is_wanted(*step, request) && self.leaves_out(branch, *pc))?;
             Some((branch, pc))
         });
         // Prefer a branch for these items. A loop round without steps has the event of the previous round.
         found.max_by_key(|(branch, _)| {
-            let own = branch.execution.event().map(|event| self.journeys.of_event(event));
-            own.unwrap_or_default().iter().any(|item| items.contains(item))
+            let carried = branch.execution.event().map(|event| self.journeys.of_event(event));
+            carried.unwrap_or_default().iter().any(|item| items.contains(item))
         })
     }
 
@@ -70,7 +71,7 @@ impl<'a> TraceQuery<'a> {
         let is_work = |request| !self.program.written_by(request).is_empty();
         Some(
             steps
-                .find(|(pc, _, own)| is_work(own) && self.leaves_out(branch, *pc))?
+                .find(|(pc, _, request)| is_work(request) && self.leaves_out(branch, *pc))?
                 .0,
         )
     }
@@ -140,7 +141,7 @@ impl<'a> TraceQuery<'a> {
         let ((table, access), look, who) = (TableAccess::of(request)?, (read.instance, name), step.0);
         let error = read.event.and_then(|event| self.error_class(event));
         let is_empty = read.event.is_none_or(|event| self.rows(event) == Some(0));
-        (error == Some(ErrorClass::Duplicate) || read.event.and_then(|own| self.failure(own)).is_none())
+        (error == Some(ErrorClass::Duplicate) || read.event.and_then(|event| self.failure(event)).is_none())
             .then_some(())?;
         let found = self.found_by(read);
         if found.is_empty() && access != TableAccess::Inserts || is_empty && access == TableAccess::Changes {
@@ -158,13 +159,13 @@ impl<'a> TraceQuery<'a> {
             return Some(Skip { reason, write });
         }
         let is_own = |row: &&Entry| self.journeys.of_entry(**row).iter().any(|item| items.contains(item));
-        let own = found.iter().find(is_own);
-        let row = *own.or(found.first())?;
+        let of_item = found.iter().find(is_own);
+        let row = *of_item.or(found.first())?;
         // A statement that changes the row returns its own values.
         let before = read.event.map_or(EventId::MAX, |event| event + 1);
         let columns = self.columns_asked(branch, row);
         // With several columns, or several rows and none of these items, the trace does not show which value decided.
-        (columns.is_empty() || columns.len() == 1 && (own.is_some() || found.len() == 1)).then_some(())?;
+        (columns.is_empty() || columns.len() == 1 && (of_item.is_some() || found.len() == 1)).then_some(())?;
         let (write, last) = (
             self.last_write(row, &columns, before),
             self.versions_before(row, before).pop(),
@@ -194,8 +195,12 @@ impl<'a> TraceQuery<'a> {
                 if matches!(**of, Expr::Local(slot) if Some(slot) == message) {
                     return;
                 }
-                let column = (0..).zip(schema.names.iter()).find(|(_, own)| *own == name);
-                columns.extend(column.map(|(column, _)| column).filter(|own| !columns.contains(own)));
+                let column = (0..).zip(schema.names.iter()).find(|(_, other)| *other == name);
+                columns.extend(
+                    column
+                        .map(|(column, _)| column)
+                        .filter(|column| !columns.contains(column)),
+                );
             });
         }
         columns

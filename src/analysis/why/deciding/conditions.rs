@@ -11,7 +11,7 @@ impl TraceQuery<'_> {
     /// The columns of a row that the conditions of a step read.
     pub fn columns_of_condition(&self, step: EventId, row: Entry) -> Vec<u16> {
         let statement = self.statement(step);
-        statement.map_or_else(Vec::new, |own| condition_columns(own, row.relation))
+        statement.map_or_else(Vec::new, |statement| condition_columns(statement, row.relation))
     }
 }
 
@@ -21,8 +21,8 @@ pub(super) fn visit_conditions<'e>(statement: &'e Statement, on: Relation, each:
         .selects()
         .into_iter()
         .map(|select| Some((select.table, select.filter.as_ref()?)));
-    for (own, filter) in statement.steps().into_iter().map(filter_of).chain(inner).flatten() {
-        if matches!(on, Relation::Table { table, .. } if table == own) {
+    for (filtered, filter) in statement.steps().into_iter().map(filter_of).chain(inner).flatten() {
+        if matches!(on, Relation::Table { table, .. } if table == filtered) {
             filter.visit(each);
         }
     }

@@ -95,8 +95,8 @@ impl<'a> TraceQuery<'a> {
                 is_same_item || is_had && items.is_empty()
             })
         };
-        if let Some(own) = misses.iter().position(is_own) {
-            return Some(misses.swap_remove(own));
+        if let Some(index) = misses.iter().position(is_own) {
+            return Some(misses.swap_remove(index));
         }
         misses.retain(|miss| miss.cell.is_some());
         misses.pop().filter(|_| misses.is_empty())
@@ -124,7 +124,7 @@ impl<'a> TraceQuery<'a> {
         let columns: Vec<u16> = columns.collect();
         let cells = columns
             .iter()
-            .filter_map(|own| last.row.fields().nth(usize::from(*own)));
+            .filter_map(|column| last.row.fields().nth(usize::from(*column)));
         let (name, value) = cells.min_by_key(|(_, value)| rank_of_value(value))?;
         let cell = Some((name.clone(), value.clone()));
         let write = self.last_write(row, &columns, before);
@@ -132,7 +132,7 @@ impl<'a> TraceQuery<'a> {
         let by_key = keys
             .iter()
             .flat_map(|key| &key.columns)
-            .any(|own| columns.contains(own));
+            .any(|column| columns.contains(column));
         let write = write.filter(|write| !write.is(Change::Insert) && !by_key);
         Some((Miss { row, cell, write }, by_key))
     }
@@ -156,8 +156,8 @@ impl<'a> TraceQuery<'a> {
     /// An update or delete that left the row as it was, although its pass had found that row.
     pub fn mark_missed(&self, mark: EventId, row: Entry) -> Option<Reason> {
         let is_idle = self.touches(mark) == Some((row.relation, TableAccess::Changes)) && self.rows(mark) == Some(0);
-        let (items, own) = (self.journeys.of_event(mark), self.journeys.of_entry(row));
-        (is_idle && (items.is_empty() || own.is_empty() || items.iter().any(|item| own.contains(item))))
+        let (items, row_items) = (self.journeys.of_event(mark), self.journeys.of_entry(row));
+        (is_idle && (items.is_empty() || row_items.is_empty() || items.iter().any(|item| row_items.contains(item))))
             .then_some(())?;
         let reason = say!(self, [mark] => why_mark_missed(place(row.relation), noun(mark), who(mark)))?;
         Some(reason.and(self.state_miss(self.miss(self.lookup(mark)?, Some(row)))))
@@ -190,8 +190,8 @@ impl<'a> TraceQuery<'a> {
         };
         visit_conditions(statement, table, &mut |part| {
             if let Expr::Binary(_, one, other) | Expr::InValue(one, other) = part {
-                for (own, bound) in [(one, other), (other, one)] {
-                    if matches!(**own, Expr::Column { depth: 0, column } if columns.contains(&column)) {
+                for (operand, bound) in [(one, other), (other, one)] {
+                    if matches!(**operand, Expr::Column { depth: 0, column } if columns.contains(&column)) {
                         bound.visit(&mut add);
                     }
                 }

@@ -95,7 +95,7 @@ impl ReasonWords<'_, '_> {
     /// The name of a variable in memory.
     pub fn variable(&self, instance: InstanceId, slot: Slot) -> String {
         let service = self.trace.service(instance);
-        self.needed(service.and_then(|own| Some(own.memory.get(usize::from(slot))?.0.to_string())))
+        self.needed(service.and_then(|service| Some(service.memory.get(usize::from(slot))?.0.to_string())))
     }
 }
 
@@ -170,18 +170,18 @@ impl<'a> TraceQuery<'a> {
             exit.map(|event| Incident { event, pass })
         };
         let end = self.interruption(event).filter(|end| end.event >= write.after);
-        end.or_else(|| self.failure(event).filter(|own| own.event == write.after))
+        end.or_else(|| self.failure(event).filter(|failure| failure.event == write.after))
             .or_else(exit)
     }
 
     /// Says that a write was made for another item than the one of its reader.
     pub fn written_for_other(&self, write: &DecidingWrite, reader: Option<EventId>) -> Option<Reason> {
         let (written, read) = (self.journeys.of_event(write.event?), self.journeys.of_event(reader?));
-        let ([item], [own, ..]) = (written, read) else {
+        let ([item], [read_item, ..]) = (written, read) else {
             return None;
         };
         let name = |item| self.journeys.name(item, texts::Language::En);
-        (!read.contains(item) && name(*item) != name(*own)).then_some(())?;
+        (!read.contains(item) && name(*item) != name(*read_item)).then_some(())?;
         say!(self, [] => why_written_for(item(*item)))
     }
 }

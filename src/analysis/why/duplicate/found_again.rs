@@ -198,11 +198,11 @@ impl<'s> Fork<'_, 's> {
         let later = before(second, other).into_iter();
         let later = later.flat_map(|id| trace.found(id).map(move |row| (id, row)));
         // Prefer a row that the first pass changes, then the item's row. Other rows, such as settings, come last.
-        let own = trace.row_taken(other).map(|(_, row)| row);
+        let taken = trace.row_taken(other).map(|(_, row)| row);
         let rank = |(_, row): &(EventId, Entry)| {
             (
                 !first.steps.iter().any(|id| trace.changes_row(*id, *row)),
-                Some(*row) != own,
+                Some(*row) != taken,
             )
         };
         later.filter(|(_, row)| earlier.contains(row)).min_by_key(rank)

@@ -68,7 +68,7 @@ impl<'s> Fork<'_, 's> {
                 trace.finds(id, row)
                     && trace
                         .statement(id)
-                        .is_some_and(|own| !is_by_key(trace, row.relation, own))
+                        .is_some_and(|statement| !is_by_key(trace, row.relation, statement))
             };
             (!trace.before(work).any(|id| id > claim && chooses(id))).then_some(())?;
             let cause = match trace.touches(claim)?.1 {
@@ -115,7 +115,7 @@ impl<'s> Fork<'_, 's> {
             _ => {
                 let end = trace
                     .interruption(one)
-                    .or_else(|| trace.failures(first).find(|own| own.event >= one));
+                    .or_else(|| trace.failures(first).find(|failure| failure.event >= one));
                 reason.after(trace.state(end.filter(|end| end.event <= write.after)))
             }
         })
@@ -150,7 +150,7 @@ impl<'s> Fork<'_, 's> {
         let mut had: Vec<(Entry, EventId)> = had.collect();
         had.arrange_by_key(|(row, _)| {
             (
-                !trace.journeys.of_entry(*row).iter().any(|own| items.contains(own)),
+                !trace.journeys.of_entry(*row).iter().any(|item| items.contains(item)),
                 *row,
             )
         });
@@ -162,13 +162,13 @@ impl<'s> Fork<'_, 's> {
                 continue;
             };
             let asked = trace.columns_of_condition(read, row);
-            let mut own: Vec<DecidingWrite> = trace.writes_of(row, &asked, read).take(WRITES_MAX).collect();
-            own.extend(trace.writes_of(row, &[], read).take(WRITES_MAX));
-            writes.extend(own.into_iter().filter(|write| write.after > since));
+            let mut row_writes: Vec<DecidingWrite> = trace.writes_of(row, &asked, read).take(WRITES_MAX).collect();
+            row_writes.extend(trace.writes_of(row, &[], read).take(WRITES_MAX));
+            writes.extend(row_writes.into_iter().filter(|write| write.after > since));
         }
         let branches = trace
             .branches(attempts.second)
-            .filter(|own| own.execution.events <= other);
+            .filter(|branch| branch.execution.events <= other);
         let lookups = trace.before(other).filter_map(|id| trace.lookup(id));
         let bounds = lookups.flat_map(|lookup| trace.trace.decisions().parameters(lookup).iter().flatten());
         let reads: Vec<&BranchRead> = branches.flat_map(|branch| &branch.reads).chain(bounds).collect();
@@ -207,7 +207,7 @@ impl<'s> Fork<'_, 's> {
                 Written::Row { .. } => pass.has_step(is_own),
                 Written::Memory { .. } => trace
                     .block(pass)
-                    .is_some_and(|own| own.range(trace.program).contains(&write.pc)),
+                    .is_some_and(|block| block.range(trace.program).contains(&write.pc)),
             };
             is_same && trace.is_same_service(pass.instance, write.instance)
         })

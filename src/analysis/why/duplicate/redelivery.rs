@@ -102,7 +102,7 @@ impl EndedDelivery<'_, '_> {
         let is_acked = self
             .pass
             .has_step(|id| trace.is_ack(id) && trace.concerns(id, self.message));
-        match trace.interruption(self.one).filter(|own| own.event == end) {
+        match trace.interruption(self.one).filter(|incident| incident.event == end) {
             Some(crash) => say!(trace, [end] => why_redelivered(clause(crash))),
             None if is_acked => None,
             None => Some(say!(trace, [end] => why_stopped_before_ack(who(end)))?.naming(end)),

@@ -85,7 +85,7 @@ impl Fork<'_, '_> {
         let (Some(pass), Some(effect)) = (trace.pass_at(look), trace.history.step(self.second)) else {
             return false;
         };
-        let is_own = |read: &BranchRead| matches!(read, BranchRead::Result(own) if own.event == Some(look));
+        let is_own = |read: &BranchRead| matches!(read, BranchRead::Result(lookup) if lookup.event == Some(look));
         let mut guards = trace.branches(pass).filter(|branch| trace.guards(branch, effect.pc));
         trace.found(look).next().is_none() && guards.any(|branch| branch.reads.iter().any(is_own))
     }
@@ -107,12 +107,12 @@ impl Fork<'_, '_> {
         })?;
         let earlier = trace
             .pass_at(first)
-            .filter(|own| trace.is_same_service(own.instance, who))?;
+            .filter(|pass| trace.is_same_service(pass.instance, who))?;
         let note = place_of_note(earlier, slot)?;
         let is_behind_note = |id| trace.history.step(id).is_some_and(|step| step.pc > note);
         (earlier.end == PassOutcome::Done || earlier.has_step(is_behind_note)).then_some(())?;
         let is_between = |write: &DecidingWrite| {
-            write.after > first && write.event.is_none_or(|own| !trace.is_same_pass(own, first))
+            write.after > first && write.event.is_none_or(|event| !trace.is_same_pass(event, first))
         };
         let reason = match DecidingWrite::of_memory(read).filter(is_between) {
             _ if trace.who(first) != Some(who) => say!(trace, [first] => why_memory_of_other(who(first), who(who))),
@@ -182,8 +182,9 @@ impl Fork<'_, '_> {
     /// True for a unique key that has no serial number.
     fn is_chosen(&self, table: Relation, key: &Unique) -> bool {
         let schema = self.trace.program.table_schema(table);
-        let is_serial =
-            |column: &u16| schema.is_some_and(|own| own.columns[usize::from(*column)].default == ColumnDefault::Serial);
+        let is_serial = |column: &u16| {
+            schema.is_some_and(|schema| schema.columns[usize::from(*column)].default == ColumnDefault::Serial)
+        };
         !key.columns.iter().any(is_serial)
     }
 

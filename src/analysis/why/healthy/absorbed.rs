@@ -51,21 +51,21 @@ fn goes_on(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
 /// A branch skipped the work because of another pass's write: a write for the same item, or one that came first due to the fault.
 fn skipped(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>) -> Option<Reason> {
     let is_new = |branch: &Branch| {
-        let side = |own: &Branch| {
+        let side = |branch: &Branch| {
             (
                 trace
                     .program
-                    .process(own.execution.instance)
+                    .process(branch.execution.instance)
                     .map(|(service, ..)| service),
-                own.execution.pc,
-                own.taken,
+                branch.execution.pc,
+                branch.taken,
             )
         };
         let count = |run: &Trace| {
             run.decisions()
                 .branches
                 .iter()
-                .filter(|own| side(own) == side(branch))
+                .filter(|other| side(other) == side(branch))
                 .count()
         };
         other.map(|other| count(trace.trace) > count(other))
@@ -141,7 +141,7 @@ fn is_outdated_transaction(trace: &TraceQuery<'_>, id: EventId) -> bool {
     );
     match trace.error_class(id) {
         Some(ErrorClass::Refused) => {
-            is_commit && trace.fault_behind(id).is_none() && trace.before(id).any(|own| trace.is_ack(own))
+            is_commit && trace.fault_behind(id).is_none() && trace.before(id).any(|event| trace.is_ack(event))
         }
         class => class == Some(ErrorClass::Serialization),
     }
@@ -201,11 +201,11 @@ fn failing_for_good(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
         .pass_at(id)
         .filter(|pass| matches!(pass.end, PassOutcome::Failed(_)))?;
     let is_like = |other: &EventId| {
-        let is_same_message = trace.pass_at(*other).is_some_and(|own| own.message == pass.message);
+        let is_same_message = trace.pass_at(*other).is_some_and(|other| other.message == pass.message);
         trace.is_same_step(*other, id) && is_same_message
     };
     let attempts: Vec<EventId> = trace.ids_from(id).filter(is_like).collect();
-    let is_failure = |own: &EventId| trace.error_class(*own) == trace.error_class(id);
+    let is_failure = |event: &EventId| trace.error_class(*event) == trace.error_class(id);
     (attempts.len() > 1 && attempts.iter().all(is_failure)).then_some(())?;
     fails(trace, id, attempts.len())
 }

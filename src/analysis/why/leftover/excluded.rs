@@ -43,7 +43,7 @@ impl LeftRow<'_, '_> {
             is_time
                 && used.unmet.len() == 1
                 && trace.trace.last.instance(used.instance).up
-                && used.statement.calls(&|own| own == Function::Now)
+                && used.statement.calls(&|function| function == Function::Now)
         };
         if let Some(used) = asking.iter().find(waits_for_time) {
             let step = (used.instance, used.step);

@@ -13,8 +13,8 @@ use crate::model::sql::{Isolation, Statement};
 
 /// `times` is the number of passes that have tried it.
 pub(super) fn obstacle<'s>(trace: &TraceQuery<'s>, pass: &'s Pass, times: usize) -> Option<Reason> {
-    let own = old_snapshot(trace, pass).or_else(|| failing_step(trace, pass));
-    own.or_else(|| match pass.end {
+    let obstacle = old_snapshot(trace, pass).or_else(|| failing_step(trace, pass));
+    obstacle.or_else(|| match pass.end {
         PassOutcome::Failed(at) => gave_up(trace, pass, at, times),
         PassOutcome::Done
             if pass.message.is_some() && !pass.steps.is_empty() || pass.message.is_some() && times > 1 =>
@@ -41,8 +41,10 @@ fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
         _ => {
             let items = trace.journeys.of_event(last);
             let is_like = |id: &EventId| {
-                let own = trace.journeys.of_event(*id);
-                trace.is_same_step(*id, last) && trace.failure(*id).is_some() && (own == items || own.is_empty())
+                let carried = trace.journeys.of_event(*id);
+                trace.is_same_step(*id, last)
+                    && trace.failure(*id).is_some()
+                    && (carried == items || carried.is_empty())
             };
             fails(trace, last, (0..trace.events.len() as EventId).filter(is_like).count())
         }

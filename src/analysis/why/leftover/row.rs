@@ -86,8 +86,8 @@ impl<'s> LeftRow<'_, 's> {
         let is_own = |used: &&UsedStatement<'_>| {
             trace.is_same_service(used.instance, pass.instance) && trace.step_of(look) == Some(used.step)
         };
-        let mut own = self.statements.iter().filter(is_own);
-        let asking = own.find(|used| used.unmet.is_empty())?;
+        let mut statements = self.statements.iter().filter(is_own);
+        let asking = statements.find(|used| used.unmet.is_empty())?;
         // If a later poll did not find the row, this failure is not what blocks the other rows.
         let ended_at = trace.event(pass.last_event()?)?.at;
         let is_passed_over = (ended_at + 1..trace.trace.ended_at - POLL_TIME).contains(&asking.at);
@@ -157,12 +157,12 @@ impl<'s> LeftRow<'_, 's> {
         let serial = columns
             .iter()
             .position(|column| column.default == ColumnDefault::Serial)?;
-        let Value::Int(own) = *trace.versions(self.row).last()?.row.values().get(serial)? else {
+        let Value::Int(number) = *trace.versions(self.row).last()?.row.values().get(serial)? else {
             return None;
         };
         let has = |row: &Row, number: i64| row.values().get(serial) == Some(&Value::Int(number));
         // The lowest number of the gap directly before the row.
-        let missing = (1..own)
+        let missing = (1..number)
             .rev()
             .take_while(|number| !trace.facts(table).any(|fact| has(&fact.row, *number)))
             .last()?;
@@ -188,7 +188,7 @@ impl<'s> LeftRow<'_, 's> {
             .found(look)
             .next()
             .filter(|head| *head != self.row && head.relation == table)?;
-        let is_asked = |own: &UsedStatement<'_>| own.step == used.step && own.unmet.is_empty();
+        let is_asked = |other: &UsedStatement<'_>| other.step == used.step && other.unmet.is_empty();
         trace.statements_on(head).into_iter().find(is_asked)?;
         let key = subject::shown_key(trace.program, table, &trace.versions(head).last()?.row);
         let left = || say!(trace, [look] => why_leaves_it(place(table), label(look), who(look)));

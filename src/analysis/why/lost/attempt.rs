@@ -69,7 +69,7 @@ impl LostItem<'_, '_> {
         let closed = trace.first_between(commit, EventId::MAX, |event| {
             let reason = DisconnectReason::PartialCommit;
             event.cause == Some(commit)
-                && matches!(event.kind, EventKind::Disconnected { reason: own, .. } if own == reason)
+                && matches!(event.kind, EventKind::Disconnected { reason: other, .. } if other == reason)
         })?;
         say!(trace, [commit, step, closed] => why_committed_in_part(label(step), who(step)))
     }
@@ -79,7 +79,7 @@ impl LostItem<'_, '_> {
         let request = self.trace.request(step);
         let queues = request.map(|request| self.trace.program.written_by(request));
         // A partial commit stores the message in only some queues.
-        let is_own = |queue| queues.iter().flatten().any(|own| *own == queue) && self.routes.has(queue);
+        let is_own = |queue| queues.iter().flatten().any(|other| *other == queue) && self.routes.has(queue);
         let mut later = self.trace.pass(step).into_iter().filter(|id| *id > step);
         later.any(|id| {
             let mut facts = self.trace.facts_of(id).into_iter();
@@ -276,7 +276,8 @@ impl LostItem<'_, '_> {
             let position = trace.position_of(pass)?;
             let mut later = trace.since(from).map(|(id, _)| id).filter(ends);
             later.find(|id| {
-                trace.who(*id) == Some(pass.instance) && trace.touches(*id).is_some_and(|(own, _)| own == position)
+                trace.who(*id) == Some(pass.instance)
+                    && trace.touches(*id).is_some_and(|(touched, _)| touched == position)
             })
         })
     }

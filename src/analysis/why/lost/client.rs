@@ -19,7 +19,7 @@ impl LostItem<'_, '_> {
             };
             let step = event.cause?;
             let pass = trace.pass_at(step)?;
-            let is_own = self.way.passes.iter().any(|own| std::ptr::eq(*own, pass)) && self.way.is_about(step);
+            let is_own = self.way.passes.iter().any(|other| std::ptr::eq(*other, pass)) && self.way.is_about(step);
             (change == wanted && is_own && !self.is_made_up(step)).then_some((id, broker, step))
         })
     }
@@ -104,8 +104,8 @@ impl LostItem<'_, '_> {
             let later = trace
                 .process_end(pass.instance, began, EventId::MAX)
                 .filter(|end| self.was_in_memory(*end));
-            let own = trace.interruption(began).or_else(|| trace.failures(pass).next_back());
-            own.or(later.map(|end| trace.incident(end)))
+            let incident = trace.interruption(began).or_else(|| trace.failures(pass).next_back());
+            incident.or(later.map(|end| trace.incident(end)))
         });
         if !is_skipped {
             let end = end?;

@@ -17,7 +17,7 @@ impl<'s> LostItem<'_, 's> {
     pub fn wrote_nothing(&self) -> Option<Reason> {
         let (trace, table) = (self.trace, self.effect.source());
         let mut steps = self.way.steps_backwards().map(|(_, step)| step);
-        let step = steps.find(|step| trace.request(*step).is_some_and(|own| self.routes.reaches(own)))?;
+        let step = steps.find(|step| trace.request(*step).is_some_and(|request| self.routes.reaches(request)))?;
         (trace.rows(step) == Some(0) || trace.error_class(step) == Some(ErrorClass::Duplicate)).then_some(())?;
         let (TableAccess::Inserts, Some(row)) = (
             trace.touches(step)?.1,
@@ -27,7 +27,9 @@ impl<'s> LostItem<'_, 's> {
         };
         let reason = say!(trace, [step] => why_key_exists(place(table), step(step), who(step)))?;
         let write = trace.last_write(row, &[], step);
-        let other = write.as_ref().and_then(|own| trace.written_for_other(own, Some(step)));
+        let other = write
+            .as_ref()
+            .and_then(|write| trace.written_for_other(write, Some(step)));
         Some(reason.and(trace.state_write(write)).and(other))
     }
 
@@ -42,10 +44,12 @@ impl<'s> LostItem<'_, 's> {
         let (trace, items) = (self.trace, &self.way.items);
         let is_open = |step| !self.way.succeeded_later((pass.instance, step), 0);
         let is_handed_on = pass.has_step(|id| self.way.is_about(id) && self.sends_on(id));
-        let leads_on = |own: &Request| self.routes.leads_on(own) && !is_handed_on && self.is_new_place(own);
+        let leads_on = |request: &Request| self.routes.leads_on(request) && !is_handed_on && self.is_new_place(request);
         let (branch, wanted) = trace
-            .branch_without(pass, items, |step, own| self.routes.reaches(own) && is_open(step))
-            .or_else(|| trace.branch_without(pass, items, |step, own| leads_on(own) && is_open(step)))?;
+            .branch_without(pass, items, |step, request| {
+                self.routes.reaches(request) && is_open(step)
+            })
+            .or_else(|| trace.branch_without(pass, items, |step, request| leads_on(request) && is_open(step)))?;
         trace.skip(branch, wanted, items)
     }
 
@@ -60,7 +64,7 @@ impl<'s> LostItem<'_, 's> {
         let trace = self.trace;
         let is_done = self.way.steps_backwards().any(|(_, id)| {
             let is_sent = trace.outcome(id).is_some() && trace.failure(id).is_none();
-            is_sent && trace.request(id).is_some_and(|own| self.routes.reaches(own))
+            is_sent && trace.request(id).is_some_and(|request| self.routes.reaches(request))
         });
         self.way
             .rows()
@@ -80,8 +84,8 @@ impl<'s> LostItem<'_, 's> {
     /// The last process with the item has a flag that a failed pass left behind, or that another block set.
     fn flag_left_set(&self) -> Option<Reason> {
         let (trace, last) = (self.trace, self.way.passes.last()?);
-        let (service, own, _) = trace.program.process(last.instance)?;
-        let since = last.last_event().filter(|_| !own.memory.is_empty())?;
+        let (service, declared, _) = trace.program.process(last.instance)?;
+        let since = last.last_event().filter(|_| !declared.memory.is_empty())?;
         trace
             .process_end(last.instance, since, EventId::MAX)
             .is_none()
@@ -89,7 +93,9 @@ impl<'s> LostItem<'_, 's> {
         let blocks = TriggerBlock::all(trace.program).filter(|block| block.service == service);
         let mut pollers = blocks.filter(|block| matches!(block.kind(trace.program), TriggerKind::Every(_)));
         pollers.find_map(|block| {
-            let (pc, step, _) = block.steps(trace.program).find(|(.., own)| self.routes.reaches(own))?;
+            let (pc, step, _) = block
+                .steps(trace.program)
+                .find(|(.., request)| self.routes.reaches(request))?;
             let branch = trace.last_branch_without(block, pc)?;
             let write = branch.reads.iter().find_map(DecidingWrite::of_memory)?;
             let is_left = trace.end_after(&write).is_some() || !block.range(trace.program).contains(&write.pc);
@@ -106,15 +112,15 @@ impl<'s> LostItem<'_, 's> {
             let mut asking = trace.asking(row);
             let block_of = |used: &UsedStatement<'_>| {
                 let service = trace.program.process(used.instance)?.0;
-                let has_step = |block: &TriggerBlock| block.steps(trace.program).any(|(_, own, _)| own == used.step);
+                let has_step = |block: &TriggerBlock| block.steps(trace.program).any(|(_, step, _)| step == used.step);
                 self.routes
                     .takers(row.relation)
                     .find(|block| block.service == service && has_step(block))
             };
             asking.retain(|used| block_of(used).is_some());
             // Prefer readers that send: a reader that only moves a shared position is on the route too.
-            let sends = |(.., own): (_, _, &Request)| {
-                self.routes.reaches(own) || !matches!(own, Request::Sql { .. }) && self.routes.leads_on(own)
+            let sends = |(.., request): (_, _, &Request)| {
+                self.routes.reaches(request) || !matches!(request, Request::Sql { .. }) && self.routes.leads_on(request)
             };
             asking.arrange_by_key(|used| !block_of(used).is_some_and(|block| block.steps(trace.program).any(sends)));
             asking.iter().all(|used| !used.unmet.is_empty()).then_some(())?;
@@ -127,7 +133,7 @@ impl<'s> LostItem<'_, 's> {
     fn passed_over(&self, row: Entry) -> Option<Reason> {
         let trace = self.trace;
         let (pass, look) = self.way.steps_backwards().find(|(_, id)| trace.finds(*id, row))?;
-        let failure = || trace.failures(pass).rfind(|own| self.way.is_about(own.event));
+        let failure = || trace.failures(pass).rfind(|failure| self.way.is_about(failure.event));
         let reason = self
             .attempted()
             .or_else(|| trace.state(trace.interruption(look).or_else(failure)));

@@ -193,7 +193,8 @@ impl LostItem<'_, '_> {
             TableAccess::Changes => false,
         };
         // A handler that went on to its work has not taken the message for a duplicate.
-        let works = |step: &EventId| *step > id && trace.request(*step).is_some_and(|own| self.routes.reaches(own));
+        let works =
+            |step: &EventId| *step > id && trace.request(*step).is_some_and(|request| self.routes.reaches(request));
         (is_found
             && !trace
                 .pass(id)

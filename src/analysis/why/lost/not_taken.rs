@@ -31,9 +31,11 @@ impl<'s> LostItem<'_, 's> {
     /// True if the statement of a read never found the row, and at the end excludes it by a number or time, not by a state.
     fn has_passed(&self, read: EventId, row: Entry) -> bool {
         let trace = self.trace;
-        let own = trace.who(read).zip(trace.step_of(read));
+        let reader = trace.who(read).zip(trace.step_of(read));
         let statements = trace.asking(row);
-        let used = statements.iter().find(|used| Some((used.instance, used.step)) == own);
+        let used = statements
+            .iter()
+            .find(|used| Some((used.instance, used.step)) == reader);
         let is_state = matches!(
             trace.excluding_cell(row, used),
             Some((_, Value::Text(_) | Value::Bool(_)))
@@ -149,11 +151,11 @@ impl<'s> LostItem<'_, 's> {
         let trace = self.trace;
         let last = *self.way.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
         let by = trace.last_change(last)?;
-        let (own, pc) = (trace.block(trace.pass_at(by)?)?, trace.history.step(by)?.pc);
-        let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != own);
-        let mut later = own.steps(trace.program).filter(|(other, ..)| *other > pc);
+        let (writing_block, pc) = (trace.block(trace.pass_at(by)?)?, trace.history.step(by)?.pc);
+        let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != writing_block);
+        let mut later = writing_block.steps(trace.program).filter(|(other, ..)| *other > pc);
         let leads_on = last.relation == self.effect.source() || later.any(|(.., step)| self.routes.leads_on(step));
-        let is_once = !matches!(own.kind(trace.program), TriggerKind::Every(_)) && !self.was_in_memory(by);
+        let is_once = !matches!(writing_block.kind(trace.program), TriggerKind::Every(_)) && !self.was_in_memory(by);
         (is_once && !leads_on && !self.way.entries.iter().any(is_taken)).then_some(())?;
         say!(trace, [by] => why_no_route(place(self.effect), place(last.relation), label(by), who(by)))
     }

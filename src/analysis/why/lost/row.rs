@@ -115,7 +115,7 @@ impl LostItem<'_, '_> {
         let trace = self.trace;
         self.way.steps_backwards().any(|(pass, step)| {
             let is_call = matches!(trace.request(step), Some(request @ Request::CallService { .. }) if self.routes.leads_on(request));
-            let is_followed = trace.followed(pass).is_some_and(|own| own.entry == row);
+            let is_followed = trace.followed(pass).is_some_and(|followed| followed.entry == row);
             (self.sends_on(step) || is_call && trace.failure(step).is_none()) && (is_followed || trace.had_row(pass, row))
         })
     }

@@ -54,7 +54,7 @@ pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
             let is_own =
                 trace.is_same_pass(*later, last) || !items.is_empty() && trace.journeys.of_event(*later) == items;
             let is_same_message =
-                pass.message.is_some() && trace.pass_at(*later).is_some_and(|own| own.message == pass.message);
+                pass.message.is_some() && trace.pass_at(*later).is_some_and(|other| other.message == pass.message);
             (is_own || is_same_message)
                 && trace.is_same_step(*later, end.event.min(last))
                 && trace.failure(*later).is_none()
