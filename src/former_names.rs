@@ -1,10 +1,11 @@
-//! Deprecated names of the first library (abbe5e5). Each module here has the names of the crate's module of the same name, which
+//! Names of earlier releases, most of them deprecated. Each module here has the names of the crate's module of the same name, which
 //! exports them. `CHANGELOG.md` lists the changes that no alias can mend.
 //!
 //! No other code of the crate may use these names.
 
 mod methods;
 pub mod paths;
+pub mod sorting;
 
 /// Declares each `Former = module::Present;` as a deprecated alias.
 macro_rules! renamed {

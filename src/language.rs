@@ -41,7 +41,7 @@ pub(crate) use lexer::{TokenKind, first_token};
 pub use outline::{TextBlock, blocks};
 
 use crate::base::limits;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::model::program::Scenario;
 
 /// Bytes of a text.
@@ -122,7 +122,7 @@ fn read(text: &str) -> (Option<ast::File>, Vec<Diagnostic>) {
 
 /// The first diagnostics in source order, without the duplicates of handlers that are inlined several times.
 fn sorted(mut diagnostics: Vec<Diagnostic>) -> Vec<Diagnostic> {
-    diagnostics.arrange_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
+    diagnostics.sort_shared_by_key(|diagnostic| (diagnostic.line, diagnostic.column));
     diagnostics.truncate(limits::ERRORS);
     let mut distinct: Vec<Diagnostic> = Vec::new();
     for diagnostic in diagnostics {

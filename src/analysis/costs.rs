@@ -4,7 +4,7 @@ pub use crate::former_names::costs::*;
 
 use crate::analysis::verdict;
 use crate::base::fact::{Change, INITIAL};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::EventKind;
@@ -61,7 +61,7 @@ impl Costs {
                 }
             }
         }
-        changes.arrange_by_key(|(event, _)| *event);
+        changes.sort_shared_by_key(|(event, _)| *event);
         let mut now = self.rows.at_start;
         self.rows.most = now;
         for (_, change) in changes {
@@ -98,8 +98,8 @@ impl Costs {
             self.delays.push((answered - caused).max(0));
             self.effects_at.push(answered);
         }
-        self.delays.arrange();
-        self.effects_at.arrange();
+        self.delays.sort_shared();
+        self.effects_at.sort_shared();
     }
 }
 

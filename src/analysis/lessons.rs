@@ -24,7 +24,7 @@ mod run;
 mod wording;
 mod work;
 
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::catalog::challenges::Challenge;
 use crate::catalog::lessons::FILES;
@@ -200,7 +200,7 @@ pub fn all() -> &'static [Lesson] {
         let lessons: Vec<Lesson> = FILES.iter().filter_map(|(_, text)| read::built_in(text)).collect();
         let ranks: Vec<_> = lessons.iter().map(|lesson| rank(lesson, &lessons)).collect();
         let mut ranked: Vec<_> = ranks.into_iter().zip(lessons).collect();
-        ranked.arrange_by_key(|(rank, _)| *rank);
+        ranked.sort_shared_by_key(|(rank, _)| *rank);
         ranked.into_iter().map(|(_, lesson)| lesson).collect()
     });
     &ALL

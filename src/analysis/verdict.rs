@@ -23,7 +23,7 @@ pub use crate::former_names::verdict::*;
 pub(crate) use promise_lines::allowed_by;
 
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Name, Row, Value};
 use crate::engine::simulation::Attempts;
 use crate::model::program::{FindingKind, Promise, PromiseKind, Relation, Scenario};
@@ -223,7 +223,7 @@ pub(crate) fn effect_events(scenario: &Scenario, evidence: &dyn Evidence) -> Vec
         _ => None,
     });
     let mut events = Vec::from_iter(effects.iter().flatten().map(|effect| effect.since().event()));
-    events.arrange();
+    events.sort_shared();
     events
 }
 
@@ -237,7 +237,7 @@ pub fn judge(scenario: &Scenario, evidence: &dyn Evidence) -> Vec<Finding> {
         let violations = context.violations(promise).into_iter();
         findings.extend(violations.map(|violation| violation.finding(index, promise.line)));
     }
-    findings.arrange_by_key(|finding| finding.kind);
+    findings.sort_shared_by_key(|finding| finding.kind);
     findings
 }
 
@@ -315,9 +315,9 @@ struct Violation {
 
 impl Violation {
     fn finding(mut self, promise: usize, line: u32) -> Finding {
-        self.facts.arrange();
+        self.facts.sort_shared();
         self.facts.dedup();
-        self.messages.arrange();
+        self.messages.sort_shared();
         self.messages.dedup();
         Finding {
             kind: self.kind,

@@ -3,26 +3,27 @@
 //! Each list type that the standard library sorts adds a copy of its sort to the Wasm module, 160 kB in all. Here only the comparison
 //! is compiled for each type: indices are sorted, and then the items are put in their places.
 
+pub use crate::former_names::sorting::*;
 use std::cmp::Ordering;
 
-pub trait Sorting<T> {
+pub(crate) trait SharedSort<T> {
     /// Sorts; equal items keep their sequence.
-    fn arrange_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
+    fn sort_shared_by(&mut self, compare: impl FnMut(&T, &T) -> Ordering);
 
-    fn arrange(&mut self)
+    fn sort_shared(&mut self)
     where
         T: Ord,
     {
-        self.arrange_by(T::cmp);
+        self.sort_shared_by(T::cmp);
     }
 
-    fn arrange_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
-        self.arrange_by(|one, other| key(one).cmp(&key(other)));
+    fn sort_shared_by_key<K: Ord>(&mut self, mut key: impl FnMut(&T) -> K) {
+        self.sort_shared_by(|one, other| key(one).cmp(&key(other)));
     }
 }
 
-impl<T> Sorting<T> for [T] {
-    fn arrange_by(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
+impl<T> SharedSort<T> for [T] {
+    fn sort_shared_by(&mut self, mut compare: impl FnMut(&T, &T) -> Ordering) {
         if self.len() < 2 {
             return;
         }
@@ -58,19 +59,19 @@ fn sorted_indices(len: usize, compare: &mut dyn FnMut(usize, usize) -> Ordering)
 
 #[cfg(test)]
 mod tests {
-    use super::Sorting;
+    use super::SharedSort;
     use proptest::prelude::*;
 
     proptest! {
         #[test]
         fn sorts_as_the_standard_library_does(list in prop::collection::vec((0u8..20, 0u8..200), 0..60)) {
-            let (mut own, mut standard) = (list.clone(), list);
-            own.arrange_by_key(|(key, _)| *key);
+            let (mut shared, mut standard) = (list.clone(), list);
+            shared.sort_shared_by_key(|(key, _)| *key);
             standard.sort_by_key(|(key, _)| *key);
-            prop_assert_eq!(&own, &standard);
-            own.arrange();
+            prop_assert_eq!(&shared, &standard);
+            shared.sort_shared();
             standard.sort();
-            prop_assert_eq!(own, standard);
+            prop_assert_eq!(shared, standard);
         }
     }
 }

@@ -24,7 +24,7 @@ pub use crate::former_names::challenges::*;
 
 mod parse;
 
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use std::sync::LazyLock;
 
@@ -112,7 +112,7 @@ pub fn all() -> &'static [Challenge] {
             .iter()
             .filter_map(|(id, file)| parse::read(id, file).ok())
             .collect();
-        all.arrange_by_key(|challenge| challenge.sequence);
+        all.sort_shared_by_key(|challenge| challenge.sequence);
         all
     });
     &ALL

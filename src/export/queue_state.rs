@@ -1,6 +1,6 @@
 //! The messages of a queue at one instant, each with its state. The picture and the data panel only put this list into words.
 
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Name, Row};
 use crate::engine::broker::{InFlight, Message};
 use crate::engine::simulation::{TransactionOwner, World};
@@ -102,7 +102,7 @@ pub fn placed_messages<'a>(program: &Program, world: &'a World, queue: u16) -> V
             placed,
         ));
     }
-    found.arrange_by_key(|(place, _)| *place);
+    found.sort_shared_by_key(|(place, _)| *place);
     found.dedup_by(|later, one| {
         let is_same = later.0 == one.0;
         if is_same {

@@ -17,7 +17,7 @@ use super::table::comments::{Comments, TableComment};
 use super::table::slips::Slip;
 use super::write::Writer;
 use super::{AnswerKind, ImportAnswers, QuestionId};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::model::draft::Draft;
 
 #[derive(Default)]
@@ -72,7 +72,7 @@ impl Reading {
             false => reading.unread = unread.len(),
         }
         reading.table.errors.extend_from_slice(&reading.comments.errors);
-        reading.table.errors.arrange_by_key(|error| error.line);
+        reading.table.errors.sort_shared_by_key(|error| error.line);
         reading.table.errors.dedup();
         reading
     }

@@ -3,7 +3,7 @@
 use crate::analysis::search::{CheckLimits, CrashSweep, DesignCheck};
 use crate::analysis::verdict::Verdict;
 use crate::base::limits::IMPORT_EVENTS;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::engine::simulation::end_of;
 use crate::language::{self, FixAction};
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
@@ -82,7 +82,7 @@ impl ImportOutcome {
         let shown = sweep.points.iter().find(|swept| swept.verdict == Some(verdict));
         let (holding, tried) = sweep.holding();
         let mut verdicts: Vec<Verdict> = sweep.points.iter().filter_map(|swept| swept.verdict).collect();
-        verdicts.arrange();
+        verdicts.sort_shared();
         verdicts.dedup();
         ImportOutcome {
             verdict,

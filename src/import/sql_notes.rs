@@ -2,7 +2,7 @@
 
 use super::{GuessKind, ImportGuess};
 use crate::base::limits;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 
 /// Letters of the subject of a note.
@@ -139,7 +139,7 @@ impl SqlNotes {
     /// The notes by line; the reasons why nothing is judged come first.
     pub fn guesses(&self) -> Vec<ImportGuess> {
         let mut guesses = self.kept.clone();
-        guesses.arrange_by_key(|guess| (guess.kind != GuessKind::Sql(SqlNote::NotJudged), guess.line));
+        guesses.sort_shared_by_key(|guess| (guess.kind != GuessKind::Sql(SqlNote::NotJudged), guess.line));
         guesses.extend(self.more.map(|(line, count)| ImportGuess {
             line,
             kind: GuessKind::Sql(SqlNote::More),

@@ -20,7 +20,7 @@ mod variables;
 
 use super::ast::File;
 use super::diagnostics::Diagnostic;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::expression::Function;
 use crate::model::program::{Program, Request, Scenario, Service};
@@ -50,7 +50,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     tables::declare(&applied, &mut symbols, diagnostics);
     symbols::declare(&applied, &mut symbols, diagnostics);
     let mut settings = settings::resolve(file, &mut symbols, &mut notes, diagnostics);
-    notes.arrange_by_key(|note| note.line);
+    notes.sort_shared_by_key(|note| note.line);
     let file = &*applied;
     let services = services(file, &mut symbols, diagnostics);
     settings::complete_offsets(&mut settings, &services);

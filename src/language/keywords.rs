@@ -1,7 +1,7 @@
 //! Keywords of the language. The parser accepts no others, and the reference explains each of them.
 
 use super::GRAMMAR;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use std::sync::LazyLock;
 
 /// Words of SQL in the grammar that are ordinary names everywhere else.
@@ -27,7 +27,7 @@ fn quoted(is_wanted: fn(&str) -> bool) -> Vec<&'static str> {
     let quoted = paragraphs.flat_map(|rules| rules.split('"').skip(1).step_by(2));
     let mut words: Vec<&str> = quoted.flat_map(|words| words.split(' ')).collect();
     words.retain(|word| !CONTEXTUAL.contains(word));
-    words.arrange();
+    words.sort_shared();
     words.dedup();
     words
 }

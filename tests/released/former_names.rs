@@ -99,3 +99,13 @@ fn former_functions_give_the_former_results() {
     assert_eq!(words::instant(1500, Language::De), "1,500 s");
     assert_eq!(Profile::find("kafka").map(|product| product.name), Some("kafka"));
 }
+
+#[test]
+fn the_released_sort_is_stable() {
+    use crashpoint::sorting::Sorting;
+    let mut list = [(2, 'a'), (1, 'c'), (1, 'b')];
+    list.arrange_by_key(|(key, _)| *key);
+    assert_eq!(list, [(1, 'c'), (1, 'b'), (2, 'a')]);
+    list.arrange();
+    assert_eq!(list, [(1, 'b'), (1, 'c'), (2, 'a')]);
+}

@@ -5,7 +5,7 @@ use super::places::{NumberPlace, places};
 use super::scale::Scale;
 use crate::analysis::describe::LeaseWord;
 use crate::analysis::translated::capitalised;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::language::outline::Outline;
 use crate::language::parse_interval;
@@ -54,7 +54,7 @@ pub fn numbers(text: &str, scenario: &Scenario) -> Vec<Number> {
 pub(crate) fn with_circumstances(text: &str, scenario: &Scenario) -> Vec<Number> {
     let mut found = places(&Outline::new(text));
     found.retain_mut(|place| take_effect(place, &scenario.program));
-    found.arrange_by_key(|place| {
+    found.sort_shared_by_key(|place| {
         let is_minor = !place.is_written() && place.kind != NumberKind::Lease;
         (is_minor, place.kind, !place.is_written())
     });
@@ -197,7 +197,7 @@ impl Number {
             .filter_map(Number::duration)
             .filter(|time| *time >= written && !self.kind.is_count());
         let mut values: Vec<i64> = times.map(|time| scale.above(time + time / 10)).collect();
-        values.arrange();
+        values.sort_shared();
         values.dedup();
         values.truncate(3);
         values.extend([scale.max, scale.snapped(written / 4)]);

@@ -2,7 +2,7 @@
 
 use super::samples::{OtherChange, Samples, TrialKey};
 use super::{Number, NumberKind, Outcome, Scale};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 
 /// Durations that are tested for one border.
@@ -41,7 +41,7 @@ pub(super) fn reason(
         .filter_map(|(index, other)| Some((index, other.duration()?)))
         .collect();
     // A duration that divides the border is the most likely reason.
-    durations.arrange_by_key(|(_, time)| (above % time > step, (above - time).abs()));
+    durations.sort_shared_by_key(|(_, time)| (above % time > step, (above - time).abs()));
     let mut rest = above;
     for (index, time) in durations.into_iter().take(TESTED_MAX) {
         let mut factors = vec![((rest + step) / time).max(1), 1];

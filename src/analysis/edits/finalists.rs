@@ -7,7 +7,7 @@ use super::settings::SettingKind;
 use super::table::{EditRole, Editable, Weaker, exactly_once_at, takes_no_key, weakened};
 use crate::analysis::search::DesignCheck;
 use crate::analysis::verdict::Verdict;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::catalog::scenarios::{self, Preset};
 use crate::model::program::{Design, Scenario};
@@ -98,13 +98,13 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     let mut lesser = holding(&|design| {
         design.proposal().is_own() && (design.proposal().setting.is_some() || design.candidate.spanned.is_some())
     });
-    lesser.arrange_by_key(|design| (design.candidate.spanned.is_some(), design.proposal().size));
+    lesser.sort_shared_by_key(|design| (design.candidate.spanned.is_some(), design.proposal().size));
     add(OfferSlot::LesserRepair, lesser);
     let assumes = |design: &&Rc<Swept>| {
         design.proposal().has(EditRole::Assumption) && !design.proposal().has(EditRole::AtMostOnce)
     };
     let mut assuming: Vec<_> = tried.iter().filter(|design| design.holds()).filter(assumes).collect();
-    assuming.arrange_by_key(|design| (design.candidate.spanned.is_some(), design.proposal().size));
+    assuming.sort_shared_by_key(|design| (design.candidate.spanned.is_some(), design.proposal().size));
     add(OfferSlot::AssumingRepair, assuming);
     add(
         OfferSlot::OtherProduct,
@@ -116,7 +116,7 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
             .chain([original])
             .filter(|design| design.proposal().setting.is_none() && is_choice(design, weaker))
             .collect();
-        choices.arrange_by_key(|design| {
+        choices.sort_shared_by_key(|design| {
             (
                 design.broken.len(),
                 design.proposal().has(EditRole::Assumption),
@@ -150,7 +150,7 @@ fn steps<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) 
         .filter(|design| is_progress(original, design))
         .collect();
     // A repeated request may be unavoidable; a repeated write to the service's database is not.
-    steps.arrange_by_key(|design| {
+    steps.sort_shared_by_key(|design| {
         (
             Reverse(design.worst()),
             design.fails_without_crash(),

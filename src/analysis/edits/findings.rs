@@ -8,7 +8,7 @@ use super::settings::SettingKind;
 use super::table::{EditRole, takes_no_key};
 use super::{difference, judgement};
 use crate::analysis::search::{DesignCheck, DesignFailure};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use std::rc::Rc;
 
@@ -82,7 +82,7 @@ impl Findings {
         }
         self.offers.push(offer);
         let is_choice_first = self.party_of_choice.as_deref().is_some_and(takes_no_key);
-        self.offers.arrange_by_key(|offer| rank(offer, is_choice_first));
+        self.offers.sort_shared_by_key(|offer| rank(offer, is_choice_first));
         let has_repair = self.offers.iter().any(|offer| offer.kind == OfferKind::Repair);
         let is_needed = |other: OfferSlot| other != place && !(has_repair && other == OfferSlot::OtherProduct);
         self.finalists.retain(|other| is_needed(other.place()));

@@ -22,7 +22,7 @@ mod version;
 
 use super::table::Editable;
 use super::{fault_places, stated_results};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::model::program::{Scenario, product};
 use site::Site;
@@ -80,7 +80,7 @@ pub fn switches(text: &str, scenario: &Scenario) -> Vec<Switch> {
     let bodies = editable.bodies();
     let kinds = SwitchKind::ALL.into_iter();
     let mut sites: Vec<Site<'_>> = kinds.flat_map(|kind| sites::sites(kind, &editable, &bodies)).collect();
-    sites.arrange_by_key(|site| (site.is_minor, site.kind, site.line));
+    sites.sort_shared_by_key(|site| (site.is_minor, site.kind, site.line));
     let version = Version::new(text, scenario);
     let (mut found, mut bytes) = (Vec::new(), 0);
     for site in &sites {

@@ -2,7 +2,7 @@
 
 use super::{Entry, HopKind, ItemId, Journeys, naming};
 use crate::base::fact::{Change, EventId};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Pass, Source, Trace};
 use crate::model::program::{InstanceId, Promise, Request, TransactionAction};
@@ -326,7 +326,7 @@ fn transaction(trace: &Trace, event: EventId) -> Option<Vec<EventId>> {
 
 fn union<'a>(items: impl Iterator<Item = &'a ItemId>) -> Vec<ItemId> {
     let mut items: Vec<ItemId> = items.copied().collect();
-    items.arrange();
+    items.sort_shared();
     items.dedup();
     items
 }

@@ -2,7 +2,7 @@
 
 use super::ItemId;
 use crate::base::fact::{Change, EventId, INITIAL};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Row;
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Entry, Lineage, Source, Trace};
@@ -65,7 +65,7 @@ impl Writes {
                 .map(|write| write.row.clone());
             all.extend(row.map(|row| Write::new(origin.at, moved.relation, Some(moved.identity), &row)));
         }
-        all.arrange_by_key(|write| write.event);
+        all.sort_shared_by_key(|write| write.event);
         let mut writes = Writes::default();
         let mut stored = all.into_iter().peekable();
         for event in std::iter::once(None).chain((0..lineage.events).map(Some)) {

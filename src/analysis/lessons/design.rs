@@ -3,7 +3,7 @@
 use super::LessonError;
 use crate::analysis::edits::switches::{self, Switch};
 use crate::analysis::load::{self, TextError};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::language::fault_lines;
 use crate::language::outline::{Block, Outline, Words};
@@ -166,6 +166,6 @@ pub fn statements(text: &str) -> Vec<(u32, String)> {
     // `at 0s publish …` has its statement on the line of the trigger.
     let triggers = outline.members("service", "at");
     all.extend(triggers.filter(|trigger| trigger.children.is_empty()).map(first_line));
-    all.arrange_by_key(|(line, _)| *line);
+    all.sort_shared_by_key(|(line, _)| *line);
     all
 }

@@ -5,7 +5,7 @@ use super::outcome::{LessonOutcome, OutcomeClause, RunClause};
 use super::run::{LessonRun, is_decided};
 use super::{Answer, Step, Task, Wording};
 use crate::analysis::verdict::Verdict;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::model::program::{EffectCount, FindingKind, Promise, PromiseKind};
 
@@ -47,7 +47,7 @@ pub fn predict(text: &str) -> Result<Step, Wording> {
 /// Returns the worst kind that the run has, plus likely kinds that it does not have, so that exactly one answer is true.
 fn offered(run: &LessonRun) -> Vec<FindingKind> {
     let mut possible: Vec<_> = run.design.scenario.promises.iter().flat_map(possible_kinds).collect();
-    possible.arrange_by_key(|(rank, _)| *rank);
+    possible.sort_shared_by_key(|(rank, _)| *rank);
     let found = run.kinds();
     let mut kinds = Vec::from_iter(found.first().copied());
     for (_, kind) in possible {
@@ -56,7 +56,7 @@ fn offered(run: &LessonRun) -> Vec<FindingKind> {
         }
     }
     // The place of an answer must not tell whether it is true.
-    kinds.arrange_by_key(|kind| (*kind == FindingKind::Phantom, *kind));
+    kinds.sort_shared_by_key(|kind| (*kind == FindingKind::Phantom, *kind));
     kinds
 }
 

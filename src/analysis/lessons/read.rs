@@ -7,7 +7,7 @@ mod task;
 
 use super::{FILES, Lesson, LessonError};
 use crate::analysis::load;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::catalog::scenarios;
 use crate::language::input::{self, TextKind};
@@ -46,7 +46,7 @@ pub(super) fn checked(text: &str) -> Result<Lesson, Vec<LessonError>> {
     let mut file = LessonFile::split(&text).map_err(|error| vec![error])?;
     let lesson = file.lesson(&text);
     file.errors.extend(file.scenarios.iter().flat_map(OwnScenario::errors));
-    file.errors.arrange_by_key(|error| error.line);
+    file.errors.sort_shared_by_key(|error| error.line);
     file.errors.truncate(ERRORS_MAX);
     if file.errors.is_empty() {
         Ok(lesson)

@@ -7,7 +7,7 @@ use crate::analysis::verdict::{self, Assessment, Finding, Verdict};
 use crate::analysis::why::Explainer;
 use crate::base::fact::EventId;
 use crate::base::printable;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::instant;
 use crate::engine::simulation::{self, Trace};
 use crate::model::program::{Fault, FindingKind};
@@ -127,7 +127,7 @@ impl Run {
         let explainer = Explainer::new(scenario, &self.trace);
         let explained = |finding: &Finding| {
             let mut why = explainer.why(finding);
-            why.events.arrange();
+            why.events.sort_shared();
             ExplainedFinding {
                 kind: finding.kind,
                 line: finding.line,

@@ -60,7 +60,7 @@ impl CheckOptions {
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum RunFaults {
     Added(Vec<Fault>),
-    /// [`CheckOptions::own`].
+    /// [`CheckOptions::extra_run`].
     Own,
 }
 
@@ -92,7 +92,7 @@ pub(crate) struct RunTally {
     pub singles_broken: usize,
     /// The first run for each pair of unhealthy verdict and number of faults, in the order tried.
     pub failing: Vec<(Verdict, RunFaults)>,
-    /// The faults of `standing` and `own` that struck.
+    /// The faults of `standing` and `extra_run` that struck.
     pub struck: Vec<Fault>,
     /// The memory for visited states was full before all combinations were tried.
     pub is_cut: bool,

@@ -1,6 +1,6 @@
 //! Kinds of faults as users name them: `crash,pause`, or `all`.
 
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::engine::simulation::FaultFilter;
 use std::fmt;
 
@@ -34,7 +34,7 @@ impl FaultKinds {
         } else {
             let named = |name: &str| FaultFilter::named(name).ok_or_else(|| UnknownFaultKind { name: name.to_owned() });
             filters = names.split(',').map(str::trim).map(named).collect::<Result<_, _>>()?;
-            filters.arrange();
+            filters.sort_shared();
             filters.dedup();
         }
         Ok(FaultKinds::of(&filters))

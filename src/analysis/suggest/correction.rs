@@ -7,7 +7,7 @@ use super::observed::Observed;
 use super::written::expr_text;
 use crate::analysis::verdict::judge;
 use crate::base::limits::UNDISTURBED_EVENTS;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::engine::simulation::end_of;
 use crate::engine::simulation::trace::Ended;
 use crate::language::parse;
@@ -48,7 +48,7 @@ pub fn broken_without_fault(text: &str) -> Vec<BrokenPromise> {
             broken.push((finding.promise, finding.kind));
         }
     }
-    broken.arrange();
+    broken.sort_shared();
     let flow = Flow::of(&scenario.program, &world);
     let is_kept = |promise: usize, line: &str| {
         let changed = parse(&replaced(text, scenario.promises[promise].line, line));

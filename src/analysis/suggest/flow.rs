@@ -5,7 +5,7 @@ use super::key::{KeyQuality, PairingKey};
 use super::observed::{Observed, ObservedRow, observe};
 use super::written::{binary, column, text_value};
 use crate::base::fact::EventId;
-use crate::base::sorting::{Inserting, Sorting};
+use crate::base::sorting::{Inserting, SharedSort};
 use crate::base::value::{Name, Value};
 use crate::engine::simulation::World;
 use crate::model::expression::{Expr, Operator};
@@ -104,7 +104,7 @@ impl Flow {
             };
             found.push((rank, quality, *cause, key));
         }
-        found.arrange_by(|(rank, quality, ..), (other_rank, other_quality, ..)| {
+        found.sort_shared_by(|(rank, quality, ..), (other_rank, other_quality, ..)| {
             rank.cmp(other_rank).then(other_quality.cmp(quality))
         });
         found.into_iter().next().map(|(_, _, cause, key)| (cause, key))

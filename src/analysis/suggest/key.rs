@@ -3,7 +3,7 @@
 use super::observed::{Observed, ObservedRow};
 use super::written::{binary, column, text_value};
 use crate::analysis::verdict::join::all_of;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
 use crate::model::expression::{Expr, Operator, Slot};
 use crate::model::program::CAUSE;
@@ -96,7 +96,7 @@ impl PairingKey {
         let singles = parts.iter().map(|part| PairingKey(vec![part.clone()]));
         let rated = singles.chain(pairs).map(|key| (key.quality(effects, causes), key));
         let mut rated: Vec<(KeyQuality, PairingKey)> = rated.collect();
-        rated.arrange_by(|(one, _), (other, _)| other.cmp(one));
+        rated.sort_shared_by(|(one, _), (other, _)| other.cmp(one));
         rated
     }
 

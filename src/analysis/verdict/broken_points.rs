@@ -2,7 +2,7 @@
 
 use super::label::the_entry;
 use super::{Finding, FindingDetails, subject_name};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::model::program::{FindingKind, Program};
 
@@ -12,7 +12,7 @@ pub fn broken_points(worst: &[&Finding], program: &Program, language: Language) 
         let of_kind = worst.iter().filter(|finding| finding.kind == kind);
         let mut subjects: Vec<String> = of_kind.map(|finding| affected(finding, program, language)).collect();
         let number = subjects.len();
-        subjects.arrange();
+        subjects.sort_shared();
         subjects.dedup();
         let subject = if subjects.len() == 1 { subjects.pop() } else { None };
         (number > 0).then(|| breaks(kind, number, subject, language))

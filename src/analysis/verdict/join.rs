@@ -6,7 +6,7 @@
 
 use super::items::{FactTime, SetItem};
 use super::promise_rows::PromiseRows;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Row, Value};
 use crate::model::expression::{Expr, Function, Operator, Slot, evaluate, is_true};
 use std::collections::{BTreeMap, BTreeSet};
@@ -80,7 +80,7 @@ impl<'a> RowJoin<'a> {
             );
         }
         if self.alternatives.len() > 1 {
-            found.arrange();
+            found.sort_shared();
             found.dedup();
             found.truncate(limit);
         }
@@ -105,7 +105,7 @@ impl<'a> RowJoin<'a> {
         let mut versions: Vec<_> = item.versions.iter().collect();
         if versions.len() > 1 {
             let mut seen = BTreeSet::new();
-            versions.arrange_by_key(|(_, time)| *time);
+            versions.sort_shared_by_key(|(_, time)| *time);
             versions.retain(|(row, _)| seen.insert(self.values_read(row)));
         }
         versions

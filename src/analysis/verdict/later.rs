@@ -1,7 +1,7 @@
 //! Judges a run that ended at `until` by continuing it: work in progress is not a breach, and a *healthy* run must stay healthy.
 
 use super::{Finding, FindingDetails, Note, Tolerance, judge};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Outlook, World, beyond_until};
@@ -35,7 +35,7 @@ pub(super) fn without_progress(
     // During an outage nothing can be finished.
     let is_cut = ended == Ended::Bound && later.has_outage();
     let mut remaining: Vec<_> = judge(scenario, &later).iter().map(identity).collect();
-    remaining.arrange();
+    remaining.sort_shared();
     let remains =
         |finding: &Finding| is_final(finding) || !is_cut && remaining.binary_search(&identity(finding)).is_ok();
     let (findings, open): (Vec<Finding>, Vec<Finding>) = findings.into_iter().partition(remains);

@@ -7,7 +7,7 @@ use super::excuses::Excuses;
 use super::items::{SetItem, items_ever};
 use super::subject::has_serial_key;
 use super::{CheckContext, FindingDetails, Subject, Violation};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Row, Value};
 use crate::model::expression::{Expr, evaluate};
 use crate::model::program::{FindingKind, OWN, Relation, RowSet};
@@ -23,7 +23,7 @@ pub(super) fn judge(
     let mut items = items_ever(context, set);
     if let Relation::Queue(_) = set.relation {
         // A transactional record gets its log position at the publish, but is accepted at the commit. Sort by log position.
-        items.arrange_by_key(|item| item.identities.first().copied());
+        items.sort_shared_by_key(|item| item.identities.first().copied());
     }
     let mut sequences: BTreeMap<Option<Value>, KeySequence<'_>> = BTreeMap::new();
     for item in items.iter().filter(|item| !excuses.cover(item.last_row())) {

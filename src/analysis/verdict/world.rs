@@ -2,7 +2,7 @@
 
 use super::evidence::{Evidence, QueuedMessage};
 use crate::base::fact::{Fact, Log};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Row, Value};
 use crate::engine::broker::Message;
 use crate::engine::simulation::{Attempts, World};
@@ -36,7 +36,7 @@ impl Evidence for World {
                 ..queued(queue, message)
             })
             .collect();
-        messages.arrange_by_key(|message| message.identity);
+        messages.sort_shared_by_key(|message| message.identity);
         messages
     }
 

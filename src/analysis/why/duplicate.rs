@@ -15,7 +15,7 @@ use super::reason::{Reason, Sign};
 use super::trace_query::TraceQuery;
 use crate::analysis::verdict::{Finding, FindingDetails, Subject};
 use crate::base::fact::{Change, EventId};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Row;
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::EventKind;
@@ -47,7 +47,7 @@ pub(super) fn first_two(finding: &Finding) -> Option<(&Subject, &Subject)> {
         return None;
     };
     let mut made: Vec<&Subject> = effects.iter().filter(|effect| effect.made.is_some()).collect();
-    made.arrange_by_key(|effect| effect.made);
+    made.sort_shared_by_key(|effect| effect.made);
     Some((made.first()?, made.get(1)?))
 }
 

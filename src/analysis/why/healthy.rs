@@ -9,7 +9,7 @@ use super::reason::{Reason, Sign};
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{BranchRead, Lookup, Pass, PassOutcome};
@@ -24,7 +24,7 @@ const FAULTS_MAX: usize = 8;
 
 pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
     let mut faults = struck(trace.trace);
-    faults.arrange_by_key(|fault| trace.trace.struck[*fault]);
+    faults.sort_shared_by_key(|fault| trace.trace.struck[*fault]);
     faults.truncate(FAULTS_MAX);
     let stories = faults.into_iter().filter_map(|fault| story_of(trace, fault));
     // Prefer a fault that changed a journey, then the one with the most recovery steps, then the earliest.
@@ -34,7 +34,7 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
     // The last part names the protection.
     let mut events = Vec::from_iter(parts.iter().rev().flat_map(|part| part.events.clone()));
     if let Some((_, others)) = events.split_first_mut() {
-        others.arrange();
+        others.sort_shared();
     }
     events.dedup();
     let protection = parts.pop().unwrap_or_default();

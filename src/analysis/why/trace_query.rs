@@ -8,7 +8,7 @@ pub(super) use super::table_access::TableAccess;
 use crate::analysis::journey::{Entry, ItemId, Journeys};
 use crate::analysis::verdict::Evidence;
 use crate::base::fact::{EventId, INITIAL};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Row;
 use crate::engine::simulation::trace::{Event, EventKind, InstanceId, StepOutcome};
 use crate::engine::simulation::{Pass, RunHistory, Source, Trace};
@@ -201,7 +201,7 @@ impl<'a> TraceQuery<'a> {
         };
         let began = pass.began_by.filter(|began| self.is_same_pass(*began, id));
         let mut steps: Vec<EventId> = began.into_iter().chain(pass.steps.iter().copied()).collect();
-        steps.arrange();
+        steps.sort_shared();
         steps.dedup();
         steps
     }
@@ -315,7 +315,7 @@ impl<'a> TraceQuery<'a> {
 
     pub fn items_of(&self, events: impl Iterator<Item = EventId>) -> Vec<ItemId> {
         let mut items: Vec<ItemId> = events.flat_map(|id| self.journeys.of_event(id)).copied().collect();
-        items.arrange();
+        items.sort_shared();
         items.dedup();
         items
     }

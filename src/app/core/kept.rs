@@ -3,7 +3,7 @@
 //! Several tabs share the storage. A text is written only over the one that this page has read or written before; otherwise it
 //! becomes a copy.
 
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use std::rc::Rc;
 
 pub type KeptKey = u32;
@@ -108,7 +108,7 @@ pub fn answer(storage: &mut impl Storage, request: StorageRequest) -> StorageAns
 
 fn list(storage: &impl Storage) -> Vec<KeptScenario> {
     let mut keys = storage.keys();
-    keys.arrange_by(|one, other| other.cmp(one));
+    keys.sort_shared_by(|one, other| other.cmp(one));
     let read = |key| {
         Some(KeptScenario {
             key,

@@ -4,7 +4,7 @@ use crate::analysis::describe;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::design_text::same_design;
 use crate::app::core::values::Opening;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::catalog::challenges;
@@ -73,7 +73,7 @@ impl PresetSummary {
 
     fn from_scenario(scenario: Scenario, text: &str) -> PresetSummary {
         let mut faults: Vec<FaultKind> = scenario.faults.iter().map(|line| line.fault.kind()).collect();
-        faults.arrange();
+        faults.sort_shared();
         faults.dedup();
         let findings: Vec<FindingKind> = scenario.expected.iter().map(|expected| expected.kind).collect();
         PresetSummary {

@@ -2,7 +2,7 @@
 
 use crate::analysis::verdict::Verdict;
 use crate::app::core::presets::PresetEntry;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use std::rc::Rc;
 
 /// An empty text and `None` let every scenario pass.
@@ -25,7 +25,7 @@ impl PickerFilter {
 
 /// Returns the values to choose from, sorted. `MassTransit` stands for `MassTransit bus outbox`, too.
 pub fn choices(mut values: Vec<&str>) -> Vec<&str> {
-    values.arrange_by_key(|value| value.to_ascii_lowercase());
+    values.sort_shared_by_key(|value| value.to_ascii_lowercase());
     values.dedup_by(|longer, shorter| longer.starts_with(*shorter));
     values
 }

@@ -6,7 +6,7 @@
 
 use crate::app::core::presets::PresetEntry;
 use crate::app::picker::patterns::PATTERNS;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -104,7 +104,7 @@ impl SearchIndex {
         }
         let mut ranked: Vec<(usize, Match)> = matches.into_iter().collect();
         // Stable: entries of the same score stay in the sequence of the list.
-        ranked.arrange_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
+        ranked.sort_shared_by(|(_, one), (_, other)| other.score.total_cmp(&one.score));
         Ranking {
             fits_well: ranked.first().is_some_and(|(_, best)| best.coverage > COVERAGE_WEAK),
             entries: ranked.into_iter().map(|(at, _)| at).collect(),

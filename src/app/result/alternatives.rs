@@ -7,7 +7,7 @@ use crate::app::core::design_text::with_faults_of;
 use crate::app::core::presets::{in_language, other_designs};
 use crate::app::core::scenario::{EVENTS_AT_ONCE, bare};
 use crate::app::core::session::Session;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::catalog::scenarios::{DesignNumber, Preset};
@@ -72,7 +72,7 @@ impl AlternativesState {
         let mut list: Vec<Alternative> = designs
             .filter_map(|(preset, number)| alternative(&own.text, preset, number))
             .collect();
-        list.arrange_by_key(|alternative| {
+        list.sort_shared_by_key(|alternative| {
             let weak = alternative
                 .number
                 .map_or(u32::MAX, |number| number.points - number.holding);

@@ -3,7 +3,7 @@
 pub use crate::analysis::describe::event_table::BlockClass;
 use crate::analysis::describe::event_table::event_row;
 use crate::app::run_view::ViewContext;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 
 use crate::base::value::Value;
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
@@ -37,7 +37,7 @@ impl StepKinds {
             _ => None,
         };
         let mut kinds: Vec<(u32, StepKind)> = code.filter_map(kind).collect();
-        kinds.arrange_by_key(|(line, _)| *line);
+        kinds.sort_shared_by_key(|(line, _)| *line);
         kinds.dedup_by_key(|(line, _)| *line);
         StepKinds(kinds)
     }

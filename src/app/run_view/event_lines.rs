@@ -4,7 +4,7 @@ use crate::analysis::story::Caption;
 use crate::app::run_view::ViewContext;
 use crate::app::run_view::blocks::{BlockClass, event_class};
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::instant;
 use std::rc::Rc;
 
@@ -49,6 +49,6 @@ pub fn in_order(context: &ViewContext<'_>, events: impl IntoIterator<Item = Even
     if let Some(first) = lines.first_mut() {
         first.is_decisive = true;
     }
-    lines.arrange_by_key(|line| line.event);
+    lines.sort_shared_by_key(|line| line.event);
     lines.into()
 }

@@ -4,7 +4,7 @@ use crate::analysis::bound::{self, Number, NumberKind};
 use crate::analysis::edits::switches::{self, Switch, SwitchKind};
 use crate::app::core::design_controls::Offered;
 use crate::app::core::scenario::LoadedScenario;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use std::rc::Rc;
 
 #[derive(Debug)]
@@ -68,7 +68,7 @@ impl SwitchRow {
         let switches = switches::switches(text, scenario).into_iter().map(SwitchEntry::Switch);
         let numbers = bound::numbers(text, scenario).into_iter().map(SwitchEntry::Number);
         let mut entries: Vec<SwitchEntry> = switches.chain(numbers).collect();
-        entries.arrange_by_key(|entry| entry.rank(&PLACES));
+        entries.sort_shared_by_key(|entry| entry.rank(&PLACES));
         SwitchRow {
             text: text.clone(),
             entries,
@@ -78,7 +78,7 @@ impl SwitchRow {
     /// The entries by [`PRIORITIES`].
     pub fn ranked(&self) -> Vec<&SwitchEntry> {
         let mut ranked: Vec<&SwitchEntry> = self.entries.iter().collect();
-        ranked.arrange_by_key(|entry| entry.rank(&PRIORITIES));
+        ranked.sort_shared_by_key(|entry| entry.rank(&PRIORITIES));
         ranked
     }
 

@@ -4,7 +4,7 @@
 //! lanes and the dots keep the places that they had before it.
 
 use super::view::Timeline;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::export::columns::HalfColumns;
 use crate::export::text_width;
 use std::rc::Rc;
@@ -250,6 +250,6 @@ fn behind_texts(mut wire: TimelineWire, rows: &[Rc<LaneRow>]) -> TimelineWire {
         );
         wire.gaps.extend(gaps.filter(|gap| top < gap.0 && gap.1 < bottom));
     }
-    wire.gaps.arrange();
+    wire.gaps.sort_shared();
     wire
 }

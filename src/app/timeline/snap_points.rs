@@ -3,7 +3,7 @@
 //! A moving fault changes everything to its right, also the columns under the pointer; the run without it does not change.
 
 use crate::base::fact::EventId;
-use crate::base::sorting::{Inserting, Sorting};
+use crate::base::sorting::{Inserting, SharedSort};
 use crate::engine::simulation::trace::{CrashPoint, EventKind};
 use crate::engine::simulation::{FaultFilter, InjectionSite, Trace};
 use crate::export::columns::{HalfColumns, TimelineColumns};
@@ -48,7 +48,7 @@ pub fn of_fault(
     if own != kind {
         let mut during = visits(&own, instance, program, trace, columns).into_iter();
         points.extend(during.find(|point| point.location == location));
-        points.arrange_by_key(|point| point.position);
+        points.sort_shared_by_key(|point| point.position);
         spread(&mut points);
     }
     points

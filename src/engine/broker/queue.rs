@@ -4,7 +4,7 @@ use super::partitions::Partitions;
 use super::ready_messages::ReadyMessages;
 use super::{Message, Receiver};
 use crate::base::fact::{Change, Fact, Log, Stamp};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Value};
 use rpds::{RedBlackTreeMap, Vector};
 use std::rc::Rc;
@@ -128,7 +128,7 @@ impl Queue {
         let mut over: Vec<_> = leases
             .chain(delays.map(|(_, message)| (message.number, None)))
             .collect();
-        over.arrange();
+        over.sort_shared();
         over
     }
 

@@ -16,7 +16,7 @@ use super::lock_target::{LockQueue, LockTarget};
 use super::statement::Execution;
 use super::table::StoredTable;
 use super::{Database, SessionId};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::engine::invariant::Asserted;
 use crate::model::sql::LockStrength;
 use std::collections::BTreeSet;
@@ -113,7 +113,7 @@ impl Database {
         }
         self.follow_advisory_locks();
         let mut waits: Vec<(SessionId, &Wait)> = self.waits().collect();
-        waits.arrange_by_key(|(_, wait)| wait.since);
+        waits.sort_shared_by_key(|(_, wait)| wait.since);
         let outdated: Vec<&LockTarget> = waits
             .iter()
             .filter(|(waiter, wait)| !wait.behind && self.is_released(*waiter, wait) && self.is_outdated(wait))

@@ -20,7 +20,7 @@ pub(super) use scope::{ReadScope, StatementScope};
 use super::SessionId;
 use super::meter::{Meter, SCAN_STEPS};
 use super::table::StoredTable;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Row, Value};
 use crate::model::expression::{ErrorClass, Expr, Failure, Scope, evaluate, is_true};
 use crate::model::sql::{Delete, Extent, Items, Join, OrderBy, Select, Statement, Update};
@@ -333,7 +333,7 @@ impl<'a> SnapshotReader<'a> {
             let keys = order_by.iter().map(|by| evaluate(&by.expr, &scope));
             keyed.push((keys.collect::<Result<Vec<Value>, Failure>>()?, identity, row));
         }
-        keyed.arrange_by(|(a, ..), (b, ..)| compare_keys(a, b, order_by));
+        keyed.sort_shared_by(|(a, ..), (b, ..)| compare_keys(a, b, order_by));
         keyed.truncate(wanted);
         Ok(keyed.into_iter().map(|(_, identity, row)| (identity, row)).collect())
     }

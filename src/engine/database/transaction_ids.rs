@@ -4,7 +4,7 @@
 //! them (see [`crate::model::sql::DatabaseSchema::has_transaction_ids`]): else they would tell equal states apart.
 
 use super::{Database, SessionId};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::model::sql::Isolation;
 
@@ -56,7 +56,7 @@ impl Database {
             let transaction = transaction.filter(|transaction| !transaction.aborted || transaction.has_savepoints());
             open.extend(transaction.and_then(|transaction| Some((transaction.id?, *session))));
         }
-        open.arrange();
+        open.sort_shared();
         let is_open = |id: u64| open.iter().any(|(open, _)| *open == id);
         let ended = (1..=last).rev().find(|id| !is_open(*id)).unwrap_or(0);
         let oldest = open.first().map_or(ended + 1, |(id, _)| *id.min(&(ended + 1)));

@@ -6,7 +6,7 @@ use super::kernel::Kernel;
 use super::timing::{TIMEOUT, TRAVEL};
 use super::world::{ArmedFault, ArmedSite, TaskId, TaskState};
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::invariant::Asserted;
 use crate::model::expression::{ErrorClass, Failure};
@@ -48,7 +48,7 @@ impl Kernel<'_> {
         let here = ArmedSite::Point { side, step };
         let is_due = |index: &usize| self.world.struck[*index].is_none() && self.world.armed[*index].site == here;
         let mut due: Vec<usize> = (0..self.world.armed.len()).filter(is_due).collect();
-        due.arrange_by_key(|index| self.world.armed[*index].precedence());
+        due.sort_shared_by_key(|index| self.world.armed[*index].precedence());
         for index in due {
             let (armed, fault) = (self.world.armed[index], index as u16);
             match armed.kind {

@@ -17,7 +17,7 @@ use super::world::{
     hash_party_into,
 };
 use crate::base::fingerprint::{Fingerprint, Reference};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::model::program::{Instruction, Intake, Program, TriggerKind};
 
@@ -118,7 +118,7 @@ impl World {
                 self.hash_entry_into(entry, print);
             }
         }
-        entries.arrange();
+        entries.sort_shared();
         for (at, (a, b)) in entries {
             print.instant(at);
             print.number(a);

@@ -8,7 +8,7 @@ use super::recorder::NullRecorder;
 use super::trace::{EventKind, InstanceId, Party};
 use super::world::{ArmedFault, IdlePollers, Instance, World};
 use crate::base::copy_on_write::CopyOnWrite;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Value};
 use crate::engine::broker::Broker;
 use crate::engine::database::Database;
@@ -103,7 +103,7 @@ pub fn check(program: &Program) -> Result<(), (Name, Failure)> {
 
 fn schedule_timed_faults(world: &mut World, faults: &[Fault]) {
     let mut timed: Vec<_> = (0..).zip(world.armed.iter()).collect();
-    timed.arrange_by_key(|(_, armed)| armed.precedence());
+    timed.sort_shared_by_key(|(_, armed)| armed.precedence());
     for (fault, _) in timed {
         if let FaultLocation::At(at) = faults[usize::from(fault)].location() {
             world.agenda.add(at, AgendaEntry::TimedFault { fault });

@@ -26,7 +26,7 @@ use super::timing::TIMEOUT;
 use super::trace::{InstanceId, Party};
 use crate::base::copy_on_write::CopyOnWrite;
 use crate::base::fact::{EventId, Fact, Log};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Name, Row, Value};
 use crate::engine::broker::{Broker, GroupState, HeldMessage, Queue};
 use crate::engine::database::{Database, PendingRow};
@@ -249,7 +249,7 @@ impl World {
         let mut found: Vec<(InstanceId, u16, TaskId)> = Vec::with_capacity(self.tasks.size());
         let fitting = self.tasks.iter().filter(|(_, task)| fits(task));
         found.extend(fitting.map(|(id, task)| (task.instance, task.trigger, *id)));
-        found.arrange();
+        found.sort_shared();
         found.into_iter().map(|(.., id)| id).collect()
     }
 

@@ -5,7 +5,7 @@ use super::scene::{Contents, Line, Look, Now, Remark};
 use crate::analysis::journey::{Entry, HopKind};
 use crate::analysis::story::BreachKind;
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, rough_duration};
 use crate::base::value::{Millis, Row};
 use crate::engine::broker::{InFlight, Message};
@@ -61,10 +61,10 @@ impl Now<'_> {
             .collect();
         // A queue shows its next messages, a table its latest rows.
         let is_queue = matches!(relation, Relation::Queue(_));
-        ranked.arrange_by_key(|(rank, index)| (*rank, if is_queue { *index } else { found.len() - index }));
+        ranked.sort_shared_by_key(|(rank, index)| (*rank, if is_queue { *index } else { found.len() - index }));
         ranked.truncate(LINES_MAX);
         let mut places: Vec<(usize, u8)> = (1..).zip(&ranked).map(|(place, (_, index))| (*index, place)).collect();
-        places.arrange();
+        places.sort_shared();
         let mut lines: Vec<Line> = places
             .into_iter()
             .map(|(index, place)| self.line(relation, &found[index], place))

@@ -5,7 +5,7 @@ use super::scene::{InstanceState, Line, Look, Now, Remark};
 use super::wiring::Node;
 use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Value;
 use crate::engine::simulation::Pass;
@@ -30,7 +30,7 @@ impl<'a> Now<'a> {
         let acting = acting.filter(|acting| node.instances.contains(acting));
         let others = node.instances.clone().filter(|instance| Some(*instance) != acting);
         let mut shown: Vec<InstanceId> = acting.into_iter().chain(others).take(INSTANCES_MAX).collect();
-        shown.arrange();
+        shown.sort_shared();
         shown
     }
 

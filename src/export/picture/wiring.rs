@@ -1,6 +1,6 @@
 //! Boxes, wires and columns of a program.
 
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::model::program::product::{self, Product};
 use crate::model::program::{InstanceId, Instruction, Party, Program, Relation, Request, Service, TriggerKind};
@@ -301,7 +301,7 @@ fn columns(program: &Program, wires: &[Wire]) -> Vec<(Party, usize)> {
     // Stores at the end of a flow keep their order whichever step comes first: outside parties on top, as on the timeline.
     let is_end = |party: &Party| !matches!(party, Party::Service(_)) && next.get(party).is_none_or(Vec::is_empty);
     for ends in reached.chunk_by_mut(|one, other| is_end(one) && is_end(other) && columns[one] == columns[other]) {
-        ends.arrange_by_key(|party| (!matches!(party, Party::Outside(_)), *party));
+        ends.sort_shared_by_key(|party| (!matches!(party, Party::Outside(_)), *party));
     }
     let placed = reached.into_iter().chain(unwired);
     placed

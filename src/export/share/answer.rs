@@ -6,7 +6,7 @@ use crate::analysis::search::{CheckLimits, CrashSweep, DesignCheck, kept_in_swee
 use crate::analysis::story::Decisive;
 use crate::analysis::verdict::{self, Assessment, Finding, Verdict};
 use crate::analysis::why;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::{Trace, run};
 use crate::export::columns::{TimelineColumns, UndisturbedRun};
@@ -164,7 +164,7 @@ impl Answer {
     pub fn crashed_services(&self, language: Language) -> String {
         let points = self.sweep.iter().flat_map(|sweep| &sweep.points);
         let mut services: Vec<&str> = points.map(|swept| &*swept.point.step.service).collect();
-        services.arrange();
+        services.sort_shared();
         services.dedup();
         let last = services.pop().unwrap_or_default();
         match services.is_empty() {

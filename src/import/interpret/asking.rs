@@ -2,7 +2,7 @@
 
 use super::{OpenQuestion, Reading, given};
 use crate::analysis::verdict::Verdict;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::import::outcome::{EVENTS_OF_ANSWERS_MAX, judged, outcome_within};
 use crate::import::outline::{Act, PassStart};
 use crate::import::questions::QUESTIONS_MAX;
@@ -67,7 +67,7 @@ impl Reading {
         let place = |id: QuestionId| first.iter().position(|own| *own == id).unwrap_or(usize::MAX);
         let open = self.open.iter().filter(|open| self.is_worth_asking(open.id));
         let mut questions: Vec<ImportQuestion> = open.map(question).collect();
-        questions.arrange_by_key(|question| (place(question.id), std::cmp::Reverse(question.difference())));
+        questions.sort_shared_by_key(|question| (place(question.id), std::cmp::Reverse(question.difference())));
         let mut asked: Vec<ImportQuestion> = Vec::new();
         for question in questions {
             let is_same = |other: &ImportQuestion| other.id.kind == question.id.kind && other.about == question.about;

@@ -1,7 +1,7 @@
 //! Finds the effects of each flow, and proposes a promise for each.
 
 use super::{Act, FlowOutline, PassStart, QueueKind};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::import::table::vocabulary::{Amount, RowValue, SaidPromise, word};
 
 /// Something that a promise can count: a row, a message or a call to somebody outside.
@@ -94,7 +94,7 @@ impl PassTree<'_> {
                 }
             }
         }
-        effects.arrange_by_key(|effect| self.place(effect));
+        effects.sort_shared_by_key(|effect| self.place(effect));
         effects.splice(..0, self.source());
         effects
     }

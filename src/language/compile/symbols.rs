@@ -8,7 +8,7 @@ pub use resolve::unknown;
 
 use super::types::Type;
 use crate::base::limits;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::language::ast::{self, File, Ident};
 use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
@@ -102,7 +102,7 @@ fn check_parties(file: &File, diagnostics: &mut Vec<Diagnostic>) {
 pub fn check_twice(thing: NameKind, names: &[&Ident], diagnostics: &mut Vec<Diagnostic>) {
     let mut seen = std::collections::BTreeSet::new();
     let mut in_source_order = names.to_vec();
-    in_source_order.arrange_by_key(|name| name.span);
+    in_source_order.sort_shared_by_key(|name| name.span);
     for name in &in_source_order {
         if !seen.insert(&name.text) {
             let problem = Problem::Twice {

@@ -1,7 +1,7 @@
 //! Makes a syntax error of the tokens that the parser has tried.
 
 use super::Cursor;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::language::diagnostics::{Diagnostic, Expected, Problem, TokenClass, surely_meant};
 use crate::language::lexer::{Token, TokenKind};
@@ -63,7 +63,7 @@ impl Cursor<'_> {
 }
 
 fn unexpected(found: Option<&Token<'_>>, mut expected: Vec<Expected>) -> Problem {
-    expected.arrange();
+    expected.sort_shared();
     let words = expected.iter().filter_map(|what| match what {
         Expected::Word(word) => word.split(' ').next(),
         _ => None,

@@ -1,7 +1,7 @@
 //! Changes of a text at the places of its outline. Everything else stays as it was typed, comments and line ends included.
 
 use super::{Outline, Word, Words};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use std::ops::Range;
 
 /// Bytes of a text, and their replacement.
@@ -10,7 +10,7 @@ pub type Splice = (Range<usize>, String);
 impl Outline<'_> {
     /// Returns the text with all splices. Insertions at one place keep their order; a splice that overlaps an earlier one is skipped.
     pub fn spliced(&self, mut splices: Vec<Splice>) -> String {
-        splices.arrange_by_key(|(range, _)| (range.start, range.end));
+        splices.sort_shared_by_key(|(range, _)| (range.start, range.end));
         let mut text = String::new();
         let mut next = 0;
         for (range, new) in splices {

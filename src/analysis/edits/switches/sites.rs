@@ -3,7 +3,7 @@
 use super::site::Site;
 use super::{SwitchKind, ack, declarations, inbox, locks, mark, outbox};
 use crate::analysis::edits::table::Editable;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::language::outline::Body;
 
 /// The sites of a kind, in the order of the text.
@@ -19,7 +19,7 @@ pub fn sites<'d>(kind: SwitchKind, editable: &'d Editable<'d>, bodies: &'d [Body
         SwitchKind::Renew => declarations::renewals(editable, bodies),
         SwitchKind::Broker => declarations::brokers(editable),
     };
-    sites.arrange_by_key(|site| site.line);
+    sites.sort_shared_by_key(|site| site.line);
     // Two triggers can lead to one handler.
     sites.dedup_by_key(|site| site.line);
     let names: Vec<(&str, &str)> = sites.iter().map(|site| (site.party, site.detail)).collect();

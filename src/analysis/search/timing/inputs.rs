@@ -2,7 +2,7 @@
 
 use super::timer::Timer;
 use super::{rounds, set, time_behind};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Millis, Value};
 use crate::language::outline::{Block, Outline, Splice};
 use crate::model::expression::Expr;
@@ -35,7 +35,7 @@ impl InputSpacing {
     pub fn splices(self, outline: &Outline<'_>) -> (Vec<Splice>, Millis) {
         let start = |input: &Block<'_>| Some(time_behind(&input.words, "at")?.1);
         let mut times: Vec<Millis> = outline.members("service", "at").filter_map(start).collect();
-        times.arrange();
+        times.sort_shared();
         times.dedup();
         let rank = |time: Millis| times.partition_point(|other| *other < time) as Millis;
         let (mut splices, mut longest) = (Vec::new(), 0);
@@ -101,12 +101,12 @@ pub(in crate::analysis::search) fn delays(program: &Program) -> Vec<Millis> {
         .chain(program.queues.iter().filter_map(|queue| queue.rules.lease))
         .filter(|duration| *duration > 1)
         .collect();
-    durations.arrange();
+    durations.sort_shared();
     durations.dedup();
     durations.truncate(DURATIONS_MAX);
     let around = durations.iter().flat_map(|time| [time / 2, time + time / 10]);
     let mut delays: Vec<Millis> = around.chain([1_000]).collect();
-    delays.arrange();
+    delays.sort_shared();
     delays.dedup();
     delays
 }

@@ -6,7 +6,7 @@
 use super::inputs::InputSpacing;
 use super::timer::{IDLE_PASS, Timer, timers};
 use super::{Horizon, Timing};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::{Event, EventKind, InstanceId};
@@ -97,7 +97,7 @@ impl TimingPlan {
             .zip([self.meetings_max, usize::MAX])
         {
             let (mut ranked, most) = ranked;
-            ranked.arrange_by_key(|(rank, _)| *rank);
+            ranked.sort_shared_by_key(|(rank, _)| *rank);
             timings.extend(ranked.into_iter().map(|(_, timing)| timing).take(most));
         }
         timings

@@ -7,7 +7,7 @@ use super::super::trace_query::TableAccess;
 use super::{Fork, TwoAttempts};
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{BranchRead, Pass};
 use crate::model::expression::ErrorClass;
 use crate::model::program::Relation;
@@ -29,7 +29,7 @@ impl<'s> Fork<'_, 's> {
 
     pub(super) fn attempts(&self, one: EventId, other: EventId) -> Option<TwoAttempts<'s>> {
         let mut both = [(self.trace.pass_at(one)?, one), (self.trace.pass_at(other)?, other)];
-        both.arrange_by_key(|(pass, _)| pass.received_at());
+        both.sort_shared_by_key(|(pass, _)| pass.received_at());
         let [(first, one), (second, other)] = both;
         (!std::ptr::eq(first, second)).then_some(TwoAttempts {
             first,
@@ -148,7 +148,7 @@ impl<'s> Fork<'_, 's> {
             rows.map(|row| (row, *id))
         });
         let mut had: Vec<(Entry, EventId)> = had.collect();
-        had.arrange_by_key(|(row, _)| {
+        had.sort_shared_by_key(|(row, _)| {
             (
                 !trace.journeys.of_entry(*row).iter().any(|item| items.contains(item)),
                 *row,

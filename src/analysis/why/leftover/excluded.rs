@@ -8,7 +8,7 @@ use super::obstacle::row_reason;
 use super::row::LeftRow;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::engine::simulation::{UnmetCondition, UsedStatement};
 use crate::model::expression::Function;
@@ -21,7 +21,7 @@ impl LeftRow<'_, '_> {
         let (trace, table, change) = (self.trace, self.row.relation, self.trace.last_change(self.row));
         let mut asking: Vec<&UsedStatement<'_>> = self.statements.iter().collect();
         asking.retain(|used| !is_by_key(trace, table, used.statement));
-        asking.arrange_by_key(|used| (!trace.trace.last.instance(used.instance).up, used.unmet.len()));
+        asking.sort_shared_by_key(|used| (!trace.trace.last.instance(used.instance).up, used.unmet.len()));
         if let Some(found) = asking.iter().find_map(|used| self.excluded_by_rows(used, change)) {
             return Some(found);
         }

@@ -6,7 +6,7 @@ use super::super::trace_query::TableAccess;
 use super::LostItem;
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::TriggerBlock;
@@ -122,7 +122,8 @@ impl<'s> LostItem<'_, 's> {
             let sends = |(.., request): (_, _, &Request)| {
                 self.routes.reaches(request) || !matches!(request, Request::Sql { .. }) && self.routes.leads_on(request)
             };
-            asking.arrange_by_key(|used| !block_of(used).is_some_and(|block| block.steps(trace.program).any(sends)));
+            asking
+                .sort_shared_by_key(|used| !block_of(used).is_some_and(|block| block.steps(trace.program).any(sends)));
             asking.iter().all(|used| !used.unmet.is_empty()).then_some(())?;
             let reason = asking.iter().find_map(|used| trace.out_of_reach(used, row))?;
             Some(reason.and(self.passed_over(row)))

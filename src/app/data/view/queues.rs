@@ -4,7 +4,7 @@ use super::{
     BTreeMap, Instants, MessagePlace, Party, QueueMessage, QueueView, ROWS_MAX, Row, RowChange, Value, ViewContext,
     World,
 };
-use crate::base::sorting::{Inserting, Sorting};
+use crate::base::sorting::{Inserting, SharedSort};
 use crate::base::texts::{self, time_of_run};
 use crate::base::value::Name;
 use crate::engine::simulation::GroupState;
@@ -91,7 +91,7 @@ fn messages(context: &ViewContext<'_>, instants: &Instants, queue: u16) -> (Vec<
     if let Some(world) = &instants.before {
         let gone = before.into_iter();
         lines.extend(gone.map(|(number, gone)| (number, (world, gone, RowChange::Deleted))));
-        lines.arrange_by_key(|(number, _)| *number);
+        lines.sort_shared_by_key(|(number, _)| *number);
     }
     let more = lines.len().saturating_sub(ROWS_MAX);
     let found = lines

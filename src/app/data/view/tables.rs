@@ -4,7 +4,7 @@ use super::{
     BTreeMap, Instants, Name, Party, ROWS_MAX, Relation, Row, RowChange, TableCell, TableRow, TableView, Value,
     ViewContext, World, spelled,
 };
-use crate::base::sorting::{Inserting, Sorting};
+use crate::base::sorting::{Inserting, SharedSort};
 use crate::base::texts;
 
 pub(super) fn tables(context: &ViewContext<'_>, instants: &Instants) -> Vec<TableView> {
@@ -40,7 +40,7 @@ fn more(context: &ViewContext<'_>, rows: usize) -> String {
 type Placed = ((u64, u32), TableRow);
 
 fn sorted(mut rows: Vec<Placed>) -> Vec<TableRow> {
-    rows.arrange_by_key(|(place, _)| *place);
+    rows.sort_shared_by_key(|(place, _)| *place);
     rows.into_iter().map(|(_, row)| row).collect()
 }
 

@@ -10,7 +10,7 @@ use crate::app::picker::patterns::{PATTERNS, Pattern};
 use crate::app::picker::search::SearchIndex;
 use crate::app::ui::browser;
 use crate::app::ui::send::sends;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::base::texts::Language;
 use std::rc::Rc;
@@ -214,7 +214,7 @@ fn verdicts(language: Language, groups: &[PickerGroup], chosen: &UseStateHandle<
         }
     }
     // The good news first, then the worst.
-    offered.arrange_by_key(|(verdict, _)| (!verdict.is_healthy(), *verdict));
+    offered.sort_shared_by_key(|(verdict, _)| (!verdict.is_healthy(), *verdict));
     html! {
         <div class="picker-verdicts" role="group" aria-label={texts::filter_by_verdict(language)}>
             { for offered.iter().map(|(verdict, label)| {

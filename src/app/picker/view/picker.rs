@@ -8,7 +8,7 @@ use crate::app::core::presets::{
 };
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::values::Opening;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
 use crate::catalog::scenarios::{self, DesignNumber};
@@ -40,7 +40,7 @@ pub fn picker(session: &Session, compared: &[&str], others: impl FnOnce() -> Vec
         }
     }
     let place = |folder: &str| SEQUENCE.iter().position(|known| *known == folder);
-    folders.arrange_by_key(|(folder, _)| place(folder).unwrap_or(SEQUENCE.len()));
+    folders.sort_shared_by_key(|(folder, _)| place(folder).unwrap_or(SEQUENCE.len()));
     let presets = folders.into_iter().map(|(folder, entries)| PickerGroup {
         title: texts::folder(session.language, folder),
         is_search_only: false,

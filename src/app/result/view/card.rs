@@ -9,7 +9,7 @@ use crate::app::result::ResultState;
 use crate::app::result::advice::AdviceAction;
 use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::app::run_view::{ViewContext, design_count};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language, duration, grouped};
 use crate::base::value::Duration;
 use crate::engine::simulation::trace::Ended;
@@ -177,7 +177,7 @@ fn promises(context: &ViewContext<'_>) -> Vec<PromiseView> {
     let is_other = |index: &usize| Some(*index) != assessment.main_promise() && !lines[*index].effects.is_empty();
     let mut on_card: Vec<usize> = (0..lines.len()).filter(is_other).collect();
     let has_several = lines.iter().filter(|line| !line.effects.is_empty()).count() > 1;
-    on_card.arrange_by_key(|index| (!lines[*index].is_broken, !lines[*index].uses_allowance));
+    on_card.sort_shared_by_key(|index| (!lines[*index].is_broken, !lines[*index].uses_allowance));
     on_card.truncate(if has_several { ON_CARD_MAX } else { 0 });
     let all = lines.iter().enumerate().filter(|_| lines.len() > 1);
     all.map(|(index, line)| PromiseView {

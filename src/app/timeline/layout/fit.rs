@@ -4,7 +4,7 @@ use super::TimelineRoom;
 use super::slots::{Cell, Placer, Spacing, TimeSlot, cells};
 use crate::app::run_view::blocks::BlockClass;
 use crate::app::timeline::view::{BlockForm, ColumnShape, Timeline, Weight};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::export::columns::Fold;
 
 /// Room right of the last column.
@@ -220,7 +220,7 @@ impl Fitter<'_> {
             self.placed(spacing, self.folds(&self.timeline.rounds, &is_hidden))
         };
         let mut order: Vec<(usize, usize)> = distances.iter().copied().zip(0..).collect();
-        order.arrange();
+        order.sort_shared();
         let fitting = order.partition_point(|last| self.fits(&within(*last)));
         within(order.get(fitting.saturating_sub(1)).copied().unwrap_or_default())
     }

@@ -1,7 +1,7 @@
 //! Packs the tracks of a lane into rows.
 
 use crate::app::timeline::view::Track;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::export::columns::HalfColumns;
 
 /// Returns the positions at which a track begins and ends.
@@ -26,7 +26,7 @@ pub fn pack(tracks: &[Track], rows: usize) -> Vec<Option<usize>> {
     };
     let found: Vec<Option<usize>> = tracks.iter().map(place).collect();
     let mut order: Vec<usize> = (0..rows).collect();
-    order.arrange_by_key(|row| {
+    order.sort_shared_by_key(|row| {
         taken[*row]
             .iter()
             .map(|(from, _)| *from)

@@ -8,7 +8,7 @@ use super::steps::Painter;
 use crate::app::timeline::view::{
     ArrowKind, Bar, BarKind, BlockForm, Lane, LaneArrow, LaneKind, LaneNote, StepBlock, Timeline, Track,
 };
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::export::columns::HalfColumns;
 use crate::export::text_width;
 
@@ -69,7 +69,7 @@ pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace, lane: &Lane, p
         let mut states: Vec<(&Track, &Bar)> = own
             .flat_map(|(track, _)| track.bars.iter().map(move |bar| (track, bar)))
             .collect();
-        states.arrange_by_key(|(_, bar)| bar.from);
+        states.sort_shared_by_key(|(_, bar)| bar.from);
         let last = more.as_ref().filter(|_| row + 1 == place.tracks);
         let mut limit = last.map_or(grid.end().x, |more| more.x - 2);
         // From the right: a breach takes the room for its words from the bar before it.

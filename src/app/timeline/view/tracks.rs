@@ -9,7 +9,7 @@ use crate::analysis::story::{Breach, BreachKind};
 use crate::app::core::scenario::JudgedRun;
 use crate::app::run_view::items::ItemTag;
 use crate::base::fact::{Change, EventId};
-use crate::base::sorting::{Inserting, Sorting};
+use crate::base::sorting::{Inserting, SharedSort};
 use crate::export::columns::HalfColumns;
 use crate::model::program::Relation;
 use std::collections::BTreeSet;
@@ -63,7 +63,7 @@ fn ranked(
             !touched.contains(&identity),
         )
     };
-    identities.arrange_by_key(|identity| rank(*identity));
+    identities.sort_shared_by_key(|identity| rank(*identity));
     let more = identities.split_off(identities.len().min(TRACKS_MAX)).len();
     let track = |identity: u64| {
         let entry = Entry { relation, identity };

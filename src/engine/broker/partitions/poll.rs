@@ -2,7 +2,7 @@
 
 use super::group::Poll;
 use super::{LogPosition, PartitionHandle, Partitions};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::broker::{Broker, InFlight, Message, Receiver};
 use crate::model::program::QueueSchema;
@@ -53,7 +53,7 @@ impl Partitions {
             .and_then(|member| member.poll)
             .map_or(0, |poll| poll.left);
         let mut rest: Vec<LogPosition> = self.readable(number, receiver, left).collect();
-        rest.arrange_by_key(|position| self.message(*position).map(|message| message.number));
+        rest.sort_shared_by_key(|position| self.message(*position).map(|message| message.number));
         let generation = group.generation;
         let handles = rest.into_iter().take(left as usize).map(|position| PartitionHandle {
             group: number,

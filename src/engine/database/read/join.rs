@@ -4,7 +4,7 @@ use super::conditions::{collect_conditions, equality};
 use super::union::Rounds;
 use super::{RowQuery, SnapshotReader, compare_keys};
 use crate::base::limits;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Row, Value};
 use crate::model::expression::{Expr, Failure, Operator, Scope, SqlType, array_items, evaluate, is_true};
 use crate::model::sql::{Join, JoinPart, RowSource, Window};
@@ -232,7 +232,7 @@ impl SnapshotReader<'_> {
                     position,
                 ));
             }
-            keyed.arrange_by(|a, b| a.0.cmp(&b.0).then_with(|| compare_keys(&a.1, &b.1, &window.order_by)));
+            keyed.sort_shared_by(|a, b| a.0.cmp(&b.0).then_with(|| compare_keys(&a.1, &b.1, &window.order_by)));
             let mut count = 0;
             let mut partition = None;
             for (own, _, position) in keyed {

@@ -5,7 +5,7 @@
 
 use super::conditions::{collect_conditions, collect_equalities, is_index_condition};
 use super::{RowQuery, SnapshotReader};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::{Row, Value};
 use crate::engine::database::index::{Index, key_of};
 use crate::engine::database::table::StoredTable;
@@ -90,7 +90,7 @@ impl SnapshotReader<'_> {
             .filter(|claim| Some(claim.session) == self.session);
         let mut found: Vec<u64> = index.holders.get(&key).copied().into_iter().collect();
         found.extend(claimed.map(|claim| claim.identity));
-        found.arrange();
+        found.sort_shared();
         found.dedup();
         let visible = |identity| Some((identity, table.visible(self.session, identity)?));
         let access = Access::Index {

@@ -6,7 +6,7 @@
 use super::conditions::{collect_conditions, is_index_condition};
 use super::lookup::{Access, Scan};
 use super::{RowQuery, SnapshotReader};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Row;
 use crate::engine::database::index::{Index, IndexEntry};
 use crate::engine::database::serializable::{Read, RowWrite, TransactionNumber};
@@ -154,7 +154,7 @@ impl IndexReads<'_> {
                 unseen.push((self.index.entry(old), Read::Replaced));
             }
         }
-        unseen.arrange_by(|(a, _), (b, _)| self.compare(a, b));
+        unseen.sort_shared_by(|(a, _), (b, _)| self.compare(a, b));
         self.unseen = unseen.into();
         Ok(())
     }

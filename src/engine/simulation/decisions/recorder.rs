@@ -6,7 +6,7 @@ use super::super::recorder::Recorder;
 use super::super::world::{Task, TaskId, World};
 use super::variables::{MemoryWrites, VariableOrigins};
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::model::expression::{Scope, Slot};
 use crate::model::program::{AssignTarget, InstanceId, Instruction, Pc, Program, Request, Service, TriggerKind};
@@ -72,7 +72,7 @@ impl<'a> DecisionRecorder<'a> {
 
     pub fn finish(mut self) -> Decisions {
         let mut branches: Vec<(u64, Branch)> = self.branches.into_values().collect();
-        branches.arrange_by_key(|(number, _)| *number);
+        branches.sort_shared_by_key(|(number, _)| *number);
         self.decisions.branches = branches.into_iter().map(|(_, branch)| branch).collect();
         self.decisions
     }

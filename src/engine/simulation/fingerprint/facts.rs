@@ -6,7 +6,7 @@
 
 use crate::base::fact::{Change, EventId, Fact, INITIAL, Log};
 use crate::base::fingerprint::{Fingerprint, Reference, is_relative};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Row;
 use crate::engine::simulation::World;
 use crate::model::program::{Program, Relation};
@@ -85,7 +85,7 @@ impl FactsFingerprint {
             known.advance(index, world.facts(known.relation), &mut hashed);
         }
         // Stable sort: facts of one event keep the order of their log.
-        hashed.arrange_by_key(|fact| (fact.group, fact.event));
+        hashed.sort_shared_by_key(|fact| (fact.group, fact.event));
         for fact in &hashed {
             self.groups[fact.group].take(fact);
         }

@@ -4,7 +4,7 @@ use super::super::run::Trace;
 use super::super::trace::InstanceId;
 use super::{Pass, PassOutcome};
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::model::program::TriggerKind;
 use std::collections::BTreeMap;
@@ -22,7 +22,7 @@ impl Trace {
     fn number_handlers(&self, passes: &[Pass]) -> BTreeMap<usize, usize> {
         let span = |(index, pass): (usize, &Pass)| Some((index, self.pool_of(pass)?, self.span_of(pass)?));
         let mut spans: Vec<_> = passes.iter().enumerate().filter_map(span).collect();
-        spans.arrange_by_key(|(index, _, (start, _))| (*start, *index));
+        spans.sort_shared_by_key(|(index, _, (start, _))| (*start, *index));
         let (mut busy_until, mut numbers) = (BTreeMap::<_, Vec<Millis>>::new(), BTreeMap::new());
         for (index, pool, (start, end)) in spans {
             let handlers = busy_until.entry(pool).or_default();

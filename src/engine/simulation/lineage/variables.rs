@@ -4,7 +4,7 @@ use super::super::recorder::Recorder;
 use super::rows::KnownRows;
 use super::{Entry, Source, StepSources};
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::agenda::AgendaEntry;
@@ -393,7 +393,7 @@ fn latest(value: &ValueSources) -> impl Iterator<Item = Source> + '_ {
 }
 
 fn union(mut sources: Vec<Source>) -> Vec<Source> {
-    sources.arrange();
+    sources.sort_shared();
     sources.dedup();
     sources.split_off(sources.len().saturating_sub(SOURCES_MAX))
 }

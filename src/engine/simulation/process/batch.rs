@@ -10,7 +10,7 @@ use super::super::trace::EventKind;
 use super::super::world::{HandedDelivery, Task, TaskId, TaskState};
 use super::begin::message_row;
 use crate::base::fact::EventId;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::engine::invariant::Asserted;
 use crate::model::program::{Intake, TriggerKind};
@@ -82,7 +82,7 @@ impl Kernel<'_> {
         let mut batch = vec![message];
         if fetches_several && !self.listens(batch[0].queue) {
             batch.extend(self.take_arriving(id));
-            batch.arrange_by_key(|message| message.delivery);
+            batch.sort_shared_by_key(|message| message.delivery);
         }
         batch
             .into_iter()

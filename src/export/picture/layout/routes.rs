@@ -1,7 +1,7 @@
 //! Routes the wires between the boxes, never through one.
 
 use super::{BAND_GAP, CHANNEL, Frame, GAP, Layout, ROW, TITLE};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::export::picture::wiring::{WireTarget, Wiring};
 use crate::model::program::{InstanceId, Relation};
 use std::ops::Range;
@@ -77,7 +77,7 @@ struct Ends {
 
 pub(super) fn add(layout: &mut Layout, wiring: &Wiring) {
     let mut all = ends(layout, wiring);
-    all.arrange_by_key(|ends| (ends.service.x, ends.service.y, ends.y));
+    all.sort_shared_by_key(|ends| (ends.service.x, ends.service.y, ends.y));
     let mut lanes = 0;
     for own in all.chunk_by(|one, other| one.service == other.service) {
         for (index, ends) in own.iter().enumerate() {

@@ -2,7 +2,7 @@
 
 use super::sizes::{Fit, sized};
 use super::{BAND_GAP, CHANNEL, GAP, Layout, MARGIN, PADDING, PlacedNode, folded};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::export::picture::room::{RelationRoom, Room};
 use crate::export::picture::wiring::{WireTarget, Wiring};
 use crate::model::program::{Party, Relation};
@@ -134,7 +134,7 @@ fn store_rows(
 fn bands(wiring: &Wiring) -> Vec<(Option<usize>, Vec<usize>)> {
     let is_service = |node: &usize| matches!(wiring.nodes[*node].party, Party::Service(_));
     let mut services: Vec<usize> = (0..wiring.nodes.len()).filter(is_service).collect();
-    services.arrange_by_key(|node| wiring.nodes[*node].column);
+    services.sort_shared_by_key(|node| wiring.nodes[*node].column);
     let mut bands: Vec<(Option<usize>, Vec<usize>)> =
         services.into_iter().map(|node| (Some(node), Vec::new())).collect();
     for store in (0..wiring.nodes.len()).filter(|node| !is_service(node)) {

@@ -3,7 +3,7 @@
 use super::super::expression::{Compiler, InSql, RowScope, ScopeSource, typed};
 use super::super::symbols::{check_twice, number, type_of, unknown};
 use super::super::types::Type;
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::language::ast::{self, Expression, ExpressionKind, Ident};
 use crate::language::diagnostics::{NameKind, Problem, Span};
@@ -186,7 +186,7 @@ impl Compiler<'_> {
         }
         let columns = self.columns(database, table, &conflict.columns.iter().collect::<Vec<_>>());
         let mut wanted = columns.into_iter().collect::<Option<Vec<u16>>>()?;
-        wanted.arrange();
+        wanted.sort_shared();
         let from = self.from(database, Some((table, name)), &[])?;
         let before = self.enter(database, from.scope);
         let filter = conflict.index_filter.as_ref().map(|filter| self.condition(filter));
@@ -197,7 +197,7 @@ impl Compiler<'_> {
                 return unique.name == constraint.text;
             }
             let mut columns = unique.columns.clone();
-            columns.arrange();
+            columns.sort_shared();
             columns == wanted && (unique.filter.is_none() || unique.filter == filter)
         });
         if found.is_none() {

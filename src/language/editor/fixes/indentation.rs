@@ -2,7 +2,7 @@
 
 use super::places::{LinePlace, is_statement, shown};
 use super::{Correction, ErrorContext, LinedText, is_one_of, replace};
-use crate::base::sorting::Sorting;
+use crate::base::sorting::SharedSort;
 use crate::language::diagnostics::{Fix, FixAction, Mistake, NameKind, Problem, TokenClass};
 use std::ops::Range;
 
@@ -54,7 +54,7 @@ fn other_columns(context: &ErrorContext<'_, '_>) -> Vec<Fix> {
         }
     }
     columns.retain(|column| *column != own);
-    columns.arrange_by_key(|column| column.abs_diff(own));
+    columns.sort_shared_by_key(|column| column.abs_diff(own));
     let block = context.source.block(context.line);
     let fixes = columns
         .into_iter()
