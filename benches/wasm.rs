@@ -17,7 +17,7 @@ use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::search_protocol::WorkerCommand;
 use crashpoint::app::core::session::{StartOptions, ThemeChoice};
 use crashpoint::app::fault_search::worker::SearchWorker;
-use crashpoint::app::timeline::TimelineMessage as Timeline;
+use crashpoint::app::timeline::TimelineMessage;
 use crashpoint::app::{Model, PageMessage};
 use crashpoint::base::texts::Language;
 use crashpoint::catalog::scenarios;
@@ -110,7 +110,7 @@ async fn strips() {
 fn strips_of(preset: &Preset) -> (&'static str, usize, Took) {
     let mut model = opened(preset);
     while let Some(marker) = crash_in(&model) {
-        app::update(&mut model, Timeline::RemoveMarker(marker));
+        app::update(&mut model, TimelineMessage::RemoveMarker(marker));
     }
     finish(&mut model);
     let during = FaultFilter {
@@ -121,7 +121,7 @@ fn strips_of(preset: &Preset) -> (&'static str, usize, Took) {
         let mut model = model.clone();
         let mut cells = 0;
         for strikes in [&during, &FaultFilter::CRASH] {
-            app::update(&mut model, Timeline::SetFaultFilter(strikes.clone()));
+            app::update(&mut model, TimelineMessage::SetFaultFilter(strikes.clone()));
             finish(&mut model);
             let previews = model.timeline.previews.strips.iter().flat_map(|strip| &strip.previews);
             cells += previews.flatten().count();

@@ -3,9 +3,9 @@
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::keys;
 use crate::app::core::session::{Overlay, Session};
-use crate::app::playback::PlaybackMessage as Playback;
+use crate::app::playback::PlaybackMessage;
 use crate::app::run_view::{Button, KeyGroup, Place, icons};
-use crate::app::timeline::TimelineMessage as Timeline;
+use crate::app::timeline::TimelineMessage;
 use crate::app::{comparison, editor, fault_search, lesson, share_menu, timeline};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::FaultFilter;
@@ -124,13 +124,13 @@ fn of_edits<M: From<Timeline>>(session: &Session) -> Vec<Action<M>> {
     let language = session.language;
     let action = |id, label: fn(Language) -> &'static str, message| Action::new(id, label(language), message);
     let move_step = |id, label: fn(Language) -> &'static str, later| {
-        action(id, label, Timeline::MoveStep { later }.into()).enabled(session.controls().moves_steps)
+        action(id, label, TimelineMessage::MoveStep { later }.into()).enabled(session.controls().moves_steps)
     };
     vec![
         action(
             "add-crash",
             texts::add_crash,
-            Timeline::AddFault(FaultFilter::CRASH).into(),
+            TimelineMessage::AddFault(FaultFilter::CRASH).into(),
         )
         .keys(&["Shift+C"])
         .enabled(!session.loaded.run.trace.crash_points.is_empty() && !session.cover.hides_run()),
@@ -148,14 +148,14 @@ fn of_player<M: From<Command> + From<Playback>>(session: &Session) -> Vec<Action
         false => (texts::play(language), "M5 3.5v9l7.5-4.5z"),
     };
     vec![
-        action("to-start", texts::to_start, Playback::ToStart.into())
+        action("to-start", texts::to_start, PlaybackMessage::ToStart.into())
             .button(Place::Controls, "M12 3.5 7.5 8l4.5 4.5M4.5 3.5v9")
             .enabled(!session.is_at_start()),
-        action("step-back", texts::previous_event, Playback::StepBack.into())
+        action("step-back", texts::previous_event, PlaybackMessage::StepBack.into())
             .button(Place::Controls, icons::BACK)
             .keys(&[",", "ArrowLeft", "PageUp"])
             .enabled(!session.is_at_start()),
-        Action::new("play", play, Playback::PlayPause.into())
+        Action::new("play", play, PlaybackMessage::PlayPause.into())
             .button(Place::Controls, play_icon)
             .keys(&["P", "Space"]),
         action(
@@ -164,11 +164,11 @@ fn of_player<M: From<Command> + From<Playback>>(session: &Session) -> Vec<Action
             Command::SetSpeed(session.speed.next()).into(),
         )
         .keys(&["S"]),
-        action("step-forward", texts::next_event, Playback::StepForward.into())
+        action("step-forward", texts::next_event, PlaybackMessage::StepForward.into())
             .button(Place::Controls, icons::FORWARD)
             .keys(&[".", "ArrowRight", "PageDown"])
             .enabled(!session.is_at_end()),
-        action("to-end", texts::to_end, Playback::ToEnd.into())
+        action("to-end", texts::to_end, PlaybackMessage::ToEnd.into())
             .button(Place::Controls, "M4 3.5 8.5 8 4 12.5M11.5 3.5v9")
             .enabled(!session.is_at_end()),
     ]
@@ -178,13 +178,13 @@ fn of_zoom<M: From<Timeline>>(session: &Session) -> Vec<Action<M>> {
     let language = session.language;
     let action = |id, label: fn(Language) -> &'static str, message| Action::new(id, label(language), message);
     vec![
-        action("zoom-out", texts::zoom_out, Timeline::Zoom(-1).into())
+        action("zoom-out", texts::zoom_out, TimelineMessage::Zoom(-1).into())
             .button(Place::Zoom, "M4 8h8")
             .keys(&["-"]),
-        action("zoom-fit", texts::zoom_fit, Timeline::Zoom(0).into())
+        action("zoom-fit", texts::zoom_fit, TimelineMessage::Zoom(0).into())
             .button(Place::Zoom, "M2.5 4v8M13.5 4v8M5 8h6M6.5 6 4.5 8l2 2M9.5 6l2 2-2 2")
             .keys(&["0"]),
-        action("zoom-in", texts::zoom_in, Timeline::Zoom(1).into())
+        action("zoom-in", texts::zoom_in, TimelineMessage::Zoom(1).into())
             .button(Place::Zoom, "M4 8h8M8 4v8")
             .keys(&["+", "="]),
     ]

@@ -126,7 +126,7 @@ fn the_columns_stay_where_they_are_when_another_design_is_opened() {
     let o3 = design(&model, "O3");
     update(
         &mut model,
-        Comparison::OpenDesign {
+        ComparisonMessage::OpenDesign {
             design: o3,
             crash: None,
         },
@@ -155,7 +155,7 @@ fn a_fault_in_two_lines_is_carried_to_another_design() {
         // A copied link keeps the typed text, so nothing is asked.
         update(model, Command::Copied(true));
         let (design, crash) = (design(model, id), None);
-        update(model, Comparison::OpenDesign { design, crash });
+        update(model, ComparisonMessage::OpenDesign { design, crash });
         assert_eq!(open_id(model), id);
         assert_eq!(view(model).editor.diagnostics.to_vec(), []);
         let faults = crashpoint::language::edit::fault_lines(&model.session.text);
@@ -174,16 +174,16 @@ fn a_comparison_has_at_most_six_designs() {
     let mut model = compare("O1");
     while let Some(other) = shown(&model).columns.iter().find(|column| !column.open) {
         let design = other.design;
-        update(&mut model, Comparison::RemoveDesign(design));
+        update(&mut model, ComparisonMessage::RemoveDesign(design));
     }
     assert_eq!(ids(&model), ["O1"]);
     assert!(model.session.lockstep.is_none(), "one is no comparison");
     assert!(model.session.link.starts_with("1/"), "{}", model.session.link);
-    update(&mut model, Comparison::RemoveDesign(0));
+    update(&mut model, ComparisonMessage::RemoveDesign(0));
     assert_eq!(ids(&model), ["O1"], "what is open stays");
     update(&mut model, Command::Show(Some(Overlay::Adding)));
     for id in ["I1", "P2", "C01", "O1", "O10", "O13", "nothing"] {
-        update(&mut model, Comparison::AddDesign(id.into()));
+        update(&mut model, ComparisonMessage::AddDesign(id.into()));
     }
     assert_eq!(ids(&model), ["O1", "I1", "P2", "C01", "O1", "O10"]);
     assert!(!shown(&model).has_room);
@@ -201,11 +201,11 @@ fn moving_a_design_keeps_the_open_one() {
     let mut model = compare("O1");
     for id in ["O3", "O6"] {
         if !ids(&model).contains(&id.to_owned()) {
-            update(&mut model, Comparison::AddDesign(id.into()));
+            update(&mut model, ComparisonMessage::AddDesign(id.into()));
         }
     }
     let before = ids(&model);
-    let effects = update(&mut model, Comparison::ShiftDesign { design: 0, later: true });
+    let effects = update(&mut model, ComparisonMessage::ShiftDesign { design: 0, later: true });
     let mut expected = before.clone();
     expected.swap(0, 1);
     assert_eq!((ids(&model), open_id(&model).as_str()), (expected, "O1"));
@@ -215,12 +215,12 @@ fn moving_a_design_keeps_the_open_one() {
     // Beyond the edges is nothing.
     let shifted = ids(&model);
     for (design, later) in [(0, false), (shifted.len() - 1, true), (99, false)] {
-        update(&mut model, Comparison::ShiftDesign { design, later });
+        update(&mut model, ComparisonMessage::ShiftDesign { design, later });
         assert_eq!(ids(&model), shifted);
     }
     update(
         &mut model,
-        Comparison::ShiftDesign {
+        ComparisonMessage::ShiftDesign {
             design: 1,
             later: false,
         },
@@ -234,10 +234,10 @@ fn opening_another_problem_offers_its_designs() {
     assert!(shown(&model).variants.clone().expect("O1 has variants").chosen);
     update(&mut model, Command::Open(Opening::Preset("I1".into())));
     assert_eq!(ids(&model)[..3], ["I1", "I2", "I5"]);
-    update(&mut model, Comparison::CompareExample(0));
+    update(&mut model, ComparisonMessage::CompareExample(0));
     update(&mut model, Command::Open(Opening::Preset("I1".into())));
     assert_eq!(ids(&model)[..3], ["I1", "O2", "O3"], "chosen ones stay");
-    update(&mut model, Comparison::CompareVariants);
+    update(&mut model, ComparisonMessage::CompareVariants);
     assert_eq!(ids(&model)[..3], ["I1", "I2", "I5"]);
     let link = model.session.link.to_string();
     assert!(link.starts_with("2/6/I1."), "{link}");
@@ -246,17 +246,17 @@ fn opening_another_problem_offers_its_designs() {
 #[test]
 fn an_example_comparison_includes_the_open_design() {
     let mut model = compare("O3");
-    update(&mut model, Comparison::CompareExample(0));
+    update(&mut model, ComparisonMessage::CompareExample(0));
     assert_eq!(ids(&model), ["O1", "O2", "O3", "O6", "O10"]);
     assert_eq!(open_id(&model), "O3");
     assert!(shown(&model).examples[0].chosen);
-    update(&mut model, Comparison::CompareExample(1));
+    update(&mut model, ComparisonMessage::CompareExample(1));
     assert_eq!(ids(&model), ["I1", "I2", "I5", "I11"]);
     assert_eq!(open_id(&model), "I1");
     assert_eq!(&*view(&model).header.id, "I1");
-    update(&mut model, Comparison::CompareExample(2));
+    update(&mut model, ComparisonMessage::CompareExample(2));
     assert_eq!(ids(&model), ["P2", "P3", "P4", "P6", "P9"]);
-    update(&mut model, Comparison::CompareExample(99));
+    update(&mut model, ComparisonMessage::CompareExample(99));
     assert_eq!(ids(&model).len(), 5);
 }
 
@@ -270,7 +270,7 @@ fn an_example_comparison_keeps_the_edited_design_open() {
             update(&mut model, Command::Kept);
         }
         for (example, designs) in [(1, 5), (2, 6), (0, 5)] {
-            update(&mut model, Comparison::CompareExample(example));
+            update(&mut model, ComparisonMessage::CompareExample(example));
             assert_eq!(*model.session.text, *edited);
             assert_eq!((open_id(&model).as_str(), ids(&model).len()), ("O1", designs));
             assert!(shown(&model).examples[example].chosen && view(&model).notices.is_empty());
@@ -281,7 +281,7 @@ fn an_example_comparison_keeps_the_edited_design_open() {
 #[test]
 fn a_healthy_run_says_that_its_design_fails_elsewhere() {
     let mut model = compare("O1");
-    update(&mut model, Comparison::CompareExample(0));
+    update(&mut model, ComparisonMessage::CompareExample(0));
     finish(&mut model);
     let [outbox, with_inbox] = ["O3", "O10"].map(|id| column(&model, id));
     assert_eq!([outbox.verdict, with_inbox.verdict], [Some(Verdict::Healthy); 2]);
@@ -293,7 +293,7 @@ fn a_healthy_run_says_that_its_design_fails_elsewhere() {
 fn every_example_comparison_is_valid() {
     for set in 0..shown(&compare("O1")).examples.len() {
         let mut model = compare("O1");
-        update(&mut model, Comparison::CompareExample(set));
+        update(&mut model, ComparisonMessage::CompareExample(set));
         finish(&mut model);
         for column in shown(&model).columns.iter() {
             assert!(column.verdict.is_some(), "{}: {}", column.id, column.sentence);
@@ -316,7 +316,7 @@ fn an_edited_text_is_compared_and_replaced_only_after_a_question() {
     let o3 = design(&model, "O3");
     update(
         &mut model,
-        Comparison::OpenDesign {
+        ComparisonMessage::OpenDesign {
             design: o3,
             crash: None,
         },
@@ -329,7 +329,7 @@ fn an_edited_text_is_compared_and_replaced_only_after_a_question() {
     let o1 = design(&model, "O1");
     update(
         &mut model,
-        Comparison::OpenDesign {
+        ComparisonMessage::OpenDesign {
             design: o1,
             crash: None,
         },
@@ -342,7 +342,7 @@ fn an_edited_text_is_compared_and_replaced_only_after_a_question() {
 #[test]
 fn simultaneous_events_share_a_row() {
     let mut model = compare("O3");
-    update(&mut model, Comparison::CompareExample(0));
+    update(&mut model, ComparisonMessage::CompareExample(0));
     let shown = shown(&model);
     let texts = |time: &str, design: usize| -> Vec<String> {
         let row = shown.rows.iter().find(|row| row.time == time).expect("a row");
@@ -392,7 +392,7 @@ fn one_play_head_moves_all_designs() {
     let controls = |model: &Model| view(model).controls;
     assert!(controls(&model).at_end);
 
-    update(&mut model, Playback::ToStart);
+    update(&mut model, PlaybackMessage::ToStart);
     assert_eq!(shown(&model).happened, 0);
     assert_eq!(
         (count(&model, "O1", "orders"), count(&model, "O3", "outbox")),
@@ -401,7 +401,7 @@ fn one_play_head_moves_all_designs() {
     // One step: one instant, whatever happens at it.
     let mut steps = 0;
     while !controls(&model).at_end {
-        update(&mut model, Playback::StepForward);
+        update(&mut model, PlaybackMessage::StepForward);
         steps += 1;
         assert_eq!(shown(&model).happened, steps);
     }
@@ -412,7 +412,7 @@ fn one_play_head_moves_all_designs() {
         .iter()
         .position(|row| row.time.starts_with("10."))
         .expect("the relay's round");
-    update(&mut model, Comparison::GoToInstant(before));
+    update(&mut model, ComparisonMessage::GoToInstant(before));
     assert_eq!(
         (count(&model, "O1", "orders"), count(&model, "O3", "orders")),
         ("1".into(), "1".into())
@@ -421,9 +421,9 @@ fn one_play_head_moves_all_designs() {
         (count(&model, "O3", "outbox"), count(&model, "O3", "events")),
         ("1".into(), "0".into())
     );
-    update(&mut model, Playback::ToEnd);
+    update(&mut model, PlaybackMessage::ToEnd);
     assert_eq!(count(&model, "O3", "events"), "1");
-    update(&mut model, Comparison::GoToInstant(1));
+    update(&mut model, ComparisonMessage::GoToInstant(1));
     update(&mut model, Command::SelectTab(data::TAB));
     assert_eq!(view(&model).controls.step, "moment 1 of 5");
 }
@@ -448,7 +448,7 @@ fn the_timeline_moves_the_play_head_of_all_designs() {
 #[test]
 fn the_matrix_has_the_result_of_each_design_at_each_crash_point() {
     let mut model = compare("O3");
-    update(&mut model, Comparison::CompareExample(0));
+    update(&mut model, ComparisonMessage::CompareExample(0));
     assert_eq!(row(&model, "O1").summary, "not computed yet");
     let cells = row(&model, "O1").cells.clone();
     assert!(
@@ -534,7 +534,7 @@ fn a_matrix_cell_opens_its_design_with_that_crash() {
     let seen = cell(&model, "O6", "Relay", "after mark");
     update(
         &mut model,
-        Comparison::OpenDesign {
+        ComparisonMessage::OpenDesign {
             design: o6,
             crash: Some(point),
         },
@@ -590,9 +590,9 @@ fn cells_that_take_too_long_are_pending() {
 #[test]
 fn the_matrix_is_copied_as_a_markdown_table() {
     let mut model = compare("O1");
-    update(&mut model, Comparison::CompareExample(0));
+    update(&mut model, ComparisonMessage::CompareExample(0));
     finish(&mut model);
-    let effects = update(&mut model, Comparison::CopyMatrix);
+    let effects = update(&mut model, ComparisonMessage::CopyMatrix);
     let [Effect::CopyText(table)] = effects.as_slice() else {
         panic!("{effects:?}")
     };
@@ -607,7 +607,7 @@ fn the_matrix_is_copied_as_a_markdown_table() {
     );
     let bars = |line: &str| line.matches('|').count();
     assert!(lines.iter().all(|line| bars(line) == bars(lines[0])), "{table}");
-    let effects = update(&mut model, Comparison::MatrixCopied(true));
+    let effects = update(&mut model, ComparisonMessage::MatrixCopied(true));
     assert_eq!(effects, [Effect::Announce("Table copied".to_owned())]);
     assert!(shown(&model).copied);
 }
@@ -617,18 +617,18 @@ fn the_matrix_is_copied_as_a_markdown_table() {
 #[test]
 fn a_link_restores_a_comparison() {
     let mut model = compare("O3");
-    update(&mut model, Comparison::CompareExample(0));
+    update(&mut model, ComparisonMessage::CompareExample(0));
     let o6 = design(&model, "O6");
     update(
         &mut model,
-        Comparison::OpenDesign {
+        ComparisonMessage::OpenDesign {
             design: o6,
             crash: None,
         },
     );
     let line = line_of(&model, "mark:");
     update(&mut model, Command::Gutter { line });
-    let address = address(&update(&mut model, Comparison::GoToInstant(4)));
+    let address = address(&update(&mut model, ComparisonMessage::GoToInstant(4)));
     assert!(address.starts_with("2/5/"), "{address}");
     assert!(address.len() < 120, "presets are named: {address}");
     let mut opened = open_at(&format!("#{address}"));
@@ -702,7 +702,7 @@ fn a_design_with_errors_shows_them_in_its_column() {
     assert_eq!(broken.verdict, None);
     assert!(broken.sentence.starts_with("line 2: "), "{}", broken.sentence);
     assert!(row(&model, "Broken").cells.iter().all(|cell| !cell.present));
-    update(&mut model, Comparison::OpenDesign { design: 1, crash: None });
+    update(&mut model, ComparisonMessage::OpenDesign { design: 1, crash: None });
     assert_eq!(
         view(&model).verdict.sentence,
         "The program has errors, so it cannot run."

@@ -4,7 +4,7 @@ use super::lessons::{act, looks, step, tone};
 use super::*;
 use crashpoint::analysis::lessons::{self, Task};
 use crashpoint::app::core::session::{Overlay, Tab};
-use crashpoint::app::lesson::LessonMessage as Step;
+use crashpoint::app::lesson::LessonMessage;
 use crashpoint::app::lesson::view::{AnswerLook, ReplyTone};
 use crashpoint::app::timeline::layout::{Sheet, TimelineRoom};
 use crashpoint::app::{result, share_menu};
@@ -42,8 +42,8 @@ fn assert_design_is_covered(model: &mut Model, place: &str) {
 
 fn assert_run_is_covered(model: &mut Model, place: &str) {
     let limit = model.session.cover.shown_events().expect(place);
-    update(model, Playback::ToEnd);
-    update(model, Playback::StepForward);
+    update(model, PlaybackMessage::ToEnd);
+    update(model, PlaybackMessage::StepForward);
     assert_eq!(model.session.head_in_run(), PlayHead::After(limit), "{place}");
     let shown = view(model);
     let card = &shown.verdict;
@@ -169,10 +169,10 @@ fn playing_stops_at_the_cover() {
     let mut model = open_at("predict/O5");
     let cover = model.session.head_in_run();
     assert!(view(&model).controls.caption.to_string().contains("crashes"));
-    update(&mut model, Playback::PlayPause);
+    update(&mut model, PlaybackMessage::PlayPause);
     assert!(model.session.playing && model.session.is_at_start());
     for _ in 0..60 {
-        update(&mut model, Playback::Tick);
+        update(&mut model, PlaybackMessage::Tick);
     }
     assert_eq!((model.session.playing, model.session.head_in_run()), (false, cover));
 }
@@ -182,8 +182,8 @@ fn a_covered_run_cannot_be_changed() {
     let mut model = open_at("predict/O5");
     let text = model.session.text.clone();
     let attempts: [PageMessage; 4] = [
-        Timeline::RemoveMarker(0).into(),
-        Timeline::DragStart(0).into(),
+        TimelineMessage::RemoveMarker(0).into(),
+        TimelineMessage::DragStart(0).into(),
         Command::Act("add-crash").into(),
         Command::EditText("scenario other\n".into()).into(),
     ];
@@ -196,14 +196,14 @@ fn a_covered_run_cannot_be_changed() {
 #[test]
 fn a_prediction_travels_in_the_link_with_moved_faults_and_ends_on_request() {
     let mut model = preset("O5");
-    update(&mut model, Timeline::NudgeMarker { marker: 0, later: true });
+    update(&mut model, TimelineMessage::NudgeMarker { marker: 0, later: true });
     let plain = model.session.link.to_string();
     let link = address(&act(&mut model, Command::Act("predict")));
     assert_eq!(link, format!("predict/{plain}"));
     let mut class = open_at(&link);
     assert_eq!(class.session.text, model.session.text);
     assert_run_is_covered(&mut class, &link);
-    act(&mut class, Step::Answer(0));
+    act(&mut class, LessonMessage::Answer(0));
     assert_eq!(
         (tone(&class), verdict(&class)),
         (Some(ReplyTone::Right), Verdict::Healthy)
@@ -211,7 +211,7 @@ fn a_prediction_travels_in_the_link_with_moved_faults_and_ends_on_request() {
     assert!(view(&class).has_panels && step(&class).shows_title());
     let stories = view(&class).header.stories.list.clone();
     assert!(stories.len() == 5 && stories.iter().all(|story| story.name.is_empty()));
-    assert_eq!(address(&act(&mut class, Step::Leave)), plain);
+    assert_eq!(address(&act(&mut class, LessonMessage::Leave)), plain);
     assert_eq!(view(&class).lesson, None);
 }
 
@@ -226,7 +226,7 @@ fn a_run_without_a_verdict_cannot_be_predicted_and_says_so() {
 /// *Predict first* on O1, after the right bet "Lost".
 fn won_bet() -> Model {
     let mut model = open_at("predict/O1");
-    act(&mut model, Step::Answer(1));
+    act(&mut model, LessonMessage::Answer(1));
     assert_eq!((tone(&model), verdict(&model)), (Some(ReplyTone::Right), LOST));
     model
 }
@@ -242,7 +242,7 @@ fn a_changed_design_is_covered_for_a_new_bet() {
     act(&mut model, Command::Edit(changed.expect("an outbox").into()));
     assert_eq!((tone(&model), looks(&model)), (None, vec![AnswerLook::Open; 4]));
     assert_run_is_covered(&mut model, "with an outbox");
-    act(&mut model, Step::Answer(1));
+    act(&mut model, LessonMessage::Answer(1));
     assert_eq!(
         (tone(&model), verdict(&model)),
         (Some(ReplyTone::Wrong), Verdict::Healthy)
@@ -253,7 +253,7 @@ fn a_changed_design_is_covered_for_a_new_bet() {
 fn a_moved_crash_or_a_typed_change_withdraws_the_reply_and_covers_nothing() {
     let typed = won_bet().session.text.replace("120", "121");
     let changes: [PageMessage; 2] = [
-        Timeline::NudgeMarker { marker: 0, later: true }.into(),
+        TimelineMessage::NudgeMarker { marker: 0, later: true }.into(),
         Command::EditText(typed.into()).into(),
     ];
     for change in changes {
@@ -284,8 +284,8 @@ fn a_covered_timeline_ends_with_the_committed_row() {
     assert!(at_cover.iter().any(|bar| bar.contains("bar-present")), "{at_cover:?}");
     assert!(!at_cover.concat().contains("not committed"), "{at_cover:?}");
     // The crash, then the commit.
-    update(&mut model, Playback::StepBack);
-    update(&mut model, Playback::StepBack);
+    update(&mut model, PlaybackMessage::StepBack);
+    update(&mut model, PlaybackMessage::StepBack);
     let before = bars(&model).concat();
     assert!(
         before.contains("not committed") && !before.contains("bar-present"),

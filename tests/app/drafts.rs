@@ -6,9 +6,9 @@ use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::kept::{KeptScenario, StorageAnswer, StorageRequest};
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::import::table::{MeaningRowView, MeaningTableView};
-use crashpoint::app::import::{ImportMessage as Import, TAB};
-use crashpoint::app::saved::SavedMessage as Saved;
-use crashpoint::app::switches::SwitchesMessage as Switches;
+use crashpoint::app::import::{ImportMessage, TAB};
+use crashpoint::app::saved::SavedMessage;
+use crashpoint::app::switches::SwitchesMessage;
 use crashpoint::app::switches::view::TrayContent;
 use crashpoint::app::{Model, share_menu, view};
 use crashpoint::base::texts::Language;
@@ -46,11 +46,11 @@ fn row(model: &Model, label: &str) -> MeaningRowView {
 fn confirm(model: &mut Model) -> Vec<Effect> {
     let row = open_row(model).expect("an open guess");
     assert_eq!(row.state, RowState::Guess);
-    update(model, Import::SetRow(row.id, row.meaning))
+    update(model, ImportMessage::SetRow(row.id, row.meaning))
 }
 
 pub fn copied(model: &mut Model) -> String {
-    match update(model, Import::CopyDiagram).as_slice() {
+    match update(model, ImportMessage::CopyDiagram).as_slice() {
         [Effect::CopyDiagram(text), ..] => text.clone(),
         other => panic!("{other:?}"),
     }
@@ -80,7 +80,7 @@ fn each_confirmation_goes_on_to_the_next_guess_and_the_last_ends_the_draft() {
 fn a_choice_changes_the_program_and_a_slip_changes_nothing() {
     let mut model = pasted(MAIL);
     let (before, call) = (model.session.text.clone(), row(&model, "POST /mail/send").id);
-    update(&mut model, Import::SetRow(call, "cal with kee".to_owned()));
+    update(&mut model, ImportMessage::SetRow(call, "cal with kee".to_owned()));
     assert_eq!(model.session.text, before);
     let open = open_row(&model).expect("the row stays open");
     assert_eq!(open.id, call);
@@ -105,7 +105,7 @@ fn the_row_of_a_question_has_a_verdict_for_each_answer() {
     let question = view(&model).diagram.expect("a panel").questions[0].clone();
     let id = RowId::Question(question.id);
     if open_row(&model).map(|row| row.id) != Some(id) {
-        update(&mut model, Import::ToggleRow(id));
+        update(&mut model, ImportMessage::ToggleRow(id));
     }
     let choices = open_row(&model).and_then(|row| row.choices).expect("choices").list;
     let other = choices.iter().find(|choice| !choice.is_chosen).expect("another answer");
@@ -149,7 +149,7 @@ fn the_copied_diagram_gives_the_same_table_again() {
     for (diagram, comment) in [(&*styled, "%% crashpoint:"), (plant, "' crashpoint:")] {
         let mut model = pasted(diagram);
         assert!(view(&pasted(&copied(&mut model))).is_draft, "copying confirms nothing");
-        update(&mut model, Import::ConfirmAll);
+        update(&mut model, ImportMessage::ConfirmAll);
         let text = copied(&mut model);
         let drawn: Vec<&str> = text.lines().filter(|line| !line.contains(comment)).collect();
         assert_eq!(drawn, diagram.lines().collect::<Vec<_>>());
@@ -192,7 +192,7 @@ fn compared_answers_and_saved_scenarios_say_draft() {
         "the browser keeps the answers"
     );
     let question = view(&model).diagram.expect("a panel").questions[0].id;
-    update(&mut model, Import::Compare(question));
+    update(&mut model, ImportMessage::Compare(question));
     let columns = view(&model).comparison.columns.clone();
     assert!(
         columns.len() > 1
@@ -206,7 +206,7 @@ fn compared_answers_and_saved_scenarios_say_draft() {
         key: 1,
         text: text.clone(),
     };
-    update(&mut later, Saved::Answer(StorageAnswer::Listed(vec![kept])));
+    update(&mut later, SavedMessage::Answer(StorageAnswer::Listed(vec![kept])));
     update(&mut later, Command::Show(Some(Overlay::Picker)));
     assert!(view(&later).saved.scenarios[0].is_draft);
     update(&mut later, Command::Open(Opening::Design(text)));
@@ -220,7 +220,7 @@ fn a_part_that_cannot_be_modelled_is_named_after_all_confirmations() {
          C->>A: insert order\n  C->>B: update stock\n  C->>A: PREPARE TRANSACTION\n  C->>B: PREPARE TRANSACTION\n  C->>A: COMMIT PREPARED\n  \
          C->>B: COMMIT PREPARED\n",
     );
-    update(&mut model, Import::ConfirmAll);
+    update(&mut model, ImportMessage::ConfirmAll);
     let shown = view(&model);
     assert!(shown.is_draft && shown.verdict.is_grey);
     assert!(
@@ -242,13 +242,13 @@ fn switches_keep_the_draft_and_confirmations_keep_the_switches() {
     for entry in entries {
         let mut model = model.clone();
         let before = model.session.text.clone();
-        update(&mut model, Switches::Toggle(entry.key.clone()));
+        update(&mut model, SwitchesMessage::Toggle(entry.key.clone()));
         let message = match &view(&model).switches.tray.as_ref().expect("a tray").content {
             TrayContent::Choices(choices) => {
                 let other = choices.iter().find(|choice| !choice.is_current);
-                Switches::Take(other.expect("a choice").name.clone())
+                SwitchesMessage::Take(other.expect("a choice").name.clone())
             }
-            TrayContent::Slider(_) => Switches::SetValue(i64::MAX),
+            TrayContent::Slider(_) => SwitchesMessage::SetValue(i64::MAX),
         };
         update(&mut model, message);
         assert_ne!(model.session.text, before, "{}", entry.key);
@@ -266,7 +266,7 @@ fn switches_keep_the_draft_and_confirmations_keep_the_switches() {
                 .collect()
         };
         let switched = code(&model);
-        update(&mut model, Import::ConfirmAll);
+        update(&mut model, ImportMessage::ConfirmAll);
         assert_eq!(
             (code(&model), view(&model).is_draft),
             (switched, false),

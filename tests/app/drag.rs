@@ -8,9 +8,9 @@ use crashpoint::export::columns::HalfColumns;
 
 /// Drags the first marker over positions without letting go.
 fn drag(model: &mut Model, positions: &[HalfColumns]) {
-    update(model, Timeline::DragStart(0));
+    update(model, TimelineMessage::DragStart(0));
     for position in positions {
-        update(model, Timeline::DragTo(*position));
+        update(model, TimelineMessage::DragTo(*position));
     }
 }
 
@@ -21,7 +21,7 @@ fn dragging_the_crash_one_snap_point_left_makes_the_verdict_healthy() {
     assert_eq!(verdict(&model), Verdict::Healthy);
     assert_eq!(marker(&view(&model)).position, 4);
     assert!(marker(&view(&model)).dragging);
-    let effects = update(&mut model, Timeline::DragEnd);
+    let effects = update(&mut model, TimelineMessage::DragEnd);
     assert_eq!(faults(&model), ["crash after Shop.insert-orders.1 restart 5s"]);
     assert_eq!(verdict(&model), Verdict::Healthy);
     assert!(
@@ -34,9 +34,9 @@ fn dragging_the_crash_one_snap_point_left_makes_the_verdict_healthy() {
 #[test]
 fn focusing_the_marker_does_not_end_the_drag() {
     let mut model = open_at("");
-    update(&mut model, Timeline::DragStart(0));
+    update(&mut model, TimelineMessage::DragStart(0));
     update(&mut model, Command::Select(Some(0)));
-    update(&mut model, Timeline::DragTo(4));
+    update(&mut model, TimelineMessage::DragTo(4));
     assert!(marker(&view(&model)).dragging);
     assert_eq!(verdict(&model), Verdict::Healthy);
 }
@@ -46,7 +46,7 @@ fn a_drag_is_one_undo_step() {
     let mut model = open_at("");
     let before = model.session.text.clone();
     drag(&mut model, &[5, 4, 3, 2, 1, 0, 8]);
-    update(&mut model, Timeline::DragEnd);
+    update(&mut model, TimelineMessage::DragEnd);
     assert_eq!(faults(&model), ["crash after Shop.publish-events.1 restart 5s"]);
     update(&mut model, Command::Undo);
     assert_eq!(model.session.text, before);
@@ -56,11 +56,11 @@ fn a_drag_is_one_undo_step() {
 #[test]
 fn escape_cancels_the_drag() {
     let mut model = open_at("");
-    update(&mut model, Playback::StepBack);
+    update(&mut model, PlaybackMessage::StepBack);
     let before = view(&model);
     drag(&mut model, &[0, 8, 2]);
     assert_ne!(view(&model).timeline.markers, before.timeline.markers);
-    update(&mut model, Timeline::DragCancel);
+    update(&mut model, TimelineMessage::DragCancel);
     let after = view(&model);
     assert_eq!(after.timeline.lanes, before.timeline.lanes);
     assert_eq!(
@@ -69,7 +69,7 @@ fn escape_cancels_the_drag() {
     );
     assert!(!after.header.can_undo);
     assert!(
-        update(&mut model, Timeline::DragTo(0)).is_empty(),
+        update(&mut model, TimelineMessage::DragTo(0)).is_empty(),
         "nothing is held any more"
     );
     assert_eq!(view(&model).timeline.markers, after.timeline.markers);
@@ -81,7 +81,7 @@ fn a_drag_back_to_its_start_adds_no_undo_step() {
     finish(&mut model);
     drag(&mut model, &[0, 6]);
     assert_eq!(verdict(&model), LOST);
-    let effects = update(&mut model, Timeline::DragEnd);
+    let effects = update(&mut model, TimelineMessage::DragEnd);
     assert_eq!(effects, []);
     assert!(!view(&model).header.can_undo);
 }
@@ -91,9 +91,9 @@ fn positions_outside_the_timeline_snap_to_its_first_or_last_snap_point() {
     let mut model = open_at("");
     drag(&mut model, &[-500]);
     assert_eq!(marker(&view(&model)).now, 0);
-    update(&mut model, Timeline::DragTo(i32::MAX));
+    update(&mut model, TimelineMessage::DragTo(i32::MAX));
     assert_eq!(marker(&view(&model)).now, 4);
-    update(&mut model, Timeline::DragTo(i32::MIN));
+    update(&mut model, TimelineMessage::DragTo(i32::MIN));
     assert_eq!(marker(&view(&model)).now, 0);
 }
 
@@ -131,17 +131,17 @@ fn each_snap_point_has_the_result_of_its_preview_and_the_same_events_left_of_it(
             continue;
         }
         let id = marker(&view(&model)).id;
-        update(&mut model, Timeline::DragStart(id));
+        update(&mut model, TimelineMessage::DragStart(id));
         let held = view(&model);
         let lane = &held.timeline.lanes[held.timeline.markers[0].lane];
         let Some(strip) = lane.strip.as_ref().filter(|strip| strip.marker == Some(id)) else {
             continue;
         };
         let mut without = model.clone();
-        update(&mut without, Timeline::RemoveMarker(id));
+        update(&mut without, TimelineMessage::RemoveMarker(id));
         let undisturbed = view(&without);
         for cell in strip.cells.iter() {
-            update(&mut model, Timeline::DragTo(cell.position));
+            update(&mut model, TimelineMessage::DragTo(cell.position));
             let shown = view(&model);
             let place = format!("{} {}", entry.id, cell.title);
             assert_eq!(
@@ -173,10 +173,10 @@ fn each_snap_point_has_the_result_of_its_preview_and_the_same_events_left_of_it(
 fn the_end_of_a_drag_shows_the_same_as_opening_its_text() {
     let mut model = preset("O10");
     let id = marker(&view(&model)).id;
-    update(&mut model, Timeline::DragStart(id));
-    update(&mut model, Timeline::DragTo(0));
+    update(&mut model, TimelineMessage::DragStart(id));
+    update(&mut model, TimelineMessage::DragTo(0));
     let held = view(&model);
-    update(&mut model, Timeline::DragEnd);
+    update(&mut model, TimelineMessage::DragEnd);
     let let_go = view(&model);
     assert_eq!(let_go.timeline.lanes[1].blocks, held.timeline.lanes[1].blocks);
     let mut opened = open_at("");
@@ -191,39 +191,39 @@ fn previews_stay_known_during_a_drag() {
     let id = marker(&view(&model)).id;
     assert!(verdicts(strip(&view(&model), "Shop")).iter().all(Option::is_some));
     let before = verdicts(strip(&view(&model), "Shop"));
-    update(&mut model, Timeline::DragStart(id));
-    update(&mut model, Timeline::DragTo(0));
+    update(&mut model, TimelineMessage::DragStart(id));
+    update(&mut model, TimelineMessage::DragTo(0));
     // Each cell is the result of this marker there, wherever it is now.
     assert_eq!(verdicts(strip(&view(&model), "Shop")), before);
-    update(&mut model, Timeline::DragEnd);
+    update(&mut model, TimelineMessage::DragEnd);
     assert_eq!(verdicts(strip(&view(&model), "Shop")), before);
 }
 
 #[test]
 fn a_drag_can_begin_while_the_editor_has_focus() {
     let mut model = open_at("");
-    update(&mut model, Timeline::DragStart(0));
+    update(&mut model, TimelineMessage::DragStart(0));
     update(&mut model, Command::EditDone);
     update(&mut model, Command::Select(Some(0)));
-    update(&mut model, Timeline::DragTo(4));
-    update(&mut model, Timeline::DragEnd);
+    update(&mut model, TimelineMessage::DragTo(4));
+    update(&mut model, TimelineMessage::DragEnd);
     assert_eq!(faults(&model), ["crash after Shop.insert-orders.1 restart 5s"]);
 }
 
 #[test]
 fn a_drag_updates_verdict_and_timeline_at_once_and_other_panels_when_the_marker_rests() {
     let mut model = open_at("");
-    update(&mut model, Timeline::DragStart(0));
+    update(&mut model, TimelineMessage::DragStart(0));
     let before = view(&model);
     for position in [4, 0, 8] {
-        let effects = update(&mut model, Timeline::DragTo(position));
+        let effects = update(&mut model, TimelineMessage::DragTo(position));
         assert!(matches!(effects[..], [Effect::AwaitPause(_)]), "{effects:?}");
         let (moving, whole) = (redraw(&model, &before, Redraw::Drag), view(&model));
         assert_eq!((&moving.verdict, &moving.timeline), (&whole.verdict, &whole.timeline));
         assert_eq!((&moving.editor, &moving.data), (&before.editor, &before.data));
         assert_ne!(moving.editor.text, whole.editor.text);
         assert!(
-            update(&mut model, Timeline::DragTo(position)).is_empty(),
+            update(&mut model, TimelineMessage::DragTo(position)).is_empty(),
             "still the same gap"
         );
     }
@@ -235,11 +235,11 @@ fn a_drag_updates_verdict_and_timeline_at_once_and_other_panels_when_the_marker_
 #[test]
 fn after_a_marker_is_removed_the_focus_moves_to_the_next_one_or_to_its_cell() {
     let mut model = open_at("");
-    update(&mut model, Timeline::AddMarker { lane: 0, point: 1 });
-    let effects = update(&mut model, Timeline::RemoveMarker(1));
+    update(&mut model, TimelineMessage::AddMarker { lane: 0, point: 1 });
+    let effects = update(&mut model, TimelineMessage::RemoveMarker(1));
     assert!(effects.contains(&Effect::FocusMarker(0)), "{effects:?}");
     let point = view(&model).timeline.markers[0].now;
-    let effects = update(&mut model, Timeline::RemoveMarker(0));
+    let effects = update(&mut model, TimelineMessage::RemoveMarker(0));
     assert!(effects.contains(&Effect::FocusCell { lane: 0, point }), "{effects:?}");
 }
 
@@ -248,7 +248,7 @@ fn a_crash_during_a_step_is_dropped_between_two_steps() {
     let mut model = preset("C31");
     let own = marker(&view(&model)).position;
     drag(&mut model, &[own - 1]);
-    update(&mut model, Timeline::DragEnd);
+    update(&mut model, TimelineMessage::DragEnd);
     assert_eq!(
         faults(&model),
         ["crash after Consumer.insert-processed_events.1 restart 5s"]
@@ -259,7 +259,7 @@ fn a_crash_during_a_step_is_dropped_between_two_steps() {
 fn a_run_without_a_crash_has_one_to_pick_up() {
     let mut model = preset("P5");
     let (lane, position) = view(&model).timeline.spare[1];
-    update(&mut model, Timeline::DropCrash { lane, position });
+    update(&mut model, TimelineMessage::DropCrash { lane, position });
     let shown = view(&model);
     assert_eq!((marker(&shown).lane, marker(&shown).position), (lane, position));
     assert_eq!((faults(&model).len(), shown.timeline.spare.len()), (1, 0));

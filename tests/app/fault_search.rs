@@ -101,7 +101,7 @@ fn one_crash_loses_the_order_that_is_saved_first() {
 #[test]
 fn a_found_combination_is_shown_on_the_timeline_as_one_undo_step() {
     let mut model = preset("O1");
-    update(&mut model, Timeline::RemoveMarker(0));
+    update(&mut model, TimelineMessage::RemoveMarker(0));
     let before = model.session.text.clone();
     only(&mut model, &[FaultFilter::CRASH]);
     run_to_the_end(&mut model, FaultSearchMessage::Begin);
@@ -116,7 +116,7 @@ fn a_found_combination_is_shown_on_the_timeline_as_one_undo_step() {
 #[test]
 fn the_answer_replaces_a_healthy_run_on_the_timeline_by_itself() {
     let mut model = preset("O1");
-    update(&mut model, Timeline::RemoveMarker(0));
+    update(&mut model, TimelineMessage::RemoveMarker(0));
     update(&mut model, Command::SelectTab(crashpoint::app::fault_search::TAB));
     only(&mut model, &[FaultFilter::CRASH]);
     run_to_the_end(&mut model, FaultSearchMessage::Begin);
@@ -217,13 +217,13 @@ fn the_map_has_a_cell_for_each_pair_that_adds_both_faults() {
 #[test]
 fn faults_added_from_a_result_do_not_make_it_outdated() {
     let mut model = preset("O1");
-    update(&mut model, Timeline::RemoveMarker(0));
+    update(&mut model, TimelineMessage::RemoveMarker(0));
     only(&mut model, &[FaultFilter::of_kind(FaultKind::LoseRequest)]);
     run_to_the_end(&mut model, FaultSearchMessage::Map);
     find(&mut model, FaultSearchMessage::PlacePair(0, 1));
     assert_eq!(faults(&model).len(), 2, "{:?}", faults(&model));
     assert!(!shown(&model).is_outdated);
-    update(&mut model, Timeline::RemoveMarker(0));
+    update(&mut model, TimelineMessage::RemoveMarker(0));
     assert!(!shown(&model).is_outdated, "taking one away again changes nothing");
 }
 
@@ -295,10 +295,10 @@ fn an_edit_stops_a_search_with_a_notice_and_a_drag_does_not() {
     let mut model = preset("O1");
     update(&mut model, Command::SelectTab(TAB));
     begun(&find(&mut model, FaultSearchMessage::Begin));
-    update(&mut model, Timeline::DragStart(0));
-    let effects = update(&mut model, Timeline::DragTo(1));
+    update(&mut model, TimelineMessage::DragStart(0));
+    let effects = update(&mut model, TimelineMessage::DragTo(1));
     assert!(!effects.contains(&Effect::Search(WorkerCommand::End)));
-    update(&mut model, Timeline::DragEnd);
+    update(&mut model, TimelineMessage::DragEnd);
     assert!(
         shown(&model).running,
         "a crash that moved is no part of what is searched"

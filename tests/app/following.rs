@@ -7,7 +7,7 @@ use crashpoint::app::core::kept::StorageRequest;
 use crashpoint::app::core::play_head::PlayHead;
 use crashpoint::app::core::session::Tab;
 use crashpoint::app::following::{FileContent, FollowingMessage};
-use crashpoint::app::import::ImportMessage as Import;
+use crashpoint::app::import::ImportMessage;
 use crashpoint::app::{Model, view};
 
 const CRASH: &str = "crash after Shop.commit.1 restart 5s";
@@ -202,7 +202,7 @@ fn a_saved_diagram_keeps_its_answers() {
     let question = model.import.open().and_then(|import| import.questions().next());
     let question = question.expect("the example has a question").clone();
     let other = question.answers[(question.chosen + 1) % question.answers.len()].0;
-    update(&mut model, Import::Answer(question.id, other));
+    update(&mut model, ImportMessage::Answer(question.id, other));
     let (answered, document) = (model.session.text.clone(), model.session.document);
 
     report(&mut model, FileContent::Import("sequenceDi".into()));
@@ -225,9 +225,9 @@ fn a_reloaded_page_keeps_the_answers_to_its_diagram() {
         format!("# One\n```mermaid\nsequenceDiagram\n  A->>B: hello\n```\n# Two\n```mermaid\n{DIAGRAM}```\n");
     let mut model = open_at("");
     report(&mut model, FileContent::Import(document.as_str().into()));
-    update(&mut model, Import::Import(1));
+    update(&mut model, ImportMessage::Import(1));
     assert!(view(&model).is_draft);
-    update(&mut model, Import::ConfirmAll);
+    update(&mut model, ImportMessage::ConfirmAll);
 
     let mut reloaded = open_at(&model.session.link);
     report(&mut reloaded, FileContent::Import(document.as_str().into()));

@@ -6,7 +6,7 @@ use crashpoint::app::core::session::Tab;
 use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::app::picker::view::PresetChange;
 use crashpoint::app::result::view::{CardAction, CardHold};
-use crashpoint::app::result::{AdviceAction, ResultMessage as Result};
+use crashpoint::app::result::{AdviceAction, ResultMessage};
 use crashpoint::app::{editor, result, saved};
 use crashpoint::base::texts;
 use crashpoint::catalog::scenarios;
@@ -60,7 +60,7 @@ fn a_healthy_run_of_a_failing_design_is_grey_from_the_start_and_shows_a_failure(
         ("But 1 of 7 crash points fails.", true)
     );
     assert!(matches!(&card.action, CardAction::Accept(offer) if offer.offer == AdviceAction::ShowFailure));
-    update(&mut model, Result::Accept(AdviceAction::ShowFailure));
+    update(&mut model, ResultMessage::Accept(AdviceAction::ShowFailure));
     assert_eq!(verdict(&model), Verdict::Broken(FindingKind::Duplicate));
     assert_eq!((faults(&model).len(), view(&model).tab), (1, Tab::CLOSED));
     update(&mut model, Command::Undo);
@@ -77,7 +77,7 @@ fn the_failure_is_shown_without_a_fault_with_two_crashes_and_with_a_pause() {
         let mut model = preset("O1");
         edit(&mut model, "crash after Shop.commit.1 restart 5s", faults);
         assert_ne!(verdict(&model), LOST, "{faults}");
-        update(&mut model, Result::Accept(AdviceAction::ShowFailure));
+        update(&mut model, ResultMessage::Accept(AdviceAction::ShowFailure));
         assert_eq!(super::faults(&model), ["crash after Shop.commit.1 restart 5s"]);
     }
 }
@@ -121,12 +121,12 @@ fn a_run_that_breaks_without_a_fault_has_no_count() {
 fn the_card_does_not_tell_the_ending_while_the_run_is_played() {
     let mut model = preset("O1");
     let before = view(&model).verdict;
-    update(&mut model, Playback::PlayPause);
+    update(&mut model, PlaybackMessage::PlayPause);
     let card = view(&model).verdict;
     assert_eq!((card.is_grey, card.hold), (true, Some(CardHold::Play)));
     assert!(!format!("{card:?}{}", view(&model).title()).contains("Lost") && card.chain.is_empty());
     assert!(card.reason.is_empty() && card.design.count.is_empty());
-    update(&mut model, Playback::PlayPause);
+    update(&mut model, PlaybackMessage::PlayPause);
     assert_eq!(view(&model).verdict, before);
 }
 

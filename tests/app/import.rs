@@ -4,8 +4,8 @@ use crate::{open_at, update, verdict};
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::import::view::DiagramPanel;
-use crashpoint::app::import::{ImportMessage as Import, TAB};
-use crashpoint::app::saved::SavedMessage as Saved;
+use crashpoint::app::import::{ImportMessage, TAB};
+use crashpoint::app::saved::SavedMessage;
 use crashpoint::app::{Model, comparison, view};
 use crashpoint::base::texts::Language;
 use std::rc::Rc;
@@ -37,7 +37,7 @@ const LOG: &str = "\
 
 /// Pastes a text on the page, outside of a text field.
 fn paste(model: &mut Model, text: &str) {
-    update(model, Saved::OpenFiles(vec![text.into()]));
+    update(model, SavedMessage::OpenFiles(vec![text.into()]));
 }
 
 pub fn pasted(text: &str) -> Model {
@@ -69,14 +69,14 @@ fn chosen(model: &Model) -> Vec<usize> {
 fn answer(model: &mut Model, question: usize, answer: usize) {
     let panel = panel(model);
     let question = &panel.questions[question];
-    update(model, Import::Answer(question.id, question.answers[answer].kind));
+    update(model, ImportMessage::Answer(question.id, question.answers[answer].kind));
 }
 
 #[test]
 fn a_pasted_diagram_becomes_the_open_scenario_and_undo_returns() {
     let mut model = open_at("");
     let before = model.session.text.clone();
-    let effects = update(&mut model, Saved::OpenFiles(vec![DIAGRAM.into()]));
+    let effects = update(&mut model, SavedMessage::OpenFiles(vec![DIAGRAM.into()]));
     assert!(
         effects.iter().any(|effect| matches!(effect, Effect::PushFragment(_))),
         "Back returns, too"
@@ -166,7 +166,7 @@ fn an_edit_by_hand_is_replaced_only_with_a_word() {
     update(&mut model, Command::EditText(edited.clone()));
     update(&mut model, Command::EditDone);
     assert!(panel(&model).is_edited && panel(&model).questions.is_empty());
-    update(&mut model, Import::Answer(question.id, question.answers[1].kind));
+    update(&mut model, ImportMessage::Answer(question.id, question.answers[1].kind));
     assert!(!panel(&model).is_edited);
     update(&mut model, Command::Undo);
     assert_eq!(model.session.text, edited);
@@ -177,7 +177,7 @@ fn the_answers_of_a_question_are_compared_as_designs() {
     let mut model = pasted(DIAGRAM);
     let question = panel(&model).questions[0].clone();
     let text = model.session.text.clone();
-    update(&mut model, Import::Compare(question.id));
+    update(&mut model, ImportMessage::Compare(question.id));
     let columns = view(&model).comparison.columns.clone();
     assert_eq!(
         (view(&model).tab, columns.len()),
@@ -204,7 +204,7 @@ fn a_document_with_several_diagrams_lets_one_choose() {
     let titles: Vec<&str> = choices.iter().map(|choice| &*choice.title).collect();
     assert_eq!(titles, ["Plan", "Second"]);
     assert!(choices[1].lines.starts_with("Store->>DB: BEGIN"));
-    update(&mut model, Import::Import(1));
+    update(&mut model, ImportMessage::Import(1));
     assert_eq!((view(&model).overlay, panel(&model).lines[0].number), (None, 22));
     assert!(model.session.text.contains("service Store"));
 }
@@ -215,7 +215,7 @@ fn a_diagram_that_is_pasted_into_the_field_opens_at_once() {
         let mut model = open_at("");
         update(&mut model, Command::Show(Some(Overlay::New)));
         let text = DIAGRAM.into();
-        update(&mut model, Import::SetDraft { text, is_pasted });
+        update(&mut model, ImportMessage::SetDraft { text, is_pasted });
         assert_eq!(view(&model).overlay, overlay);
         assert_eq!(view(&model).import.can_import, !is_pasted);
     }
@@ -224,7 +224,7 @@ fn a_diagram_that_is_pasted_into_the_field_opens_at_once() {
 #[test]
 fn the_example_has_questions() {
     let mut model = open_at("");
-    update(&mut model, Import::ImportExample);
+    update(&mut model, ImportMessage::ImportExample);
     let panel = panel(&model);
     assert!(panel.source.starts_with("Mermaid, all"));
     assert!(panel.questions.len() > 1);
@@ -268,7 +268,7 @@ fn a_log_keeps_its_values_only_on_request() {
     let mut model = pasted(LOG);
     assert!(!model.session.text.contains("Anna"), "{}", model.session.text);
     assert_eq!(panel(&model).keeps_values, Some(false));
-    update(&mut model, Import::KeepValues(true));
+    update(&mut model, ImportMessage::KeepValues(true));
     assert!(model.session.text.contains("Anna"), "{}", model.session.text);
     update(&mut model, Command::Undo);
     assert!(!model.session.text.contains("Anna"));
@@ -285,7 +285,7 @@ fn a_script_of_tables_becomes_a_database() {
 fn closing_the_diagram_leaves_the_scenario() {
     let mut model = pasted(DIAGRAM);
     let text = model.session.text.clone();
-    update(&mut model, Import::Close);
+    update(&mut model, ImportMessage::Close);
     assert!(view(&model).diagram.is_none());
     assert!(text.starts_with(&*model.session.text) && !model.session.text.contains("sequenceDiagram"));
     assert!(view(&model).is_draft, "closing confirms nothing");

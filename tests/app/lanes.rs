@@ -99,7 +99,7 @@ fn a_missing_effect_never_came() {
 #[test]
 fn a_crash_before_the_commit_rolls_the_row_back() {
     let mut model = open_at("");
-    update(&mut model, Timeline::PutMarker { lane: 0, point: 2 });
+    update(&mut model, TimelineMessage::PutMarker { lane: 0, point: 2 });
     assert_eq!(tracks(&model, "orders"), ["1001: rolled back"]);
     update(&mut model, Command::MovePlayHead(PlayHead::after_event(1)));
     assert_eq!(
@@ -133,7 +133,7 @@ fn a_lane_shows_each_value_of_an_updated_row() {
 fn steps_of_a_service_that_works_later_are_not_struck_out() {
     let mut model = preset("O10");
     let relay = lane(&view(&model), "Relay").0;
-    update(&mut model, Timeline::PutMarker { lane: relay, point: 0 });
+    update(&mut model, TimelineMessage::PutMarker { lane: relay, point: 0 });
     let shown = view(&model);
     let prevented = |name| -> Vec<BlockForm> {
         let blocks = lane(&shown, name).1.blocks.iter();

@@ -140,11 +140,11 @@ fn no_drag_moves_a_lane_a_dot_or_an_earlier_step_of_any_preset() {
             continue;
         };
         let resting = [LAPTOP, PHONE].map(|room| sheet(&model, room));
-        update(&mut model, Timeline::DragStart(marker.id));
+        update(&mut model, TimelineMessage::DragStart(marker.id));
         let held = view(&model).timeline;
         for lane in (0..held.lanes.len()).filter(|lane| held.lanes[*lane].kind == LaneKind::Instance) {
             for position in [0, HalfColumns::MAX] {
-                update(&mut model, Timeline::DragOver { lane, position });
+                update(&mut model, TimelineMessage::DragOver { lane, position });
                 let timeline = view(&model).timeline;
                 for (room, resting) in [LAPTOP, PHONE].into_iter().zip(&resting) {
                     let place = format!("{} at {}: lane {lane}, position {position}", entry.id, room.width);
@@ -172,9 +172,9 @@ fn the_steps_of_the_undisturbed_run_keep_their_boxes_during_a_drag() {
         steps.map(|shape| (shape.x, shape.width)).collect()
     };
     let resting = sheet(&model, LAPTOP);
-    update(&mut model, Timeline::DragStart(0));
+    update(&mut model, TimelineMessage::DragStart(0));
     for lane in [0, marker(&view(&model)).lane] {
-        update(&mut model, Timeline::DragOver { lane, position: 0 });
+        update(&mut model, TimelineMessage::DragOver { lane, position: 0 });
         assert_eq!(
             boxes(&Sheet::of(&view(&model).timeline, LAPTOP, Some(&resting))),
             boxes(&resting)
@@ -191,10 +191,10 @@ fn a_fold_opens_on_request_and_fit_closes_it() {
         (sheet.width <= small.width, folds(&sheet) > 0)
     };
     assert_eq!(measures(&model), (true, true));
-    for message in [Timeline::Unfold, Timeline::Zoom(1)] {
+    for message in [TimelineMessage::Unfold, TimelineMessage::Zoom(1)] {
         update(&mut model, message);
         assert_eq!(measures(&model), (false, false));
-        update(&mut model, Timeline::Zoom(0));
+        update(&mut model, TimelineMessage::Zoom(0));
         assert_eq!(measures(&model), (true, true));
     }
 }
@@ -221,7 +221,7 @@ fn a_band_joins_the_steps_of_one_transaction() {
     };
     // begin, insert, commit; not publish.
     assert_eq!(band(&model), (0, 6, false));
-    update(&mut model, Timeline::PutMarker { lane: 0, point: 2 });
+    update(&mut model, TimelineMessage::PutMarker { lane: 0, point: 2 });
     assert_eq!(band(&model), (0, 6, true), "the crash before the commit rolls it back");
 }
 
@@ -243,10 +243,10 @@ fn a_marker_is_dragged_to_another_service() {
     let mut model = preset("O5");
     let (marker, shop) = (marker(&view(&model)).clone(), lane(&view(&model), "Shop").0);
     assert_ne!(marker.lane, shop);
-    update(&mut model, Timeline::DragStart(marker.id));
+    update(&mut model, TimelineMessage::DragStart(marker.id));
     update(
         &mut model,
-        Timeline::DragOver {
+        TimelineMessage::DragOver {
             lane: shop,
             position: 0,
         },
@@ -254,7 +254,7 @@ fn a_marker_is_dragged_to_another_service() {
     let held = view(&model);
     assert_eq!(held.timeline.markers[marker.id].lane, shop);
     assert_eq!(strip(&held, "Shop").cells[0].verdict, Some(held.verdict.verdict));
-    update(&mut model, Timeline::DragEnd);
+    update(&mut model, TimelineMessage::DragEnd);
     assert_eq!(faults(&model), ["crash before Shop.begin.1 restart 5s"]);
     update(&mut model, Command::Undo);
     assert_eq!(view(&model).timeline.markers[0].lane, marker.lane);
@@ -264,7 +264,7 @@ fn a_marker_is_dragged_to_another_service() {
 fn up_and_down_move_a_marker_to_another_service() {
     let mut model = preset("O5");
     let from = marker(&view(&model)).lane;
-    let key = |model: &mut Model, key| update(model, Timeline::Key { marker: 0, key });
+    let key = |model: &mut Model, key| update(model, TimelineMessage::Key { marker: 0, key });
     key(&mut model, MarkerKey::Up);
     assert_ne!(marker(&view(&model)).lane, from);
     key(&mut model, MarkerKey::Down);
@@ -281,7 +281,7 @@ fn lanes_without_a_decisive_event_fold_in_a_low_window_and_open_on_request() {
         "{}",
         folded.height
     );
-    update(&mut model, Timeline::Unfold);
+    update(&mut model, TimelineMessage::Unfold);
     assert_eq!(sheet(&model, low).folded_lanes, 0);
 }
 
@@ -317,7 +317,7 @@ fn the_timeline_keeps_its_height_wherever_the_crash_is_put() {
             for (lane, own) in opened.lanes.iter().enumerate() {
                 for point in 0..own.strip.as_ref().map_or(0, |strip| strip.cells.len()) {
                     let mut moved = model.clone();
-                    update(&mut moved, Timeline::PutMarker { lane, point });
+                    update(&mut moved, TimelineMessage::PutMarker { lane, point });
                     band = Band::of(&view(&moved).timeline, room, Some(&band));
                     assert_eq!(band.height, height, "{id}: lane {lane}, point {point}");
                     assert!(band.sheet.height <= height, "{id}: lane {lane}, point {point}");
@@ -337,9 +337,9 @@ fn a_dropped_marker_stays_under_the_pointer() {
         for position in [0, HalfColumns::MAX] {
             let mut places = Vec::new();
             for message in [
-                Timeline::DragStart(0),
-                Timeline::DragOver { lane, position },
-                Timeline::DragEnd,
+                TimelineMessage::DragStart(0),
+                TimelineMessage::DragOver { lane, position },
+                TimelineMessage::DragEnd,
             ] {
                 update(&mut model, message);
                 band = Band::of(&view(&model).timeline, LAPTOP, Some(&band));

@@ -7,8 +7,8 @@ use crashpoint::app::core::command::Preference;
 use crashpoint::app::core::design_controls::Offered;
 use crashpoint::app::lesson::keys::LessonKey;
 use crashpoint::app::lesson::view::{AnswerLook, LessonView, ReplyTone, TaskView, Tool};
-use crashpoint::app::lesson::{self, LessonMessage as Step, ProgressMark};
-use crashpoint::app::saved::SavedMessage as Saved;
+use crashpoint::app::lesson::{self, LessonMessage, ProgressMark};
+use crashpoint::app::saved::SavedMessage;
 use crashpoint::export::link::learning::LessonSource;
 
 /// The right answers are B, A; the line and the crash come after `publish`.
@@ -74,7 +74,7 @@ pub fn line_of(model: &Model, beginning: &str) -> u32 {
 
 fn own() -> Model {
     let mut model = open_at("");
-    act(&mut model, Saved::OpenFiles(vec![OWN.to_owned()]));
+    act(&mut model, SavedMessage::OpenFiles(vec![OWN.to_owned()]));
     model
 }
 
@@ -106,9 +106,9 @@ fn play(id: &str) {
             assert_eq!(step(&model).is_done, solution.attempt.is_none(), "{place}");
             match solution.attempt {
                 None => Vec::new(),
-                Some(Attempt::Answer(answer)) => act(&mut model, Step::Answer(answer)),
-                Some(Attempt::Line(line)) => act(&mut model, Step::PointAt(line)),
-                Some(Attempt::Help(ref party)) => act(&mut model, Step::AskForHelp(party.clone())),
+                Some(Attempt::Answer(answer)) => act(&mut model, LessonMessage::Answer(answer)),
+                Some(Attempt::Line(line)) => act(&mut model, LessonMessage::PointAt(line)),
+                Some(Attempt::Help(ref party)) => act(&mut model, LessonMessage::AskForHelp(party.clone())),
                 Some(_) => act(&mut model, Command::Edit(solution.text.as_str().into())),
             };
             let shown = view(&model).lesson.expect("the step");
@@ -116,7 +116,7 @@ fn play(id: &str) {
             assert_eq!(tone(&model), expected, "{place}: {:?}", shown.reply);
             assert_eq!(shown.idea, own.then.text(language), "{place}");
             assert!(!model.session.playing, "{place}");
-            act(&mut model, Step::Next);
+            act(&mut model, LessonMessage::Next);
         }
         let end = step(&model);
         assert!(
@@ -173,7 +173,7 @@ fn each_repair_and_number_of_a_lesson_has_its_controls() {
 #[test]
 fn a_wrong_bet_shows_the_event_that_refutes_it_and_cannot_be_changed() {
     let mut model = own();
-    let effects = act(&mut model, Step::Key(LessonKey::Answer(0)));
+    let effects = act(&mut model, LessonMessage::Key(LessonKey::Answer(0)));
     assert_eq!(looks(&model), [AnswerLook::Missed, AnswerLook::True]);
     let shown = view(&model);
     assert_eq!(shown.verdict.word, "Duplicate");
@@ -187,26 +187,26 @@ fn a_wrong_bet_shows_the_event_that_refutes_it_and_cannot_be_changed() {
         matches!(said, Some(Effect::Announce(said)) if said.ends_with("It is sent again.")),
         "{said:?}"
     );
-    act(&mut model, Step::Answer(1));
+    act(&mut model, LessonMessage::Answer(1));
     assert_eq!(tone(&model), Some(ReplyTone::Wrong));
 }
 
 #[test]
 fn a_missed_bet_comes_back_once_before_the_end() {
     let mut model = own();
-    act(&mut model, Step::Answer(0));
-    act(&mut model, Step::Next);
-    act(&mut model, Step::Answer(0));
+    act(&mut model, LessonMessage::Answer(0));
+    act(&mut model, LessonMessage::Next);
+    act(&mut model, LessonMessage::Answer(0));
     for _ in 0..3 {
-        act(&mut model, Step::Next);
+        act(&mut model, LessonMessage::Next);
     }
     assert_eq!(
         (&*step(&model).id, &*step(&model).place),
         ("twice", "Missed bet: question 1 once more")
     );
     assert_eq!(looks(&model), [AnswerLook::Open; 2]);
-    act(&mut model, Step::Answer(0));
-    act(&mut model, Step::Next);
+    act(&mut model, LessonMessage::Answer(0));
+    act(&mut model, LessonMessage::Next);
     let end = step(&model);
     assert_eq!(end.text, "You have done 2 of 4 questions.");
     let TaskView::End {
@@ -219,19 +219,19 @@ fn a_missed_bet_comes_back_once_before_the_end() {
     assert_eq!(skipped.step.as_deref(), Some("crash"));
     assert_eq!(next.source, LessonSource::BuiltIn("inbox".to_owned()));
     assert_eq!(step(&open_at(&model.session.link)).question, "Finished: Mine");
-    act(&mut model, Step::Key(LessonKey::Forward));
+    act(&mut model, LessonMessage::Key(LessonKey::Forward));
     assert_eq!(step(&model).name, "Lesson: Inbox");
 }
 
 #[test]
 fn a_remote_shows_the_answer_first_and_then_the_next_step() {
     let mut model = own();
-    act(&mut model, Step::Key(LessonKey::Forward));
+    act(&mut model, LessonMessage::Key(LessonKey::Forward));
     assert_eq!(looks(&model), [AnswerLook::Other, AnswerLook::True]);
     assert_eq!(step(&model).reply.expect("a reply").status, "The answer is “Two”.");
-    act(&mut model, Step::Key(LessonKey::Forward));
+    act(&mut model, LessonMessage::Key(LessonKey::Forward));
     assert_eq!(step(&model).id, "lost");
-    act(&mut model, Step::Key(LessonKey::Back));
+    act(&mut model, LessonMessage::Key(LessonKey::Back));
     assert_eq!(
         (looks(&model), step(&model).can_go_back),
         (vec![AnswerLook::Open; 2], false)
@@ -241,13 +241,13 @@ fn a_remote_shows_the_answer_first_and_then_the_next_step() {
 #[test]
 fn a_placed_crash_ticks_its_step_off() {
     let mut model = own();
-    act(&mut model, Step::Next);
-    act(&mut model, Step::Next);
+    act(&mut model, LessonMessage::Next);
+    act(&mut model, LessonMessage::Next);
     assert_eq!(
         (step(&model).tools, step(&model).hint),
         (vec![Tool::Hint], String::new())
     );
-    act(&mut model, Step::ShowHint);
+    act(&mut model, LessonMessage::ShowHint);
     assert_eq!(
         (step(&model).tools, &*step(&model).hint),
         (vec![Tool::Solution], "Late.")
@@ -255,14 +255,14 @@ fn a_placed_crash_ticks_its_step_off() {
     let lane = lane(&view(&model), "Shop").0;
     for point in 0..5 {
         assert!(!step(&model).is_done, "{point}");
-        act(&mut model, Timeline::PutMarker { lane, point });
+        act(&mut model, TimelineMessage::PutMarker { lane, point });
         if verdict(&model) == LOST {
             break;
         }
     }
     assert_eq!((verdict(&model), tone(&model)), (LOST, Some(ReplyTone::Right)));
     // The praise is not for the next crash point.
-    act(&mut model, Timeline::NudgeMarker { marker: 0, later: true });
+    act(&mut model, TimelineMessage::NudgeMarker { marker: 0, later: true });
     assert_eq!((verdict(&model), tone(&model)), (Verdict::Healthy, None));
     assert!(step(&model).is_done);
 }
@@ -283,11 +283,11 @@ fn the_reply_to_a_harmless_crash_does_not_begin_with_the_verdict() {
 fn a_repair_is_made_by_ordering_lines_and_is_not_kept_as_an_own_scenario() {
     let mut model = own();
     for _ in 0..3 {
-        act(&mut model, Step::Next);
+        act(&mut model, LessonMessage::Next);
     }
     assert_eq!(tone(&model), Some(ReplyTone::Wrong));
     let publish = line_of(&model, "publish events");
-    let effects = act(&mut model, Step::Move(publish, Direction::Earlier));
+    let effects = act(&mut model, LessonMessage::Move(publish, Direction::Earlier));
     assert_eq!(tone(&model), Some(ReplyTone::Right));
     assert!(
         !effects.iter().any(|effect| matches!(effect, Effect::Storage(_))),
@@ -296,7 +296,7 @@ fn a_repair_is_made_by_ordering_lines_and_is_not_kept_as_an_own_scenario() {
     act(&mut model, Command::Undo);
     assert_eq!(tone(&model), Some(ReplyTone::Wrong));
     let mut given = open_at(&model.session.link);
-    act(&mut given, Step::ShowSolution);
+    act(&mut given, LessonMessage::ShowSolution);
     assert_eq!(tone(&given), Some(ReplyTone::Right));
 }
 
@@ -306,7 +306,7 @@ fn each_step_is_an_entry_of_the_browsers_history_and_share_copies_its_link() {
     let first = model.session.link.to_string();
     assert!(first.starts_with("learn/s.") && first.ends_with("/twice"), "{first}");
     let second = first.replace("/twice", "/lost");
-    assert!(act(&mut model, Step::Next).contains(&Effect::PushFragment(second.clone())));
+    assert!(act(&mut model, LessonMessage::Next).contains(&Effect::PushFragment(second.clone())));
     assert!(act(&mut model, Command::Share).contains(&Effect::CopyLink(second.clone())));
     assert_eq!(step(&open_at(&second)).question, "And here?");
     assert!(act(&mut model, Command::OpenLink(first.as_str().into())).contains(&Effect::ReplaceFragment(first)));
@@ -335,13 +335,13 @@ fn learn_has_an_address_while_it_is_open() {
 fn progress_is_stored_for_each_step_and_can_be_reset() {
     let mut model = own();
     let stored = Effect::Store(Preference::Step("own/outbox/twice".to_owned(), Some("missed")));
-    assert!(act(&mut model, Step::Answer(0)).contains(&stored));
+    assert!(act(&mut model, LessonMessage::Answer(0)).contains(&stored));
     let mut later = own();
     later
         .lesson
         .progress
         .restore(vec![("own/outbox/twice".to_owned(), "missed".to_owned())]);
-    act(&mut later, Step::ShowLessons);
+    act(&mut later, LessonMessage::ShowLessons);
     let listed = view(&later).lessons.lessons.clone();
     let (mine, others) = listed.split_last().expect("lessons");
     assert_eq!(
@@ -350,7 +350,7 @@ fn progress_is_stored_for_each_step_and_can_be_reset() {
     );
     assert!(others.iter().all(|lesson| lesson.button == "Start"));
     let forgotten = Effect::Store(Preference::Step("own/outbox/twice".to_owned(), None));
-    assert!(act(&mut later, Step::Reset(mine.link.source.clone())).contains(&forgotten));
+    assert!(act(&mut later, LessonMessage::Reset(mine.link.source.clone())).contains(&forgotten));
     assert_eq!(step(&later).marks, [None; 4]);
 }
 
@@ -358,11 +358,11 @@ fn progress_is_stored_for_each_step_and_can_be_reset() {
 fn a_lesson_asks_before_it_replaces_typed_text_and_one_undo_returns_to_it() {
     let mut model = open_at("");
     act(&mut model, Command::EditText("scenario mine\nservice half".into()));
-    act(&mut model, Saved::OpenFiles(vec![OWN.to_owned()]));
+    act(&mut model, SavedMessage::OpenFiles(vec![OWN.to_owned()]));
     assert_eq!(view(&model).lesson, None);
     let question = view(&model).notices.last().expect("a question").id;
     act(&mut model, Command::ConfirmReplace(question));
-    act(&mut model, Step::Next);
+    act(&mut model, LessonMessage::Next);
     act(&mut model, Command::Undo);
     assert_eq!(
         (&*model.session.text, view(&model).lesson),
@@ -378,7 +378,7 @@ fn a_lesson_with_errors_names_line_and_cause_and_opens_nothing() {
     let link = model.session.link.clone();
     act(
         &mut model,
-        Saved::OpenFiles(vec![OWN.replace("run O1\n  title", "run O999\n  title")]),
+        SavedMessage::OpenFiles(vec![OWN.replace("run O1\n  title", "run O999\n  title")]),
     );
     assert!(
         notice(&model).contains("Line 14: ") && notice(&model).contains("O999"),
@@ -389,7 +389,7 @@ fn a_lesson_with_errors_names_line_and_cause_and_opens_nothing() {
 
     let untrue = OWN.replace("answer effects 2", "answer effects 3");
     assert!(Lesson::parse(&untrue).is_ok());
-    act(&mut model, Saved::OpenFiles(vec![untrue]));
+    act(&mut model, SavedMessage::OpenFiles(vec![untrue]));
     finish(&mut model);
     assert!(notice(&model).contains("Line 8: "), "{}", notice(&model));
 }

@@ -9,15 +9,15 @@ fn follow(model: &mut Model, fragment: &str) -> Vec<Effect> {
 #[test]
 fn a_link_restores_text_faults_and_play_head() {
     let mut model = open_at("");
-    update(&mut model, Timeline::NudgeMarker { marker: 0, later: true });
-    update(&mut model, Playback::ToStart);
-    update(&mut model, Playback::StepForward);
-    let link = address(&update(&mut model, Playback::StepForward));
+    update(&mut model, TimelineMessage::NudgeMarker { marker: 0, later: true });
+    update(&mut model, PlaybackMessage::ToStart);
+    update(&mut model, PlaybackMessage::StepForward);
+    let link = address(&update(&mut model, PlaybackMessage::StepForward));
     let opened = open_at(&format!("#{link}"));
     assert_eq!(opened.session.text, model.session.text);
     assert_eq!(opened.session.head, model.session.head);
     assert_eq!(view(&opened).data, view(&model).data);
-    let start = address(&update(&mut model, Playback::ToStart));
+    let start = address(&update(&mut model, PlaybackMessage::ToStart));
     assert_eq!(
         open_at(&start).session.head,
         model.session.head,
@@ -67,7 +67,10 @@ fn a_link_to_a_changed_preset_opens_the_current_text_and_shows_a_notice() {
 #[test]
 fn the_address_that_the_page_set_opens_nothing() {
     let mut model = open_at("");
-    let own = address(&update(&mut model, Timeline::NudgeMarker { marker: 0, later: true }));
+    let own = address(&update(
+        &mut model,
+        TimelineMessage::NudgeMarker { marker: 0, later: true },
+    ));
     assert_eq!(follow(&mut model, &format!("#{own}")), []);
     assert_eq!(follow(&mut model, ""), []);
 }
@@ -108,7 +111,7 @@ fn share_copies_the_link_with_a_notice() {
     let effects = update(&mut model, Command::Copied(true));
     assert_eq!(effects, [Effect::Announce("Link copied".to_owned())]);
     assert!(view(&model).share.copied);
-    update(&mut model, Timeline::NudgeMarker { marker: 0, later: true });
+    update(&mut model, TimelineMessage::NudgeMarker { marker: 0, later: true });
     assert!(!view(&model).share.copied, "that was another link");
     update(&mut model, Command::Copied(false));
     assert_eq!(view(&model).notices.len(), 1);

@@ -1,12 +1,12 @@
 //! The application as the page uses it: messages in, a view out. No browser.
 
 use crashpoint::analysis::verdict::Verdict;
-use crashpoint::app::comparison::ComparisonMessage as Comparison;
+use crashpoint::app::comparison::ComparisonMessage;
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::play_head::PlayHead;
 use crashpoint::app::core::session::{StartOptions, ThemeChoice};
-use crashpoint::app::playback::PlaybackMessage as Playback;
-use crashpoint::app::timeline::TimelineMessage as Timeline;
+use crashpoint::app::playback::PlaybackMessage;
+use crashpoint::app::timeline::TimelineMessage;
 use crashpoint::app::timeline::view::{Lane, Marker, StripView};
 use crashpoint::app::{Model, PageMessage, View, open, view};
 use crashpoint::base::texts::Language;

@@ -9,7 +9,7 @@ use crashpoint::model::program::FaultKind;
 use crashpoint::model::program::Side;
 
 fn key(model: &mut Model, key: MarkerKey) -> Vec<Effect> {
-    update(model, Timeline::Key { marker: 0, key })
+    update(model, TimelineMessage::Key { marker: 0, key })
 }
 
 #[test]
@@ -117,14 +117,14 @@ fn a_crash_at_a_step_that_does_not_happen_is_not_reached() {
 fn a_click_on_a_preview_strip_moves_or_adds_a_marker() {
     let mut model = open_at("");
     let shop = lane(&view(&model), "Shop").0;
-    update(&mut model, Timeline::PutMarker { lane: shop, point: 1 });
+    update(&mut model, TimelineMessage::PutMarker { lane: shop, point: 1 });
     assert_eq!(faults(&model), ["crash after Shop.begin.1 restart 5s"]);
     assert_eq!(strip(&view(&model), "Shop").current, Some(1));
-    update(&mut model, Timeline::AddMarker { lane: shop, point: 2 });
+    update(&mut model, TimelineMessage::AddMarker { lane: shop, point: 2 });
     assert_eq!(faults(&model).len(), 2);
     let mut model = preset("O3");
     let relay = lane(&view(&model), "Relay").0;
-    let effects = update(&mut model, Timeline::PutMarker { lane: relay, point: 1 });
+    let effects = update(&mut model, TimelineMessage::PutMarker { lane: relay, point: 1 });
     assert_eq!(faults(&model), ["crash after Relay.publish-events.1 restart 5s"]);
     assert_eq!(verdict(&model), Verdict::Broken(FindingKind::Duplicate));
     assert!(effects.contains(&Effect::FocusMarker(0)));
@@ -144,7 +144,7 @@ fn the_menu_changes_kind_side_and_restart() {
     assert_eq!(checked, ["crash", "after", "5 s"]);
     update(
         &mut model,
-        Timeline::SetRestart {
+        TimelineMessage::SetRestart {
             marker: 0,
             restart: None,
         },
@@ -152,7 +152,7 @@ fn the_menu_changes_kind_side_and_restart() {
     assert_eq!(faults(&model), ["crash after Shop.commit.1 never"]);
     update(
         &mut model,
-        Timeline::SetSide {
+        TimelineMessage::SetSide {
             marker: 0,
             side: Side::During,
         },
@@ -162,24 +162,24 @@ fn the_menu_changes_kind_side_and_restart() {
     assert_eq!(marker(&view(&model)).position, 5, "the middle of the commit's column");
     update(
         &mut model,
-        Timeline::SetKind {
+        TimelineMessage::SetKind {
             marker: 0,
             kind: FaultKind::LoseReply,
         },
     );
     assert_eq!(faults(&model), ["lose reply Shop.commit.1"]);
-    update(&mut model, Timeline::SetAllLater { marker: 0, all: true });
+    update(&mut model, TimelineMessage::SetAllLater { marker: 0, all: true });
     assert_eq!(faults(&model), ["lose reply Shop.commit.1+"]);
     update(
         &mut model,
-        Timeline::SetKind {
+        TimelineMessage::SetKind {
             marker: 0,
             kind: FaultKind::Pause,
         },
     );
     update(
         &mut model,
-        Timeline::SetDuration {
+        TimelineMessage::SetDuration {
             marker: 0,
             duration: 1_000,
         },
@@ -188,7 +188,7 @@ fn the_menu_changes_kind_side_and_restart() {
     assert_eq!(verdict(&model), Verdict::Healthy);
     update(
         &mut model,
-        Timeline::SetKind {
+        TimelineMessage::SetKind {
             marker: 0,
             kind: FaultKind::Down,
         },
@@ -219,7 +219,7 @@ fn an_outage_is_on_the_lane_of_its_party_and_moves_in_time() {
     assert_eq!(shown.timeline.lanes[down.lane].name, "events");
     update(
         &mut model,
-        Timeline::NudgeMarker {
+        TimelineMessage::NudgeMarker {
             marker: down.id,
             later: true,
         },
@@ -232,20 +232,20 @@ fn markers_that_do_not_exist_change_nothing() {
     let mut model = open_at("");
     let before = model.session.text.clone();
     for message in [
-        PageMessage::from(Timeline::RemoveMarker(7)),
-        PageMessage::from(Timeline::DragStart(7)),
-        PageMessage::from(Timeline::MoveMarker { marker: 7, point: 0 }),
-        PageMessage::from(Timeline::MoveMarker { marker: 0, point: 99 }),
-        PageMessage::from(Timeline::SetSide {
+        PageMessage::from(TimelineMessage::RemoveMarker(7)),
+        PageMessage::from(TimelineMessage::DragStart(7)),
+        PageMessage::from(TimelineMessage::MoveMarker { marker: 7, point: 0 }),
+        PageMessage::from(TimelineMessage::MoveMarker { marker: 0, point: 99 }),
+        PageMessage::from(TimelineMessage::SetSide {
             marker: 7,
             side: Side::Before,
         }),
-        PageMessage::from(Timeline::Key {
+        PageMessage::from(TimelineMessage::Key {
             marker: 7,
             key: MarkerKey::Delete,
         }),
-        PageMessage::from(Timeline::PutMarker { lane: 99, point: 0 }),
-        PageMessage::from(Timeline::PutMarker { lane: 0, point: 99 }),
+        PageMessage::from(TimelineMessage::PutMarker { lane: 99, point: 0 }),
+        PageMessage::from(TimelineMessage::PutMarker { lane: 0, point: 99 }),
         PageMessage::from(Command::Gutter { line: 0 }),
         PageMessage::from(Command::Gutter { line: u32::MAX }),
         PageMessage::from(Command::Select(Some(7))),

@@ -5,8 +5,8 @@ use crashpoint::analysis::edits::moves::Direction;
 use crashpoint::app::core::session::Overlay;
 use crashpoint::app::data::{self, DataMessage};
 use crashpoint::app::fault_search::{self, FaultSearchMessage};
-use crashpoint::app::lesson::{LessonMessage as Lesson, keys::LessonKey};
-use crashpoint::app::switches::SwitchesMessage as Switches;
+use crashpoint::app::lesson::{LessonMessage, keys::LessonKey};
+use crashpoint::app::switches::SwitchesMessage;
 use crashpoint::app::timeline::keys::MarkerKey;
 use crashpoint::app::{comparison, playback};
 use crashpoint::engine::simulation::FaultFilter;
@@ -43,50 +43,50 @@ fn message() -> impl Strategy<Value = PageMessage> {
     let (marker, at) = (0..3_usize, -5..60_i32);
     let markers = prop_oneof![
         (0..6_usize, 0..8_usize)
-            .prop_map(|(lane, point)| Timeline::PutMarker { lane, point })
+            .prop_map(|(lane, point)| TimelineMessage::PutMarker { lane, point })
             .prop_map(PageMessage::from),
         (0..6_usize, 0..8_usize)
-            .prop_map(|(lane, point)| Timeline::AddMarker { lane, point })
+            .prop_map(|(lane, point)| TimelineMessage::AddMarker { lane, point })
             .prop_map(PageMessage::from),
         (1..60_u32)
             .prop_map(|line| Command::Gutter { line })
             .prop_map(PageMessage::from),
         (marker.clone(), key)
-            .prop_map(|(marker, key)| Timeline::Key { marker, key })
+            .prop_map(|(marker, key)| TimelineMessage::Key { marker, key })
             .prop_map(PageMessage::from),
         (marker.clone(), prop::sample::select(kinds))
-            .prop_map(|(marker, kind)| Timeline::SetKind { marker, kind })
+            .prop_map(|(marker, kind)| TimelineMessage::SetKind { marker, kind })
             .prop_map(PageMessage::from),
         (
             marker.clone(),
             prop::sample::select(vec![Side::Before, Side::During, Side::After])
         )
-            .prop_map(|(marker, side)| Timeline::SetSide { marker, side })
+            .prop_map(|(marker, side)| TimelineMessage::SetSide { marker, side })
             .prop_map(PageMessage::from),
         (marker.clone(), prop::option::of(0..60_000_i64))
-            .prop_map(|(marker, restart)| Timeline::SetRestart { marker, restart })
+            .prop_map(|(marker, restart)| TimelineMessage::SetRestart { marker, restart })
             .prop_map(PageMessage::from),
         marker
             .clone()
-            .prop_map(Timeline::RemoveMarker)
+            .prop_map(TimelineMessage::RemoveMarker)
             .prop_map(PageMessage::from),
         prop::option::of(marker.clone())
             .prop_map(Command::Select)
             .prop_map(PageMessage::from),
     ];
     let drag = prop_oneof![
-        marker.clone().prop_map(Timeline::DragStart),
-        at.clone().prop_map(Timeline::DragTo),
-        Just(Timeline::DragEnd),
-        Just(Timeline::DragCancel),
+        marker.clone().prop_map(TimelineMessage::DragStart),
+        at.clone().prop_map(TimelineMessage::DragTo),
+        Just(TimelineMessage::DragEnd),
+        Just(TimelineMessage::DragCancel),
     ]
     .prop_map(PageMessage::from);
     let head = prop_oneof![
-        Just(Playback::StepForward).prop_map(PageMessage::from),
-        Just(Playback::StepBack).prop_map(PageMessage::from),
-        Just(Playback::ToStart).prop_map(PageMessage::from),
-        Just(Playback::PlayPause).prop_map(PageMessage::from),
-        Just(Playback::Tick).prop_map(PageMessage::from),
+        Just(PlaybackMessage::StepForward).prop_map(PageMessage::from),
+        Just(PlaybackMessage::StepBack).prop_map(PageMessage::from),
+        Just(PlaybackMessage::ToStart).prop_map(PageMessage::from),
+        Just(PlaybackMessage::PlayPause).prop_map(PageMessage::from),
+        Just(PlaybackMessage::Tick).prop_map(PageMessage::from),
         at.prop_map(Command::Scrub).prop_map(PageMessage::from),
         (0..40_u32)
             .prop_map(|event| Command::MovePlayHead(PlayHead::after_event(event)))
@@ -124,7 +124,7 @@ fn message() -> impl Strategy<Value = PageMessage> {
         Just(PageMessage::NextSlice).prop_map(PageMessage::from),
         prop::sample::select(vec![FaultKind::LoseReply, FaultKind::Pause])
             .prop_map(|kind| {
-                Timeline::SetFaultFilter(FaultFilter {
+                TimelineMessage::SetFaultFilter(FaultFilter {
                     kind,
                     ..FaultFilter::CRASH
                 })
@@ -148,45 +148,45 @@ fn message() -> impl Strategy<Value = PageMessage> {
         Just(Command::SelectTab(comparison::TAB)).prop_map(PageMessage::from),
         Just(Command::SelectTab(data::TAB)).prop_map(PageMessage::from),
         prop::sample::select(vec!["O1", "I1", "nothing"])
-            .prop_map(|id| Comparison::AddDesign(id.into()))
+            .prop_map(|id| ComparisonMessage::AddDesign(id.into()))
             .prop_map(PageMessage::from),
         (0..7_usize)
-            .prop_map(Comparison::RemoveDesign)
+            .prop_map(ComparisonMessage::RemoveDesign)
             .prop_map(PageMessage::from),
         (0..7_usize, any::<bool>())
-            .prop_map(|(design, later)| Comparison::ShiftDesign { design, later })
+            .prop_map(|(design, later)| ComparisonMessage::ShiftDesign { design, later })
             .prop_map(PageMessage::from),
         (0..4_usize)
-            .prop_map(Comparison::CompareExample)
+            .prop_map(ComparisonMessage::CompareExample)
             .prop_map(PageMessage::from),
         (0..7_usize, prop::option::of(crash_point()))
-            .prop_map(|(design, crash)| Comparison::OpenDesign { design, crash })
+            .prop_map(|(design, crash)| ComparisonMessage::OpenDesign { design, crash })
             .prop_map(PageMessage::from),
         (0..40_usize)
-            .prop_map(Comparison::GoToInstant)
+            .prop_map(ComparisonMessage::GoToInstant)
             .prop_map(PageMessage::from),
         Just(PageMessage::NextSlice).prop_map(PageMessage::from),
-        Just(Comparison::CompareVariants).prop_map(PageMessage::from),
-        Just(Comparison::CopyMatrix).prop_map(PageMessage::from),
+        Just(ComparisonMessage::CompareVariants).prop_map(PageMessage::from),
+        Just(ComparisonMessage::CopyMatrix).prop_map(PageMessage::from),
     ];
     prop_oneof![3 => lesson_message(), 2 => design_message(), 4 => markers, 4 => drag, 2 => head, 2 => page, 3 => designs]
 }
 
 fn lesson_message() -> impl Strategy<Value = PageMessage> {
     let plain = prop::sample::select(vec![
-        Lesson::ShowLessons,
-        Lesson::Predict,
-        Lesson::Next,
-        Lesson::Back,
-        Lesson::Key(LessonKey::Forward),
-        Lesson::Leave,
-        Lesson::Toggle("order"),
-        Lesson::Toggle("key"),
-        Lesson::AskForHelp("bank".to_owned()),
-        Lesson::ShowSolution,
-        Lesson::ShowScene,
-        Lesson::RestoreTask,
-        Lesson::Restart,
+        LessonMessage::ShowLessons,
+        LessonMessage::Predict,
+        LessonMessage::Next,
+        LessonMessage::Back,
+        LessonMessage::Key(LessonKey::Forward),
+        LessonMessage::Leave,
+        LessonMessage::Toggle("order"),
+        LessonMessage::Toggle("key"),
+        LessonMessage::AskForHelp("bank".to_owned()),
+        LessonMessage::ShowSolution,
+        LessonMessage::ShowScene,
+        LessonMessage::RestoreTask,
+        LessonMessage::Restart,
     ]);
     let links = prop::sample::select(vec![
         "learn/outbox",
@@ -198,9 +198,9 @@ fn lesson_message() -> impl Strategy<Value = PageMessage> {
     prop_oneof![
         4 => plain.prop_map(PageMessage::from),
         2 => links.prop_map(|link| Command::OpenLink(link.into()).into()),
-        2 => (0..5_usize).prop_map(|answer| Lesson::Answer(answer).into()),
-        1 => (0..60_u32).prop_map(|line| Lesson::PointAt(line).into()),
-        1 => (0..60_u32, direction).prop_map(|(line, direction)| Lesson::Move(line, direction).into()),
+        2 => (0..5_usize).prop_map(|answer| LessonMessage::Answer(answer).into()),
+        1 => (0..60_u32).prop_map(|line| LessonMessage::PointAt(line).into()),
+        1 => (0..60_u32, direction).prop_map(|(line, direction)| LessonMessage::Move(line, direction).into()),
         3 => Just(PageMessage::NextSlice),
     ]
 }
@@ -215,12 +215,12 @@ fn design_message() -> impl Strategy<Value = PageMessage> {
     ]);
     let choice = prop::sample::select(vec!["on", "off", "kafka", "nothing"]);
     prop_oneof![
-        key.prop_map(|key| PageMessage::from(Switches::Toggle(key.to_owned()))),
-        choice.prop_map(|choice| PageMessage::from(Switches::Take(choice.to_owned()))),
-        (-1..90_000_i64).prop_map(|value| PageMessage::from(Switches::Slide(value))),
-        (-1..90_000_i64).prop_map(|value| PageMessage::from(Switches::SetValue(value))),
-        Just(PageMessage::from(Switches::SlideEnd)),
-        any::<bool>().prop_map(|later| PageMessage::from(Timeline::MoveStep { later })),
+        key.prop_map(|key| PageMessage::from(SwitchesMessage::Toggle(key.to_owned()))),
+        choice.prop_map(|choice| PageMessage::from(SwitchesMessage::Take(choice.to_owned()))),
+        (-1..90_000_i64).prop_map(|value| PageMessage::from(SwitchesMessage::Slide(value))),
+        (-1..90_000_i64).prop_map(|value| PageMessage::from(SwitchesMessage::SetValue(value))),
+        Just(PageMessage::from(SwitchesMessage::SlideEnd)),
+        any::<bool>().prop_map(|later| PageMessage::from(TimelineMessage::MoveStep { later })),
     ]
 }
 
@@ -264,7 +264,7 @@ proptest! {
                 prop_assert_eq!(&*shared.text, &*model.session.text, "after {:?}", message);
             }
         }
-        update(&mut model, Timeline::DragCancel);
+        update(&mut model, TimelineMessage::DragCancel);
         while view(&model).header.can_undo {
             update(&mut model, Command::Undo);
         }

@@ -89,7 +89,7 @@ fn switching_the_design_keeps_the_fault() {
 fn a_fault_on_a_step_that_does_not_exist_is_kept_as_not_reached() {
     let mut model = open_at("");
     let shop = lane(&view(&model), "Shop").0;
-    update(&mut model, Timeline::PutMarker { lane: shop, point: 4 });
+    update(&mut model, TimelineMessage::PutMarker { lane: shop, point: 4 });
     assert_eq!(faults(&model), ["crash after Shop.publish-events.1 restart 5s"]);
     update(&mut model, Command::Open(Opening::Variant("O3".into())));
     let view = view(&model);
@@ -119,7 +119,7 @@ fn undo_and_redo_cover_every_change() {
     let first = model.session.text.clone();
     update(
         &mut model,
-        Timeline::NudgeMarker {
+        TimelineMessage::NudgeMarker {
             marker: 0,
             later: false,
         },
@@ -167,7 +167,7 @@ fn a_text_with_errors_shows_them_and_the_last_valid_run() {
         "the last good run stays on the timeline"
     );
     // Which line is which fault is not known now, so none is written.
-    update(&mut model, Timeline::NudgeMarker { marker: 0, later: true });
+    update(&mut model, TimelineMessage::NudgeMarker { marker: 0, later: true });
     assert_eq!(*model.session.text, *broken);
     assert_eq!(view(&model).notices.len(), 1);
     update(&mut model, Command::Undo);

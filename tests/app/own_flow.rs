@@ -4,24 +4,24 @@ use super::*;
 use crate::drafts::copied;
 use crate::import::pasted;
 use crate::offers::{changes, comment};
-use crashpoint::app::import::ImportMessage as Import;
+use crashpoint::app::import::ImportMessage;
 use crashpoint::app::result;
-use crashpoint::app::switches::SwitchesMessage as Switches;
+use crashpoint::app::switches::SwitchesMessage;
 
 const SIGNUP: &str = include_str!("../fixtures/own-flow/signup.mmd");
 
 fn switch(model: &mut Model, key: &str, choice: &str) {
     finish(model);
     let before = model.session.text.clone();
-    update(model, Switches::Toggle(key.to_owned()));
-    update(model, Switches::Take(choice.to_owned()));
-    update(model, Switches::Close);
+    update(model, SwitchesMessage::Toggle(key.to_owned()));
+    update(model, SwitchesMessage::Take(choice.to_owned()));
+    update(model, SwitchesMessage::Close);
     assert_ne!(model.session.text, before, "{key} {choice}");
 }
 
 fn repaired() -> Model {
     let mut model = pasted(SIGNUP);
-    update(&mut model, Import::ConfirmAll);
+    update(&mut model, ImportMessage::ConfirmAll);
     switch(&mut model, "outbox:Signup", "on");
     switch(&mut model, "key:Stripe", "on");
     let twice = changes(&mut model)
@@ -57,7 +57,7 @@ fn the_comment_has_the_whole_change_also_after_a_reload() {
 #[test]
 fn a_moved_crash_and_a_pasted_scenario_are_no_change_of_the_design() {
     let mut model = pasted(SIGNUP);
-    update(&mut model, Import::ConfirmAll);
+    update(&mut model, ImportMessage::ConfirmAll);
     let moved = model.session.text.replace("crash after", "crash before");
     update(&mut model, Command::Edit(moved.into()));
     assert!(!comment(&mut model).contains("was changed"));

@@ -172,7 +172,7 @@ fn work_that_a_transaction_holds_at_a_broker_is_shown_as_held_and_then_as_in_dou
     };
     event("publish", &mut model);
     assert_eq!(message(&model)[0].text, "held by the transaction of Shop");
-    update(&mut model, Playback::ToEnd);
+    update(&mut model, PlaybackMessage::ToEnd);
     let left = message(&model);
     assert_eq!((left.len(), left[0].id.as_str()), (1, "evt-1014"));
     assert_eq!(left[0].text, "in doubt, prepared as order-1014");
@@ -203,7 +203,7 @@ fn a_record_of_a_crashed_reader_is_not_in_flight() {
         "scenario Log\n  until 5s\nbroker kafka\n  queue log partitions 1 session timeout 45s\nservice S\n  at 1s publish log (id = 1)\n\
          service A\n  receive log as m\n    work: sleep 1s\n    ack m\ncrash after A.work.1 restart 1min\n",
     );
-    update(&mut model, Playback::ToEnd);
+    update(&mut model, PlaybackMessage::ToEnd);
     let messages = view(&model).data.queues[0].messages.clone();
     assert_eq!(
         Vec::from_iter(messages.iter().map(|message| message.text.as_str())),

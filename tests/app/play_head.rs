@@ -9,22 +9,22 @@ use crashpoint::app::data::view::{ProcessState, RowChange};
 fn steps_move_the_play_head_from_event_to_event() {
     let mut model = open_at("");
     assert!(view(&model).controls.at_end);
-    update(&mut model, Playback::ToStart);
+    update(&mut model, PlaybackMessage::ToStart);
     assert_eq!(
         (view(&model).controls.at_start, view(&model).timeline.head.position),
         (true, 0)
     );
-    update(&mut model, Playback::StepBack);
+    update(&mut model, PlaybackMessage::StepBack);
     assert!(view(&model).controls.at_start);
     let mut labels = Vec::new();
     while !view(&model).controls.at_end {
-        update(&mut model, Playback::StepForward);
+        update(&mut model, PlaybackMessage::StepForward);
         labels.push(view(&model).controls.caption.to_string());
     }
     // begin, insert, commit, crash, restart (which is the end)
     assert_eq!(labels.len(), 5);
     assert_eq!(labels[2], "Shop commits its transaction in shop for order 1001.");
-    update(&mut model, Playback::StepBack);
+    update(&mut model, PlaybackMessage::StepBack);
     assert_eq!(view(&model).controls.caption.to_string(), labels[3]);
     assert_eq!(view(&model).controls.step, "moment 4 of 5");
 }
@@ -32,24 +32,24 @@ fn steps_move_the_play_head_from_event_to_event() {
 #[test]
 fn the_state_has_committed_and_uncommitted_rows() {
     let mut model = open_at("");
-    update(&mut model, Playback::ToStart);
+    update(&mut model, PlaybackMessage::ToStart);
     let orders = |model: &Model| view(model).data.tables[0].rows.clone();
     assert_eq!(orders(&model), []);
-    update(&mut model, Playback::StepForward);
-    update(&mut model, Playback::StepForward);
+    update(&mut model, PlaybackMessage::StepForward);
+    update(&mut model, PlaybackMessage::StepForward);
     let inserted = orders(&model);
     assert_eq!(inserted[0].uncommitted.as_deref(), Some("Shop"));
     assert_eq!(
         (inserted[0].change, inserted[0].cells[0].text.as_str()),
         (RowChange::Inserted, "1001")
     );
-    update(&mut model, Playback::StepForward);
+    update(&mut model, PlaybackMessage::StepForward);
     let committed = orders(&model);
     assert_eq!(
         (committed.len(), committed[0].uncommitted.clone(), committed[0].change),
         (1, None, RowChange::Inserted)
     );
-    update(&mut model, Playback::StepForward);
+    update(&mut model, PlaybackMessage::StepForward);
     assert_eq!(orders(&model)[0].change, RowChange::Same);
     let shop = view(&model).data.instances[0].clone();
     assert_eq!(
@@ -61,7 +61,7 @@ fn the_state_has_committed_and_uncommitted_rows() {
 #[test]
 fn queues_show_messages_where_they_are() {
     let mut model = preset("O5");
-    update(&mut model, Playback::ToEnd);
+    update(&mut model, PlaybackMessage::ToEnd);
     let messages = view(&model).data.queues[0].messages.clone();
     let ids: Vec<&str> = messages.iter().map(|message| message.id.as_str()).collect();
     assert_eq!(ids, ["evt-1003", "evt-1003"], "the same id twice");
@@ -84,7 +84,7 @@ fn queues_show_messages_where_they_are() {
 #[test]
 fn scrubbing_moves_the_play_head_to_the_pointer() {
     let mut model = open_at("");
-    update(&mut model, Timeline::Scrub(4));
+    update(&mut model, TimelineMessage::Scrub(4));
     assert_eq!(view(&model).timeline.head.position, 4);
     update(&mut model, Command::Scrub(3));
     assert_eq!(view(&model).controls.step, "moment 3 of 5");
@@ -98,20 +98,23 @@ fn scrubbing_moves_the_play_head_to_the_pointer() {
 fn playing_stops_at_the_end() {
     let mut model = open_at("");
     let timer = |effects: &[Effect]| effects.iter().any(|effect| matches!(effect, Effect::StartTimer(_)));
-    assert!(timer(&update(&mut model, Playback::PlayPause)));
+    assert!(timer(&update(&mut model, PlaybackMessage::PlayPause)));
     assert!(
         view(&model).controls.playing && view(&model).controls.at_start,
         "from the end it begins anew"
     );
     let mut ticks = 0;
-    while timer(&update(&mut model, Playback::Tick)) {
+    while timer(&update(&mut model, PlaybackMessage::Tick)) {
         ticks += 1;
         assert!(ticks < 100, "it never ends");
     }
     assert!(!view(&model).controls.playing && view(&model).controls.at_end);
-    assert!(!timer(&update(&mut model, Playback::Tick)), "a late tick does nothing");
-    update(&mut model, Playback::PlayPause);
-    update(&mut model, Playback::StepForward);
+    assert!(
+        !timer(&update(&mut model, PlaybackMessage::Tick)),
+        "a late tick does nothing"
+    );
+    update(&mut model, PlaybackMessage::PlayPause);
+    update(&mut model, PlaybackMessage::StepForward);
     assert!(!view(&model).controls.playing, "a hand on the play head stops it");
 }
 
@@ -156,7 +159,11 @@ fn a_preset_opens_at_its_decisive_step_and_keeps_its_short_address() {
     );
     let short = address(&effects);
     assert!(!short.contains("event"), "{short}");
-    for message in [Playback::StepBack, Playback::ToEnd, Playback::ToStart] {
+    for message in [
+        PlaybackMessage::StepBack,
+        PlaybackMessage::ToEnd,
+        PlaybackMessage::ToStart,
+    ] {
         let link = address(&update(&mut model, message));
         assert_eq!(
             view(&open_at(&link)).controls.step,
@@ -171,13 +178,13 @@ fn a_preset_opens_at_its_decisive_step_and_keeps_its_short_address() {
 fn a_drag_shows_the_decisive_step_of_each_run() {
     let mut model = preset("O5");
     let opening = view(&model).controls.step.clone();
-    update(&mut model, Playback::ToStart);
+    update(&mut model, PlaybackMessage::ToStart);
     let own = marker(&view(&model)).position;
-    update(&mut model, Timeline::DragStart(0));
-    update(&mut model, Timeline::DragTo(0));
-    update(&mut model, Timeline::DragTo(own));
+    update(&mut model, TimelineMessage::DragStart(0));
+    update(&mut model, TimelineMessage::DragTo(0));
+    update(&mut model, TimelineMessage::DragTo(own));
     assert_eq!(view(&model).controls.step, opening);
-    update(&mut model, Timeline::DragCancel);
+    update(&mut model, TimelineMessage::DragCancel);
     assert!(view(&model).controls.at_start);
 }
 
@@ -185,7 +192,7 @@ fn a_drag_shows_the_decisive_step_of_each_run() {
 fn nothing_right_of_the_play_head_is_revealed_while_playing() {
     for id in ["O1", "O10", "P5", "P8"] {
         let mut model = preset(id);
-        update(&mut model, Playback::PlayPause);
+        update(&mut model, PlaybackMessage::PlayPause);
         assert!(view(&model).controls.at_start, "{id}: the story begins at the start");
         while model.session.playing {
             let (sheet, head) = (sheet(&model, LAPTOP), view(&model).timeline.head.clone());
@@ -200,7 +207,7 @@ fn nothing_right_of_the_play_head_is_revealed_while_playing() {
                 .filter_map(|row| row.dots.as_ref())
                 .flat_map(|dots| &dots.list);
             assert!(dots.all(|dot| dot.is_hollow));
-            update(&mut model, Playback::Tick);
+            update(&mut model, PlaybackMessage::Tick);
         }
     }
 }
@@ -210,7 +217,9 @@ fn a_crash_is_shown_longer_than_a_step_and_the_speed_scales_both() {
     let times = |speed| {
         let mut model = open_at("");
         update(&mut model, Command::SetSpeed(speed));
-        let messages = [Playback::PlayPause].into_iter().chain([Playback::Tick; 4]);
+        let messages = [PlaybackMessage::PlayPause]
+            .into_iter()
+            .chain([PlaybackMessage::Tick; 4]);
         let effects = messages.flat_map(|message| update(&mut model, message));
         let timers = effects.filter_map(|effect| match effect {
             Effect::StartTimer(time) => Some(time),

@@ -3,7 +3,7 @@
 use super::*;
 use crashpoint::app::core::kept::{self, KeptKey, Storage, StorageRequest};
 use crashpoint::app::core::session::Overlay;
-use crashpoint::app::saved::SavedMessage as Saved;
+use crashpoint::app::saved::SavedMessage;
 use std::cell::RefCell;
 
 /// A browser's storage with room for a number of texts.
@@ -70,7 +70,7 @@ impl Tab<'_> {
 
     fn answer(&mut self, request: StorageRequest) -> Vec<Effect> {
         let answer = kept::answer(&mut *self.browser.borrow_mut(), request);
-        self.send(Saved::Answer(answer))
+        self.send(SavedMessage::Answer(answer))
     }
 
     fn replace(&mut self, old: &str, new: &str) {
@@ -217,7 +217,7 @@ fn files_are_opened_as_people_save_them() {
     ] {
         for name in names {
             let mut tab = Tab::open(&browser, "O3");
-            tab.send(Saved::OpenBytes(vec![file(name).expect("a fixture")]));
+            tab.send(SavedMessage::OpenBytes(vec![file(name).expect("a fixture")]));
             assert_eq!((tab.model.session.errors.len(), tab.notices()), (0, vec![]), "{name}");
             match title {
                 Some(title) => assert_eq!(view(&tab.model).header.title, title),
@@ -227,7 +227,7 @@ fn files_are_opened_as_people_save_them() {
         }
     }
     let mut tab = Tab::open(&browser, "");
-    tab.send(Saved::OpenBytes(vec![
+    tab.send(SavedMessage::OpenBytes(vec![
         b"scenario a\n-- \xcf\xf0\xe8\xe2\xe5\xf2\n".to_vec(),
     ]));
     assert!(
@@ -253,7 +253,7 @@ fn moving_a_crash_does_not_make_a_preset_or_a_link_ones_own() {
     let other = preset("O5").session.link.to_string();
     for fragment in ["", other.as_str()] {
         let mut tab = Tab::open(&browser, fragment);
-        tab.send(Timeline::NudgeMarker {
+        tab.send(TimelineMessage::NudgeMarker {
             marker: 0,
             later: false,
         });
@@ -279,7 +279,7 @@ fn a_reopened_scenario_is_changed_in_its_place() {
     tab.replace("120", "99");
     let link = tab.model.session.link.to_string();
     let mut later = Tab::open(&browser, &link);
-    later.send(Timeline::NudgeMarker {
+    later.send(TimelineMessage::NudgeMarker {
         marker: 0,
         later: false,
     });
@@ -322,21 +322,21 @@ fn scenarios_are_renamed_duplicated_deleted_and_restored() {
     let mut tab = Tab::open(&browser, "");
     tab.replace("120", "99");
     let key = tab.key("Save, then publish");
-    tab.send(Saved::Rename(key, " Mine ".into()));
+    tab.send(SavedMessage::Rename(key, " Mine ".into()));
     assert_eq!(
         view(&tab.model).header.title,
         "Mine",
         "the open one is renamed in its text"
     );
-    tab.send(Saved::Duplicate(key));
+    tab.send(SavedMessage::Duplicate(key));
     assert_eq!(tab.titles(), ["Mine (copy)", "Mine"]);
     let copy = tab.key("Mine (copy)");
-    tab.send(Saved::Rename(copy, "Other".into()));
+    tab.send(SavedMessage::Rename(copy, "Other".into()));
     assert_eq!(tab.titles(), ["Other", "Mine"]);
-    tab.send(Saved::Delete(key));
+    tab.send(SavedMessage::Delete(key));
     assert_eq!(tab.titles(), ["Other"]);
     assert!(view(&tab.model).saved.deleted.contains("Mine"));
-    tab.send(Saved::Restore);
+    tab.send(SavedMessage::Restore);
     assert_eq!(tab.titles(), ["Mine", "Other"]);
     assert_eq!(view(&tab.model).saved.deleted, "");
 }
@@ -347,7 +347,7 @@ fn a_deleted_scenario_that_is_open_comes_back_only_with_an_edit() {
     let mut tab = Tab::open(&browser, "");
     tab.replace("120", "99");
     let key = tab.key("Save, then publish");
-    tab.send(Saved::Delete(key));
+    tab.send(SavedMessage::Delete(key));
     tab.send(Command::Show(None));
     assert!(texts(&browser).is_empty());
     tab.replace("99", "98");
@@ -363,7 +363,7 @@ fn every_template_is_valid_in_every_language() {
         let templates = view(&model).saved.templates.clone();
         assert_eq!(templates.len(), 7);
         for (index, template) in templates.iter().enumerate() {
-            update(&mut model, Saved::New(index));
+            update(&mut model, SavedMessage::New(index));
             let view = view(&model);
             assert_eq!((view.header.title.as_str(), view.overlay), (template.title, None));
             assert_eq!(view.editor.diagnostics.to_vec(), [], "{}", template.title);
@@ -375,7 +375,7 @@ fn every_template_is_valid_in_every_language() {
 #[test]
 fn the_payment_template_loses_the_event_of_a_payment() {
     let mut model = open_at("");
-    update(&mut model, Saved::New(3));
+    update(&mut model, SavedMessage::New(3));
     assert_eq!(verdict(&model), LOST);
 }
 
@@ -384,7 +384,7 @@ fn the_sender_of_the_web_hook_template_retries_until_it_is_answered() {
     for (language, title) in [(Language::En, "Web hook"), (Language::De, "Webhook")] {
         let mut model = open_at("");
         update(&mut model, Command::SetLanguage(language));
-        update(&mut model, Saved::New(4));
+        update(&mut model, SavedMessage::New(4));
         assert_eq!(view(&model).header.title, title);
         assert_eq!(
             verdict(&model),
@@ -405,7 +405,7 @@ fn saved_files_are_opened_again() {
     let browser = browser(9);
     let mut tab = Tab::open(&browser, "");
     tab.replace("120", "99");
-    tab.send(Saved::New(0));
+    tab.send(SavedMessage::New(0));
     tab.replace("120", "99");
     let saved = |effects: Vec<Effect>| {
         let mut files = effects.into_iter().filter_map(|effect| match effect {
@@ -414,25 +414,25 @@ fn saved_files_are_opened_again() {
         });
         files.next().expect("a saved file")
     };
-    let (name, one) = saved(tab.send(Saved::SaveFile));
+    let (name, one) = saved(tab.send(SavedMessage::SaveFile));
     assert_eq!(
         (name.as_str(), one.as_str()),
         ("Outbox.crash", &*tab.model.session.text)
     );
-    let (_, all) = saved(tab.send(Saved::SaveAll));
+    let (_, all) = saved(tab.send(SavedMessage::SaveAll));
 
     let empty = self::browser(9);
     let mut other = Tab::open(&empty, "");
-    other.send(Saved::OpenFiles(vec![one.clone()]));
+    other.send(SavedMessage::OpenFiles(vec![one.clone()]));
     assert_eq!(*other.model.session.text, *one);
     assert_eq!(texts(&empty), [one]);
-    other.send(Saved::OpenFiles(vec![all.clone()]));
+    other.send(SavedMessage::OpenFiles(vec![all.clone()]));
     let mut titles = tab.titles();
     titles.reverse();
     assert_eq!(other.titles(), titles);
-    other.send(Saved::OpenFiles(vec![all]));
+    other.send(SavedMessage::OpenFiles(vec![all]));
     assert_eq!(texts(&empty).len(), 2, "what is kept already is not added again");
-    other.send(Saved::OpenFiles(vec!["%PDF-1.7".into()]));
+    other.send(SavedMessage::OpenFiles(vec!["%PDF-1.7".into()]));
     assert!(other.notices()[0].contains("no scenario"), "{:?}", other.notices());
 }
 

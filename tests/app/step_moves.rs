@@ -29,7 +29,7 @@ fn landing(model: &Model, label: &str, other: &str, distance: i32) -> Option<Ste
 
 fn drag(model: &mut Model, label: &str, other: &str, distance: i32) {
     let drop = landing(model, label, other, distance).expect("a place to land");
-    update(model, Timeline::DropStep(drop));
+    update(model, TimelineMessage::DropStep(drop));
 }
 
 /// The first word of each statement of the last service.
@@ -83,7 +83,7 @@ fn keys_move_the_same_step_again_also_behind_the_crash() {
         update(&mut model, Command::Act(action));
         assert_eq!(order(&model), expected);
     }
-    update(&mut model, Playback::ToStart);
+    update(&mut model, PlaybackMessage::ToStart);
     update(&mut model, Command::Act("step-later"));
     assert!(view(&model).notices[0].text.contains("on no step"));
 }
@@ -105,7 +105,7 @@ fn the_steps_of_an_embedded_page_stay() {
     let drop = landing(&model, "ack", "insert", -5).expect("a place to land");
     model.session.is_embedded = true;
     assert_eq!(landing(&model, "ack", "insert", -5), None);
-    update(&mut model, Timeline::DropStep(drop));
+    update(&mut model, TimelineMessage::DropStep(drop));
     update(&mut model, Command::Act("step-earlier"));
     assert_eq!(order(&model), "call insert ack");
 }

@@ -12,7 +12,7 @@ fn strikes(model: &mut Model, value: &str) {
         .find(|choice| choice.value == value)
         .expect("a choice of that value");
     let strikes = choice.filter.clone();
-    update(model, Timeline::SetFaultFilter(strikes));
+    update(model, TimelineMessage::SetFaultFilter(strikes));
     let shown = view(model);
     let chosen = shown.timeline.fault_filter.choices.iter().find(|choice| choice.chosen);
     assert_eq!(chosen.map(|choice| choice.value.as_str()), Some(value));
@@ -105,7 +105,7 @@ fn a_lost_commit_is_shown_at_the_commit() {
     let phantom = Some(Verdict::Broken(FindingKind::Phantom));
     assert_eq!(verdicts(shop), [healthy, healthy, healthy, phantom]);
     let place = lane(&shown, "Shop").0;
-    update(&mut model, Timeline::PutMarker { lane: place, point: 3 });
+    update(&mut model, TimelineMessage::PutMarker { lane: place, point: 3 });
     assert_eq!(faults(&model), ["lose request Shop.commit.1"]);
     assert_eq!(verdict(&model), Verdict::Broken(FindingKind::Phantom));
 }
@@ -141,7 +141,7 @@ fn every_preview_has_the_result_of_a_run_with_its_fault() {
                     let mut tried = model.clone();
                     update(
                         &mut tried,
-                        Timeline::PutMarker {
+                        TimelineMessage::PutMarker {
                             lane: index,
                             point: cell.point,
                         },
@@ -168,7 +168,7 @@ fn a_preview_is_not_counted_if_another_fault_strikes_first() {
     // The process is dead in the gap after its commit: it cannot crash there again.
     let mut model = open_at("");
     assert_eq!(faults(&model), ["crash after Shop.commit.1 restart 5s"]);
-    update(&mut model, Timeline::AddFault(FaultFilter::CRASH));
+    update(&mut model, TimelineMessage::AddFault(FaultFilter::CRASH));
     assert_eq!(faults(&model).len(), 2);
     let shown = view(&model);
     let shop = strip(&shown, "Shop");
@@ -191,7 +191,7 @@ fn another_kind_of_fault_is_previewed_instead_of_the_crash() {
     let mut model = open_at("");
     strikes(&mut model, "pause");
     assert_eq!(count(&model), "Shop: 5 of 5 points hold.");
-    update(&mut model, Timeline::PutMarker { lane: 0, point: 3 });
+    update(&mut model, TimelineMessage::PutMarker { lane: 0, point: 3 });
     assert_eq!(faults(&model), ["pause after Shop.commit.1 for 30s"]);
 }
 
@@ -199,7 +199,7 @@ fn another_kind_of_fault_is_previewed_instead_of_the_crash() {
 fn a_fault_from_the_list_lands_at_the_play_head() {
     let mut model = preset("O3");
     update(&mut model, Command::Scrub(2));
-    update(&mut model, Timeline::AddFault(FaultFilter::CRASH));
+    update(&mut model, TimelineMessage::AddFault(FaultFilter::CRASH));
     assert_eq!(faults(&model), ["crash after Shop.insert-orders.1 restart 5s"]);
 }
 
@@ -208,7 +208,7 @@ fn a_selected_marker_sets_the_fault_kind_of_the_previews() {
     let mut model = open_at("");
     update(
         &mut model,
-        Timeline::SetKind {
+        TimelineMessage::SetKind {
             marker: 0,
             kind: FaultKind::LoseReply,
         },
@@ -273,7 +273,7 @@ fn a_select_that_finds_work_can_only_lose_its_reply() {
     strikes(&mut model, "lose-reply");
     assert_eq!(stops(&model).len(), 2, "{:?}", stops(&model));
     let worker = lane(&view(&model), "Worker").0;
-    update(&mut model, Timeline::PutMarker { lane: worker, point: 0 });
+    update(&mut model, TimelineMessage::PutMarker { lane: worker, point: 0 });
     assert_eq!(faults(&model), ["lose reply Worker.select-jobs.1"]);
     update(
         &mut model,

@@ -2,7 +2,7 @@
 
 use super::*;
 use crashpoint::app::core::design_controls::{DesignControls, Offered};
-use crashpoint::app::switches::SwitchesMessage as Switches;
+use crashpoint::app::switches::SwitchesMessage;
 use crashpoint::app::switches::view::{ChoiceView, EntryView, SliderView, TrayContent};
 use crashpoint::app::{Redraw, redraw};
 use crashpoint::catalog::scenarios;
@@ -27,7 +27,7 @@ fn entry(model: &mut Model, kind: &str) -> EntryView {
 
 fn toggle(model: &mut Model, kind: &str) {
     let key = entry(model, kind).key;
-    update(model, Switches::Toggle(key));
+    update(model, SwitchesMessage::Toggle(key));
 }
 
 /// Computes the open tray and the result card, but no repairs.
@@ -92,7 +92,7 @@ fn a_story_has_its_own_switch_beside_the_title_also_after_it_was_used() {
     }
     let mut model = preset("O10");
     toggle(&mut model, "inbox");
-    update(&mut model, Switches::Take("off".to_owned()));
+    update(&mut model, SwitchesMessage::Take("off".to_owned()));
     assert_eq!(featured(&mut model), ["inbox"]);
     update(&mut model, Command::OpenLink("O6".into()));
     assert_eq!(featured(&mut model), ["mark"]);
@@ -112,13 +112,13 @@ fn an_own_flow_has_the_switch_that_helps_most_beside_the_title() {
 
 #[test]
 fn each_everyday_change_is_two_messages_and_one_undo() {
-    let take = |choice: &str| Switches::Take(choice.to_owned());
+    let take = |choice: &str| SwitchesMessage::Take(choice.to_owned());
     for (id, kind, change, new) in [
         ("O10", "inbox", take("off"), "insert into parcels"),
         ("O10", "instances", take("2"), "service Relay x2"),
         ("O10", "broker", take("kafka"), "like kafka"),
         ("P2", "ack", take("first"), "receive payments as m\n    ack m"),
-        ("P2", "lease", Switches::SetValue(10_000), "lease 10s"),
+        ("P2", "lease", SwitchesMessage::SetValue(10_000), "lease 10s"),
     ] {
         let mut model = preset(id);
         let (before, title) = (model.session.text.clone(), view(&model).header.title.clone());
@@ -143,7 +143,7 @@ fn a_choice_shows_the_numbers_that_the_result_has_once_it_is_taken() {
         settle(&mut model);
         for choice in choices(&model) {
             let mut taken = model.clone();
-            update(&mut taken, Switches::Take(choice.name.clone()));
+            update(&mut taken, SwitchesMessage::Take(choice.name.clone()));
             settle(&mut taken);
             let card = view(&taken).verdict.design.clone();
             assert_eq!(choice.count, card.count, "{id}");
@@ -167,19 +167,19 @@ fn a_drag_of_a_marker_computes_and_redraws_nothing_of_the_switches() {
     let mut model = preset("O10");
     assert!(!model.switches.needs_outcomes(&model.session), "no tray is open");
     toggle(&mut model, "inbox");
-    update(&mut model, Timeline::DragStart(0));
+    update(&mut model, TimelineMessage::DragStart(0));
     let before = view(&model);
-    update(&mut model, Timeline::DragTo(0));
+    update(&mut model, TimelineMessage::DragTo(0));
     assert!(Rc::ptr_eq(
         &redraw(&model, &before, Redraw::Drag).switches,
         &before.switches
     ));
     (0..20).for_each(|_| drop(update(&mut model, PageMessage::NextSlice)));
     assert_eq!(view(&model).switches, before.switches);
-    update(&mut model, Timeline::DragEnd);
+    update(&mut model, TimelineMessage::DragEnd);
     assert!(!model.switches.needs_row(&model.session));
     settle(&mut model);
-    update(&mut model, Timeline::NudgeMarker { marker: 0, later: true });
+    update(&mut model, TimelineMessage::NudgeMarker { marker: 0, later: true });
     assert!(!model.switches.needs_outcomes(&model.session), "the outcomes stay");
 }
 
@@ -187,12 +187,16 @@ fn a_drag_of_a_marker_computes_and_redraws_nothing_of_the_switches() {
 fn a_choice_keeps_the_crash_where_it_was_dragged() {
     let mut model = preset("O10");
     toggle(&mut model, "inbox");
-    for message in [Timeline::DragStart(0), Timeline::DragTo(0), Timeline::DragEnd] {
+    for message in [
+        TimelineMessage::DragStart(0),
+        TimelineMessage::DragTo(0),
+        TimelineMessage::DragEnd,
+    ] {
         update(&mut model, message);
     }
     let dragged = faults(&model);
     assert_ne!(dragged, faults(&preset("O10")));
-    update(&mut model, Switches::Take("off".to_owned()));
+    update(&mut model, SwitchesMessage::Take("off".to_owned()));
     assert_eq!(faults(&model), dragged);
 }
 
@@ -202,7 +206,7 @@ fn a_text_with_errors_is_not_replaced_and_another_scenario_closes_the_tray() {
     toggle(&mut model, "inbox");
     let typed = model.session.text.replace("commit", "comit");
     update(&mut model, Command::EditText(typed.as_str().into()));
-    update(&mut model, Switches::Take("off".to_owned()));
+    update(&mut model, SwitchesMessage::Take("off".to_owned()));
     assert_eq!(*model.session.text, typed);
     assert!(view(&model).notices[0].text.contains("has errors"));
     update(&mut model, Command::Kept);
@@ -215,23 +219,30 @@ fn a_slide_previews_each_value_and_is_one_undo() {
     let mut model = preset("P5");
     let before = model.session.text.clone();
     toggle(&mut model, "lease");
-    update(&mut model, Switches::Slide(20_000));
+    update(&mut model, SwitchesMessage::Slide(20_000));
     assert_eq!(verdict(&model), DUPLICATE);
-    update(&mut model, Switches::Slide(50_000));
-    update(&mut model, Timeline::Unfold);
+    update(&mut model, SwitchesMessage::Slide(50_000));
+    update(&mut model, TimelineMessage::Unfold);
     assert_eq!((verdict(&model), &*slider(&model).value), (Verdict::Healthy, "50 s"));
-    let effects = update(&mut model, Switches::SlideEnd);
+    let effects = update(&mut model, SwitchesMessage::SlideEnd);
     assert!(link::decode(&address(&effects)).is_ok_and(|link| link.content.text.contains("lease 50s")));
     assert_eq!(entry(&mut model, "lease").value, "50 s");
     undo_gives(&mut model, &before);
 
-    for end in [PageMessage::from(Switches::SlideCancel), Switches::Close.into()] {
+    for end in [
+        PageMessage::from(SwitchesMessage::SlideCancel),
+        SwitchesMessage::Close.into(),
+    ] {
         let mut model = model.clone();
-        update(&mut model, Switches::Slide(50_000));
+        update(&mut model, SwitchesMessage::Slide(50_000));
         update(&mut model, end);
         assert!(model.session.text == before && !model.session.is_dragging());
     }
-    for message in [Switches::Slide(50_000), Switches::Slide(30_000), Switches::SlideEnd] {
+    for message in [
+        SwitchesMessage::Slide(50_000),
+        SwitchesMessage::Slide(30_000),
+        SwitchesMessage::SlideEnd,
+    ] {
         update(&mut model, message);
     }
     assert!(model.session.history.can_redo(), "there and back is no edit");
@@ -242,11 +253,11 @@ fn keys_on_the_slider_are_one_undo_until_it_loses_the_focus() {
     let mut model = preset("P5");
     let before = model.session.text.clone();
     toggle(&mut model, "lease");
-    update(&mut model, Switches::SetValue(31_000));
-    update(&mut model, Switches::SetValue(32_000));
+    update(&mut model, SwitchesMessage::SetValue(31_000));
+    update(&mut model, SwitchesMessage::SetValue(32_000));
     let between = model.session.text.clone();
     update(&mut model, Command::EditDone);
-    update(&mut model, Switches::SetValue(33_000));
+    update(&mut model, SwitchesMessage::SetValue(33_000));
     undo_gives(&mut model, &between);
     undo_gives(&mut model, &before);
 }
@@ -274,11 +285,11 @@ fn the_runs_at_a_border_are_one_message_away_and_the_strips_stay() {
     let labels = found.strips[0].runs[0].clone().map(|run| run.label);
     assert_eq!(labels, ["40 s: Duplicate", "41 s: Healthy"]);
     for run in found.strips.iter().flat_map(|strip| &strip.runs).flatten() {
-        update(&mut model, Switches::ShowRun(run.side));
+        update(&mut model, SwitchesMessage::ShowRun(run.side));
         assert_eq!(verdict(&model), run.verdict, "{}", run.label);
         assert_eq!(slider(&model).summary, found.summary);
     }
-    update(&mut model, Switches::SetValue(60_000));
+    update(&mut model, SwitchesMessage::SetValue(60_000));
     assert_eq!(slider(&model).summary, found.summary);
     let slower = model.session.text.replace("takes 40s", "takes 45s");
     update(&mut model, Command::Edit(slower.into()));
@@ -293,7 +304,11 @@ fn a_lesson_offers_only_its_switches_and_a_covered_run_leaks_nothing() {
     assert_eq!(view(&model).switches.row.as_ref().map(|row| row.entries.len()), Some(1));
     for (key, opens) in [("instances:Payment", false), ("ack:Payment", true)] {
         // Past the root, which would ask the open lesson for the controls.
-        crashpoint::app::switches::update(&mut model.switches, Switches::Toggle(key.to_owned()), &model.session);
+        crashpoint::app::switches::update(
+            &mut model.switches,
+            SwitchesMessage::Toggle(key.to_owned()),
+            &model.session,
+        );
         model.switches.sync(&model.session);
         assert_eq!(view(&model).switches.tray.is_some(), opens);
     }

@@ -4,7 +4,7 @@ use crate::{read, start_at};
 use crashpoint::app::core::command::{Command, Effect, Opening};
 use crashpoint::app::core::kept::{self, InvalidEdit, KeptKey, Storage, StorageRequest};
 use crashpoint::app::core::session::{Overlay, StartOptions};
-use crashpoint::app::saved::SavedMessage as Own;
+use crashpoint::app::saved::SavedMessage;
 use crashpoint::app::{self, Model, PageMessage, lesson};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -69,7 +69,7 @@ impl Page {
         for effect in effects {
             if let Effect::Storage(request) = effect {
                 let answer = kept::answer(&mut self.storage, request);
-                self.send(Own::Answer(answer));
+                self.send(SavedMessage::Answer(answer));
             }
         }
     }
@@ -115,7 +115,9 @@ fn mending_the_stored_invalid_edit_changes_its_scenario_and_adds_no_copy() {
 fn the_file_of_save_all_opens_as_its_four_scenarios() {
     for folder in [FIRST, SECOND] {
         let mut page = Page::open(&start_at("#"), OwnScenarios::default());
-        page.send(Own::OpenFiles(vec![read(&format!("{folder}/saved-all.crash"))]));
+        page.send(SavedMessage::OpenFiles(vec![read(&format!(
+            "{folder}/saved-all.crash"
+        ))]));
         assert_eq!(page.storage, released_scenarios(folder), "{folder}");
     }
 }
@@ -158,7 +160,7 @@ fn the_stored_progress_marks_its_steps_in_a_built_in_and_an_own_lesson() {
     let progress = steps.map(|step| (step.to_owned(), stored(SECOND, "localStorage", &format!("step.{step}"))));
     let mut page = Page::open(&start_at("#"), OwnScenarios::default());
     page.model.lesson.progress.restore(progress.to_vec());
-    page.send(Own::OpenFiles(vec![read("fc2d028/inputs/refunds.lesson")]));
+    page.send(SavedMessage::OpenFiles(vec![read("fc2d028/inputs/refunds.lesson")]));
     page.send(Command::Show(Some(lesson::DIALOG)));
     let overview = app::view(&page.model).lessons.clone();
     let marks = overview.lessons.iter().flat_map(|lesson| {
