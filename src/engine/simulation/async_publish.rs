@@ -292,7 +292,7 @@ impl Kernel<'_> {
         if answered {
             self.recorder.replied(event, self.world.now);
         }
-        let waits = |task: &super::world::Task| {
+        let waits = |task: &super::world::RunningTask| {
             let asks = |sent: &SentRequest| match sent.payload {
                 Payload::Confirm(of) => of == number && (answered || sent.within.is_none()),
                 Payload::Queued(of) => of == number,

@@ -8,7 +8,7 @@ use super::agenda::AgendaEntry;
 use super::kernel::{Budget, Kernel};
 use super::recorder::Recorder;
 use super::trace::{Event, EventKind, InstanceId};
-use super::world::{Payload, Task, TaskId, TaskState, World};
+use super::world::{Payload, RunningTask, TaskId, TaskState, World};
 use crate::base::limits::ATTEMPT_EVENTS;
 use crate::base::value::{Millis, Row, Value};
 use crate::engine::database::Database;
@@ -128,7 +128,7 @@ impl World {
     }
 
     /// The message, variables and statement of a pass that has not ended.
-    fn note_work(&self, program: &Program, task: &Task, recorder: &mut AttemptRecorder) {
+    fn note_work(&self, program: &Program, task: &RunningTask, recorder: &mut AttemptRecorder) {
         for (queue, delivery) in task.deliveries() {
             let message = self.queue(queue).message_of(delivery);
             recorder
@@ -156,7 +156,7 @@ impl World {
     }
 }
 
-impl Task {
+impl RunningTask {
     /// The pass waits for a party and has not ended.
     pub(super) fn is_at_work(&self) -> bool {
         matches!(

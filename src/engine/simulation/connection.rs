@@ -7,7 +7,7 @@ mod requests;
 
 use super::kernel::Kernel;
 use super::trace::Party;
-use super::world::{Connection, ConnectionRole, Connections, Payload, Task, TaskId};
+use super::world::{Connection, ConnectionRole, Connections, Payload, RunningTask, TaskId};
 use crate::engine::broker::PendingRequest;
 use crate::engine::invariant::Asserted;
 use crate::model::program::TriggerKind;
@@ -136,7 +136,7 @@ impl Kernel<'_> {
         }
     }
 
-    fn settled_by_request(&self, task: &Task) -> Vec<(u16, u32)> {
+    fn settled_by_request(&self, task: &RunningTask) -> Vec<(u16, u32)> {
         match (self.role_of(task), &task.request) {
             (ConnectionRole::Commit | ConnectionRole::Prepare, _) => task.deliveries(),
             (_, Some(sent)) if matches!(sent.payload, Payload::Receipt(..)) => {

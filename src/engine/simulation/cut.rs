@@ -3,7 +3,7 @@
 use super::agenda::AgendaEntry;
 use super::kernel::Kernel;
 use super::trace::{EventKind, InstanceId, Party};
-use super::world::{Cut, Task, TaskId, TaskState};
+use super::world::{Cut, RunningTask, TaskId, TaskState};
 use crate::base::value::Millis;
 use crate::model::program::TriggerKind;
 
@@ -28,7 +28,7 @@ impl Kernel<'_> {
 
     /// Cancels the pending receives of consumers that are cut off from their party.
     fn suspend_unreachable_receivers(&mut self) {
-        let unreachable = |task: &Task| {
+        let unreachable = |task: &RunningTask| {
             let party = self.polled_party(task)?;
             self.cut_between(task.instance, party).map(|_| party)
         };
@@ -40,7 +40,7 @@ impl Kernel<'_> {
     }
 
     /// Returns the party that an idle consumer polls. A listener does not poll: its connection stays open.
-    fn polled_party(&self, task: &Task) -> Option<Party> {
+    fn polled_party(&self, task: &RunningTask) -> Option<Party> {
         match (task.state, self.trigger(task.instance, task.trigger)) {
             (_, TriggerKind::Receive { queue, .. }) if task.in_line => {
                 let queue = &self.program.queues[usize::from(*queue)];

@@ -13,7 +13,7 @@ use super::agenda::{AgendaEntry, AgendaKey};
 use super::timing::backoff;
 use super::trace::{Ended, InstanceId};
 use super::world::{
-    ArmedFault, ArmedSite, BatchEntry, HandedDelivery, Payload, SentRequest, Task, TaskId, TaskState, World,
+    ArmedFault, ArmedSite, BatchEntry, HandedDelivery, Payload, RunningTask, SentRequest, TaskId, TaskState, World,
     hash_party_into,
 };
 use crate::base::fingerprint::{Fingerprint, Reference};
@@ -80,7 +80,7 @@ impl World {
 
     /// True if an entry will do nothing when it is due.
     pub(super) fn is_void(&self, entry: &AgendaEntry) -> bool {
-        let of_task = |task: &TaskId, fits: &dyn Fn(&Task) -> bool| !self.tasks.get(task).is_some_and(fits);
+        let of_task = |task: &TaskId, fits: &dyn Fn(&RunningTask) -> bool| !self.tasks.get(task).is_some_and(fits);
         match entry {
             AgendaEntry::Arrive { task, request }
             | AgendaEntry::Finish { task, request }
@@ -282,7 +282,7 @@ impl World {
         print.number(self.idle_pollers.pollers);
     }
 
-    fn hash_task_into(&self, program: &Program, task: &Task, print: &mut Fingerprint) {
+    fn hash_task_into(&self, program: &Program, task: &RunningTask, print: &mut Fingerprint) {
         task.connections.hash_into(print);
         print.number(task.instance);
         print.number(task.trigger);

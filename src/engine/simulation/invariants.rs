@@ -5,7 +5,7 @@
 //! so only some turns check them; a task or lease that was forgotten stays so until then.
 
 use super::agenda::AgendaEntry;
-use super::world::{Task, TaskId, TaskState, World};
+use super::world::{RunningTask, TaskId, TaskState, World};
 use crate::base::value::Millis;
 use crate::engine::invariant::{Checked, EndedTurn, require};
 use crate::model::program::{Program, QueueSchema};
@@ -93,7 +93,7 @@ impl World {
         schedule
     }
 
-    fn check_task(&self, id: TaskId, task: &Task) -> Checked {
+    fn check_task(&self, id: TaskId, task: &RunningTask) -> Checked {
         let is_orphan = task.state == TaskState::Orphan;
         let is_up = self.instance(task.instance).up;
         require(is_up || is_orphan, "a process that is down has only orphans", id)?;
@@ -163,7 +163,7 @@ impl World {
     }
 }
 
-impl Task {
+impl RunningTask {
     /// None if a party, another task or nothing continues it.
     fn awaited(&self, task: TaskId) -> Option<Awaited> {
         let (sent, request) = (self.request.as_ref(), self.requests);
@@ -226,7 +226,7 @@ service P
         assert_breaks(world.check(&program, EndedTurn::default()), words);
     }
 
-    fn task(world: &mut World, id: TaskId) -> &mut Task {
+    fn task(world: &mut World, id: TaskId) -> &mut RunningTask {
         world.tasks.get_mut(&id).expect("a task")
     }
 

@@ -6,7 +6,7 @@ use super::fault::Arrival;
 use super::kernel::Kernel;
 use super::timing::TRAVEL;
 use super::trace::{Event, EventKind, Injectable, StepOccurrence, StepOutcome};
-use super::world::{Task, TaskId, TaskState};
+use super::world::{RunningTask, TaskId, TaskState};
 use crate::base::value::Millis;
 use crate::engine::invariant::Asserted;
 use crate::model::expression::{Expr, Failure};
@@ -145,7 +145,7 @@ impl Kernel<'_> {
 
     /// Stops the renewal if the transaction has acknowledged the delivery.
     pub(super) fn stop_renewal_after_ack(&mut self, id: TaskId) {
-        let deliveries = self.world.tasks.get(&id).asserted().map(Task::deliveries);
+        let deliveries = self.world.tasks.get(&id).asserted().map(RunningTask::deliveries);
         for (queue, delivery) in deliveries.unwrap_or_default() {
             if self.world.broker.queue(queue).held(delivery).is_none() {
                 self.stop_renewal(id, (queue, delivery));

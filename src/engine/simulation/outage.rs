@@ -4,7 +4,7 @@ use super::agenda::AgendaEntry;
 use super::connection::ConnectionEnd;
 use super::kernel::Kernel;
 use super::trace::{EventKind, InstanceId, Party};
-use super::world::{DownTime, Task, TaskState};
+use super::world::{DownTime, RunningTask, TaskState};
 use crate::base::value::Millis;
 use rpds::Vector;
 
@@ -68,7 +68,7 @@ impl Kernel<'_> {
     }
 
     /// True if the task has an unanswered request to this party.
-    fn has_request_at(&self, task: &Task, party: Party) -> bool {
+    fn has_request_at(&self, task: &RunningTask, party: Party) -> bool {
         let is_unanswered = matches!(task.state, TaskState::InFlight | TaskState::Waiting | TaskState::Orphan);
         is_unanswered && self.party_of(task) == Some(party)
     }

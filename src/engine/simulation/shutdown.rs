@@ -6,7 +6,7 @@
 use super::agenda::AgendaEntry;
 use super::kernel::Kernel;
 use super::trace::{EventKind, InstanceId};
-use super::world::{Shutdown, Task, TaskId, TaskState};
+use super::world::{RunningTask, Shutdown, TaskId, TaskState};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::model::program::TriggerKind;
@@ -87,7 +87,7 @@ impl Kernel<'_> {
 
     /// A stopping process exits after its last pass.
     pub(super) fn exit_when_finished(&mut self, instance: InstanceId) {
-        let is_at_work = |task: &Task| task.instance == instance && is_alive(task);
+        let is_at_work = |task: &RunningTask| task.instance == instance && is_alive(task);
         if self.is_stopping(instance) && !self.world.tasks.values().any(is_at_work) {
             let cause = self.world.instance(instance).last_event;
             self.exit(instance, cause, None, None);
@@ -119,6 +119,6 @@ impl Kernel<'_> {
 }
 
 /// True unless the task belongs to a process that has ended.
-fn is_alive(task: &Task) -> bool {
+fn is_alive(task: &RunningTask) -> bool {
     task.state != TaskState::Orphan
 }

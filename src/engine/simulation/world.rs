@@ -16,7 +16,7 @@ pub use instance::{Instance, Shutdown};
 pub(super) use publish::{AsyncPublish, Executed, PublishResult, PublishStage, Sending};
 pub(super) use request::{BatchEntry, BatchRequest, Payload, SentRequest};
 pub use task::TaskId;
-pub(super) use task::{HandedDelivery, Task, TaskState};
+pub(super) use task::{HandedDelivery, RunningTask, TaskState};
 pub(crate) use watch::{RepeatedWork, Repetition};
 pub(super) use watch::{Tally, Watch};
 
@@ -43,7 +43,7 @@ pub struct World {
     pub(super) events: EventId,
     pub(super) agenda: Agenda,
     pub(super) instances: Vector<Instance>,
-    pub(super) tasks: RedBlackTreeMap<TaskId, Task>,
+    pub(super) tasks: RedBlackTreeMap<TaskId, RunningTask>,
     pub(super) next_task: TaskId,
     pub(super) databases: Vec<CopyOnWrite<Database>>,
     pub(super) broker: Broker,
@@ -200,8 +200,8 @@ impl World {
 
     /// Requests that wait for a lock: instance, source line, time of sending.
     pub fn lock_waits(&self) -> Vec<(InstanceId, u32, Millis)> {
-        let waiting = |task: &&Task| task.state == TaskState::Waiting || (task.state == TaskState::Orphan);
-        let describe = |task: &Task| {
+        let waiting = |task: &&RunningTask| task.state == TaskState::Waiting || (task.state == TaskState::Orphan);
+        let describe = |task: &RunningTask| {
             task.request
                 .as_ref()
                 .map(|sent| (task.instance, sent.line, sent.sent_at))
@@ -231,7 +231,7 @@ impl World {
 
     /// True if a request has had no reply for longer than the usual timeout.
     pub fn has_overdue_request(&self) -> bool {
-        let hangs = |task: &Task| {
+        let hangs = |task: &RunningTask| {
             let is_unanswered = |sent: &&SentRequest| match task.state {
                 TaskState::InFlight => true,
                 TaskState::Answered => sent.unanswered,
@@ -245,7 +245,7 @@ impl World {
     }
 
     /// Matching tasks, ordered by instance and trigger, not by the time of their start.
-    pub(super) fn tasks_where(&self, fits: impl Fn(&Task) -> bool) -> Vec<TaskId> {
+    pub(super) fn tasks_where(&self, fits: impl Fn(&RunningTask) -> bool) -> Vec<TaskId> {
         let mut found: Vec<(InstanceId, u16, TaskId)> = Vec::with_capacity(self.tasks.size());
         let fitting = self.tasks.iter().filter(|(_, task)| fits(task));
         found.extend(fitting.map(|(id, task)| (task.instance, task.trigger, *id)));

@@ -13,7 +13,7 @@ use super::scene::{Motion, Scene};
 use super::wiring::Wiring;
 use crate::base::texts::Language;
 use crate::export::text_width::{bold, plain};
-use pen::{Anchor, Pen, Type, item_token};
+use pen::{Anchor, Pen, TextStyle, item_token};
 
 /// A thing on its way along a wire. The stylesheet of the page moves it.
 #[derive(Clone, Copy, Debug)]
@@ -102,7 +102,7 @@ fn label(pen: &mut Pen, route: &Route, text: &str, layout: &Layout, taken: &mut 
         pen.text(
             ((x1 + x2) / 2, own.bottom() - 2),
             Anchor::Middle,
-            Type::Plain,
+            TextStyle::Plain,
             "muted",
             text,
             width,
@@ -122,6 +122,6 @@ fn traveller(pen: &mut Pen, route: &Route, travel: Travel<'_>) {
         &item_token(&motion.items, ""),
         None,
     );
-    pen.text((0, 4), Anchor::Middle, Type::Bold, "surface", &motion.label, width);
+    pen.text((0, 4), Anchor::Middle, TextStyle::Bold, "surface", &motion.label, width);
     pen.close();
 }

@@ -27,11 +27,11 @@ pub enum Names<'a> {
     /// Variables of the program.
     Program(&'a Variables),
     /// Rows of a promise: bare names, `effect.` and `cause.`, where the promise has such rows.
-    Promise(RowSource<'a>),
+    Promise(PromiseShapes<'a>),
 }
 
 #[derive(Clone, Copy, Default)]
-pub struct RowSource<'a> {
+pub struct PromiseShapes<'a> {
     pub own: Option<&'a RowShape>,
     /// Name of the own row's table, by which a select can refer to that row.
     pub table: Option<&'a Name>,

@@ -1,6 +1,6 @@
 //! Compiler for promises.
 
-use super::expression::{Compiler, Names, RowSource, shape_of};
+use super::expression::{Compiler, Names, PromiseShapes, shape_of};
 use super::operators;
 use super::symbols::{Symbols, table_shape, unknown};
 use super::types::{RowShape, Type};
@@ -88,7 +88,7 @@ impl PromiseCompiler<'_> {
             }
         };
         let unless = self.unless(promise, own.as_ref().or(cause.as_ref()))?;
-        let rows = RowSource {
+        let rows = PromiseShapes {
             own: own.as_ref(),
             effect: effect.as_ref(),
             cause: cause.as_ref(),
@@ -125,7 +125,7 @@ impl PromiseCompiler<'_> {
         sets.collect()
     }
 
-    fn compiler<'s>(&'s mut self, rows: RowSource<'s>) -> Compiler<'s> {
+    fn compiler<'s>(&'s mut self, rows: PromiseShapes<'s>) -> Compiler<'s> {
         Compiler::new(self.symbols, Names::Promise(rows), self.diagnostics)
     }
 
@@ -136,7 +136,7 @@ impl PromiseCompiler<'_> {
             Relation::Table { database, table } => symbols.table_schema(database, table),
             _ => None,
         };
-        self.compiler(RowSource {
+        self.compiler(PromiseShapes {
             own: Some(shape),
             table: table.map(|schema| &schema.name),
             effect: None,
@@ -146,10 +146,10 @@ impl PromiseCompiler<'_> {
 
     /// A compiler for conditions about an effect and a cause.
     fn pair<'s>(&'s mut self, effect: &'s Option<RowShape>, cause: &'s Option<RowShape>) -> Compiler<'s> {
-        self.compiler(RowSource {
+        self.compiler(PromiseShapes {
             effect: effect.as_ref(),
             cause: cause.as_ref(),
-            ..RowSource::default()
+            ..PromiseShapes::default()
         })
     }
 
@@ -167,7 +167,7 @@ impl PromiseCompiler<'_> {
     }
 
     fn value(&mut self, select: &ast::SelectSyntax, equals: &Expression) -> Option<PromiseKind> {
-        let mut compiler = self.compiler(RowSource::default());
+        let mut compiler = self.compiler(PromiseShapes::default());
         let database = compiler.database_of(select)?;
         let (compiled, shape) = compiler.select(database, select)?;
         let kind = match &*shape {
@@ -178,7 +178,7 @@ impl PromiseCompiler<'_> {
                 Type::Any
             }
         };
-        let mut compiler = self.compiler(RowSource::default());
+        let mut compiler = self.compiler(PromiseShapes::default());
         let mut value = compiler.any(equals);
         compiler.adapt(&mut value, &kind, equals.span);
         if operators::result(Operator::Equal, &kind, &value.kind).is_none() {
@@ -197,7 +197,7 @@ impl PromiseCompiler<'_> {
         })
     }
 
-    fn sentence(&mut self, sentence: &ast::SentenceSyntax, rows: RowSource<'_>) -> Sentence {
+    fn sentence(&mut self, sentence: &ast::SentenceSyntax, rows: PromiseShapes<'_>) -> Sentence {
         let parts = sentence.parts.iter().map(|part| match part {
             ast::SentencePartSyntax::Text(text) => SentencePart::Text(text.clone()),
             ast::SentencePartSyntax::Value(value) => {

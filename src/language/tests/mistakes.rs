@@ -20,15 +20,15 @@ service Shop on shop
 ";
 
 /// A mistake in its text.
-struct Case {
+struct MistakeCase {
     written: String,
     text: String,
     /// Line before the first one of the mistake, and columns in front of it.
     start: (u32, u32),
 }
 
-impl Case {
-    fn new(place: &str, written: &str) -> Case {
+impl MistakeCase {
+    fn new(place: &str, written: &str) -> MistakeCase {
         let lines = |text: &str| u32::try_from(text.lines().count()).expect("a short text");
         let (text, start) = match place {
             "[statement]" => (in_service(written), (BLOCK - 1, 4)),
@@ -44,7 +44,7 @@ impl Case {
             _ => panic!("unknown place {place}"),
         };
         let written = written.to_owned();
-        Case { written, text, start }
+        MistakeCase { written, text, start }
     }
 
     fn errors(&self) -> Vec<Diagnostic> {
@@ -71,7 +71,7 @@ impl Case {
     }
 }
 
-fn cases() -> Vec<Case> {
+fn cases() -> Vec<MistakeCase> {
     let mut place = "";
     let mut cases = Vec::new();
     for paragraph in CASES
@@ -84,7 +84,7 @@ fn cases() -> Vec<Case> {
             continue;
         }
         let written: Vec<&str> = paragraph.lines().take_while(|line| !line.starts_with("! ")).collect();
-        cases.push(Case::new(place, &written.join("\n")));
+        cases.push(MistakeCase::new(place, &written.join("\n")));
     }
     cases
 }
@@ -96,7 +96,7 @@ fn each_mistake_has_a_message_and_an_edit() {
         .map(str::trim_end)
         .filter(|paragraph| !paragraph.is_empty());
     let wanted: Vec<&str> = paragraphs.filter(|paragraph| !paragraph.starts_with('[')).collect();
-    let found: Vec<String> = cases().iter().map(Case::shown).collect();
+    let found: Vec<String> = cases().iter().map(MistakeCase::shown).collect();
     if let Ok(path) = std::env::var("MISTAKES") {
         std::fs::write(path, found.join("\n\n")).expect("written");
     }

@@ -33,7 +33,7 @@ pub(super) struct ConsumerGroup {
     /// By partition: messages before this offset are redelivered because of that event.
     rewound: Vec<(u32, EventId)>,
     deliveries: RedBlackTreeMap<LogPosition, u32>,
-    /// What removed members still have of their last poll, in the order in which their programs get it.
+    /// The records that removed members still have of their last poll, in the order in which their programs get it.
     pub polled: Vec<PartitionHandle>,
 }
 

@@ -40,7 +40,7 @@ enum HistoryStep {
 
 /// A change that the result of a statement reports.
 #[derive(Clone, Debug)]
-enum RowChange {
+enum ModelChange {
     Insert(i64, i64),
     Add(i64, i64),
     Rename(i64, i64),
@@ -53,7 +53,7 @@ enum RowChange {
 struct OpenTransaction {
     explicit: bool,
     aborted: bool,
-    changes: Vec<RowChange>,
+    changes: Vec<ModelChange>,
     savepoints: Vec<usize>,
 }
 
@@ -227,13 +227,13 @@ impl ReadCommittedHistory {
         step: &HistoryStep,
         value: &Value,
         waited: bool,
-    ) -> Result<Vec<RowChange>, TestCaseError> {
+    ) -> Result<Vec<ModelChange>, TestCaseError> {
         let view = self.view(session)?;
         let changed = *value == Value::Int(1);
         let is_allowed = |id: &i64| changed || waited || !view.contains_key(id);
         Ok(match step {
-            HistoryStep::Insert(id, v) => vec![RowChange::Insert(*id, *v)],
-            HistoryStep::InsertOrNothing(id, v) if changed => vec![RowChange::Insert(*id, *v)],
+            HistoryStep::Insert(id, v) => vec![ModelChange::Insert(*id, *v)],
+            HistoryStep::InsertOrNothing(id, v) if changed => vec![ModelChange::Insert(*id, *v)],
             HistoryStep::InsertOrNothing(id, _) => {
                 prop_assert!(view.contains_key(id), "{id} was skipped but does not exist");
                 Vec::new()
@@ -241,7 +241,7 @@ impl ReadCommittedHistory {
             HistoryStep::Add(id, n) => {
                 prop_assert!(is_allowed(id), "{id} exists but was not updated");
                 if changed {
-                    vec![RowChange::Add(*id, *n)]
+                    vec![ModelChange::Add(*id, *n)]
                 } else {
                     Vec::new()
                 }
@@ -249,7 +249,7 @@ impl ReadCommittedHistory {
             HistoryStep::Rename(id, to) => {
                 prop_assert!(is_allowed(id), "{id} exists but was not renamed");
                 if changed {
-                    vec![RowChange::Rename(*id, *to)]
+                    vec![ModelChange::Rename(*id, *to)]
                 } else {
                     Vec::new()
                 }
@@ -257,19 +257,19 @@ impl ReadCommittedHistory {
             HistoryStep::Delete(id) => {
                 prop_assert!(is_allowed(id), "{id} exists but was not deleted");
                 if changed {
-                    vec![RowChange::Delete(*id)]
+                    vec![ModelChange::Delete(*id)]
                 } else {
                     Vec::new()
                 }
             }
             HistoryStep::AddBelow(_, n) => pairs(value)
                 .into_iter()
-                .flat_map(|(id, v)| [RowChange::Add(id, *n), RowChange::Lock(id, v)])
+                .flat_map(|(id, v)| [ModelChange::Add(id, *n), ModelChange::Lock(id, v)])
                 .collect(),
             HistoryStep::Lock { limit, .. } => {
                 let rows = pairs(value);
                 prop_assert!(rows.len() <= usize::try_from(*limit).unwrap_or(0));
-                rows.into_iter().map(|(id, v)| RowChange::Lock(id, v)).collect()
+                rows.into_iter().map(|(id, v)| ModelChange::Lock(id, v)).collect()
             }
             HistoryStep::Read => {
                 prop_assert_eq!(pairs(value), view.into_iter().collect::<Vec<_>>());
@@ -369,21 +369,23 @@ impl ReadCommittedHistory {
     }
 }
 
-fn apply(changes: &[RowChange], rows: &mut ModelRows) -> PropertyResult {
+fn apply(changes: &[ModelChange], rows: &mut ModelRows) -> PropertyResult {
     for change in changes {
         match *change {
-            RowChange::Insert(id, v) => prop_assert_eq!(rows.insert(id, v), None, "key {} exists twice", id),
-            RowChange::Add(id, n) => match rows.get_mut(&id) {
+            ModelChange::Insert(id, v) => prop_assert_eq!(rows.insert(id, v), None, "key {} exists twice", id),
+            ModelChange::Add(id, n) => match rows.get_mut(&id) {
                 Some(v) => *v += n,
                 None => prop_assert!(false, "{} was updated but does not exist", id),
             },
-            RowChange::Rename(from, to) => {
+            ModelChange::Rename(from, to) => {
                 let moved = rows.remove(&from);
                 prop_assert!(moved.is_some(), "{} was renamed but does not exist", from);
                 prop_assert_eq!(moved.and_then(|v| rows.insert(to, v)), None, "key {} exists twice", to);
             }
-            RowChange::Delete(id) => prop_assert!(rows.remove(&id).is_some(), "{} was deleted but does not exist", id),
-            RowChange::Lock(id, v) => {
+            ModelChange::Delete(id) => {
+                prop_assert!(rows.remove(&id).is_some(), "{} was deleted but does not exist", id)
+            }
+            ModelChange::Lock(id, v) => {
                 prop_assert_eq!(rows.get(&id), Some(&v), "{} has changed although it was locked", id)
             }
         }

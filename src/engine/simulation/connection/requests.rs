@@ -2,7 +2,7 @@
 
 use super::super::kernel::Kernel;
 use super::super::trace::Party;
-use super::super::world::{Connection, ConnectionRole, Payload, Task, TaskId};
+use super::super::world::{Connection, ConnectionRole, Payload, RunningTask, TaskId};
 use crate::engine::invariant::IS_CHECKED;
 use crate::model::expression::{ErrorClass, Failure};
 use crate::model::program::Request;
@@ -19,7 +19,7 @@ impl Kernel<'_> {
         }
     }
 
-    pub(in crate::engine::simulation) fn role_of(&self, task: &Task) -> ConnectionRole {
+    pub(in crate::engine::simulation) fn role_of(&self, task: &RunningTask) -> ConnectionRole {
         let holds_nacks =
             |party| matches!(party, Party::Broker(own) if self.program.settings.broker(own).nacks_in_transaction);
         match self.request_of(task) {
@@ -115,7 +115,7 @@ impl Kernel<'_> {
 
     /// The program gets the answer to its request, or this error.
     pub(in crate::engine::simulation) fn learn_from_answer(&mut self, id: TaskId, error: Option<ErrorClass>) {
-        let is_concerned = |task: &&Task| error.is_some() || !task.connections.are_all_open();
+        let is_concerned = |task: &&RunningTask| error.is_some() || !task.connections.are_all_open();
         let Some(task) = self.world.tasks.get(&id).filter(is_concerned) else {
             return;
         };

@@ -3,7 +3,7 @@
 use super::super::branch::{Branch, BranchExecution, BranchRead, Decisions, Lookup};
 use super::super::process::TaskScope;
 use super::super::recorder::Recorder;
-use super::super::world::{Task, TaskId, World};
+use super::super::world::{RunningTask, TaskId, World};
 use super::variables::{MemoryWrites, VariableOrigins};
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
@@ -77,7 +77,7 @@ impl<'a> DecisionRecorder<'a> {
         self.decisions
     }
 
-    fn begin(&mut self, world: &World, id: TaskId, task: &Task, service: &Service) {
+    fn begin(&mut self, world: &World, id: TaskId, task: &RunningTask, service: &Service) {
         let kind = &service.triggers[usize::from(task.trigger)].kind;
         let has_event = matches!(kind, TriggerKind::Receive { .. } | TriggerKind::Follow { .. });
         let begun = PassState {
@@ -89,7 +89,7 @@ impl<'a> DecisionRecorder<'a> {
         self.passes.insert(id, begun);
     }
 
-    fn execute(&mut self, world: &World, id: TaskId, task: &Task, service: &Service) {
+    fn execute(&mut self, world: &World, id: TaskId, task: &RunningTask, service: &Service) {
         let (pc, variables) = (task.pc, self.variables(world, id, task));
         let open = match &service.code[pc as usize] {
             Instruction::Unless { condition, .. } => vec![variables.deciding(condition)],
@@ -136,7 +136,7 @@ impl<'a> DecisionRecorder<'a> {
     fn complete(
         &mut self,
         world: &World,
-        own: (TaskId, &Task),
+        own: (TaskId, &RunningTask),
         before: (Pc, &Instruction),
         reads: Vec<Vec<BranchRead>>,
     ) {
@@ -167,7 +167,13 @@ impl<'a> DecisionRecorder<'a> {
         }
     }
 
-    fn add_branch(&mut self, world: &World, own: (TaskId, &Task), (pc, not_taken): (Pc, Pc), reads: Vec<BranchRead>) {
+    fn add_branch(
+        &mut self,
+        world: &World,
+        own: (TaskId, &RunningTask),
+        (pc, not_taken): (Pc, Pc),
+        reads: Vec<BranchRead>,
+    ) {
         let branch = Branch {
             execution: self.execution(world, own, pc),
             taken: own.1.pc,
@@ -179,7 +185,7 @@ impl<'a> DecisionRecorder<'a> {
         self.branches.insert(key, (self.branch_count, branch));
     }
 
-    fn add_loop_exit(&mut self, world: &World, own: (TaskId, &Task)) {
+    fn add_loop_exit(&mut self, world: &World, own: (TaskId, &RunningTask)) {
         let exit = self.execution(world, own, own.1.pc);
         let exits = &mut self.decisions.loop_exits;
         if exit.after.is_some() && exits.last().is_none_or(|last| last.after != exit.after) {
@@ -187,7 +193,13 @@ impl<'a> DecisionRecorder<'a> {
         }
     }
 
-    fn assign(&mut self, world: &World, own: (TaskId, &Task), (pc, place): (Pc, AssignTarget), reads: Vec<BranchRead>) {
+    fn assign(
+        &mut self,
+        world: &World,
+        own: (TaskId, &RunningTask),
+        (pc, place): (Pc, AssignTarget),
+        reads: Vec<BranchRead>,
+    ) {
         match place {
             AssignTarget::Local(slot) => {
                 let owner = self.passes.entry(world.owner_of_variables(own.0)).or_default();
@@ -200,12 +212,12 @@ impl<'a> DecisionRecorder<'a> {
         }
     }
 
-    fn writes(&mut self, world: &World, task: &Task, slot: Slot) -> &mut MemoryWrites {
+    fn writes(&mut self, world: &World, task: &RunningTask, slot: Slot) -> &mut MemoryWrites {
         let life = (task.instance, world.instance(task.instance).life);
         self.memory.entry(life).or_default().entry(slot).or_default()
     }
 
-    fn variables<'v>(&'v self, world: &'v World, id: TaskId, task: &'v Task) -> VariableOrigins<'v> {
+    fn variables<'v>(&'v self, world: &'v World, id: TaskId, task: &'v RunningTask) -> VariableOrigins<'v> {
         let owner = world.owner_of_variables(id);
         VariableOrigins {
             scope: TaskScope::of(self.program, world, world.tasks.get(&owner).unwrap_or(task)),
@@ -214,7 +226,7 @@ impl<'a> DecisionRecorder<'a> {
         }
     }
 
-    fn execution(&self, world: &World, (id, task): (TaskId, &Task), pc: Pc) -> BranchExecution {
+    fn execution(&self, world: &World, (id, task): (TaskId, &RunningTask), pc: Pc) -> BranchExecution {
         let pass = self.passes.get(&id);
         BranchExecution {
             instance: task.instance,

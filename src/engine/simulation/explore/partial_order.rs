@@ -15,7 +15,7 @@ use super::super::kernel::{Budget, Kernel};
 use super::super::recorder::NullRecorder;
 use super::super::step::party_of;
 use super::super::trace::{InstanceId, Party};
-use super::super::world::{Task, TaskId, TaskState, World};
+use super::super::world::{RunningTask, TaskId, TaskState, World};
 use super::footprint::{EVERYTHING, Footprint, Footprints, NOTHING, ProcessFootprint};
 use crate::base::value::Millis;
 use crate::model::program::{Fault, FaultKind, Instruction, Program, Relation, StepName, StepVisits, TriggerKind};
@@ -171,7 +171,7 @@ impl PartialOrder {
         self.map.brokers[usize::from(program.queues[usize::from(queue)].broker)]
     }
 
-    fn fetch_footprint(&self, program: &Program, world: &World, task: &Task) -> Footprint {
+    fn fetch_footprint(&self, program: &Program, world: &World, task: &RunningTask) -> Footprint {
         let process = self.process(task.instance);
         let service = &program.services[usize::from(world.instance(task.instance).service)];
         match service.triggers[usize::from(task.trigger)].kind {
@@ -183,7 +183,7 @@ impl PartialOrder {
     }
 
     /// Footprint of a request at its party.
-    fn request_footprint(&self, program: &Program, world: &World, id: TaskId, task: &Task) -> Footprint {
+    fn request_footprint(&self, program: &Program, world: &World, id: TaskId, task: &RunningTask) -> Footprint {
         let process = self.process(task.instance);
         // After the request the party ends everything else that the crashed process left open.
         if task.state == TaskState::Orphan {

@@ -3,7 +3,7 @@
 use super::super::kernel::{Budget, Kernel};
 use super::super::run::Trace;
 use super::super::trace::{EventKind, InstanceId};
-use super::super::world::{Payload, SentRequest, Task, TaskId, World};
+use super::super::world::{Payload, RunningTask, SentRequest, TaskId, World};
 use super::used_statements::{StatementRecorder, UsedNow};
 use super::{ChangedRow, Pass, PassOutcome, RunHistory, StepDetail};
 use crate::base::fact::{Change, EventId};
@@ -65,7 +65,7 @@ fn collect_history(trace: &Trace) -> RunHistory {
     builder.history
 }
 
-type Tasks = RedBlackTreeMap<TaskId, Task>;
+type Tasks = RedBlackTreeMap<TaskId, RunningTask>;
 
 struct HistoryBuilder<'a> {
     trace: &'a Trace,
@@ -127,7 +127,7 @@ impl HistoryBuilder<'_> {
             EventKind::Crash { .. } | EventKind::Exit { .. } => {
                 // The pass that executes `exit` has ended.
                 let exits =
-                    |task: &Task| matches!(event.kind, EventKind::Exit { .. }) && task.last_event == event.cause;
+                    |task: &RunningTask| matches!(event.kind, EventKind::Exit { .. }) && task.last_event == event.cause;
                 let own = before.values().filter(|task| task.instance == instance && !exits(task));
                 for task in own.filter(|task| task.is_at_work()) {
                     self.end_pass(task, PassOutcome::ProcessEnded(id));
@@ -204,7 +204,7 @@ impl HistoryBuilder<'_> {
         }
     }
 
-    fn end_pass(&mut self, task: &Task, end: PassOutcome) {
+    fn end_pass(&mut self, task: &RunningTask, end: PassOutcome) {
         if let Some(pass) = task.last_event.and_then(|last| self.history.pass_of(last)) {
             let pass = &mut self.history.passes[pass];
             // A task without an event of its own has the last event of its caller or of the pass beside it.
@@ -303,9 +303,9 @@ fn task_of(
     before: &Tasks,
     after: &World,
 ) -> Option<(TaskId, SentRequest)> {
-    let made = |task: &Task| task.request.as_ref().is_some_and(|sent| sent.event == Some(event));
+    let made = |task: &RunningTask| task.request.as_ref().is_some_and(|sent| sent.event == Some(event));
     // The task of a crashed process ends with the effect of its last request.
-    let had = |task: &Task| {
+    let had = |task: &RunningTask| {
         let has_visit =
             |sent: &SentRequest| sent.step == step && (sent.visit.is_none() || sent.visits().contains(&visit));
         task.instance == instance && task.request.as_ref().is_some_and(has_visit)

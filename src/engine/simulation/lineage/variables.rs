@@ -9,7 +9,7 @@ use crate::base::value::Value;
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::agenda::AgendaEntry;
 use crate::engine::simulation::trace::{EventKind, InstanceId};
-use crate::engine::simulation::world::{Task, TaskId, TaskState, World};
+use crate::engine::simulation::world::{RunningTask, TaskId, TaskState, World};
 use crate::model::expression::Expr;
 use crate::model::program::{AssignTarget, Instruction, Pc, Request, Service, TriggerKind};
 use std::collections::{BTreeMap, BTreeSet};
@@ -139,7 +139,7 @@ impl<'a> VariableRecorder<'a> {
         union(held)
     }
 
-    fn begin(&self, task: &Task, service: &Service) -> PassSources {
+    fn begin(&self, task: &RunningTask, service: &Service) -> PassSources {
         let mut begun = PassSources {
             pass: task.pass,
             ..PassSources::default()
@@ -184,7 +184,7 @@ impl<'a> VariableRecorder<'a> {
         })
     }
 
-    fn execute(&mut self, world: &World, id: TaskId, task: &Task, service: &Service) {
+    fn execute(&mut self, world: &World, id: TaskId, task: &RunningTask, service: &Service) {
         let instruction = &service.code[task.pc as usize];
         match instruction {
             Instruction::Step { step, .. } => {
@@ -259,7 +259,7 @@ impl<'a> VariableRecorder<'a> {
         }
     }
 
-    fn store_answer(&mut self, world: &World, id: TaskId, task: &Task, sent: &Instruction) {
+    fn store_answer(&mut self, world: &World, id: TaskId, task: &RunningTask, sent: &Instruction) {
         let Instruction::Step {
             request,
             into: Some(place),
@@ -280,7 +280,7 @@ impl<'a> VariableRecorder<'a> {
     }
 
     /// The result of a request with `for each` is a part of its list, and each item keeps its sources.
-    fn store_failed_entries(&mut self, world: &World, id: TaskId, task: &Task, service: &Service, sent: Pc) {
+    fn store_failed_entries(&mut self, world: &World, id: TaskId, task: &RunningTask, service: &Service, sent: Pc) {
         let Instruction::SendBatch {
             step,
             into: Some(place),

@@ -7,7 +7,7 @@ use super::super::agenda::AgendaEntry;
 use super::super::kernel::Kernel;
 use super::super::timing::TRAVEL;
 use super::super::trace::EventKind;
-use super::super::world::{HandedDelivery, Task, TaskId, TaskState};
+use super::super::world::{HandedDelivery, RunningTask, TaskId, TaskState};
 use super::begin::message_row;
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
@@ -17,12 +17,12 @@ use crate::model::program::{Intake, TriggerKind};
 use std::rc::Rc;
 
 impl Kernel<'_> {
-    pub(in crate::engine::simulation) fn intake(&self, task: &Task) -> Intake {
+    pub(in crate::engine::simulation) fn intake(&self, task: &RunningTask) -> Intake {
         let service = self.world.instance(task.instance).service;
         self.program.settings.intake(service, task.trigger)
     }
 
-    fn prefetch(&self, task: &Task) -> usize {
+    fn prefetch(&self, task: &RunningTask) -> usize {
         match *self.trigger(task.instance, task.trigger) {
             TriggerKind::Receive { prefetch, .. } => prefetch as usize,
             _ => 0,
@@ -30,14 +30,14 @@ impl Kernel<'_> {
     }
 
     /// Returns the number of messages that a receiver can still take. A pass counts as a full batch.
-    pub(super) fn room(&self, task: &Task) -> usize {
+    pub(super) fn room(&self, task: &RunningTask) -> usize {
         let intake = self.intake(task);
         let capacity = self.prefetch(task).max(intake.size() * intake.handlers as usize);
         capacity.saturating_sub(task.fetched.len() + task.passes() * intake.size())
     }
 
     /// Returns the number of messages that one receive asks for. `prefetch` gets several at once only from a product that has batches.
-    fn receive_size(&self, task: &Task, queue: u16) -> usize {
+    fn receive_size(&self, task: &RunningTask, queue: u16) -> usize {
         let broker = &self.program.brokers[usize::from(self.program.queues[usize::from(queue)].broker)];
         let limit = || broker.product?.client().batch;
         let size = match self.intake(task).batch {
@@ -73,7 +73,7 @@ impl Kernel<'_> {
 
     /// A message reaches its receiver with the rest of its batch. They are one reply, so no order of simultaneous events separates them.
     pub(in crate::engine::simulation) fn deliver(&mut self, id: TaskId, message: HandedDelivery) {
-        let here = |task: &&Task| task.state != TaskState::Orphan;
+        let here = |task: &&RunningTask| task.state != TaskState::Orphan;
         let Some(task) = self.world.tasks.get(&id).filter(here) else {
             return;
         };
@@ -88,7 +88,7 @@ impl Kernel<'_> {
             .into_iter()
             .for_each(|message| self.add_to_buffer(id, message, intake));
         // A plain receiver with earlier messages in its buffer has its next pass on the agenda.
-        let rests = |task: &Task| task.rests_until > self.world.now;
+        let rests = |task: &RunningTask| task.rests_until > self.world.now;
         if (was_empty || intake != Intake::PLAIN) && !self.world.tasks.get(&id).is_some_and(rests) {
             self.begin_passes(id);
         }
@@ -210,7 +210,7 @@ impl Kernel<'_> {
 
     /// The window has closed while the receiver waited for more messages. `is_own`: it runs the pass itself.
     fn leave_line_if_full(&mut self, id: TaskId, queue: u16, is_own: bool) {
-        let is_full = |task: &Task| self.room(task) <= usize::from(is_own) * self.intake(task).size();
+        let is_full = |task: &RunningTask| self.room(task) <= usize::from(is_own) * self.intake(task).size();
         let leaves = !self.listens(queue) && self.world.tasks.get(&id).asserted().is_some_and(is_full);
         if leaves && self.world.broker.stop_receiving(queue, id) {
             self.set_in_line(id, false);
@@ -238,7 +238,7 @@ impl Kernel<'_> {
     /// They return when their leases end.
     pub(super) fn abandon_batch(&mut self, id: TaskId) {
         let is_grouped = |(queue, _): (u16, u32)| self.program.queues[usize::from(queue)].rules.grouped;
-        let prefetches = |task: &&Task| task.batch.is_empty() && task.delivery.is_some_and(is_grouped);
+        let prefetches = |task: &&RunningTask| task.batch.is_empty() && task.delivery.is_some_and(is_grouped);
         let Some(task) = self.world.tasks.get(&id).asserted().filter(prefetches) else {
             return;
         };
@@ -252,15 +252,20 @@ impl Kernel<'_> {
 
     /// The process ends. An acknowledgement that a handler has sent still arrives, so its delivery must outlive the shared connection.
     pub(in crate::engine::simulation) fn keep_delivery_for_request(&mut self, id: TaskId) {
-        let is_sending = |task: &&Task| task.receiver.is_some() && task.state == TaskState::InFlight;
-        let deliveries = self.world.tasks.get(&id).filter(is_sending).map(Task::deliveries);
+        let is_sending = |task: &&RunningTask| task.receiver.is_some() && task.state == TaskState::InFlight;
+        let deliveries = self
+            .world
+            .tasks
+            .get(&id)
+            .filter(is_sending)
+            .map(RunningTask::deliveries);
         for (queue, delivery) in deliveries.unwrap_or_default() {
             self.world.broker.hand_over(queue, delivery, id);
         }
     }
 }
 
-impl Task {
+impl RunningTask {
     /// Passes of a receiver that have begun and not ended.
     pub(in crate::engine::simulation) fn passes(&self) -> usize {
         self.handlers as usize + usize::from(self.delivery.is_some())

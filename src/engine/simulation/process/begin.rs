@@ -4,7 +4,7 @@ use super::super::agenda::AgendaEntry;
 use super::super::kernel::Kernel;
 use super::super::timing::TRAVEL;
 use super::super::trace::{EventKind, InstanceId, Party};
-use super::super::world::{Connections, HandedDelivery, Task, TaskId, TaskState};
+use super::super::world::{Connections, HandedDelivery, RunningTask, TaskId, TaskState};
 use crate::base::fact::EventId;
 use crate::base::value::{Row, Value};
 use crate::engine::broker::InFlight;
@@ -57,7 +57,7 @@ impl Kernel<'_> {
         let state = self.world.instance(instance);
         let service = &self.program.services[usize::from(state.service)];
         let fired = &service.triggers[usize::from(trigger)];
-        let task = Task {
+        let task = RunningTask {
             instance,
             trigger,
             parent: None,

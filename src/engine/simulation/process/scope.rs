@@ -2,7 +2,7 @@
 
 use super::super::kernel::Kernel;
 use super::super::trace::InstanceId;
-use super::super::world::{Task, TaskId, World};
+use super::super::world::{RunningTask, TaskId, World};
 use crate::base::value::{Millis, Value};
 use crate::model::expression::{ErrorClass, Expr, Failure, Scope, Slot, evaluate};
 use crate::model::program::{Program, Service};
@@ -13,7 +13,7 @@ use std::rc::Rc;
 /// For a task: its variables, the instance's memory, the present instant.
 pub(in crate::engine::simulation) struct TaskScope<'a> {
     /// The task that has the variables.
-    pub(super) task: &'a Task,
+    pub(super) task: &'a RunningTask,
     pub(super) world: &'a World,
     pub(super) program: &'a Program,
     pub(super) fresh: RefCell<RedBlackTreeMap<Rc<str>, i64>>,
@@ -36,7 +36,7 @@ fn me(program: &Program, world: &World, instance: InstanceId) -> Value {
 
 impl<'a> TaskScope<'a> {
     /// `task` has the variables.
-    pub fn of(program: &'a Program, world: &'a World, task: &'a Task) -> TaskScope<'a> {
+    pub fn of(program: &'a Program, world: &'a World, task: &'a RunningTask) -> TaskScope<'a> {
         TaskScope {
             task,
             world,

@@ -5,7 +5,7 @@ use super::super::fault::Arrival;
 use super::super::kernel::Kernel;
 use super::super::timing::{DEADLOCK_AFTER, TRAVEL};
 use super::super::trace::{DisconnectReason, InstanceId, Party, StepOutcome};
-use super::super::world::{ConnectionRole, Payload, SentRequest, Task, TaskId, TaskState};
+use super::super::world::{ConnectionRole, Payload, RunningTask, SentRequest, TaskId, TaskState};
 use super::{StepAnswer, party_of, row_with_columns, rows_of};
 use crate::base::value::{Millis, Row, Value};
 use crate::engine::broker::BrokerEvent;
@@ -17,7 +17,7 @@ use crate::model::program::{
 };
 
 impl Kernel<'_> {
-    pub(in crate::engine::simulation) fn request_of(&self, task: &Task) -> Option<&'_ Request> {
+    pub(in crate::engine::simulation) fn request_of(&self, task: &RunningTask) -> Option<&'_ Request> {
         let pc = task.request.as_ref()?.pc as usize;
         match self.service_of(task.instance).code.get(pc)? {
             Instruction::Step { request, .. } => Some(request),
@@ -25,7 +25,7 @@ impl Kernel<'_> {
         }
     }
 
-    pub(in crate::engine::simulation) fn party_of(&self, task: &Task) -> Option<Party> {
+    pub(in crate::engine::simulation) fn party_of(&self, task: &RunningTask) -> Option<Party> {
         let payload = &task.request.as_ref()?.payload;
         party_of(self.program, self.request_of(task)?, payload)
     }
@@ -42,8 +42,8 @@ impl Kernel<'_> {
     }
 
     /// The task, if this request is still in flight or in progress.
-    pub(super) fn pending(&self, id: TaskId, request: u32) -> Option<&Task> {
-        let with = |task: &&Task| {
+    pub(super) fn pending(&self, id: TaskId, request: u32) -> Option<&RunningTask> {
+        let with = |task: &&RunningTask| {
             matches!(task.state, TaskState::InFlight | TaskState::Waiting | TaskState::Orphan)
                 && task.requests == request
                 && task.request.is_some()
@@ -51,7 +51,7 @@ impl Kernel<'_> {
         self.world.tasks.get(&id).filter(with)
     }
 
-    pub(super) fn step_of(&self, task: &Task) -> Option<StepId> {
+    pub(super) fn step_of(&self, task: &RunningTask) -> Option<StepId> {
         let sent = task.request.as_ref()?;
         Some(StepId {
             instance: task.instance,

@@ -8,7 +8,7 @@ use super::super::fault::FaultOutcome;
 use super::super::kernel::Kernel;
 use super::super::trace::{Party, StepOutcome};
 use super::super::world::{
-    ArmedSite, BatchEntry, BatchRequest, ConnectionRole, Payload, SentRequest, Task, TaskId, TaskState,
+    ArmedSite, BatchEntry, BatchRequest, ConnectionRole, Payload, RunningTask, SentRequest, TaskId, TaskState,
 };
 use super::StepAnswer;
 use crate::base::value::{Millis, Value};
@@ -164,7 +164,7 @@ impl Kernel<'_> {
     }
 
     /// Returns the visit that stands for a whole request in a fault of this kind. Of a batch, that is an entry which the fault names.
-    pub(super) fn step_for_fault(&self, task: &Task, kind: FaultKind) -> Option<StepId> {
+    pub(super) fn step_for_fault(&self, task: &RunningTask, kind: FaultKind) -> Option<StepId> {
         let (own, sent) = (self.step_of(task)?, task.request.as_ref()?);
         if sent.batch.is_none() {
             return Some(own);
@@ -270,7 +270,7 @@ impl BatchRequest {
     }
 }
 
-impl Task {
+impl RunningTask {
     pub(in crate::engine::simulation) fn batch_request(&self) -> Option<&BatchRequest> {
         self.request.as_ref()?.batch.as_deref()
     }

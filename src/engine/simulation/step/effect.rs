@@ -5,7 +5,7 @@ use super::super::connection::ConnectionEnd;
 use super::super::kernel::Kernel;
 use super::super::timing::{TIMEOUT, TRAVEL};
 use super::super::trace::{Event, EventKind, Injectable, Party, StepOccurrence, StepOutcome};
-use super::super::world::{Connection, Executed, Task, TaskId, TaskState};
+use super::super::world::{Connection, Executed, RunningTask, TaskId, TaskState};
 use super::{PollActivity, StepAnswer, poll_activity, rows_of, timeout};
 use crate::base::fact::EventId;
 use crate::base::value::{Millis, Value};
@@ -137,7 +137,7 @@ impl Kernel<'_> {
     }
 
     /// True for a step of a poll that has changed nothing: without a change elsewhere, the next poll does the same.
-    fn only_reads(&self, task: &Task, event: &EventKind) -> bool {
+    fn only_reads(&self, task: &RunningTask, event: &EventKind) -> bool {
         let is_poll = matches!(self.trigger(task.instance, task.trigger), TriggerKind::Every(_));
         let changes_nothing = self.request_of(task).is_some_and(|request| match request {
             Request::Sql { statement, .. } => {

@@ -4,7 +4,7 @@ use super::super::agenda::AgendaEntry;
 use super::super::connection::ConnectionEnd;
 use super::super::kernel::Kernel;
 use super::super::trace::{EventKind, Party};
-use super::super::world::{Payload, Task, TaskId, TaskState};
+use super::super::world::{Payload, RunningTask, TaskId, TaskState};
 use super::timeout;
 use crate::engine::invariant::Asserted;
 use crate::model::program::ReplyTimeout;
@@ -25,7 +25,7 @@ impl Kernel<'_> {
     }
 
     pub(in crate::engine::simulation) fn give_up(&mut self, id: TaskId, request: u32) {
-        let waits = |task: &&Task| {
+        let waits = |task: &&RunningTask| {
             let state = matches!(
                 task.state,
                 TaskState::InFlight | TaskState::Waiting | TaskState::Answered
@@ -71,7 +71,7 @@ impl Kernel<'_> {
         let (request, wait, party) = (task.requests, task.wait, self.party_of(&task));
         let orphan = self.world.next_task;
         self.world.next_task += 1;
-        let left = Task {
+        let left = RunningTask {
             state: TaskState::Orphan,
             locals: Vec::new(),
             caller: None,

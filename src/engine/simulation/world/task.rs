@@ -12,7 +12,7 @@ pub type TaskId = u32;
 
 /// One firing of a trigger. Receivers and followers keep their task for all passes.
 #[derive(Clone, Debug)]
-pub(in crate::engine::simulation) struct Task {
+pub(in crate::engine::simulation) struct RunningTask {
     pub instance: InstanceId,
     pub trigger: u16,
     /// For a `keep` block: the task that started it, and the number of its pass.
@@ -94,7 +94,7 @@ pub(in crate::engine::simulation) enum TaskState {
     Orphan,
 }
 
-impl Task {
+impl RunningTask {
     /// Number of messages held: prefetched and in progress. A batch in progress counts as one.
     pub fn messages(&self) -> usize {
         self.fetched.len() + self.passes()

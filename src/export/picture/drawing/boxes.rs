@@ -1,6 +1,6 @@
 //! Draws the box of a service or a store with its contents.
 
-use super::pen::{Anchor, Pen, Type, item_token};
+use super::pen::{Anchor, Pen, TextStyle, item_token};
 use crate::base::texts::{self, Language};
 use crate::base::xml::escaped;
 use crate::export::picture::layout::{
@@ -58,7 +58,7 @@ fn instance(pen: &mut Pen, state: &InstanceState, (frame, status): (Frame, Optio
     pen.text(
         (x, frame.y + 22),
         Anchor::Start,
-        Type::Heading,
+        TextStyle::Heading,
         "text",
         &state.name,
         room,
@@ -79,7 +79,7 @@ fn instance(pen: &mut Pen, state: &InstanceState, (frame, status): (Frame, Optio
     pen.text(
         (x, chips.bottom() + 17),
         Anchor::Start,
-        Type::Plain,
+        TextStyle::Plain,
         "text",
         &state.variable,
         room,
@@ -100,7 +100,7 @@ fn workers(pen: &mut Pen, node: &Node, placed: &PlacedNode, scene: &Scene, langu
     pen.text(
         (x, frame.y + 20),
         Anchor::Start,
-        Type::Heading,
+        TextStyle::Heading,
         "text",
         &node.name,
         heading(&node.name),
@@ -108,7 +108,7 @@ fn workers(pen: &mut Pen, node: &Node, placed: &PlacedNode, scene: &Scene, langu
     pen.text(
         (x + room, frame.y + 20),
         Anchor::End,
-        Type::Plain,
+        TextStyle::Plain,
         "muted",
         &format!("× {}", node.instances.len()),
         room,
@@ -118,7 +118,7 @@ fn workers(pen: &mut Pen, node: &Node, placed: &PlacedNode, scene: &Scene, langu
         pen.text(
             (x, part.y + 17),
             Anchor::Start,
-            Type::Bold,
+            TextStyle::Bold,
             colour,
             &format!("#{}", id - node.instances.start + 1),
             number,
@@ -129,7 +129,7 @@ fn workers(pen: &mut Pen, node: &Node, placed: &PlacedNode, scene: &Scene, langu
             (Some(tag), _) => pen.text(
                 (x + number, part.y + 17),
                 Anchor::Start,
-                Type::Bold,
+                TextStyle::Bold,
                 "odd",
                 tag,
                 room - number,
@@ -138,7 +138,14 @@ fn workers(pen: &mut Pen, node: &Node, placed: &PlacedNode, scene: &Scene, langu
             (None, None) => {
                 let chips = Frame::new(x + number, part.y + 2, room - number - MORE, ROW - 3);
                 let more = memory(pen, &state.memory, chips, language);
-                pen.text((x + room, part.y + 17), Anchor::End, Type::Plain, "muted", &more, MORE);
+                pen.text(
+                    (x + room, part.y + 17),
+                    Anchor::End,
+                    TextStyle::Plain,
+                    "muted",
+                    &more,
+                    MORE,
+                );
             }
         }
     }
@@ -153,7 +160,7 @@ fn memory(pen: &mut Pen, items: &[Line], frame: Frame, language: Language) -> St
         pen.text(
             (frame.x + LINE_PADDING, frame.y + 15),
             Anchor::Start,
-            Type::Plain,
+            TextStyle::Plain,
             "muted",
             text,
             frame.width,
@@ -188,7 +195,7 @@ fn tag(pen: &mut Pen, text: &str, frame: Frame) {
     pen.text(
         (own.x + width / 2, own.y + 13),
         Anchor::Middle,
-        Type::Bold,
+        TextStyle::Bold,
         "bolt",
         text,
         width,
@@ -210,7 +217,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
     pen.text(
         (name - 5, frame.y + 18),
         Anchor::End,
-        Type::Plain,
+        TextStyle::Plain,
         "muted",
         node.kind,
         frame.width,
@@ -218,7 +225,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
     pen.text(
         (name, frame.y + 18),
         Anchor::Start,
-        Type::Bold,
+        TextStyle::Bold,
         "text",
         &node.name,
         frame.right() - name,
@@ -242,7 +249,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
                 (0, true) => pen.text(
                     (x + 3, y + 15),
                     Anchor::Start,
-                    Type::Plain,
+                    TextStyle::Plain,
                     "muted",
                     texts::picture_no_call(language),
                     width,
@@ -256,11 +263,11 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
             }
         } else {
             pen.rect(*part, 6, "surface", None);
-            pen.text((x, y + 15), Anchor::Start, Type::Bold, "text", name, width);
+            pen.text((x, y + 15), Anchor::Start, TextStyle::Bold, "text", name, width);
             pen.text(
                 (x + width, y + 15),
                 Anchor::End,
-                Type::Plain,
+                TextStyle::Plain,
                 "muted",
                 &count,
                 width - bold(name) - 4,
@@ -270,7 +277,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
                 pen.text(
                     (x, y + 14),
                     Anchor::Start,
-                    Type::Plain,
+                    TextStyle::Plain,
                     "muted",
                     texts::picture_empty(language),
                     width,
@@ -302,7 +309,7 @@ fn edge_note(pen: &mut Pen, text: &str, frame: Frame) {
     pen.text(
         (own.x + width / 2, own.y + 11),
         Anchor::Middle,
-        Type::Plain,
+        TextStyle::Plain,
         "muted",
         text,
         width,
@@ -325,9 +332,9 @@ fn line(pen: &mut Pen, line: &Line, frame: Frame) {
     pen.rect(frame, 4, fill, outline);
     let (x, y, room) = (frame.x + LINE_PADDING, frame.y + 15, frame.width - 2 * LINE_PADDING);
     let key = if line.look == Look::Struck {
-        Type::Struck
+        TextStyle::Struck
     } else {
-        Type::Bold
+        TextStyle::Bold
     };
     let colour = if line.items.is_empty() { "text" } else { &item };
     pen.text((x, y), Anchor::Start, key, colour, &line.key, room);
@@ -339,10 +346,17 @@ fn line(pen: &mut Pen, line: &Line, frame: Frame) {
         (y, room - bold(&line.key) - VALUE_GAP)
     };
     match tone {
-        Some(tone) => pen.text((x + room, y), Anchor::End, Type::Bold, tone, &line.detail, rest.max(20)),
+        Some(tone) => pen.text(
+            (x + room, y),
+            Anchor::End,
+            TextStyle::Bold,
+            tone,
+            &line.detail,
+            rest.max(20),
+        ),
         // The value gives way before the key does.
         None if plain(&line.detail) <= rest + VALUE_GAP / 2 => {
-            pen.text((x + room, y), Anchor::End, Type::Plain, "text", &line.detail, room)
+            pen.text((x + room, y), Anchor::End, TextStyle::Plain, "text", &line.detail, room)
         }
         None => {}
     }
@@ -351,7 +365,9 @@ fn line(pen: &mut Pen, line: &Line, frame: Frame) {
 
 /// `y` is the base line.
 fn remark(pen: &mut Pen, remark: &Remark, (x, y): (i32, i32), room: i32) {
-    let (colour, kind) = remark.tone.map_or(("muted", Type::Plain), |tone| (tone, Type::Bold));
+    let (colour, kind) = remark
+        .tone
+        .map_or(("muted", TextStyle::Plain), |tone| (tone, TextStyle::Bold));
     // The words say what the ring shows, so it gives way first.
     let ring = remark.ring.filter(|_| kind.width(&remark.text) + RING <= room);
     let indent = if ring.is_some() { RING } else { 0 };

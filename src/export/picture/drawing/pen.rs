@@ -7,19 +7,19 @@ use crate::export::svg::{self, Font, Svg};
 use crate::export::text_width;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Type {
+pub enum TextStyle {
     Plain,
     Bold,
     Struck,
     Heading,
 }
 
-impl Type {
+impl TextStyle {
     pub fn width(self, text: &str) -> i32 {
         match self {
-            Type::Plain => text_width::plain(text),
-            Type::Bold | Type::Struck => text_width::bold(text),
-            Type::Heading => text_width::heading(text),
+            TextStyle::Plain => text_width::plain(text),
+            TextStyle::Bold | TextStyle::Struck => text_width::bold(text),
+            TextStyle::Heading => text_width::heading(text),
         }
     }
 }
@@ -100,16 +100,16 @@ impl Pen {
     }
 
     /// `y` is the base line. A text that is wider than `room` is set narrower, never cut.
-    pub fn text(&mut self, at: (i32, i32), anchor: Anchor, kind: Type, colour: &str, text: &str, room: i32) {
+    pub fn text(&mut self, at: (i32, i32), anchor: Anchor, kind: TextStyle, colour: &str, text: &str, room: i32) {
         let font = Font {
-            size: if kind == Type::Heading {
+            size: if kind == TextStyle::Heading {
                 text_width::LARGE
             } else {
                 text_width::SMALL
             },
-            bold: kind != Type::Plain,
+            bold: kind != TextStyle::Plain,
         };
-        let mut more = String::from(if kind == Type::Struck {
+        let mut more = String::from(if kind == TextStyle::Struck {
             " text-decoration=\"line-through\""
         } else {
             ""

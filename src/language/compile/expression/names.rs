@@ -3,7 +3,7 @@
 use super::super::symbols::{number, unknown};
 use super::super::types::{RowShape, Type};
 use super::super::variables::Variables;
-use super::{Aggregates, Compiler, InSql, Names, RowScope, RowSource, ScopeSource, Typed, typed, unknown_in_sql};
+use super::{Aggregates, Compiler, InSql, Names, PromiseShapes, RowScope, ScopeSource, Typed, typed, unknown_in_sql};
 use crate::base::value::{Name, Value};
 use crate::language::ast::Ident;
 use crate::language::diagnostics::{NameKind, Problem, Span};
@@ -120,7 +120,7 @@ impl Compiler<'_> {
         value
     }
 
-    pub(super) fn promise_name(&mut self, rows: RowSource<'_>, path: &[Ident], span: Span) -> Typed {
+    pub(super) fn promise_name(&mut self, rows: PromiseShapes<'_>, path: &[Ident], span: Span) -> Typed {
         let Some((first, fields)) = path.split_first() else {
             return typed(Expr::Literal(Value::Null), Type::Any); // a path is never empty
         };
