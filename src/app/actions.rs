@@ -61,8 +61,8 @@ impl<M> Action<M> {
 pub fn all<M>(session: &Session) -> Vec<Action<M>>
 where
     M: From<Command>
-        + From<Playback>
-        + From<Timeline>
+        + From<PlaybackMessage>
+        + From<TimelineMessage>
         + From<fault_search::FaultSearchMessage>
         + From<lesson::LessonMessage>,
 {
@@ -120,7 +120,7 @@ fn of_page<M: From<Command> + From<fault_search::FaultSearchMessage> + From<less
     ]
 }
 
-fn of_edits<M: From<Timeline>>(session: &Session) -> Vec<Action<M>> {
+fn of_edits<M: From<TimelineMessage>>(session: &Session) -> Vec<Action<M>> {
     let language = session.language;
     let action = |id, label: fn(Language) -> &'static str, message| Action::new(id, label(language), message);
     let move_step = |id, label: fn(Language) -> &'static str, later| {
@@ -139,7 +139,7 @@ fn of_edits<M: From<Timeline>>(session: &Session) -> Vec<Action<M>> {
     ]
 }
 
-fn of_player<M: From<Command> + From<Playback>>(session: &Session) -> Vec<Action<M>> {
+fn of_player<M: From<Command> + From<PlaybackMessage>>(session: &Session) -> Vec<Action<M>> {
     let language = session.language;
     let action = |id, label: fn(Language) -> &'static str, message| Action::new(id, label(language), message);
     let (play, play_icon) = match session.playing {
@@ -174,7 +174,7 @@ fn of_player<M: From<Command> + From<Playback>>(session: &Session) -> Vec<Action
     ]
 }
 
-fn of_zoom<M: From<Timeline>>(session: &Session) -> Vec<Action<M>> {
+fn of_zoom<M: From<TimelineMessage>>(session: &Session) -> Vec<Action<M>> {
     let language = session.language;
     let action = |id, label: fn(Language) -> &'static str, message| Action::new(id, label(language), message);
     vec![
