@@ -54,14 +54,14 @@ pub enum EventPlace {
     Nowhere,
 }
 
-type Words = fn(Language) -> &'static str;
+type EventName = fn(Language) -> &'static str;
 
 /// One row of the table. Steps have no sign and no name here: they are called as in the scenario.
 pub struct EventRow {
     /// The outcome of a step can replace it.
     pub class: BlockClass,
     pub sign: &'static str,
-    pub name: Words,
+    pub name: EventName,
     pub place: EventPlace,
 }
 
@@ -70,8 +70,8 @@ pub struct EventRow {
 pub fn event_row(kind: &EventKind) -> EventRow {
     use BlockClass::{Delivery, Error, Fault, Lost, Party, Quiet};
     use EventPlace::{Nowhere, Process, Queue};
-    let nameless: Words = |_| "";
-    let row = |class, sign, name: Words, place| EventRow { class, sign, name, place };
+    let nameless: EventName = |_| "";
+    let row = |class, sign, name: EventName, place| EventRow { class, sign, name, place };
     match *kind {
         EventKind::Step { .. } | EventKind::Buffered { .. } => row(BlockClass::Ok, "", nameless, Process),
         EventKind::GaveUp { .. } => row(Error, "", nameless, Process),

@@ -24,8 +24,8 @@ impl TextStyle {
     }
 }
 
-/// Colour, width, and whether it is dashed.
-pub type Outline<'a> = (&'a str, f32, bool);
+/// Colour and width of a line, and whether it is dashed.
+pub type Stroke<'a> = (&'a str, f32, bool);
 
 pub struct Pen {
     palette: Palette,
@@ -70,12 +70,12 @@ impl Pen {
         self.svg.add(format_args!("</g>"));
     }
 
-    fn outline(&self, (colour, width, is_dashed): Outline<'_>) -> String {
+    fn outline(&self, (colour, width, is_dashed): Stroke<'_>) -> String {
         let dashes = if is_dashed { " stroke-dasharray=\"4 3\"" } else { "" };
         svg::outline(&self.palette.colour(colour), (width * 100.0) as i32) + dashes
     }
 
-    pub fn rect(&mut self, frame: Frame, radius: i32, fill: &str, outline: Option<Outline<'_>>) {
+    pub fn rect(&mut self, frame: Frame, radius: i32, fill: &str, outline: Option<Stroke<'_>>) {
         let outline = outline.map(|own| self.outline(own)).unwrap_or_default();
         self.svg.rect(frame, radius, &self.palette.colour(fill), &outline);
     }
