@@ -21,7 +21,7 @@ mod values;
 mod witness;
 
 pub use kind::NumberKind;
-pub(crate) use number::with_circumstances;
+pub(crate) use number::all_numbers;
 pub use number::{Number, numbers};
 pub use outcome::{Outcome, ValueRange};
 pub use result::{Border, Bound, BoundRow, BoundState};

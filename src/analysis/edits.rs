@@ -35,7 +35,7 @@ use crate::base::texts::Language;
 use crate::model::program::{Fault, Scenario};
 use std::rc::Rc;
 
-/// The first sixteen [`EDITS`], by their names.
+/// The first sixteen [`EDITS`], by their names. The length is part of a released type, so later edits are left out.
 pub const RULES: [(&str, table::Propose); 16] = {
     let mut rules = [(EDITS[0].name, EDITS[0].propose); 16];
     let mut index = 1;

@@ -2,7 +2,7 @@
 //!
 //! The first sentence is short, stands alone and names the decisive link, because the page shows only that one at first.
 //!
-//! The cause is read off the journey of the finding's item (`way`): where it ends, forks, crosses another or rests. `deciding` finds
+//! The cause is read off the journey of the finding's item (`finding_journey`): where it ends, forks, crosses another or rests. `deciding` finds
 //! the read that made a process act there as it did, and the last write of what it read. `table` ranks the reasons. A reason is given
 //! only if it passes two checks:
 //! 1. each fault that it names is in a smallest set of faults that gives this finding (`counterfactual`);
@@ -21,6 +21,7 @@ mod counterfactual;
 mod deciding;
 mod duplicate;
 mod faults;
+mod finding_journey;
 mod growth;
 mod hand_over;
 mod healthy;
@@ -34,7 +35,6 @@ mod table;
 mod table_access;
 mod trace_query;
 mod unread_row;
-mod way;
 mod wrong_value;
 
 use crate::analysis::journey::Journeys;
@@ -132,7 +132,7 @@ impl<'a> Explainer<'a> {
         let case = Case::new(&trace, &self.counterfactuals, finding);
         let reason = self.reason(&case);
         let decisive = reason.events.first().copied();
-        let others = case.way.shown_with(&reason.events, &finding.facts);
+        let others = case.journey.shown_with(&reason.events, &finding.facts);
         let others = others.into_iter().filter(|event| Some(*event) != decisive);
         Explanation {
             events: decisive.into_iter().chain(others).collect(),
@@ -171,7 +171,7 @@ impl<'a> Explainer<'a> {
         let other = TraceQuery::new(&other, &journeys);
         let found = table::reasons(&Case::new(&other, &counterfactuals, &finding)).next()?;
         let found = other.led_by_faults(found, &Vec::from_iter(0..needed.len()));
-        let last = case.way.events.last().copied();
+        let last = case.journey.events.last().copied();
         match needed {
             [] => say!(case.trace, last => why_without_faults(quote(&found))),
             _ => say!(case.trace, last => why_with_fewer_faults(quote(&found))),

@@ -46,12 +46,13 @@ enum Qualifier {
 
 /// Returns the numbers of a valid text, the most relevant first. It runs nothing.
 pub fn numbers(text: &str, scenario: &Scenario) -> Vec<Number> {
-    let mut numbers = with_circumstances(text, scenario);
+    let mut numbers = all_numbers(text, scenario);
     numbers.retain(|number| number.kind != NumberKind::Circumstance);
     numbers
 }
 
-pub(crate) fn with_circumstances(text: &str, scenario: &Scenario) -> Vec<Number> {
+/// Returns the [`numbers`], and also the times of inputs and the durations of faults.
+pub(crate) fn all_numbers(text: &str, scenario: &Scenario) -> Vec<Number> {
     let mut found = places(&Outline::new(text));
     found.retain_mut(|place| take_effect(place, &scenario.program));
     found.sort_shared_by_key(|place| {

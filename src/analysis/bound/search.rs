@@ -3,7 +3,7 @@
 mod borders;
 mod view;
 
-use super::number::with_circumstances;
+use super::number::all_numbers;
 use super::reason::{BorderReason, reason};
 use super::samples::{OtherChange, Samples, TrialKey};
 use super::scale::{SECOND, TIME_MAX};
@@ -78,7 +78,7 @@ enum BoundStage {
 impl BoundSearch {
     /// The text must be valid, and the number one of its [`super::numbers`]. Runs nothing yet.
     pub fn new(text: &str, scenario: &Scenario, number: &Number) -> BoundSearch {
-        let mut others = with_circumstances(text, scenario);
+        let mut others = all_numbers(text, scenario);
         others.retain(|other| other.key() != number.key());
         let mut durations = vec![RESTART_DEFAULT];
         for time in others.iter().filter_map(Number::duration) {

@@ -15,7 +15,7 @@ use crate::model::program::FindingKind;
 pub enum OfferKind {
     /// Holds at every crash point, also with other timings and a second item.
     Repair,
-    /// Better than the original, but not a full repair.
+    /// A *partial fix*: better than the original, but not a full repair.
     Step,
     /// Holds under a weaker promise. Offered where exactly-once cannot be reached.
     Choice,
@@ -91,7 +91,7 @@ pub enum Caveat {
 }
 
 impl Offer {
-    /// "Repair", "Step".
+    /// "Repair", "Partial fix".
     pub fn label(&self, language: Language) -> &'static str {
         match self.kind {
             OfferKind::Repair => texts::offer_repair(language),

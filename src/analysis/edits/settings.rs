@@ -1,7 +1,7 @@
 //! Changes outside the table of named edits: other choices of switches, and other values of numbers.
 
 use super::switches::{self, SwitchKind};
-use crate::analysis::bound::{NumberKind, with_circumstances};
+use crate::analysis::bound::{NumberKind, all_numbers};
 use crate::analysis::translated::Translated;
 use crate::model::program::Scenario;
 
@@ -58,7 +58,7 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
             );
         }
     }
-    let numbers = with_circumstances(text, scenario);
+    let numbers = all_numbers(text, scenario);
     // The user cannot configure how long work takes.
     let is_set = |kind| !matches!(kind, NumberKind::Takes | NumberKind::Sleep | NumberKind::Circumstance);
     for number in numbers.iter().filter(|number| is_set(number.kind)).take(NUMBERS_MAX) {

@@ -13,7 +13,7 @@
 
 use super::counts::{PromiseCount, counts};
 use super::coverage::{gaps, outdated};
-use super::later::{doubts, doubts_at_rest, is_final, without_progress};
+use super::later::{doubts, doubts_at_rest, is_final, separate_work_in_progress};
 use super::strikes::OtherRuns;
 use super::{CheckContext, Evidence, Finding, Note, Tolerance, Verdict, judge};
 use crate::engine::simulation::World;
@@ -44,7 +44,7 @@ pub fn assess(scenario: &Scenario, faults: &[Fault], world: &World, ended: Ended
     }
     notes.extend(conclusion.doubts);
     for (fault, _) in world.strikes().enumerate().filter(|(_, struck)| !struck) {
-        notes.push(match runs.had_nothing_left(scenario, faults, world, fault) {
+        notes.push(match runs.was_prevented(scenario, faults, world, fault) {
             // The fault strikes in a longer run, so it may have been prevented only by the limit of events.
             true if ended == Ended::Bound => continue,
             true => Note::NothingLeftToHit { fault },
@@ -118,7 +118,7 @@ pub(crate) fn conclude(
         Ended::Until if findings.is_empty() && !scenario.promises.is_empty() => {
             (findings, doubts(scenario, world, tolerance))
         }
-        Ended::Until => without_progress(scenario, world, findings),
+        Ended::Until => separate_work_in_progress(scenario, world, findings),
     };
     let verdict = if scenario.promises.is_empty() {
         Verdict::NothingPromised

@@ -23,7 +23,7 @@ pub(super) fn is_final(finding: &Finding) -> bool {
 }
 
 /// Separates breaches from work in progress: continues the run, and finds out which findings disappear.
-pub(super) fn without_progress(
+pub(super) fn separate_work_in_progress(
     scenario: &Scenario,
     world: &World,
     findings: Vec<Finding>,
@@ -33,11 +33,11 @@ pub(super) fn without_progress(
     }
     let (later, ended) = beyond_until(&scenario.program, world);
     // During an outage nothing can be finished.
-    let is_cut = ended == Ended::Bound && later.has_outage();
+    let ends_in_outage = ended == Ended::Bound && later.has_outage();
     let mut remaining: Vec<_> = judge(scenario, &later).iter().map(identity).collect();
     remaining.sort_shared();
     let remains =
-        |finding: &Finding| is_final(finding) || !is_cut && remaining.binary_search(&identity(finding)).is_ok();
+        |finding: &Finding| is_final(finding) || !ends_in_outage && remaining.binary_search(&identity(finding)).is_ok();
     let (findings, open): (Vec<Finding>, Vec<Finding>) = findings.into_iter().partition(remains);
     (findings, open.into_iter().map(Box::new).map(Note::InProgress).collect())
 }

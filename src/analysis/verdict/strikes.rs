@@ -26,11 +26,11 @@ impl OtherRuns {
     /// Returns true if a fault never struck, unless another fault prevented it.
     pub fn is_missed(&self, scenario: &Scenario, faults: &[Fault], world: &World) -> bool {
         let mut unstruck = world.strikes().enumerate().filter(|(_, struck)| !struck);
-        unstruck.any(|(fault, _)| !self.had_nothing_left(scenario, faults, world, fault))
+        unstruck.any(|(fault, _)| !self.was_prevented(scenario, faults, world, fault))
     }
 
     /// Returns true if the fault strikes alone, or with one of the others left out: then another one struck first.
-    pub fn had_nothing_left(&self, scenario: &Scenario, faults: &[Fault], world: &World, fault: usize) -> bool {
+    pub fn was_prevented(&self, scenario: &Scenario, faults: &[Fault], world: &World, fault: usize) -> bool {
         if let Some(known) = self.strikes.borrow().get(&fault) {
             return *known;
         }
@@ -49,7 +49,7 @@ impl OtherRuns {
         let others = (0..faults.len()).filter(|other| *other != fault);
         let strikes = scenario.program.missing_site(wanted) == MissingSite::NotReached
             && (strikes(std::slice::from_ref(wanted))
-                // The run had more faults than these.
+                // A search has added faults to the run: one of those may have prevented it.
                 || world.strikes().count() > faults.len() && strikes(faults)
                 || (3..=LEFT_OUT_MAX).contains(&faults.len()) && others.into_iter().any(|other| strikes(&without(other))));
         self.strikes.borrow_mut().insert(fault, strikes);

@@ -89,7 +89,7 @@ pub(super) fn entry_refused(case: &Case<'_, '_>) -> Option<Reason> {
         let request = trace.request(*id);
         request.is_some_and(|request| routes.reaches(request) || routes.leads_on(request) && !is_mark(id))
     };
-    let (pass, last) = case.way.steps_backwards().find(|(_, id)| leads_on(id))?;
+    let (pass, last) = case.journey.steps_backwards().find(|(_, id)| leads_on(id))?;
     let (number, count) = trace.history.entry(last)?;
     let failure = trace.failure(last).filter(|_| trace.error_class(last).is_some())?;
     let visit = |id: EventId| match trace.kind(id) {

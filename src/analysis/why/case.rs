@@ -2,9 +2,9 @@
 
 use super::counterfactual::Counterfactuals;
 use super::deciding::DecidingWrite;
+use super::finding_journey::FindingJourney;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
-use super::way::Way;
 use crate::analysis::verdict::{Finding, FindingDetails};
 use crate::base::fact::{Change, EventId};
 use crate::model::program::{FindingKind, PromiseKind, Relation};
@@ -14,7 +14,7 @@ pub(super) struct Case<'a, 's> {
     pub trace: &'a TraceQuery<'s>,
     pub finding: &'a Finding,
     pub promise: Option<&'a PromiseKind>,
-    pub way: Way<'a, 's>,
+    pub journey: FindingJourney<'a, 's>,
     counterfactuals: &'a Counterfactuals<'a>,
 }
 
@@ -29,16 +29,16 @@ impl<'a, 's> Case<'a, 's> {
             .promises
             .get(finding.promise)
             .map(|promise| &promise.kind);
-        let way = Way::of_finding(trace, finding, &attempts_at_effect(trace, finding, promise));
+        let journey = FindingJourney::of_finding(trace, finding, &attempts_at_effect(trace, finding, promise));
         let mut case = Case {
             trace,
             finding,
             promise,
-            way,
+            journey,
             counterfactuals,
         };
         if let Some(change) = case.change_not_copied() {
-            case.way.start_at(change);
+            case.journey.start_at(change);
         }
         case
     }
@@ -50,7 +50,7 @@ impl<'a, 's> Case<'a, 's> {
         else {
             return None;
         };
-        let sources = self.way.entries.iter();
+        let sources = self.journey.entries.iter();
         let sources = sources.filter(|entry| entry.relation == cause.relation.source());
         let last = sources.flat_map(|entry| self.trace.commits(*entry)).max()?;
         (effect.as_ref().and_then(|copy| copy.made) < Some(last)).then_some(last)
@@ -82,9 +82,14 @@ impl<'a, 's> Case<'a, 's> {
             let never = say!(trace, [] => why_never_changed(place(whole))).filter(|_| last.is_none());
             return reason.or(never).unwrap_or_default();
         }
-        let mut stored = self.way.entries.iter().filter(|entry| trace.is_stored(**entry));
+        let mut stored = self.journey.entries.iter().filter(|entry| trace.is_stored(**entry));
         let reached = stored.next_back().map_or(whole, |entry| entry.relation);
-        let step = self.way.events.iter().copied().rfind(|id| trace.request(*id).is_some());
+        let step = self
+            .journey
+            .events
+            .iter()
+            .copied()
+            .rfind(|id| trace.request(*id).is_some());
         let last = step.and_then(|step| say!(trace, [step] => why_last_step(label(step), who(step))));
         let cut = say!(trace, [] => why_journey_cut()).filter(|_| trace.journeys.is_cut());
         let got = say!(trace, [] => why_got_as_far_as(place(reached)));

@@ -13,7 +13,7 @@ use crate::model::program::{Party, Relation};
 /// A receiver got a message of the journey whose transaction was aborted.
 pub(super) fn read_aborted(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
-    case.way.messages().find_map(|message| {
+    case.journey.messages().find_map(|message| {
         let is_aborted = |kind: &EventKind| {
             matches!(
                 kind,

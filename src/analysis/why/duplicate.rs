@@ -66,12 +66,12 @@ impl<'a, 's> Fork<'a, 's> {
 
     /// The best reason for a finding that has only one rule for forks.
     pub fn reason(&self) -> Option<Reason> {
-        let reason = self.let_through().or_else(|| self.whole());
+        let reason = self.let_through().or_else(|| self.repeated_and_unrecognised());
         reason.or_else(|| self.repetition())
     }
 
     /// The second attempt, and why nothing recognised it.
-    pub fn whole(&self) -> Option<Reason> {
+    pub fn repeated_and_unrecognised(&self) -> Option<Reason> {
         let unrecognised = self.unrecognised()?;
         Some(match self.repeated() {
             Some(repeated) if unrecognised.signs.contains(&Sign::Leads) => repeated.led_by(Some(unrecognised)),
@@ -79,7 +79,7 @@ impl<'a, 's> Fork<'a, 's> {
             None => {
                 // If the fork is at the effects themselves, "executed twice" only repeats the finding.
                 let twice = self
-                    .taken_from_storer()
+                    .taken_by_writer_and_reader()
                     .or_else(|| self.started_twice().filter(|_| self.top().0 != self.first));
                 match unrecognised.signs.contains(&Sign::Leads) {
                     true => unrecognised.after(twice),
@@ -90,7 +90,7 @@ impl<'a, 's> Fork<'a, 's> {
     }
 
     pub fn repetition(&self) -> Option<Reason> {
-        let reason = self.repeated().or_else(|| self.taken_from_storer());
+        let reason = self.repeated().or_else(|| self.taken_by_writer_and_reader());
         reason.or_else(|| self.started_twice())
     }
 
@@ -219,7 +219,7 @@ impl<'a, 's> Fork<'a, 's> {
     }
 
     /// One pass stored the item and processed it, while another process also took the stored row. The sender is not the cause.
-    fn taken_from_storer(&self) -> Option<Reason> {
+    fn taken_by_writer_and_reader(&self) -> Option<Reason> {
         let attempts = self.attempts(self.first, self.second)?;
         let (_, row) = self.trace.row_taken(attempts.other)?;
         attempts

@@ -81,7 +81,7 @@ fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
 
 /// The incident, how the work went on, and last what prevented the damage.
 fn recovery(trace: &TraceQuery<'_>, incident: Incident, absorbed: Option<Reason>) -> [Option<Reason>; 3] {
-    let again = went_on(trace, incident);
+    let again = finishing_attempt(trace, incident);
     let undone = || rolled_back(trace, trace.pass_at(incident.pass?)?, incident);
     let parts = match (again, absorbed) {
         (Some(again), Some(absorbed)) if !absorbed.signs.contains(&Sign::Leads) => [Some(absorbed), Some(again)],
@@ -156,7 +156,7 @@ fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
 }
 
 /// The attempt that finished the work of an interrupted pass.
-fn went_on(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reason> {
+fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reason> {
     let (at, pass) = (incident.event, trace.pass_at(incident.pass?)?);
     let row_of = |step| trace.row_taken(step).map(|(_, row)| row);
     let is_again = |id: &EventId| {
@@ -195,7 +195,7 @@ fn went_on(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reason> {
         return say!(trace, next.began_by => survived_read_again(who(pass.instance)));
     }
     if let Some(call) = trace.call_of(pass) {
-        return went_on(trace, trace.failure(call)?);
+        return finishing_attempt(trace, trace.failure(call)?);
     }
     // If the pass handled the failure, only a later success of the same step counts as recovery.
     let is_redone =

@@ -8,9 +8,9 @@ mod not_taken;
 mod row;
 
 use super::case::Case;
+use super::finding_journey::FindingJourney;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
-use super::way::Way;
 use crate::analysis::verdict::Subject;
 use crate::base::fact::EventId;
 use crate::base::value::Row;
@@ -22,7 +22,7 @@ use crate::model::program::{PromiseKind, Relation, Request, Service};
 /// An item that has no effect.
 pub(super) struct LostItem<'a, 's> {
     trace: &'a TraceQuery<'s>,
-    way: &'a Way<'a, 's>,
+    journey: &'a FindingJourney<'a, 's>,
     effect: Relation,
     routes: Routes<'s>,
     /// The cause, and the condition that its effect must meet.
@@ -33,7 +33,7 @@ pub(super) struct LostItem<'a, 's> {
 
 impl<'a, 's> LostItem<'a, 's> {
     pub fn of(case: &'a Case<'a, 's>) -> LostItem<'a, 's> {
-        let mut lost = LostItem::on_its_way_to(case.trace, &case.way, case.effect());
+        let mut lost = LostItem::on_its_way_to(case.trace, &case.journey, case.effect());
         if let Some(PromiseKind::Each { matching, waiting, .. }) = case.promise {
             lost.promised = Some((&case.finding.subject, matching));
             lost.waiting = waiting.iter().map(|set| set.relation).collect();
@@ -41,10 +41,14 @@ impl<'a, 's> LostItem<'a, 's> {
         lost
     }
 
-    pub fn on_its_way_to(trace: &'a TraceQuery<'s>, way: &'a Way<'a, 's>, effect: Relation) -> LostItem<'a, 's> {
+    pub fn on_its_way_to(
+        trace: &'a TraceQuery<'s>,
+        journey: &'a FindingJourney<'a, 's>,
+        effect: Relation,
+    ) -> LostItem<'a, 's> {
         LostItem {
             trace,
-            way,
+            journey,
             effect,
             routes: Routes::to(trace.program, effect),
             promised: None,
@@ -70,9 +74,9 @@ impl<'a, 's> LostItem<'a, 's> {
     }
 
     /// A receiver acknowledged a message that it held only in memory, and then its process ended.
-    pub fn buffered(&self) -> Option<Reason> {
+    pub fn acked_into_memory(&self) -> Option<Reason> {
         let trace = self.trace;
-        let pass = self.way.passes.iter().rfind(|pass| pass.message.is_some())?;
+        let pass = self.journey.passes.iter().rfind(|pass| pass.message.is_some())?;
         let ack = pass.first_step(|id| trace.is_ack(*id))?;
         let end = trace.process_end(pass.instance, ack, EventId::MAX)?;
         self.was_in_memory(end).then_some(())?;
@@ -88,10 +92,11 @@ impl<'a, 's> LostItem<'a, 's> {
     }
 
     /// A pass handled an error and ended without the effect.
-    pub fn failed_on_the_way(&self) -> Option<Reason> {
+    pub fn error_not_retried(&self) -> Option<Reason> {
         let trace = self.trace;
-        let mut failures = self.way.steps_backwards().filter_map(|(_, id)| trace.failure(id));
-        let failure = failures.find(|failure| !self.is_made_up(failure.event) && !trace.is_ack(failure.event))?;
+        let mut failures = self.journey.steps_backwards().filter_map(|(_, id)| trace.failure(id));
+        let failure =
+            failures.find(|failure| !self.succeeded_on_retry(failure.event) && !trace.is_ack(failure.event))?;
         match trace.is_in_transaction(failure.event) {
             true => say!(trace, [failure.event] => why_failed_and_rolled_back(clause(failure))),
             false => say!(trace, [failure.event] => why_not_retried(clause(failure))),
@@ -99,9 +104,9 @@ impl<'a, 's> LostItem<'a, 's> {
     }
 
     /// True if a step that failed succeeded later for this item.
-    fn is_made_up(&self, failed: EventId) -> bool {
+    fn succeeded_on_retry(&self, failed: EventId) -> bool {
         let step = self.trace.who(failed).zip(self.trace.step_of(failed));
-        step.is_some_and(|step| self.way.succeeded_later(step, failed))
+        step.is_some_and(|step| self.journey.succeeded_later(step, failed))
     }
 
     /// Nothing was sent and nothing waits: a pass did not finish, or left the rest to the memory of its process.
@@ -112,7 +117,7 @@ impl<'a, 's> LostItem<'a, 's> {
 
     /// The last pass was that of a called handler, which answered and left the item in the memory of its process.
     fn handed_to_memory(&self) -> Option<Reason> {
-        let (trace, pass) = (self.trace, self.way.passes.last()?);
+        let (trace, pass) = (self.trace, self.journey.passes.last()?);
         let call = pass
             .steps
             .last()
@@ -128,19 +133,19 @@ impl<'a, 's> LostItem<'a, 's> {
 
     fn interrupted(&self) -> Option<Reason> {
         let trace = self.trace;
-        self.way.passes.iter().rev().find_map(|pass| {
+        self.journey.passes.iter().rev().find_map(|pass| {
             let last = pass.last_event()?;
             // If the block ran again for the item, the later pass explains the loss.
             let is_again = |other: &&Pass| other.began_at() > last && trace.block(other) == trace.block(pass);
             let end = trace
                 .interruption(last)
-                .filter(|_| !self.way.passes.iter().any(is_again))?;
+                .filter(|_| !self.journey.passes.iter().any(is_again))?;
             let pending = match trace.failure(end.event) {
                 Some(_) => trace.step_of(end.event),
                 None => trace.trace.next_step(last).or(trace.first_step_prevented(end.event)),
             };
             // The interruption is not the cause if the pass had no work left, or if the work succeeded later.
-            let is_open = |step| !self.way.succeeded_later((pass.instance, step), end.event);
+            let is_open = |step| !self.journey.succeeded_later((pass.instance, step), end.event);
             (pending.is_some_and(is_open) || pending.is_none() && matches!(pass.end, PassOutcome::Failed(_)))
                 .then_some(())?;
             let is_again = pass.message.is_some() || trace.followed(pass).is_some();
@@ -161,7 +166,7 @@ impl<'a, 's> LostItem<'a, 's> {
             let step = (who, step.or_else(|| trace.step_of(made))?);
             return say!(trace, [made] => why_still_waits(noun(step), who(who)));
         }
-        if trace.service(who)?.memory.is_empty() || self.way.passes.iter().any(|pass| pass.instance != who) {
+        if trace.service(who)?.memory.is_empty() || self.journey.passes.iter().any(|pass| pass.instance != who) {
             return None;
         }
         if let Some(end) = trace.process_end(who, made, EventId::MAX) {
@@ -181,7 +186,7 @@ impl<'a, 's> LostItem<'a, 's> {
         }
     }
 
-    pub fn no_maker(&self) -> Option<Reason> {
+    pub fn no_service_makes_effect(&self) -> Option<Reason> {
         let trace = self.trace;
         let mut services = trace.program.services.iter();
         let is_made = services.any(|service| trace.makes(service, self.effect));

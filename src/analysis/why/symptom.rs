@@ -113,7 +113,7 @@ fn message_id(trace: &TraceQuery<'_>, message: (u16, u64)) -> Option<Value> {
 /// The rows of the item that are left in tables other than those of the cause and the effect.
 fn rows_about(case: &Case<'_, '_>) -> Vec<Symptom> {
     let promised = [case.finding.subject.relation.source(), case.effect().source()];
-    let rows = case.way.rows().filter(|row| !promised.contains(&row.relation));
+    let rows = case.journey.rows().filter(|row| !promised.contains(&row.relation));
     rows.filter_map(|row| row_symptom(case.trace, row)).collect()
 }
 

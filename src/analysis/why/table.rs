@@ -15,12 +15,13 @@ use crate::model::program::FindingKind;
 /// The shape of a journey that breaks a promise.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum JourneyShape {
-    /// Before its effect.
+    /// The journey ends before its effect happens.
     Ends,
+    /// Two attempts each give an effect.
     Forks,
-    /// With the journey of a later item.
+    /// The journey of a later item overtakes it.
     Crosses,
-    /// In a table or queue.
+    /// The item stays in a table or queue.
     Rests,
     /// The effect has no committed cause.
     Unfounded,
@@ -41,25 +42,25 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     // A lost send buffer explains the failures and the missing steps that follow it.
     (JourneyShape::Ends, |case| LostItem::of(case).buffer_lost()),
     (JourneyShape::Ends, |case| LostItem::of(case).transaction_timed_out()),
-    (JourneyShape::Ends, |case| LostItem::of(case).repeated_in_vain()),
+    (JourneyShape::Ends, |case| LostItem::of(case).client_gave_up()),
     (JourneyShape::Ends, |case| LostItem::of(case).offset_moved()),
     // A request that succeeds in part looks like a success, which explains all that followed.
     (JourneyShape::Ends, batches::entry_refused),
     // A reader that no longer reaches the row is the reason why earlier failures were never retried.
-    (JourneyShape::Ends, |case| LostItem::of(case).turned_away()),
-    (JourneyShape::Ends, |case| LostItem::of(case).out_of_reach()),
+    (JourneyShape::Ends, |case| LostItem::of(case).skipped_by_reader()),
+    (JourneyShape::Ends, |case| LostItem::of(case).behind_reader_position()),
     // A failed attempt explains more than the acknowledgement or mark that followed it.
-    (JourneyShape::Ends, |case| LostItem::of(case).attempted()),
+    (JourneyShape::Ends, |case| LostItem::of(case).attempt_failed()),
     // In the order of the journey: a marked or deleted row, then a message that is gone, then an unfinished pass.
-    (JourneyShape::Ends, |case| LostItem::of(case).row_closed()),
+    (JourneyShape::Ends, |case| LostItem::of(case).row_marked_or_deleted()),
     (JourneyShape::Ends, |case| LostItem::of(case).message_gone()),
     // An interruption loses the item only if no message or row is left for a retry.
     (JourneyShape::Ends, |case| LostItem::of(case).never_sent()),
-    (JourneyShape::Ends, |case| LostItem::of(case).failed_on_the_way()),
+    (JourneyShape::Ends, |case| LostItem::of(case).error_not_retried()),
     // From here on nothing failed: the timing or the program is the cause.
     (JourneyShape::Ends, |case| LostItem::of(case).read_too_early()),
-    (JourneyShape::Ends, |case| LostItem::of(case).buffered()),
-    (JourneyShape::Ends, |case| LostItem::of(case).no_maker()),
+    (JourneyShape::Ends, |case| LostItem::of(case).acked_into_memory()),
+    (JourneyShape::Ends, |case| LostItem::of(case).no_service_makes_effect()),
     // A service that had the item and skipped it got further than a service that never took it.
     (JourneyShape::Ends, |case| LostItem::of(case).wrote_nothing()),
     (JourneyShape::Ends, |case| LostItem::of(case).left_out()),
@@ -68,7 +69,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     // Without the write or the ignored result, the second attempt would have done no harm.
     (JourneyShape::Forks, |case| Fork::of(case)?.let_through()),
     // A duplicate needs a second attempt and a receiver that does not recognise it. Explain both if possible, else the attempt.
-    (JourneyShape::Forks, |case| Fork::of(case)?.whole()),
+    (JourneyShape::Forks, |case| Fork::of(case)?.repeated_and_unrecognised()),
     (JourneyShape::Forks, |case| Fork::of(case)?.repetition()),
     (JourneyShape::Crosses, order::crossing),
     // A prepared transaction holds everything else up.
@@ -100,7 +101,9 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     // A correct design also skips items and keeps values in memory, so these rules rank last.
     (JourneyShape::WrongSum, wrong_value::item_skipped),
     (JourneyShape::WrongSum, wrong_value::from_memory),
-    (JourneyShape::WrongSum, |case| LostItem::of(case).no_maker()),
+    (JourneyShape::WrongSum, |case| {
+        LostItem::of(case).no_service_makes_effect()
+    }),
     // Entries that should not exist come before those that should have been removed.
     (JourneyShape::TooMany, wrong_value::write_skew),
     (JourneyShape::TooMany, growth::repeated),
@@ -110,7 +113,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
 
 /// The reasons that fit and name only services of the journey, the best first.
 pub(super) fn reasons<'a>(case: &'a Case<'_, '_>) -> impl Iterator<Item = Reason> + 'a {
-    let (shape, services) = (shape(case), case.way.services());
+    let (shape, services) = (shape(case), case.journey.services());
     let rules = TABLE.iter().filter(move |(rule_shape, _)| *rule_shape == shape);
     let is_surplus = matches!(shape, JourneyShape::Forks | JourneyShape::Unfounded);
     let aborted = is_surplus.then(|| client::read_aborted(case)).flatten();

@@ -20,7 +20,7 @@ impl<'a> TraceQuery<'a> {
     }
 
     /// A block would find the row, but a branch now skips the statement in each of its passes.
-    pub fn turned_away(&self, block: TriggerBlock, row: Entry) -> Option<Reason> {
+    pub fn skipped_by_reader(&self, block: TriggerBlock, row: Entry) -> Option<Reason> {
         let is_asking = |request: &Request| {
             let is_on_table = matches!(TableAccess::of(request), Some((table, access)) if table == row.relation && access != TableAccess::Inserts);
             is_on_table
@@ -76,7 +76,7 @@ impl<'a> TraceQuery<'a> {
     }
 
     /// The row is as it was, but the value that a statement compares it with has moved past it.
-    pub fn out_of_reach(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
+    pub fn behind_reader_position(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let columns: Vec<u16> = unmet_columns(used).collect();
         let last_write = self.last_write(row, &columns, EventId::MAX);
         (!columns.is_empty() && last_write.is_none_or(|write| write.is(Change::Insert))).then_some(())?;

@@ -336,7 +336,7 @@ pub enum Ended {
     Rest,
     /// The scenario's `until`.
     Until,
-    /// The budget of events and work, or the run would repeat the same work for ever.
+    /// Stopped at the limit of events and work, or because the run would repeat the same work for ever.
     Bound,
 }
 

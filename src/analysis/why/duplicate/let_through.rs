@@ -17,13 +17,15 @@ const ROWS_MAX: usize = 8;
 const WRITES_MAX: usize = 4;
 
 impl<'s> Fork<'_, 's> {
-    /// The deciding read nearest to the two effects.
+    /// Explains why the checks of the second attempt passed. The pair of attempts nearest to the two effects comes first.
     pub fn let_through(&self) -> Option<Reason> {
         let pairs = self.pairs().into_iter();
         let mut attempts = pairs.filter_map(|(one, other)| self.attempts(one, other));
         attempts.find_map(|attempts| {
-            let reason = self.left_open(attempts).or_else(|| self.went_on(attempts));
-            reason.or_else(|| self.reopened(attempts))
+            let reason = self
+                .mark_changed_nothing(attempts)
+                .or_else(|| self.failed_claim_ignored(attempts));
+            reason.or_else(|| self.undone_by_another_pass(attempts))
         })
     }
 
@@ -40,7 +42,7 @@ impl<'s> Fork<'_, 's> {
     }
 
     /// The first attempt tried to mark the row, but changed nothing, so the second attempt found it.
-    fn left_open(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
+    fn mark_changed_nothing(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
         let (trace, TwoAttempts { first, one, .. }) = (self.trace, attempts);
         let (looked, row) = self.shared_row(attempts)?;
         let later = || first.steps.iter().copied().filter(|id| (one + 1..looked).contains(id));
@@ -52,7 +54,7 @@ impl<'s> Fork<'_, 's> {
     }
 
     /// A claim or record succeeded in one attempt and changed no row in the other, and no branch checked the result.
-    fn went_on(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
+    fn failed_claim_ignored(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
         let (trace, TwoAttempts { one, other, .. }) = (self.trace, attempts);
         let found = [(other, one), (one, other)].into_iter().find_map(|(work, rival)| {
             let is_own = |id| [&[], trace.journeys.of_event(work)].contains(&trace.journeys.of_event(id));
@@ -94,7 +96,7 @@ impl<'s> Fork<'_, 's> {
     }
 
     /// Another pass changed a row or variable between the two attempts, and without that step there is no second effect.
-    fn reopened(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
+    fn undone_by_another_pass(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
         let (trace, TwoAttempts { first, one, other, .. }) = (self.trace, attempts);
         let mut writes = self.writes_read_by(attempts);
         writes.retain(|write| self.is_foreign(write, first));

@@ -35,7 +35,10 @@ impl LeftRow<'_, '_> {
         if let Some(used) = asking.iter().find(|used| used.unmet.is_empty()) {
             return self.no_longer_asked(used, change);
         }
-        if let Some(reason) = asking.iter().find_map(|used| trace.out_of_reach(used, self.row)) {
+        if let Some(reason) = asking
+            .iter()
+            .find_map(|used| trace.behind_reader_position(used, self.row))
+        {
             return Some(reason);
         }
         let waits_for_time = |used: &&&UsedStatement<'_>| {

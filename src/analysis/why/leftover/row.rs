@@ -21,7 +21,7 @@ type LeftoverRule = fn(&LeftRow<'_, '_>) -> Option<Reason>;
 /// Ordered from the most specific rule to the most general.
 const RULES: [LeftoverRule; 6] = [
     |row| row.locked(),
-    |row| row.turned_away(),
+    |row| row.skipped_by_reader(),
     |row| row.asked_too_early(),
     |row| row.found(),
     |row| row.behind(),
@@ -57,8 +57,8 @@ impl<'s> LeftRow<'_, 's> {
         say!(trace, [change] => why_lock_held(place(self.row.relation), who(change)))
     }
 
-    fn turned_away(&self) -> Option<Reason> {
-        TriggerBlock::all(self.trace.program).find_map(|block| self.trace.turned_away(block, self.row))
+    fn skipped_by_reader(&self) -> Option<Reason> {
+        TriggerBlock::all(self.trace.program).find_map(|block| self.trace.skipped_by_reader(block, self.row))
     }
 
     /// The statement that would change the row was executed before the row was ready, and not again.

@@ -16,14 +16,16 @@ use crate::model::sql::Statement;
 
 impl LostItem<'_, '_> {
     /// The last attempt to make the effect, or to send something on the way to it.
-    pub fn attempted(&self) -> Option<Reason> {
-        let mut steps = self.way.steps_backwards();
+    pub fn attempt_failed(&self) -> Option<Reason> {
+        let mut steps = self.journey.steps_backwards();
         steps.find_map(|(pass, step)| match self.trace.request(step)? {
             Request::Sql { .. } => self
                 .rolled_back(pass, step)
                 .or_else(|| self.deleted_at_work(pass, step))
                 .or_else(|| self.trace.changed_too_early(step, self.effect, None)),
-            request if self.routes.leads_on(request) || self.is_unroutable(step) => self.sent_in_vain(pass, step),
+            request if self.routes.leads_on(request) || self.is_unroutable(step) => {
+                self.sent_without_effect(pass, step)
+            }
             _ => None,
         })
     }
@@ -44,14 +46,14 @@ impl LostItem<'_, '_> {
         noted(id).or_else(|| noted(buffered?))
     }
 
-    fn sent_in_vain(&self, pass: &Pass, step: EventId) -> Option<Reason> {
+    fn sent_without_effect(&self, pass: &Pass, step: EventId) -> Option<Reason> {
         match self.trace.outcome(step)? {
             _ if let Some(reason) = self.discarded(step) => Some(reason),
-            StepOutcome::Held if !self.is_made_up(step) && !self.is_stored(step) => self
+            StepOutcome::Held if !self.succeeded_on_retry(step) && !self.is_stored(step) => self
                 .commit_refused(pass, step)
                 .or_else(|| self.transaction_lost(pass, step)),
             StepOutcome::Ok | StepOutcome::Rows(_) => self.taken_for_repetition(step),
-            StepOutcome::Failed(_) | StepOutcome::RequestLost { .. } if !self.is_made_up(step) => {
+            StepOutcome::Failed(_) | StepOutcome::RequestLost { .. } if !self.succeeded_on_retry(step) => {
                 self.not_sent(pass, self.trace.failure(step)?)
             }
             _ => None,
@@ -134,7 +136,7 @@ impl LostItem<'_, '_> {
     /// True if the same step was executed for the item again, in another pass.
     fn is_taken_again(&self, step: EventId) -> bool {
         let trace = self.trace;
-        let mut steps = self.way.steps_backwards();
+        let mut steps = self.journey.steps_backwards();
         trace.row_taken(step).is_some()
             && steps.any(|(_, id)| !trace.is_same_pass(id, step) && trace.is_same_step(id, step))
     }
@@ -175,7 +177,8 @@ impl LostItem<'_, '_> {
         trace.program.queues[usize::from(queue)].rules.dedupe?;
         // Discarding a second copy of the item's message is not a loss.
         let accepted = trace.message((queue, u64::from(first)))?.0?;
-        (!self.way.events.contains(&accepted) || trace.deliveries((queue, u64::from(first)), id) > 0).then_some(())?;
+        (!self.journey.events.contains(&accepted) || trace.deliveries((queue, u64::from(first)), id) > 0)
+            .then_some(())?;
         if self.sent(step)?.get("id") == Some(&Value::Null) {
             return say!(trace, [step, id] => why_same_content(place(Relation::Queue(queue)), who(step)));
         }
@@ -206,7 +209,8 @@ impl LostItem<'_, '_> {
             }
         })?;
         let (relation, identity) = (written.relation, written.identity);
-        let is_lost = trace.committed_at(step, Entry { relation, identity }).is_none() && !self.is_made_up(step);
+        let is_lost =
+            trace.committed_at(step, Entry { relation, identity }).is_none() && !self.succeeded_on_retry(step);
         // If the message was redelivered, the later attempt explains the loss.
         let is_last = trace.received(step).is_none_or(|(_, message)| {
             let last = trace.attempts(message).next_back();

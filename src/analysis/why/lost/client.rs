@@ -19,8 +19,9 @@ impl LostItem<'_, '_> {
             };
             let step = event.cause?;
             let pass = trace.pass_at(step)?;
-            let is_own = self.way.passes.iter().any(|other| std::ptr::eq(*other, pass)) && self.way.is_about(step);
-            (change == wanted && is_own && !self.is_made_up(step)).then_some((id, broker, step))
+            let is_own =
+                self.journey.passes.iter().any(|other| std::ptr::eq(*other, pass)) && self.journey.is_about(step);
+            (change == wanted && is_own && !self.succeeded_on_retry(step)).then_some((id, broker, step))
         })
     }
 
@@ -48,7 +49,7 @@ impl LostItem<'_, '_> {
     }
 
     /// A failed attempt, which the client had repeated until its deadline.
-    pub fn repeated_in_vain(&self) -> Option<Reason> {
+    pub fn client_gave_up(&self) -> Option<Reason> {
         let (trace, (repeats, broker, step)) = (self.trace, self.of_client(ClientChange::WillRepeat)?);
         let client = trace.client(step, broker)?;
         let (last, _) = trace
@@ -58,13 +59,13 @@ impl LostItem<'_, '_> {
         let limits = [client.retries, client.block_max].into_iter().flatten();
         let time = limits.filter(|time| *time <= waited).max()?;
         let gave_up = say!(trace, [last] => why_client_gave_up(duration(time), who(step)))?;
-        Some(self.attempted()?.and(Some(gave_up)))
+        Some(self.attempt_failed()?.and(Some(gave_up)))
     }
 
     /// The offset of a group on the route passed the message without an acknowledgement.
     pub fn offset_moved(&self) -> Option<Reason> {
         let is_open = |message: &MessageRef| !self.led_on(*message);
-        let mut open = self.way.messages().rev().filter(is_open);
+        let mut open = self.journey.messages().rev().filter(is_open);
         open.find_map(|message| self.passed_by_offset(message))
     }
 

@@ -16,7 +16,7 @@ impl<'s> LostItem<'_, 's> {
     /// The statement that should have made the effect was executed, and changed no row.
     pub fn wrote_nothing(&self) -> Option<Reason> {
         let (trace, table) = (self.trace, self.effect.source());
-        let mut steps = self.way.steps_backwards().map(|(_, step)| step);
+        let mut steps = self.journey.steps_backwards().map(|(_, step)| step);
         let step = steps.find(|step| trace.request(*step).is_some_and(|request| self.routes.reaches(request)))?;
         (trace.rows(step) == Some(0) || trace.error_class(step) == Some(ErrorClass::Duplicate)).then_some(())?;
         let (TableAccess::Inserts, Some(row)) = (
@@ -35,15 +35,15 @@ impl<'s> LostItem<'_, 's> {
 
     /// The last pass with the item ended without a step that leads to the effect.
     pub fn left_out(&self) -> Option<Reason> {
-        let done = self.way.passes.iter().rev();
+        let done = self.journey.passes.iter().rev();
         let mut done = done.filter(|pass| pass.end == PassOutcome::Done);
         Some(done.find_map(|pass| self.left_out_in(pass))?.reason)
     }
 
     pub(super) fn left_out_in(&self, pass: &'s Pass) -> Option<Skip> {
-        let (trace, items) = (self.trace, &self.way.items);
-        let is_open = |step| !self.way.succeeded_later((pass.instance, step), 0);
-        let is_handed_on = pass.has_step(|id| self.way.is_about(id) && self.sends_on(id));
+        let (trace, items) = (self.trace, &self.journey.items);
+        let is_open = |step| !self.journey.succeeded_later((pass.instance, step), 0);
+        let is_handed_on = pass.has_step(|id| self.journey.is_about(id) && self.sends_on(id));
         let leads_on = |request: &Request| self.routes.leads_on(request) && !is_handed_on && self.is_new_place(request);
         let (branch, wanted) = trace
             .branch_without(pass, items, |step, request| {
@@ -56,34 +56,38 @@ impl<'s> LostItem<'_, 's> {
     /// False for a step that writes to a relation that already contains the item.
     fn is_new_place(&self, request: &Request) -> bool {
         let written = self.trace.program.written_by(request);
-        !self.way.entries.iter().any(|entry| written.contains(&entry.relation))
+        !self
+            .journey
+            .entries
+            .iter()
+            .any(|entry| written.contains(&entry.relation))
     }
 
     /// The rows of the item that no step has forwarded, the last one first.
     fn open_rows(&self) -> impl Iterator<Item = Entry> {
         let trace = self.trace;
-        let is_done = self.way.steps_backwards().any(|(_, id)| {
+        let is_done = self.journey.steps_backwards().any(|(_, id)| {
             let is_sent = trace.outcome(id).is_some() && trace.failure(id).is_none();
             is_sent && trace.request(id).is_some_and(|request| self.routes.reaches(request))
         });
-        self.way
+        self.journey
             .rows()
             .rev()
             .filter(move |row| !is_done && !self.was_sent_on(*row))
     }
 
     /// A flag or a lock makes the reader of the item's row skip its statement, or makes a poller skip the work.
-    pub fn turned_away(&self) -> Option<Reason> {
+    pub fn skipped_by_reader(&self) -> Option<Reason> {
         let from_row = self.open_rows().find_map(|row| {
             let mut takers = self.routes.takers(row.relation);
-            takers.find_map(|block| self.trace.turned_away(block, row))
+            takers.find_map(|block| self.trace.skipped_by_reader(block, row))
         });
         from_row.or_else(|| self.flag_left_set())
     }
 
     /// The last process with the item has a flag that a failed pass left behind, or that another block set.
     fn flag_left_set(&self) -> Option<Reason> {
-        let (trace, last) = (self.trace, self.way.passes.last()?);
+        let (trace, last) = (self.trace, self.journey.passes.last()?);
         let (service, declared, _) = trace.program.process(last.instance)?;
         let since = last.last_event().filter(|_| !declared.memory.is_empty())?;
         trace
@@ -99,14 +103,14 @@ impl<'s> LostItem<'_, 's> {
             let branch = trace.last_branch_without(block, pc)?;
             let write = branch.reads.iter().find_map(DecidingWrite::of_memory)?;
             let is_left = trace.end_after(&write).is_some() || !block.range(trace.program).contains(&write.pc);
-            let is_sent = self.way.succeeded_later((last.instance, step), 0);
+            let is_sent = self.journey.succeeded_later((last.instance, step), 0);
             (is_left && branch.execution.events > since && !is_sent).then_some(())?;
             trace.never_again(branch, pc)
         })
     }
 
     /// The position of a reader has moved past the item's row.
-    pub fn out_of_reach(&self) -> Option<Reason> {
+    pub fn behind_reader_position(&self) -> Option<Reason> {
         let trace = self.trace;
         self.open_rows().find_map(|row| {
             let mut asking = trace.asking(row);
@@ -125,7 +129,7 @@ impl<'s> LostItem<'_, 's> {
             asking
                 .sort_shared_by_key(|used| !block_of(used).is_some_and(|block| block.steps(trace.program).any(sends)));
             asking.iter().all(|used| !used.unmet.is_empty()).then_some(())?;
-            let reason = asking.iter().find_map(|used| trace.out_of_reach(used, row))?;
+            let reason = asking.iter().find_map(|used| trace.behind_reader_position(used, row))?;
             Some(reason.and(self.passed_over(row)))
         })
     }
@@ -133,10 +137,14 @@ impl<'s> LostItem<'_, 's> {
     /// Why the last pass that found a row did not do its work.
     fn passed_over(&self, row: Entry) -> Option<Reason> {
         let trace = self.trace;
-        let (pass, look) = self.way.steps_backwards().find(|(_, id)| trace.finds(*id, row))?;
-        let failure = || trace.failures(pass).rfind(|failure| self.way.is_about(failure.event));
+        let (pass, look) = self.journey.steps_backwards().find(|(_, id)| trace.finds(*id, row))?;
+        let failure = || {
+            trace
+                .failures(pass)
+                .rfind(|failure| self.journey.is_about(failure.event))
+        };
         let reason = self
-            .attempted()
+            .attempt_failed()
             .or_else(|| trace.state(trace.interruption(look).or_else(failure)));
         reason
             .or_else(|| trace.left_loop(look, row))

@@ -16,7 +16,7 @@ impl LostItem<'_, '_> {
     /// Explains the end of the last message on the route to the effect that no receiver forwarded.
     pub fn message_gone(&self) -> Option<Reason> {
         let is_open = |message: &MessageRef| self.routes.has(Relation::Queue(message.0)) && !self.led_on(*message);
-        let open = self.way.messages().filter(is_open);
+        let open = self.journey.messages().filter(is_open);
         let fates = open.filter_map(|message| self.fate(message));
         fates.max_by_key(|fate| fate.events.iter().copied().max())
     }
@@ -33,7 +33,7 @@ impl LostItem<'_, '_> {
         facts.any(|(entry, _)| {
             matches!(entry.relation, Relation::Queue(_))
                 && self.routes.has(entry.relation)
-                && self.way.entries.contains(&entry)
+                && self.journey.entries.contains(&entry)
         })
     }
 
@@ -130,7 +130,7 @@ impl LostItem<'_, '_> {
             matches!(
                 trace.outcome(*id),
                 Some(StepOutcome::Failed(_) | StepOutcome::RequestLost { .. })
-            ) && !self.is_made_up(*id)
+            ) && !self.succeeded_on_retry(*id)
         };
         if let Some(reason) = self.stale_ack(ack, message) {
             return Some(reason);

@@ -16,16 +16,19 @@ impl<'s> LostItem<'_, 's> {
     /// A row that was committed after rows with later numbers, when a reader had already read past it.
     pub fn committed_late(&self) -> Option<Reason> {
         let trace = self.trace;
-        self.way.rows().filter(|row| !self.was_sent_on(*row)).find_map(|row| {
-            let committed = trace.commits(row).next()?;
-            let is_ahead = |other: Entry| other.relation == row.relation && other.identity > row.identity;
-            let (read, ahead) = (0..committed).find_map(|id| {
-                let ahead = trace.found(id).find(|other| is_ahead(*other))?;
-                (self.has_passed(id, row)).then_some((id, ahead))
-            })?;
-            let events = [vec![committed, trace.commits(ahead).next()?], trace.pass(read)].concat();
-            say!(trace, events => why_committed_late(place(row.relation), who(read)))
-        })
+        self.journey
+            .rows()
+            .filter(|row| !self.was_sent_on(*row))
+            .find_map(|row| {
+                let committed = trace.commits(row).next()?;
+                let is_ahead = |other: Entry| other.relation == row.relation && other.identity > row.identity;
+                let (read, ahead) = (0..committed).find_map(|id| {
+                    let ahead = trace.found(id).find(|other| is_ahead(*other))?;
+                    (self.has_passed(id, row)).then_some((id, ahead))
+                })?;
+                let events = [vec![committed, trace.commits(ahead).next()?], trace.pass(read)].concat();
+                say!(trace, events => why_committed_late(place(row.relation), who(read)))
+            })
     }
 
     /// True if the statement of a read never found the row, and at the end excludes it by a number or time, not by a state.
@@ -45,16 +48,16 @@ impl<'s> LostItem<'_, 's> {
 
     fn is_found_by(&self, read: EventId, row: Entry) -> bool {
         let trace = self.trace;
-        let mut steps = self.way.steps_backwards();
+        let mut steps = self.journey.steps_backwards();
         steps.any(|(_, id)| trace.is_same_step(id, read) && trace.finds(id, row))
     }
 
     /// A receiver looked for the item's row while its transaction was still open.
     pub fn read_too_early(&self) -> Option<Reason> {
         let trace = self.trace;
-        self.way.rows().find_map(|row| {
+        self.journey.rows().find_map(|row| {
             let committed = trace.commits(row).next()?;
-            let (_, read) = self.way.steps_backwards().find(|(_, id)| {
+            let (_, read) = self.journey.steps_backwards().find(|(_, id)| {
                 let is_own = trace.touches(*id).is_some_and(|(table, _)| table == row.relation);
                 *id < committed && is_own && trace.rows(*id) == Some(0) && !trace.is_same_pass(*id, committed)
             })?;
@@ -66,7 +69,7 @@ impl<'s> LostItem<'_, 's> {
 
     /// The last entry of the item that a service on the route to the effect never took.
     pub fn not_taken(&self) -> Option<Reason> {
-        let stored = self.way.entries.iter().rev();
+        let stored = self.journey.entries.iter().rev();
         let mut open = stored.filter(|entry| self.trace.is_stored(**entry) && !self.was_sent_on(**entry));
         let takers = |entry: &Entry| self.routes.takers(entry.relation);
         open.find_map(|entry| match entry.relation {
@@ -84,7 +87,7 @@ impl<'s> LostItem<'_, 's> {
         let trace = self.trace;
         let (.., instances) = trace.program.processes().nth(usize::from(block.service))?;
         let is_own = |pass: &&&Pass| trace.block(pass) == Some(block);
-        let mut passes = self.way.passes.iter().filter(is_own);
+        let mut passes = self.journey.passes.iter().filter(is_own);
         // A block that already made or found the row did not fail to take it.
         if passes.any(|pass| trace.had_row(pass, row)) {
             return None;
@@ -119,7 +122,7 @@ impl<'s> LostItem<'_, 's> {
         let start = trace.last_before(EventId::MAX, |event| {
             event.instance == Some(follower) && matches!(event.kind, EventKind::Start | EventKind::Restart)
         });
-        let is_behind = trace.trace.last.instance(follower).up && !self.way.events.iter().any(is_read);
+        let is_behind = trace.trace.last.instance(follower).up && !self.journey.events.iter().any(is_read);
         let events = start.into_iter().chain(committed);
         say!(trace, events => why_began_behind(place(row.relation), who(follower))).filter(|_| is_behind)
     }
@@ -149,14 +152,14 @@ impl<'s> LostItem<'_, 's> {
     /// No step after the last write of the item, and no other block, leads from there to the effect.
     pub fn no_route(&self) -> Option<Reason> {
         let trace = self.trace;
-        let last = *self.way.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
+        let last = *self.journey.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
         let by = trace.last_change(last)?;
         let (writing_block, pc) = (trace.block(trace.pass_at(by)?)?, trace.history.step(by)?.pc);
         let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != writing_block);
         let mut later = writing_block.steps(trace.program).filter(|(other, ..)| *other > pc);
         let leads_on = last.relation == self.effect.source() || later.any(|(.., step)| self.routes.leads_on(step));
         let is_once = !matches!(writing_block.kind(trace.program), TriggerKind::Every(_)) && !self.was_in_memory(by);
-        (is_once && !leads_on && !self.way.entries.iter().any(is_taken)).then_some(())?;
+        (is_once && !leads_on && !self.journey.entries.iter().any(is_taken)).then_some(())?;
         say!(trace, [by] => why_no_route(place(self.effect), place(last.relation), label(by), who(by)))
     }
 }

@@ -8,7 +8,8 @@ use crate::base::fact::{Change, EventId, Fact};
 use crate::model::program::Request;
 
 impl LostItem<'_, '_> {
-    pub fn row_closed(&self) -> Option<Reason> {
+    /// A commit deleted the row that held the item, or hid it from its readers.
+    pub fn row_marked_or_deleted(&self) -> Option<Reason> {
         let (trace, (by, row)) = (self.trace, self.closed()?);
         let (table, mark) = (row.relation, trace.changer(by, row).unwrap_or(by));
         let is_deleted = trace.versions(row).last()?.change == Change::Delete;
@@ -47,8 +48,8 @@ impl LostItem<'_, '_> {
         match self.read_before_insert(by, row) {
             Some(read) => say!(trace, [by, read] => why_closed_unread(place(table), label(mark), who(by))),
             None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by))),
-            // Leave this to `failed_on_the_way`, which is more specific.
-            None if self.failed_on_the_way().is_some() => None,
+            // Leave this to `error_not_retried`, which is more specific.
+            None if self.error_not_retried().is_some() => None,
             None if is_taker => {
                 Some(say!(trace, [by] => why_closed_without_effect(place(table), who(by)))?.and(self.left_out()))
             }
@@ -79,7 +80,7 @@ impl LostItem<'_, '_> {
     /// The last commit that deleted a row of the item or hid it from its readers, unless the item was forwarded before.
     pub(super) fn closed(&self) -> Option<(EventId, Entry)> {
         let rows = self
-            .way
+            .journey
             .rows()
             .filter(|row| self.routes.has(row.relation) || self.waiting.contains(&row.relation));
         let closed = rows.filter(|row| !self.was_sent_on(*row)).filter_map(|row| {
@@ -113,7 +114,7 @@ impl LostItem<'_, '_> {
     /// True if a pass that had the row sent the item to a queue or a service.
     pub(super) fn was_sent_on(&self, row: Entry) -> bool {
         let trace = self.trace;
-        self.way.steps_backwards().any(|(pass, step)| {
+        self.journey.steps_backwards().any(|(pass, step)| {
             let is_call = matches!(trace.request(step), Some(request @ Request::CallService { .. }) if self.routes.leads_on(request));
             let is_followed = trace.followed(pass).is_some_and(|followed| followed.entry == row);
             (self.sends_on(step) || is_call && trace.failure(step).is_none()) && (is_followed || trace.had_row(pass, row))

@@ -1,10 +1,10 @@
 //! Reasons why a change of a value is missing: its update missed the row, its pass did not finish, or its item never arrived.
 
 use super::super::case::Case;
+use super::super::finding_journey::FindingJourney;
 use super::super::lost::LostItem;
 use super::super::reason::Reason;
 use super::super::trace_query::TableAccess;
-use super::super::way::Way;
 use super::{COMPARED_MAX, CommittedChange, writes, wrong_rows};
 use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
@@ -76,15 +76,17 @@ pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
 /// An item on the route to the value never got there.
 pub(in super::super) fn item_lost(case: &Case<'_, '_>) -> Option<Reason> {
     of_missing_item(case, |lost| {
-        let reason = lost.attempted().or_else(|| lost.message_gone());
-        reason.or_else(|| lost.buffered()).or_else(|| lost.wrote_nothing())
+        let reason = lost.attempt_failed().or_else(|| lost.message_gone());
+        reason
+            .or_else(|| lost.acked_into_memory())
+            .or_else(|| lost.wrote_nothing())
     })
 }
 
 /// A reader or a branch passed over an item on the route to the value.
 pub(in super::super) fn item_skipped(case: &Case<'_, '_>) -> Option<Reason> {
     of_missing_item(case, |lost| {
-        let reason = lost.turned_away().or_else(|| lost.out_of_reach());
+        let reason = lost.skipped_by_reader().or_else(|| lost.behind_reader_position());
         reason.or_else(|| lost.left_out())
     })
 }
@@ -94,7 +96,7 @@ fn of_missing_item(case: &Case<'_, '_>, rule: fn(&LostItem<'_, '_>) -> Option<Re
     let arrived = trace.items_of(case.finding.facts.iter().copied());
     let items = (0..trace.journeys.items().len()).rev().take(COMPARED_MAX).map(ItemId);
     items.filter(|item| !arrived.contains(item)).find_map(|item| {
-        let way = Way::new(trace, vec![item], Vec::new(), &[]);
-        rule(&LostItem::on_its_way_to(trace, &way, case.effect()))
+        let journey = FindingJourney::new(trace, vec![item], Vec::new(), &[]);
+        rule(&LostItem::on_its_way_to(trace, &journey, case.effect()))
     })
 }

@@ -16,7 +16,7 @@ const PASSES_MAX: usize = 200;
 /// Events of each end of a journey that an explanation shows.
 const SHOWN_MAX: usize = 100;
 
-pub(super) struct Way<'a, 's> {
+pub(super) struct FindingJourney<'a, 's> {
     trace: &'a TraceQuery<'s>,
     pub items: Vec<ItemId>,
     pub events: BTreeSet<EventId>,
@@ -26,9 +26,9 @@ pub(super) struct Way<'a, 's> {
     pub entries: Vec<Entry>,
 }
 
-impl<'a, 's> Way<'a, 's> {
+impl<'a, 's> FindingJourney<'a, 's> {
     /// `known` are further events that belong to the journey.
-    pub fn of_finding(trace: &'a TraceQuery<'s>, finding: &Finding, known: &[EventId]) -> Way<'a, 's> {
+    pub fn of_finding(trace: &'a TraceQuery<'s>, finding: &Finding, known: &[EventId]) -> FindingJourney<'a, 's> {
         let mut subjects: Vec<&Subject> = vec![&finding.subject];
         match &finding.details {
             FindingDetails::Pairing { effects, held, .. } => {
@@ -46,12 +46,17 @@ impl<'a, 's> Way<'a, 's> {
             (Some(items @ [_, ..]), FindingDetails::Pairing { .. } | FindingDetails::Left(_)) => items.to_vec(),
             _ => trace.items_of(finding.facts.iter().copied()),
         };
-        Way::new(trace, items, entries.collect(), &[&finding.facts, known].concat())
+        FindingJourney::new(trace, items, entries.collect(), &[&finding.facts, known].concat())
     }
 
     /// `entries` and `events` are known to belong to the journey. In a run too long for journey tracking, only they are available.
-    pub fn new(trace: &'a TraceQuery<'s>, items: Vec<ItemId>, entries: Vec<Entry>, events: &[EventId]) -> Way<'a, 's> {
-        let mut way = Way {
+    pub fn new(
+        trace: &'a TraceQuery<'s>,
+        items: Vec<ItemId>,
+        entries: Vec<Entry>,
+        events: &[EventId],
+    ) -> FindingJourney<'a, 's> {
+        let mut journey = FindingJourney {
             trace,
             items,
             events: events.iter().copied().inserted(),
@@ -64,21 +69,21 @@ impl<'a, 's> Way<'a, 's> {
                 .into_iter()
                 .chain(trace.found(id))
                 .any(|other| entries.contains(&other));
-            if way.has_item(trace.journeys.of_event(id)) || is_known && way.is_about(id) {
-                way.events.insert(id);
+            if journey.has_item(trace.journeys.of_event(id)) || is_known && journey.is_about(id) {
+                journey.events.insert(id);
             }
         }
-        let hops = way.events.iter().flat_map(|id| trace.journeys.hops_of(*id));
+        let hops = journey.events.iter().flat_map(|id| trace.journeys.hops_of(*id));
         let of_item =
-            hops.filter(|hop| hop.kind != HopKind::Refused && way.has_item(trace.journeys.of_entry(hop.entry)));
+            hops.filter(|hop| hop.kind != HopKind::Refused && journey.has_item(trace.journeys.of_entry(hop.entry)));
         let mut known = BTreeSet::new();
         let all = entries.first().copied().into_iter().chain(of_item.map(|hop| hop.entry));
-        way.entries = all
+        journey.entries = all
             .chain(entries.iter().copied())
             .filter(|entry| known.insert(*entry))
             .collect();
-        way.passes = way.find_passes();
-        way
+        journey.passes = journey.find_passes();
+        journey
     }
 
     /// The passes of its events, and those that called them or were called by them.
