@@ -8,7 +8,7 @@ use crashpoint::analysis::edits::switches::SwitchKind;
 use crashpoint::base::limits;
 use crashpoint::base::texts::{self, Language};
 use crashpoint::catalog::scenarios;
-use crashpoint::model::program::{FaultKind, product};
+use crashpoint::model::program::{FaultKind, FindingKind, product};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[test]
@@ -59,7 +59,10 @@ fn fault_lines() {
 #[test]
 fn findings_and_their_presets() {
     let document = Document::read("docs/concepts.md");
-    for row in document.rows("finding") {
+    let rows = document.rows("finding");
+    let stated: Vec<&str> = rows.iter().map(|row| row[0]).collect();
+    assert_eq!(stated, FindingKind::ALL.map(FindingKind::name), "the worst comes first");
+    for row in rows {
         for id in code_spans(row[2]) {
             let preset = crashpoint::load(scenarios::find(id).expect(id).text).expect(id);
             let verdict = preset.run().verdict();
