@@ -126,15 +126,15 @@ impl Samples {
     }
 
     /// The last value of each range with the first of the next.
-    pub fn steps(&self, scale: Scale, with_crash: bool) -> Vec<(i64, i64)> {
+    pub fn gaps(&self, scale: Scale, with_crash: bool) -> Vec<(i64, i64)> {
         let ranges = self.ranges(scale, with_crash);
         ranges.windows(2).map(|pair| (pair[0].to, pair[1].from)).collect()
     }
 
-    /// The steps whose two values are adjacent on the scale.
+    /// The gaps whose two values are adjacent on the scale.
     pub fn borders(&self, scale: Scale, with_crash: bool) -> Vec<(i64, i64)> {
-        let mut steps = self.steps(scale, with_crash);
-        steps.retain(|(below, above)| scale.above(*below) >= *above);
-        steps
+        let mut gaps = self.gaps(scale, with_crash);
+        gaps.retain(|(below, above)| scale.above(*below) >= *above);
+        gaps
     }
 }

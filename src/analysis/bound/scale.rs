@@ -11,7 +11,7 @@ const DAY: Millis = 24 * HOUR;
 /// The longest time that a text can state.
 pub(super) const TIME_MAX: Millis = crate::base::limits::DAYS * DAY;
 
-/// Default for a limit that the text does not set.
+/// Duration that sizes the scale of a number without a value. Also the least base for comparable durations.
 const USUAL: Millis = 30 * SECOND;
 
 /// Durations of more than this many times the value do not stretch its slider.

@@ -39,8 +39,8 @@ impl Values {
         }
     }
 
-    /// Asks for the next trial. The borders come first, so that a search that ends early has them. The ends of each range get a
-    /// thorough trial, the values within it a quick one.
+    /// Returns the next missing trial as `Err`, or `Ok` if all are made. The borders come first, so that a search that ends early has
+    /// them. The ends of each range get a thorough trial, the values within it a quick one.
     pub fn complete(&mut self, samples: &Samples) -> Result<(), TrialKey> {
         let (scale, candidates) = (self.scale, self.candidates());
         for with_crash in [false, true] {
@@ -51,7 +51,7 @@ impl Values {
             for value in self.written.into_iter().chain([scale.max, scale.min]).chain(sides) {
                 samples.at(value, with_crash)?;
             }
-            for (below, above) in samples.steps(scale, with_crash) {
+            for (below, above) in samples.gaps(scale, with_crash) {
                 if let Some(value) = between(scale, &candidates, below, above) {
                     samples.at(value, with_crash)?;
                 }

@@ -45,7 +45,7 @@ pub(super) struct Candidate {
     evidence: Vec<usize>,
     side_effects: SideEffects,
     /// An outside party that is now called within a transaction, and was not in the original.
-    pub spanned: Option<Name>,
+    pub party_in_transaction: Option<Name>,
 }
 
 /// A candidate with the result of a crash at each crash point.
@@ -53,7 +53,7 @@ pub(super) struct Swept {
     pub candidate: Candidate,
     pub count: PointCount,
     /// The verdict with the faults that a sweep keeps, and no crash.
-    pub without: Verdict,
+    pub without_crash: Verdict,
     /// The verdict of each crash point that does not hold.
     pub failing: Vec<Verdict>,
     /// The services that have such a crash point.
@@ -125,7 +125,7 @@ impl Candidate {
         if now.drops_changes && !before.drops_changes {
             return None;
         }
-        candidate.spanned = now
+        candidate.party_in_transaction = now
             .spanned
             .iter()
             .find(|party| !before.spanned.contains(party))
@@ -149,7 +149,7 @@ impl Candidate {
         let disturbed = disturbed.map(|faults| simulation::run(&run.scenario.program, &faults, REPAIR_EVENTS));
         Candidate {
             side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
-            spanned: None,
+            party_in_transaction: None,
             evidence: evidence.collect(),
             undisturbed: assessment.verdict,
             proposal,
@@ -174,7 +174,7 @@ impl Candidate {
         let findings = findings.chain(&self.run.assessment.findings);
         Some(Swept {
             count: check.count()?,
-            without: sweep.without,
+            without_crash: sweep.without,
             weak_services: weak.map(|swept| swept.point.step.service.clone()).inserted(),
             failing: verdicts.filter(|verdict| !verdict.is_healthy()).collect(),
             broken: findings.map(|finding| finding.promise).inserted(),
@@ -194,7 +194,7 @@ impl Swept {
 
     /// The verdicts other than *healthy* of its own run and of its sweep, worst first.
     pub fn verdicts(&self) -> BTreeSet<Verdict> {
-        let runs = [self.without, self.candidate.run.assessment.verdict];
+        let runs = [self.without_crash, self.candidate.run.assessment.verdict];
         let all = self.failing.iter().copied().chain(runs);
         all.filter(|verdict| !verdict.is_healthy()).inserted()
     }
@@ -219,7 +219,7 @@ impl Swept {
     }
 
     /// True for a change that is no known cure for the failures of the original. It may hold only because a fault misses it.
-    pub fn is_long_shot(&self, original: &Swept) -> bool {
+    pub fn is_no_known_cure(&self, original: &Swept) -> bool {
         let (proposal, kinds) = (self.proposal(), original.kinds_to_cure());
         let is_cure = |edit: &usize| EDITS[*edit].cures.iter().any(|kind| kinds.contains(kind));
         proposal.setting.is_some() || proposal.edits.first().is_some_and(|first| !is_cure(first))
@@ -244,6 +244,6 @@ impl Swept {
             .faults
             .iter()
             .any(|line| line.fault.kind() == FaultKind::Crash);
-        self.without.kind().is_some() || !has_crash && self.candidate.run.assessment.verdict.kind().is_some()
+        self.without_crash.kind().is_some() || !has_crash && self.candidate.run.assessment.verdict.kind().is_some()
     }
 }

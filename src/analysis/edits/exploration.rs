@@ -10,7 +10,7 @@ use std::collections::BTreeSet;
 /// Limit of texts that are proposed.
 const TEXTS_MAX: usize = 500;
 
-/// Limit of edits in one text. The same edit at two places counts twice.
+/// Limit of edits in one text. Unlike in [`RULES_MAX`], the same edit at two places counts twice.
 const EDITS_MAX: usize = 4;
 
 /// Puts a setting behind all named edits.
@@ -69,7 +69,7 @@ impl Exploration {
 
     /// Adds the proposals of the edits that cure these kinds of failure. On the original, edits for all kinds are tried.
     pub fn extend(&mut self, original: &Swept, design: &Swept, kinds: &[FindingKind]) {
-        if design.is_long_shot(original) {
+        if design.is_no_known_cure(original) {
             return;
         }
         let (proposal, original) = (design.proposal(), &original.proposal().text);

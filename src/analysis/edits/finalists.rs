@@ -31,7 +31,7 @@ pub(super) enum OfferSlot {
     AssumingRepair,
     /// A repair by another broker product. Offered only if there is no other repair.
     OtherProduct,
-    Step,
+    PartialFix,
     Choice(Weaker),
     Sibling,
 }
@@ -70,7 +70,7 @@ impl Finalist {
         let check = candidate
             .check()
             .with_variations_of(&candidate.run.text, &original.proposal().text);
-        let check = match design.is_long_shot(original) {
+        let check = match design.is_no_known_cure(original) {
             true => check.with_moved_faults(),
             false => check,
         };
@@ -78,7 +78,7 @@ impl Finalist {
     }
 }
 
-/// Returns the finalists of all slots except `OwnRepair`, the best of each slot first. If `repair` is given, only steps towards it.
+/// Returns the finalists of all slots except `OwnRepair`, the best of each slot first. If `repair` is given, only partial fixes towards it.
 pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&str]>) -> Vec<Finalist> {
     let mut finalists = Vec::new();
     let mut add = |place: OfferSlot, designs: Vec<&Rc<Swept>>| {
@@ -89,22 +89,23 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
                 .map(|design| Finalist::Edited(place, Rc::clone(design))),
         );
     };
-    add(OfferSlot::Step, steps(original, tried, repair));
+    add(OfferSlot::PartialFix, partial_fixes(original, tried, repair));
     if repair.is_some() {
         return finalists;
     }
     let holding =
         |is_it: &dyn Fn(&Swept) -> bool| Vec::from_iter(tried.iter().filter(|design| design.holds() && is_it(design)));
     let mut lesser = holding(&|design| {
-        design.proposal().is_own() && (design.proposal().setting.is_some() || design.candidate.spanned.is_some())
+        design.proposal().is_own()
+            && (design.proposal().setting.is_some() || design.candidate.party_in_transaction.is_some())
     });
-    lesser.sort_shared_by_key(|design| (design.candidate.spanned.is_some(), design.proposal().size));
+    lesser.sort_shared_by_key(|design| (design.candidate.party_in_transaction.is_some(), design.proposal().size));
     add(OfferSlot::LesserRepair, lesser);
     let assumes = |design: &&Rc<Swept>| {
         design.proposal().has(EditRole::Assumption) && !design.proposal().has(EditRole::AtMostOnce)
     };
     let mut assuming: Vec<_> = tried.iter().filter(|design| design.holds()).filter(assumes).collect();
-    assuming.sort_shared_by_key(|design| (design.candidate.spanned.is_some(), design.proposal().size));
+    assuming.sort_shared_by_key(|design| (design.candidate.party_in_transaction.is_some(), design.proposal().size));
     add(OfferSlot::AssumingRepair, assuming);
     add(
         OfferSlot::OtherProduct,
@@ -130,7 +131,7 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     finalists
 }
 
-fn steps<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) -> Vec<&'t Rc<Swept>> {
+fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) -> Vec<&'t Rc<Swept>> {
     let is_step = |design: &&Rc<Swept>| match (design.proposal(), repair) {
         (proposal, Some(repair)) => {
             let names = proposal.names();
@@ -139,27 +140,27 @@ fn steps<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) 
         }
         (proposal, None) if proposal.has(EditRole::Receiver) => design.holds(),
         // If such a design holds, it belongs in `LesserRepair` or `OtherProduct`.
-        (proposal, None) if proposal.setting.is_some() || design.candidate.spanned.is_some() => {
+        (proposal, None) if proposal.setting.is_some() || design.candidate.party_in_transaction.is_some() => {
             proposal.is_own() && !design.holds()
         }
         (proposal, None) => proposal.is_own(),
     };
-    let mut steps: Vec<_> = tried
+    let mut partial_fixes: Vec<_> = tried
         .iter()
         .filter(is_step)
         .filter(|design| is_progress(original, design))
         .collect();
     // A repeated request may be unavoidable; a repeated write to the service's database is not.
-    steps.sort_shared_by_key(|design| {
+    partial_fixes.sort_shared_by_key(|design| {
         (
             Reverse(design.worst()),
             design.fails_without_crash(),
             !design.fails_only_in_requests(),
-            design.candidate.spanned.is_some(),
+            design.candidate.party_in_transaction.is_some(),
             design.proposal().size,
         )
     });
-    steps
+    partial_fixes
 }
 
 /// True if the design works without faults, and fails only in the way that the weaker promise accepts at an outside party.

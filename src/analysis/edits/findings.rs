@@ -46,15 +46,15 @@ impl Findings {
         let (Some(design), Some(exploration)) = (design.map(Rc::new), &mut self.exploration) else {
             return;
         };
-        let is_plain = design.proposal().setting.is_none() && design.candidate.spanned.is_none();
+        let is_plain = design.proposal().setting.is_none() && design.candidate.party_in_transaction.is_none();
         if design.holds() && design.proposal().is_own() && is_plain {
             self.finalists
                 .push(Finalist::Edited(OfferSlot::OwnRepair, Rc::clone(&design)));
         }
         // A first edit may only prepare the next one; after two something must have changed.
         let is_idle = design.proposal().edits.len() > 1 && design.failing == self.original.failing;
-        let breaks_the_usual = design.candidate.undisturbed < self.original.candidate.undisturbed;
-        if !is_idle && !breaks_the_usual {
+        let is_worse_without_faults = design.candidate.undisturbed < self.original.candidate.undisturbed;
+        if !is_idle && !is_worse_without_faults {
             exploration.extend(&self.original, &design, &design.kinds_to_cure());
         }
         self.tried.push(design);
@@ -133,13 +133,13 @@ impl Findings {
     }
 
     fn qualifies(&self, place: OfferSlot, design: &Swept, offered: &Candidate, check: &DesignCheck) -> bool {
-        let is_partial = place == OfferSlot::Step && !design.proposal().has(EditRole::Receiver);
+        let is_partial = place == OfferSlot::PartialFix && !design.proposal().has(EditRole::Receiver);
         let is_good = match is_partial {
             true => judgement::is_progress_in_variations(&self.original, design, check),
             false => holds(offered, check),
         };
-        let is_lucky = design.is_long_shot(&self.original) && judgement::keeps_failure(&self.original, check);
-        // Some outage outlasts any limit, so a changed number may keep the failure. It is offered as a step.
+        let is_lucky = design.is_no_known_cure(&self.original) && judgement::keeps_failure(&self.original, check);
+        // Some outage outlasts any limit, so a changed number may keep the failure. It is offered as a partial fix.
         let is_number = design.proposal().setting_kind() == Some(SettingKind::Number);
         is_good
             && (is_partial || is_number || !is_lucky)
@@ -156,7 +156,7 @@ impl Findings {
         check: &DesignCheck,
     ) -> Offer {
         offer.kind = match place {
-            OfferSlot::Step => OfferKind::Step,
+            OfferSlot::PartialFix => OfferKind::Step,
             OfferSlot::Choice(weaker) => {
                 offer.edits.insert(0, weaker.name());
                 OfferKind::Choice
@@ -166,7 +166,7 @@ impl Findings {
         offer.remaining = judgement::caveats(&self.original, &self.failures, design, check);
         offer
             .remaining
-            .extend(offered.spanned.clone().map(Caveat::CallInTransaction));
+            .extend(offered.party_in_transaction.clone().map(Caveat::CallInTransaction));
         match design.proposal().setting_kind() {
             Some(SettingKind::Number) => {
                 // A limit that outlasts the faults of the check still fails under longer faults.

@@ -3,10 +3,10 @@
 //! - A *repair* holds in its own run and at every crash point, also with other timings and a second item.
 //!   If it is no known cure for this failure, no other fault may bring the failure back.
 //! - A *choice* does so under its weaker promise.
-//! - A *step* removes the worst kind of failure, every failure that needs no crash, or every failure of one service, also in these
-//!   variations. It may bring duplicates in exchange for something worse or for items that stay behind, and no other new kind.
-//! - No offer loses or invents an item under a kind of fault where the original did neither. Only a step may add a duplicate under
-//!   a kind of fault that the original survived. Waiting for a process that is gone for good does not count.
+//! - A *partial fix* removes the worst kind of failure, every failure that needs no crash, or every failure of one service, also in
+//!   these variations. It may bring duplicates in exchange for something worse or for items that stay behind, and no other new kind.
+//! - No offer loses or invents an item under a kind of fault where the original did neither. Only a partial fix may add a duplicate
+//!   under a kind of fault that the original survived. Waiting for a process that is gone for good does not count.
 
 use super::candidate::Swept;
 use super::offer::Caveat;
@@ -17,7 +17,7 @@ use crate::model::program::Fault;
 use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck};
 use std::collections::BTreeSet;
 
-/// True if the design qualifies as a step, judged without the variations.
+/// True if the design qualifies as a partial fix, judged without the variations.
 pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
     let (before, after) = (original.verdicts(), design.verdicts());
     let is_gone = |kind| before.contains(&Verdict::Broken(kind)) && !after.contains(&Verdict::Broken(kind));
@@ -29,7 +29,7 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
     };
     // A failure that only moves behind `until` is not gone.
     let unknown = |design: &Swept| {
-        let runs = [design.without, design.candidate.run.assessment.verdict];
+        let runs = [design.without_crash, design.candidate.run.assessment.verdict];
         design
             .failing
             .iter()
@@ -37,6 +37,7 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
             .filter(|verdict| **verdict == Verdict::Unknown)
             .count()
     };
+    // Verdicts sort worst first, so the greater one is better.
     after.iter().all(is_allowed)
         && unknown(design) <= unknown(original)
         && design.worst() != Verdict::Unknown
@@ -51,7 +52,7 @@ fn cures_a_service(original: &Swept, design: &Swept) -> bool {
     !design.fails_without_crash() && (1..before.len()).contains(&after.len()) && after.is_subset(before)
 }
 
-/// True if the design still qualifies as a step with other timings and a second item.
+/// True if the design still qualifies as a partial fix with other timings and a second item.
 pub(super) fn is_progress_in_variations(original: &Swept, design: &Swept, check: &DesignCheck) -> bool {
     let worst = variations(check)
         .map(|failure| failure.verdict)
@@ -119,7 +120,7 @@ fn at_crash_points(design: &Swept, mut gone: Option<FindingKind>) -> Vec<Caveat>
     let are_sent = design.fails_only_in_requests();
     let caveat = |verdict: Verdict| {
         let points = design.failing.iter().filter(|other| **other == verdict).count();
-        match points == 0 || design.without == verdict && verdict.kind().is_some() {
+        match points == 0 || design.without_crash == verdict && verdict.kind().is_some() {
             true => Caveat::OwnFaults(verdict),
             false => Caveat::CrashPoints {
                 gone: gone.take(),
