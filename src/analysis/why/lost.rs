@@ -16,8 +16,8 @@ use crate::base::fact::EventId;
 use crate::base::value::Row;
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::Expr;
-use crate::model::program::routes::Routes;
-use crate::model::program::{PromiseKind, Relation, Request, Service};
+use crate::model::program::routes::{Routes, TriggerBlock};
+use crate::model::program::{PromiseKind, Relation, Request, Service, TriggerKind};
 
 /// An item that has no effect.
 pub(super) struct LostItem<'a, 's> {
@@ -148,9 +148,12 @@ impl<'a, 's> LostItem<'a, 's> {
             let is_open = |step| !self.journey.succeeded_later((pass.instance, step), end.event);
             (pending.is_some_and(is_open) || pending.is_none() && matches!(pass.end, PassOutcome::Failed(_)))
                 .then_some(())?;
-            let is_again = pass.message.is_some() || trace.followed(pass).is_some();
+            let polls = |block: TriggerBlock| matches!(block.kind(trace.program), TriggerKind::Every(_));
+            let finds_row_again = trace.block(pass).is_some_and(polls)
+                && self.open_rows().any(|row| pass.has_step(|id| trace.finds(id, row)));
+            let resumes_after_restart = pass.message.is_some() || trace.followed(pass).is_some() || finds_row_again;
             match pass.end {
-                _ if is_again && trace.final_end(pass.instance).is_some() => {
+                _ if resumes_after_restart && trace.final_end(pass.instance).is_some() => {
                     say!(trace, [end.event] => why_not_restarted(clause(end)))
                 }
                 PassOutcome::ProcessEnded(_) => say!(trace, [end.event] => why_forgotten(clause(end))),

@@ -64,7 +64,7 @@ impl<'s> LostItem<'_, 's> {
     }
 
     /// The rows of the item that no step has forwarded, the last one first.
-    fn open_rows(&self) -> impl Iterator<Item = Entry> {
+    pub(super) fn open_rows(&self) -> impl Iterator<Item = Entry> {
         let trace = self.trace;
         let is_done = self.journey.steps_backwards().any(|(_, id)| {
             let is_sent = trace.outcome(id).is_some() && trace.failure(id).is_none();
