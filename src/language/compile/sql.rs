@@ -219,8 +219,13 @@ impl Compiler<'_> {
         {
             other.name.text = name.clone();
         }
+        let is_broker = |owner: &Ident| self.symbols.brokers.iter().any(|broker| broker.name == owner.text);
         match other == *table {
             true => exact,
+            // The author means a queue, so the error is about the broker's name.
+            false if table.owner.as_ref().is_some_and(is_broker) => {
+                self.symbols.table(databases, &other, service).or(exact)
+            }
             false => self.symbols.table(databases, &other, service),
         }
     }

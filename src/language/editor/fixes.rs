@@ -31,7 +31,7 @@ mod unsupported;
 mod words;
 
 use crate::language::CheckedText;
-use crate::language::diagnostics::{Diagnostic, Fix, FixAction, Mistake, Problem, Span};
+use crate::language::diagnostics::{Diagnostic, Fix, FixAction, Mistake, NameKind, Problem, Span};
 use crate::language::lexer::{Token, TokenKind};
 use context::ErrorContext;
 use lined_text::{LinedText, TextLine};
@@ -129,6 +129,13 @@ const NAME_RULES: [FixRule; 8] = [
 /// The errors of a text, in source order, with the messages of known mistakes and the edits that remove them.
 pub fn explain(text: &str, checked: CheckedText) -> Vec<Diagnostic> {
     let errors = (checked.syntax_errors, checked.diagnostics.len());
+    let unread_lines = Vec::from_iter(
+        checked
+            .diagnostics
+            .iter()
+            .take(checked.syntax_errors)
+            .map(|found| found.line),
+    );
     let mut diagnostics = crate::language::sorted(checked.diagnostics);
     if diagnostics.iter().any(|found| found.problem.is_limit()) {
         return diagnostics;
@@ -136,6 +143,10 @@ pub fn explain(text: &str, checked: CheckedText) -> Vec<Diagnostic> {
     let source = LinedText::new(text);
     if let Some(only) = headers::no_program(&source, &diagnostics) {
         return vec![only];
+    }
+    // Each `publish` declares the fields of its queue, so they are unknown while one cannot be read.
+    if unread_lines.into_iter().any(|line| is_in_publish(&source, line)) {
+        diagnostics.retain(|found| !is_unknown_field(&found.problem));
     }
     let trial = FixTrial::new(errors);
     let program = checked.scenario.map(|scenario| scenario.program);
@@ -145,6 +156,20 @@ pub fn explain(text: &str, checked: CheckedText) -> Vec<Diagnostic> {
         }
     }
     without_consequences(text, crate::language::sorted(diagnostics))
+}
+
+fn is_in_publish(source: &LinedText<'_>, line: u32) -> bool {
+    let index = (line as usize)
+        .checked_sub(1)
+        .filter(|index| *index < source.lines.len());
+    index.is_some_and(|index| {
+        let first = &source.lines[source.statement(index)];
+        first.tokens.iter().any(|token| token.text == "publish")
+    })
+}
+
+fn is_unknown_field(problem: &Problem) -> bool {
+    matches!(problem, Problem::Unknown { thing, .. } if *thing == NameKind::Field)
 }
 
 /// True for errors of lines that are in the wrong column, or seem to be.

@@ -452,3 +452,45 @@ fn messages_in_german() {
     assert!(matches!(&diagnostics[0].problem, Problem::Expected { near: Some(near), .. } if &**near == "until"));
     assert_eq!(diagnostics[0].expected(Language::De)[5], "`until`");
 }
+
+const SENDER_AND_RECEIVER: &str = "scenario s
+database shop
+  table orders (id int, total int)
+broker bus
+  queue events
+service Shop on shop
+  at 0s
+    publish events (id = 1, total = 5)
+  receive events as m
+    insert into orders (id, total) values (:m.id, :m.total)
+";
+
+#[test]
+fn a_publish_with_a_syntax_error_causes_no_errors_in_its_receivers() {
+    for mistake in [
+        "total = \"five\")",
+        "total 5)",
+        "total = 5) twice",
+        "total =\n      = 5)",
+    ] {
+        let errors = all(&SENDER_AND_RECEIVER.replace("total = 5)", mistake));
+        assert_eq!(errors.lines().count(), 1, "{errors}");
+    }
+}
+
+#[test]
+fn an_unknown_field_is_reported_beside_a_syntax_error_of_another_statement() {
+    let errors = all(&format!("{SENDER_AND_RECEIVER}    commit twice\n").replace(":m.total", ":m.price"));
+    assert!(errors.contains("There is no field `price`"), "{errors}");
+}
+
+#[test]
+fn a_select_from_a_queue_says_that_its_broker_is_no_database() {
+    for line in [
+        "    rows = select id from bus.events",
+        "promise value (select count(*) from shop.orders) = (select count(*) from bus.events)",
+    ] {
+        let errors = all(&format!("{SENDER_AND_RECEIVER}{line}\n"));
+        assert!(errors.contains("There is no database `bus`"), "{errors}");
+    }
+}
