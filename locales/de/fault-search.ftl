@@ -29,7 +29,7 @@ search-runs = { $faults ->
 search-parts = { $faults ->
     [2] Paare von Störungen
    *[other] Je { $faults } Störungen
-}: { $done } von { $parts } Teilen, { $runs ->
+}: { $done } von { $parts } Ausgangspunkten geprüft, { $runs ->
     [one] 1 Lauf
    *[other] { $runs } Läufe
 }.

@@ -9,7 +9,7 @@ program = Programm
 program-text = Programmtext
 title-and-texts = Titel und Texte
 program-hint = Tab rückt die Zeile ein. Escape und dann Tab verlässt das Programm. Strg+Leertaste zeigt Vorschläge.
-language-guide = Hilfe und Sprache
+language-guide = Hilfe und Syntax
 suggestions = Vorschläge
 suggestion-count = { $count ->
     [one] 1 Vorschlag

@@ -68,7 +68,7 @@ edit-clause = { $edit ->
     [resend-failed] die gescheiterten Einträge der Anfrage werden erneut gesendet, bis keiner übrig ist
     [perhaps-twice] das Versprechen lautet dann „mindestens einmal“
     [perhaps-never] das Versprechen lautet dann „höchstens einmal“
-   *[other] die Anfrage wird in der Transaktion der Arbeit gespeichert, und ein Relay sendet sie
+   *[other] Nachricht oder Aufruf wird in der Transaktion der Arbeit gespeichert und von einem Relay gesendet
 }
 
 offer-repair = Abhilfe

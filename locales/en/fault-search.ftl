@@ -31,7 +31,7 @@ search-runs = { $faults ->
 search-parts = { $faults ->
     [2] Pairs of faults
    *[other] Sets of { $faults } faults
-}: { $done } of { $parts } parts, { $runs ->
+}: { $done } of { $parts } starting points tried, { $runs ->
     [one] 1 run
    *[other] { $runs } runs
 }.

@@ -9,7 +9,7 @@ program = Program
 program-text = Program text
 title-and-texts = Title and texts
 program-hint = Tab indents the line. To leave the program, press Escape, then Tab. Ctrl+Space shows suggestions.
-language-guide = Help and language
+language-guide = Help and syntax
 suggestions = Suggestions
 suggestion-count = { $count ->
     [one] 1 suggestion

@@ -70,7 +70,7 @@ edit-clause = { $edit ->
     [resend-failed] the failed entries of the request are sent again until none is left
     [perhaps-twice] the promise becomes “at least one”
     [perhaps-never] the promise becomes “at most one”
-   *[other] the request is stored in the transaction of the work, and a relay sends it
+   *[other] the message or call is stored in the transaction of the work, and a relay sends it
 }
 
 offer-repair = Repair

@@ -29,7 +29,7 @@ pub struct FaultSearchView {
     pub paused: bool,
     /// Empty before the first search.
     pub stage: String,
-    /// "Pairs of faults: 412 of 1,225 parts, 3,310 runs.".
+    /// "Pairs of faults: 412 of 1,225 starting points tried, 3,310 runs.".
     pub progress: String,
     /// Beginnings of sets that are done, and all.
     pub share: (u64, u64),
@@ -192,7 +192,7 @@ fn stage(stage: &SearchStage, language: Language) -> String {
     text.to_owned()
 }
 
-/// Single faults have no parts, and after a result (`found`) the number of open parts has no meaning.
+/// A starting point is a combination with one fault less. Single faults have none, and after a result (`found`) they no longer matter.
 fn progress(progress: &SearchProgress, found: bool, language: Language) -> String {
     let number = |number| grouped(number, language);
     let (faults, runs) = (&progress.faults, &number(progress.runs));
@@ -331,7 +331,7 @@ mod tests {
         };
         assert_eq!(
             progress(&pairs, false, Language::En),
-            "Pairs of faults: 412 of 1,225 parts, 3,310 runs. 240 more runs were cut short: their states had been checked before."
+            "Pairs of faults: 412 of 1,225 starting points tried, 3,310 runs. 240 more runs were cut short: their states had been checked before."
         );
         assert_eq!(
             progress(&pairs, true, Language::De),
