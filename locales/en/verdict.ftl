@@ -41,7 +41,7 @@ duplicate-calls = { $about } has { $count } effects at { $place } instead of 1.
 # Arguments: $about, $place, $sequence
 out-of-order = { $about } arrived in { $place } after a later one. The sequence there is { $sequence }.
 # Arguments: $found, $place, $promised
-wrong-value = At the end, { $place } has { $found } instead of { $promised }.
+wrong-value = At the end, the value from { $place } is { $found } instead of { $promised }.
 # Arguments: $copy, $found, $original, $source
 disagree-values = At the end, { $copy } has { $found }, but { $source } has { $original }.
 breach-differs = differs
@@ -201,7 +201,7 @@ sign-not-processed = nothing processes it
 # Arguments: $place, $sequence
 sign-sequence = sequence { $sequence } in { $place }
 # Arguments: $found, $place, $promised
-sign-value = { $place } has { $found } instead of { $promised }
+sign-value = the value from { $place } is { $found } instead of { $promised }
 # Arguments: $allowed, $found, $place
 sign-size = { $place } has { $found } entries, at most { $allowed } allowed
 # Arguments: $count, $key

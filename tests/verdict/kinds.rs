@@ -1,6 +1,8 @@
 //! Kinds of findings about leftovers, values and growth, in small scenarios that differ in one line.
 
 use super::judged;
+use crashpoint::analysis::verdict;
+use crashpoint::base::texts::Language;
 use crashpoint::base::value::Value;
 
 /// Returns kind and key of each finding.
@@ -212,4 +214,25 @@ promise no b.q
 expect blocked 1
 ";
     assert_eq!(found(text), one("blocked", "1"));
+}
+
+#[test]
+fn a_wrong_value_is_not_told_as_a_number_of_rows() {
+    let text = "\
+scenario leave
+database payroll
+  table balances (days int)
+service Payroll on payroll
+  at 0s insert into balances (days) values (24)
+promise value (select days from payroll.balances) = 27
+";
+    let (scenario, _, findings) = judged(text);
+    assert_eq!(
+        verdict::sentence(&findings[0], &scenario, Language::En),
+        "At the end, the value from payroll.balances is 24 instead of 27."
+    );
+    assert_eq!(
+        verdict::sentence(&findings[0], &scenario, Language::De),
+        "Am Ende ist der Wert aus payroll.balances 24 statt 27."
+    );
 }
