@@ -16,8 +16,8 @@ use crate::base::fact::EventId;
 use crate::base::value::Row;
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::Expr;
-use crate::model::program::routes::{Routes, TriggerBlock};
-use crate::model::program::{PromiseKind, Relation, Request, Service, TriggerKind};
+use crate::model::program::routes::Routes;
+use crate::model::program::{PromiseKind, Relation, Request, Service};
 
 /// An item that has no effect.
 pub(super) struct LostItem<'a, 's> {
@@ -148,8 +148,7 @@ impl<'a, 's> LostItem<'a, 's> {
             let is_open = |step| !self.journey.succeeded_later((pass.instance, step), end.event);
             (pending.is_some_and(is_open) || pending.is_none() && matches!(pass.end, PassOutcome::Failed(_)))
                 .then_some(())?;
-            let polls = |block: TriggerBlock| matches!(block.kind(trace.program), TriggerKind::Every(_));
-            let finds_row_again = trace.block(pass).is_some_and(polls)
+            let finds_row_again = trace.block(pass).is_some_and(|block| block.polls(trace.program))
                 && self.open_rows().any(|row| pass.has_step(|id| trace.finds(id, row)));
             let resumes_after_restart = pass.message.is_some() || trace.followed(pass).is_some() || finds_row_again;
             match pass.end {

@@ -33,6 +33,11 @@ impl TriggerBlock {
         &self.service(program).triggers[usize::from(self.trigger)].kind
     }
 
+    /// True for an `every` block.
+    pub(crate) fn polls(self, program: &Program) -> bool {
+        matches!(self.kind(program), TriggerKind::Every(_))
+    }
+
     /// A `keep` block lies inside another one, and counts as a part of that.
     pub fn range(self, program: &Program) -> Range<Pc> {
         let service = self.service(program);

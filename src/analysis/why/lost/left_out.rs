@@ -9,8 +9,8 @@ use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::expression::ErrorClass;
+use crate::model::program::Request;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Request, TriggerKind};
 
 impl<'s> LostItem<'_, 's> {
     /// The statement that should have made the effect was executed, and changed no row.
@@ -95,7 +95,7 @@ impl<'s> LostItem<'_, 's> {
             .is_none()
             .then_some(())?;
         let blocks = TriggerBlock::all(trace.program).filter(|block| block.service == service);
-        let mut pollers = blocks.filter(|block| matches!(block.kind(trace.program), TriggerKind::Every(_)));
+        let mut pollers = blocks.filter(|block| block.polls(trace.program));
         pollers.find_map(|block| {
             let (pc, step, _) = block
                 .steps(trace.program)

@@ -158,7 +158,7 @@ impl<'s> LostItem<'_, 's> {
         let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != writing_block);
         let mut later = writing_block.steps(trace.program).filter(|(other, ..)| *other > pc);
         let leads_on = last.relation == self.effect.source() || later.any(|(.., step)| self.routes.leads_on(step));
-        let is_once = !matches!(writing_block.kind(trace.program), TriggerKind::Every(_)) && !self.was_in_memory(by);
+        let is_once = !writing_block.polls(trace.program) && !self.was_in_memory(by);
         (is_once && !leads_on && !self.journey.entries.iter().any(is_taken)).then_some(())?;
         say!(trace, [by] => why_no_route(place(self.effect), place(last.relation), label(by), who(by)))
     }
