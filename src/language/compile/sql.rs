@@ -219,14 +219,15 @@ impl Compiler<'_> {
         {
             other.name.text = name.clone();
         }
+        if other == *table {
+            return exact;
+        }
+        let found = self.symbols.table(databases, &other, service);
         let is_broker = |owner: &Ident| self.symbols.brokers.iter().any(|broker| broker.name == owner.text);
-        match other == *table {
-            true => exact,
+        match table.owner.as_ref().is_some_and(is_broker) {
             // The author means a queue, so the error is about the broker's name.
-            false if table.owner.as_ref().is_some_and(is_broker) => {
-                self.symbols.table(databases, &other, service).or(exact)
-            }
-            false => self.symbols.table(databases, &other, service),
+            true => found.or(exact),
+            false => found,
         }
     }
 
