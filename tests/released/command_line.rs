@@ -1,20 +1,23 @@
 //! Command lines keep their exit status and their JSON keys. Keys may be added, and wording may change.
 
-use crate::{folder, read, rows};
+use crate::{RELEASES, folder, read, rows};
 use serde_json::Value;
 use std::collections::BTreeSet;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
 
 /// Stands for an empty folder in a command line.
 const OUT: &str = "$OUT";
+/// Stands for a copy of the folder `inputs`, which the commands of a release change one after the other.
+const COPY: &str = "$COPY";
 
 /// Runs a command line in the folder of a release. No argument has a space.
 fn crashpoint(release: &str, line: &str, out: &Path) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
     for word in line.split(' ') {
-        match word {
-            OUT => command.arg(out),
+        match word.split_once('/') {
+            Some((COPY, name)) => command.arg(out.join(name)),
+            _ if word == OUT => command.arg(out),
             _ => command.arg(word.trim_matches('\'')),
         };
     }
@@ -70,19 +73,35 @@ fn check(release: &str, [status, line, expected]: &[String; 3], out: &Path) -> R
     }
 }
 
+fn copy_of_inputs(release: &str) -> PathBuf {
+    let copy = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("released-inputs-{}", std::process::id()));
+    std::fs::create_dir_all(&copy).expect("a temporary folder");
+    let entries = std::fs::read_dir(folder().join(release).join("inputs")).expect("the inputs");
+    for entry in entries
+        .map(|entry| entry.expect("an entry"))
+        .filter(|entry| entry.path().is_file())
+    {
+        std::fs::copy(entry.path(), copy.join(entry.file_name())).expect("the file is copied");
+    }
+    copy
+}
+
 #[test]
 fn each_command_line_keeps_its_exit_status_and_json_keys() {
     let mut failures = Vec::new();
-    for (release, count) in [("7147834", 40), ("fc2d028", 42)] {
+    for (release, count) in RELEASES.into_iter().zip([40, 42, 13]) {
         let commands = rows::<3>(&format!("{release}/commands.txt"));
         assert_eq!(commands.len(), count);
         let printing = commands.iter().filter(|[_, line, _]| !line.contains(OUT));
-        failures.extend(printing.filter_map(|row| check(release, row, Path::new("")).err()));
+        let copy = copy_of_inputs(release);
+        failures.extend(printing.filter_map(|row| check(release, row, &copy).err()));
+        std::fs::remove_dir_all(&copy).expect("the temporary folder can be removed");
     }
     assert!(failures.is_empty(), "{}", failures.join("\n"));
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn the_plain_pages_of_released_links_are_still_written() {
     let links = rows::<6>("7147834/links.txt");
     let paths = links
@@ -116,7 +135,7 @@ fn the_baseline_covers_exactly_the_findings_of_its_designs() {
         let findings: Vec<_> = findings.map(|finding| keys.map(|key| finding[key].clone())).collect();
         (report["scenarios"].clone(), findings)
     };
-    for release in ["7147834", "fc2d028"] {
+    for release in RELEASES {
         let report = |line: &str| {
             let output = crashpoint(release, line, Path::new(""));
             let report: Value = serde_json::from_slice(&output.stdout).expect("JSON");
@@ -131,4 +150,20 @@ fn the_baseline_covers_exactly_the_findings_of_its_designs() {
         let (status, _) = report("check designs --baseline baseline.json --format json");
         assert_eq!(status, Some(0), "{release}");
     }
+}
+
+#[test]
+fn the_findings_of_one_cause_are_those_of_the_baseline() {
+    let joined = |report: &[u8]| -> Vec<[Value; 2]> {
+        let report: Value = serde_json::from_slice(report).expect("JSON");
+        let findings = report["findings"].as_array().expect("findings").iter();
+        let others = findings.flat_map(|finding| finding["same_cause"].as_array().expect("a list"));
+        others
+            .map(|other| ["fault", "promise"].map(|key| other[key].clone()))
+            .collect()
+    };
+    let known = joined(read("77e6abb/baseline.json").as_bytes());
+    assert_eq!(known.len(), 4);
+    let output = crashpoint("77e6abb", "check designs --format json", Path::new(""));
+    assert_eq!(joined(&output.stdout), known);
 }

@@ -39,6 +39,11 @@ mod of_fc2d028 {
     mod items;
 }
 
+#[rustfmt::skip]
+#[path = "77e6abb/items.rs"]
+#[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
+mod items_of_77e6abb;
+
 #[test]
 fn the_programs_of_users_compile_and_their_assertions_hold() {
     assert_eq!(of_7147834::UserProgram::run(), ExitCode::SUCCESS);

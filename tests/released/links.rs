@@ -1,13 +1,13 @@
 //! Links open the same scenario with the same verdict, and without a notice.
 
-use crate::{rows, start_at};
+use crate::{RELEASES, rows, start_at};
 use crashpoint::{app, language, link, scenarios};
 
 #[test]
 fn each_link_opens_its_scenario_with_the_same_verdict() {
-    let links = [rows::<6>("7147834/links.txt"), rows::<6>("fc2d028/links.txt")].concat();
-    assert_eq!(links.len(), 12 + 8);
-    for [kind, _, verdict, id, lines, address] in links {
+    let links = RELEASES.map(|release| rows::<6>(&format!("{release}/links.txt")));
+    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3]);
+    for [kind, _, verdict, id, lines, address] in links.concat() {
         let (model, _) = app::open(&start_at(&address));
         let (session, is_prediction) = (&model.session, kind.starts_with("prediction"));
         assert_eq!(*session.loaded.scenario.id, id, "{kind}");
@@ -57,8 +57,8 @@ fn each_link_of_the_page_opens_its_step_or_diagram() {
 
 #[test]
 fn the_link_of_each_preset_opens_it_without_the_notice_of_a_change() {
-    let links = ["7147834", "fc2d028"].map(|release| rows::<2>(&format!("{release}/preset-links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [203, 261]);
+    let links = RELEASES.map(|release| rows::<2>(&format!("{release}/preset-links.txt")));
+    assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261]);
     for [id, address] in links.concat() {
         let preset = scenarios::find(&id).unwrap_or_else(|| panic!("{id} is gone"));
         let decoded = link::decode(&address).unwrap_or_else(|error| panic!("{id}: {error:?}"));

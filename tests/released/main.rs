@@ -5,7 +5,7 @@
 //! | file | promise | test |
 //! |---|---|---|
 //! | `user.rs` | compiles unchanged against the library, and its assertions hold | `library` |
-//! | `items.rs` | names every public item, method, field and variant, and compiles | `library` |
+//! | `items.rs` | names every public item, method, field and variant, and compiles; since 77e6abb not with a new variant or field | `library` |
 //! | `commands.txt`, `inputs/` | each command line keeps its exit status and JSON keys | `command_line` |
 //! | `baseline.json`, `designs/` | the baseline covers the findings of these designs | `command_line` |
 //! | `links.txt` | each link opens the same scenario or step with the same verdict | `links` |
@@ -15,7 +15,7 @@
 //!
 //! `paths` imports every public item of 7147834. `former_names` tests the deprecated names of the library before that.
 //!
-//! Only a browser reads the names of the storage keys: `tests/browser/released.rs`.
+//! Only a browser reads the names of the storage keys: `tests/external/browser/released.rs`.
 #![forbid(unsafe_code)]
 
 use crashpoint::app::core::session::{StartOptions, ThemeChoice};
@@ -29,6 +29,8 @@ mod library;
 mod links;
 mod paths;
 mod storage;
+
+const RELEASES: [&str; 3] = ["7147834", "fc2d028", "77e6abb"];
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")
