@@ -55,6 +55,9 @@ mod suggestions;
 mod switches;
 mod verdict;
 
+/// The root of the checkout, for the modules that `tests/external` shares.
+const ROOT: &str = env!("CARGO_MANIFEST_DIR");
+
 /// Cargo does not look for test files here, so one that nobody declares would never run.
 #[test]
 fn every_test_file_is_a_module_or_a_program() {

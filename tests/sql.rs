@@ -1,6 +1,6 @@
 //! SQL statements and their rows. The cases are those that the conformance tests compare with PostgreSQL.
 
-#[path = "conformance/database/history.rs"]
+#[path = "external/conformance/database/history.rs"]
 #[allow(dead_code)]
 mod history;
 
@@ -14,7 +14,7 @@ use crashpoint::model::sql::{DatabaseSchema, Statement};
 use history::{Action, History};
 use std::collections::BTreeMap;
 
-const CASES: &str = include_str!("conformance/database/cases/statements.txt");
+const CASES: &str = include_str!("external/conformance/database/cases/statements.txt");
 
 /// The statements of a case, each on a line of one service.
 fn compile(history: &History) -> Result<(DatabaseSchema, Vec<Option<Statement>>), String> {

@@ -31,9 +31,9 @@ POSTGRESQL_VERSION=18
 RABBITMQ_VERSION=4.2
 export CRASHPOINT_SERVERS=$SERVER_TOOLS/postgresql-$POSTGRESQL_VERSION-rabbitmq-$RABBITMQ_VERSION
 # One folder for each content of the pom.
-POM_CHECKSUM=$(cksum tests/conformance/java/pom.xml 2>/dev/null || true)
+POM_CHECKSUM=$(cksum tests/external/conformance/java/pom.xml 2>/dev/null || true)
 JARS_ROOT=$TOOLS/jars-${POM_CHECKSUM%% *}
-POM_CHECKSUM=$({ cat tests/conformance/applications/*/pom.xml | cksum; } 2>/dev/null || true)
+POM_CHECKSUM=$({ cat tests/external/conformance/applications/*/pom.xml | cksum; } 2>/dev/null || true)
 export CRASHPOINT_LIBRARIES=$TOOLS/libraries-${POM_CHECKSUM%% *}
 export CRASHPOINT_CLASSPATH="$PWD/target/java:$JARS_ROOT/*"
 PATH=$TRUNK_ROOT/bin:$BINDGEN_ROOT/bin:$CRASHPOINT_BINARYEN/node_modules/.bin:$SHELLCHECK_ROOT/bin:$TOOLS/nodejs/bin:$TOOLS/firefox/bin:$PATH

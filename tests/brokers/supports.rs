@@ -124,7 +124,7 @@ fn every_rule_has_a_scenario_that_shows_it() {
 
 #[test]
 fn only_products_with_a_server_in_the_conformance_tests_count_as_compared() {
-    let results = include_str!("../conformance/checked.txt");
+    let results = include_str!("../../src/catalog/checked.txt");
     for product in product::all() {
         let is_run = results.contains(product.short_title());
         assert_eq!(product.details().compared, is_run, "{}", product.name);
@@ -133,9 +133,11 @@ fn only_products_with_a_server_in_the_conformance_tests_count_as_compared() {
 
 #[test]
 fn every_rule_of_kafka_and_artemis_was_played_on_the_real_server_or_names_the_documentation() {
-    let report = include_str!("../conformance/REPORT.md");
+    let report = include_str!("../external/conformance/REPORT.md");
     for product in ["kafka", "artemis"].into_iter().filter_map(product::find) {
-        let is_played = |name: &&str| report.contains(&format!("\n| {name} | {} |", product.short_title()));
+        let start = format!("- Run on {}: ", product.short_title());
+        let lists = || report.lines().filter_map(|line| line.strip_prefix(&start));
+        let is_played = |name: &&str| lists().any(|list| list.split(", ").any(|played| played == *name));
         // Seven days cannot be played; the report compares the number.
         let is_default =
             |name: &&str| *name == "kafka-default-retention" && report.contains("`retention.ms=604800000` is");

@@ -29,7 +29,7 @@ impl Grammar {
 
     /// Reads a file of this folder at run time, so that a change of it needs no build.
     pub fn read_file(name: &str) -> Grammar {
-        let path = format!("{}/tests/generated/{name}", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("{}/tests/generated/{name}", crate::ROOT);
         let file = std::fs::read_to_string(path).expect("the grammar");
         let mut rules: BTreeMap<String, Vec<Alternative>> = BTreeMap::new();
         let mut name = "";

@@ -68,7 +68,7 @@ impl Chromium {
             }
         }
         panic!(
-            "{command} reported no port after {STARTS_MAX} starts (`make browser` installs it); its last message: {message}"
+            "{command} reported no port after {STARTS_MAX} starts (`make test-browser` installs it); its last message: {message}"
         );
     }
 

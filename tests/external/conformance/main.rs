@@ -1,5 +1,5 @@
 //! Conformance tests: compare the engine with real servers. `make conformance`, or with the servers installed
-//! `cargo test --test conformance -- [PART] [OPTION]...`.
+//! `cargo test -p crashpoint-external --test conformance -- [PART] [OPTION]...`.
 //!
 //! It has its own `main`, because each part starts its servers once. Without a part the first three run.
 //!
@@ -23,10 +23,10 @@
 #![allow(clippy::disallowed_types, clippy::disallowed_methods)]
 
 mod database;
-#[path = "../generated/grammar.rs"]
+#[path = "../../generated/grammar.rs"]
 mod grammar;
 mod options;
-#[path = "../support/random.rs"]
+#[path = "../../support/random.rs"]
 mod random;
 mod report;
 mod scenarios;
@@ -43,6 +43,9 @@ use options::Options;
 use std::process::ExitCode;
 use summary::Summary;
 
+/// The root of the checkout.
+const ROOT: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../..");
+
 /// Name and function of a part.
 type Part = (&'static str, fn(&Options) -> Vec<Summary>);
 
@@ -58,6 +61,8 @@ fn main() -> ExitCode {
         scenarios::work();
         return ExitCode::SUCCESS;
     }
+    // Cargo starts a test in the folder of its package, but people type `--file` and `--journal` in the checkout.
+    std::env::set_current_dir(ROOT).expect("the checkout");
     let names: Vec<&str> = PARTS.iter().map(|(name, _)| *name).collect();
     let options = match Options::read(std::env::args().skip(1), &names) {
         Ok(options) => options,
@@ -97,7 +102,7 @@ fn report_gaps(summaries: &[Summary]) -> bool {
     }
     systems.dedup();
     for system in &systems {
-        // tools/stages repeats these lines at the end of `make test`.
+        // tools/stages repeats these lines at the end of `make test-all`.
         eprintln!("skipped: nothing was compared with {system}");
     }
     !systems.is_empty()

@@ -1,4 +1,4 @@
-//! The applications of `tests/conformance/applications`, and the preset that each stands for.
+//! The applications of `tests/external/conformance/applications`, and the preset that each stands for.
 
 pub struct Library {
     pub title: &'static str,

@@ -16,15 +16,15 @@
     reason = "the harness waits for a browser"
 )]
 
-#[path = "../tests/browser/chromium.rs"]
+#[path = "../browser/chromium.rs"]
 mod chromium;
-#[path = "../tests/browser/gestures.rs"]
+#[path = "../browser/gestures.rs"]
 #[allow(dead_code, reason = "the tests use the rest")]
 mod gestures;
-#[path = "../tests/browser/page.rs"]
+#[path = "../browser/page.rs"]
 #[allow(dead_code, reason = "the tests use the rest")]
 mod page;
-#[path = "../tests/browser/server.rs"]
+#[path = "../browser/server.rs"]
 #[allow(dead_code, reason = "the tests use the rest")]
 mod server;
 
@@ -140,7 +140,7 @@ fn all_presets(click: Cost) {
 }
 
 /// A scenario with many pairs of faults.
-const LARGE: &str = include_str!("../tests/browser/large.crash");
+const LARGE: &str = include_str!("../browser/large.crash");
 
 /// Duration of a measurement.
 const WATCHED: Duration = Duration::from_secs(8);

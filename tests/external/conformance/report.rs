@@ -1,10 +1,11 @@
 //! The committed report. Each part writes its own chapter, so a run of one part leaves the others as they are.
 
+use crate::ROOT;
 use crate::options::Options;
 use crate::servers::Installation;
 use crate::summary::{Summary, Verdict};
 use std::fmt::Write;
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::process::Command;
 use std::sync::OnceLock;
 
@@ -18,9 +19,7 @@ pub const JAVA: &str = "Java clients";
 pub const LIBRARIES: &str = "Libraries";
 pub const GENERATED: &str = "Generated programs";
 pub const GENERATED_JAVA: &str = "Generated programs with Java clients";
-const STEERING: &str = "Where the harness decides";
-const CHAPTERS: [&str; 9] = [
-    STEERING,
+const CHAPTERS: [&str; 8] = [
     DATABASE,
     SPECS,
     GENERATED,
@@ -31,30 +30,30 @@ const CHAPTERS: [&str; 9] = [
     SCENARIOS,
 ];
 
-/// Steps that give a server its time or make a choice for it, each with its reason.
-const STEERING_TEXT: &str = include_str!("steering.md");
+const REPORT: &str = "tests/external/conformance/REPORT.md";
+const HEADING: &str = "# Conformance report
 
-/// Path of a file beside the report.
-pub fn path(name: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR"))
-        .join("tests/conformance")
-        .join(name)
+Each chapter has its totals, and every run that disagreed or was not run. [steering.md](steering.md) says where the harness decides.
+";
+
+/// Reads a file of the checkout; one that is missing is empty.
+pub fn load(path: &str) -> String {
+    std::fs::read_to_string(Path::new(ROOT).join(path)).unwrap_or_default()
 }
 
-/// Writes a file beside the report.
-pub fn save(name: &str, text: &str) {
-    if let Err(error) = std::fs::write(path(name), text) {
-        println!("{name} cannot be written: {error}");
+/// Writes a file of the checkout.
+pub fn save(path: &str, text: &str) {
+    if let Err(error) = std::fs::write(Path::new(ROOT).join(path), text) {
+        println!("{path} cannot be written: {error}");
     }
 }
 
 /// Replaces one chapter.
 pub fn write_chapter(title: &str, text: &str) {
-    let before = std::fs::read_to_string(path("REPORT.md")).unwrap_or_default();
-    let mut out = "# Conformance report\n".to_string();
+    let before = load(REPORT);
+    let mut out = HEADING.to_string();
     for chapter in CHAPTERS {
         let text = match chapter {
-            STEERING => Some(STEERING_TEXT),
             SELECTED if title == SCENARIOS => None,
             _ if chapter == title => Some(text),
             _ => chapter_of(&before, chapter),
@@ -64,7 +63,7 @@ pub fn write_chapter(title: &str, text: &str) {
             let _ = writeln!(out, "\n## {chapter}\n\n{}", text.trim());
         }
     }
-    save("REPORT.md", &out);
+    save(REPORT, &out);
 }
 
 fn chapter_of<'r>(report: &'r str, title: &str) -> Option<&'r str> {
@@ -91,10 +90,7 @@ pub fn commit() -> &'static str {
     static COMMIT: OnceLock<String> = OnceLock::new();
     COMMIT.get_or_init(|| {
         let mut git = Command::new("git");
-        let found = git
-            .args(["rev-parse", "--short=8", "HEAD"])
-            .current_dir(path(""))
-            .output();
+        let found = git.args(["rev-parse", "--short=8", "HEAD"]).current_dir(ROOT).output();
         let found = found.ok().filter(|output| output.status.success());
         found.map_or("unknown".to_string(), |output| {
             String::from_utf8_lossy(&output.stdout).trim().to_string()

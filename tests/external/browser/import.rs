@@ -123,7 +123,7 @@ fn a_diagram_becomes_a_sound_design_and_a_comment() {
         page.open("").await;
         allow_clipboard(page).await;
         page.becomes(VERDICT, LOST).await;
-        paste(page, include_str!("../fixtures/own-flow/signup.mmd")).await;
+        paste(page, include_str!("../../fixtures/own-flow/signup.mmd")).await;
         page.click(".reading-all").await;
         page.click(".switches-toggle").await;
         for key in ["outbox:Signup", "key:Stripe"] {

@@ -4,8 +4,11 @@ use super::cell::{Cell, CellResult, Outcome};
 use super::selection::{self, ScenarioSource};
 use super::systems::{server_of, title};
 use crate::options::Options;
-use crate::report::{GENERATED, GENERATED_JAVA, JAVA, SCENARIOS, SELECTED, path, save, write_chapter, written_by};
+use crate::report::{GENERATED, GENERATED_JAVA, JAVA, SCENARIOS, SELECTED, load, save, write_chapter, written_by};
 use std::fmt::Write;
+
+/// The results that the page shows.
+const CHECKED: &str = "src/catalog/checked.txt";
 
 /// Products with rules in the engine but without a conformance test.
 const NOT_TESTED: &str =
@@ -104,27 +107,24 @@ pub fn write(
     let mut out = written_by(options, &arguments(part, options));
     heading(&mut out, versions, results, &distinct(results, |cell| cell.system));
     if options.programs == 0 {
-        by_scenario(&mut out, results);
+        names(&mut out, results);
     }
     disagreeing(&mut out, results);
     other_order(&mut out, results);
     repeated(&mut out, results);
     not_run(&mut out, results);
     out += appendix;
-    if matches!(chapter, Chapter::Scenarios | Chapter::Java) {
-        by_point(&mut out, results);
-    }
     write_chapter(name, &out);
     let is_renewed = |line: &str| {
         let is_java = ["kafka", "artemis"].iter().any(|system| line.contains(title(system)));
         let is_run = |(cell, _): &(Cell, CellResult)| line.split(' ').next() == Some(cell.id.as_str());
         is_java == (chapter == Chapter::Java) && (chapter == Chapter::Scenarios || results.iter().any(is_run))
     };
-    let before = std::fs::read_to_string(path("checked.txt")).unwrap_or_default();
+    let before = load(CHECKED);
     let renewed = checked(versions, results);
     let kept = before.lines().filter(|line| !is_renewed(line));
     save(
-        "checked.txt",
+        CHECKED,
         &(kept.chain(renewed.lines()).collect::<Vec<_>>().join("\n") + "\n"),
     );
 }
@@ -194,25 +194,13 @@ fn heading(out: &mut String, versions: &[(&str, String)], results: &[(Cell, Cell
     let _ = writeln!(out, "| total | | {scenarios} | {} |", total.columns());
 }
 
-fn by_scenario(out: &mut String, results: &[(Cell, CellResult)]) {
-    let _ = writeln!(
-        out,
-        "\n### By scenario\n\n| scenario | system | cells | run | agreeing |\n|---|---|---:|---:|---:|"
-    );
-    for (id, system) in distinct(results, |cell| (&cell.id, cell.system)) {
-        let count = Count::of(
-            results
-                .iter()
-                .filter(|(cell, _)| (&cell.id, cell.system) == (id, system)),
-        );
-        let _ = writeln!(
-            out,
-            "| {id} | {} | {} | {} | {} |",
-            title(system),
-            count.cells,
-            count.run(),
-            count.agree
-        );
+/// Names the scenarios of each system. `tests/brokers/supports.rs` looks for those of a product's rules.
+fn names(out: &mut String, results: &[(Cell, CellResult)]) {
+    let _ = writeln!(out, "\n### Scenarios by system\n");
+    let played = distinct(results, |cell| (cell.id.as_str(), cell.system));
+    for system in distinct(results, |cell| cell.system) {
+        let ids = played.iter().filter(|(_, own)| *own == system).map(|(id, _)| *id);
+        let _ = writeln!(out, "- Run on {}: {}", title(system), Vec::from_iter(ids).join(", "));
     }
 }
 
@@ -298,46 +286,6 @@ fn distribution(done: &CellResult) -> String {
         _ => format!("{verdict} ({times} of {all})"),
     });
     each.collect::<Vec<_>>().join(", ")
-}
-
-/// Table of all cells, grouped by scenario, prediction and real verdict.
-fn by_point(out: &mut String, results: &[(Cell, CellResult)]) {
-    let _ = writeln!(
-        out,
-        "\n### By crash point\n\nCrash points with the same predicted and real verdict share a line.\n"
-    );
-    let mut lines: Vec<(String, Vec<String>)> = Vec::new();
-    for (cell, done) in results {
-        let real = match done.real.is_empty() {
-            true => "not run".to_string(),
-            false => distribution(done),
-        };
-        let mark = match done.outcome {
-            Outcome::Agrees => "yes",
-            Outcome::OtherOrder { .. } => "other order",
-            Outcome::Disagrees(_) => "no",
-            Outcome::NotRun(_) => "",
-        };
-        let key = format!(
-            "{} | {} | {} | {real} | {mark}",
-            cell.id,
-            title(cell.system),
-            done.predicted
-        );
-        let point = cell.name().trim_start_matches("crash ").trim_end_matches(" restart 5s");
-        match lines.iter_mut().find(|(known, _)| *known == key) {
-            Some((_, points)) => points.push(point.to_string()),
-            None => lines.push((key, vec![point.to_string()])),
-        }
-    }
-    let lines = lines
-        .into_iter()
-        .map(|(key, points)| format!("{key} | {}", points.join(", ")));
-    table(
-        out,
-        "scenario | system | predicted | real | agrees | crash points",
-        lines.collect(),
-    );
 }
 
 /// Lines of `O1 12 12 PostgreSQL 15.18, RabbitMQ 3.10.8`: scenario, cells, agreeing cells, systems.

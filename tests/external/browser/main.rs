@@ -1,17 +1,16 @@
-//! Tests of the page in a browser: `make browser`, or with the tools installed
-//! `trunk build && cargo test --test browser`.
+//! Tests of the page in a browser: `make test-browser`. `ONLY=dragging::` runs one file.
 //!
 //! | to test | file |
 //! |---|---|
 //! | drag, snap point, touch, undo of a drag | `dragging` |
-//! | nothing jumps during a drag; tools, zoom | `stillness` |
+//! | spare crash, list of faults, zoom | `timeline_tools` |
 //! | fault markers: gutter, strips, not reached | `markers` |
 //! | keyboard; accessibility | `keyboard`; `accessibility` |
 //! | play head; verdict at first visit | `play_head`; `first_visit` |
 //! | patterns and stories, result card, panel, splitter, welcome | `frame` |
 //! | switches, slider of a number, dragged steps | `switches` |
 //! | the 16 stories fit the window, and stay still | `one_screen` |
-//! | system picture; all presets as they open | `picture`; `every_preset` |
+//! | system picture; presets as they open, and nothing jumps during their drag | `picture`; `every_preset` |
 //! | text editor, undo of typing | `editing` |
 //! | broker products, visibility timeout | `brokers` |
 //! | comparison of designs; fault search; lessons, exercises | `comparison`; `fault_search`; `lessons` |
@@ -40,6 +39,7 @@
 //! |---|---|
 //! | `CRASHPOINT_SHOTS` | folder for screenshots: of failed tests, and of `page.screenshot("name")` |
 //! | `CRASHPOINT_SCENARIOS`, `CRASHPOINT_LANGUAGE` | scenarios and language of the module `screenshots` |
+//! | `CRASHPOINT_ALL` | all presets, in place of the sample |
 //! | `CRASHPOINT_DIST` | folder of the built page, `dist` by default |
 //! | `CRASHPOINT_AXE` | folder in which the Node package axe-core is installed |
 //! | `CHROME`, `CHROMEDRIVER` | browser and driver, searched on the PATH by default |
@@ -50,7 +50,7 @@
 mod chromium;
 mod gestures;
 mod page;
-#[path = "../support/sample.rs"]
+#[path = "../../support/sample.rs"]
 mod sample;
 mod selectors;
 mod server;
@@ -83,5 +83,5 @@ mod saved;
 mod screenshots;
 mod share_menu;
 mod start;
-mod stillness;
 mod switches;
+mod timeline_tools;

@@ -1,23 +1,28 @@
 //! The page as `crashpoint open` serves it, from a folder outside the checkout.
 //!
-//! `CRASHPOINT_PROGRAM` names an installed program, whose own page is then tested (`make installs`).
+//! `CRASHPOINT_PROGRAM` names an installed program, whose own page is then tested (`make test-install`).
 
-#[path = "../support/opened.rs"]
+#[path = "../../support/opened.rs"]
 mod opened;
 
 use crate::gestures::{Point, Pointer};
 use crate::page::{Page, with_broken_page, with_page};
 use crate::selectors::{HEALTHY, LOST, MARKERS, NOTICES, STATE, SYNTAX_ERRORS, TEXT, VERDICT};
 use opened::{Folder, Opened};
+use std::path::PathBuf;
 use std::process::Command;
+
+/// The program of the other package, which cargo does not name here. It is one folder above the tests.
+fn built_program() -> PathBuf {
+    let tests = std::env::current_exe().expect("the path of this test");
+    let program = tests.ancestors().nth(2).expect("a target folder").join("crashpoint");
+    assert!(program.is_file(), "no {}: run `make test-browser`", program.display());
+    program
+}
 
 fn open(folder: &Folder, arguments: &[&str]) -> Opened {
     let installed = std::env::var_os("CRASHPOINT_PROGRAM");
-    let mut command = Command::new(
-        installed
-            .as_deref()
-            .unwrap_or(env!("CARGO_BIN_EXE_crashpoint").as_ref()),
-    );
+    let mut command = Command::new(installed.clone().map_or_else(built_program, PathBuf::from));
     command
         .current_dir(&folder.0)
         .args(["open", "--no-browser", "--port", "0"]);

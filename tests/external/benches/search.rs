@@ -2,9 +2,9 @@
 
 #![allow(clippy::disallowed_types, reason = "a benchmark measures real time")]
 
-#[path = "../tests/oracle/model.rs"]
+#[path = "../oracle/model.rs"]
 mod model;
-#[path = "../tests/oracle/scenario.rs"]
+#[path = "../oracle/scenario.rs"]
 mod scenario;
 
 use crashpoint::analysis::{search, verdict};

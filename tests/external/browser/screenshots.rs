@@ -1,6 +1,6 @@
 //! Screenshots of the page; each test also checks that the page does not overflow horizontally.
 //!
-//! `CRASHPOINT_SHOTS=shots CRASHPOINT_SCENARIOS="O1 O5" cargo test --test browser screenshots`
+//! `CRASHPOINT_SHOTS=shots CRASHPOINT_SCENARIOS="O1 O5" make test-browser ONLY=screenshots`
 //! writes `shots/SCENARIO-WIDTH-THEME.png` (viewport) and `shots/SCENARIO-WIDTH-THEME-full.png` (full page). The
 //! default scenario is O1; `CRASHPOINT_LANGUAGE=de-DE` selects German.
 

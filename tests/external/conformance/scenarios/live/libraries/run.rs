@@ -128,7 +128,7 @@ fn layout(program: &Program, topic: Option<&String>) -> Json {
 
 /// Returns true if the application halted, and false if it came to rest.
 fn live(library: &Library, life: &str, arguments: &[&str], logs: bool) -> Fallible<bool> {
-    let classes = format!("{}/target/applications/{}", env!("CARGO_MANIFEST_DIR"), library.folder);
+    let classes = format!("{}/target/applications/{}", crate::ROOT, library.folder);
     let output = || if logs { Stdio::inherit() } else { Stdio::null() };
     let mut child = Command::new("java")
         .args(["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-cp"])

@@ -54,7 +54,7 @@ fn focusable_elements_have_an_accessible_role_and_name() {
 
 /// Violations that axe-core finds in the page as it is now, each with its first element.
 pub async fn axe_violations(page: &Page) -> Value {
-    let folder = std::env::var("CRASHPOINT_AXE").expect("CRASHPOINT_AXE is set by `make browser`");
+    let folder = std::env::var("CRASHPOINT_AXE").expect("CRASHPOINT_AXE is set by `make test-browser`");
     let axe =
         std::fs::read_to_string(format!("{folder}/node_modules/axe-core/axe.min.js")).expect("axe-core is installed");
     page.run(&format!("if (!window.axe) {{ {axe}\n }}")).await;

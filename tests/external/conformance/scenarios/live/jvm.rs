@@ -1,4 +1,4 @@
-//! A Java process that holds brokers or clients: `tests/conformance/java/Driver.java`.
+//! A Java process that holds brokers or clients: `tests/external/conformance/java/Driver.java`.
 
 use super::clock::{BUFFER, SPEED};
 use crate::servers::signal;

@@ -45,12 +45,16 @@ pub fn origin() -> &'static str {
     })
 }
 
+/// Makes a path relative to the checkout, where people type it. Cargo starts a test in the folder of its package.
+pub fn in_checkout(path: impl AsRef<Path>) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join("../..").join(path)
+}
+
 pub fn dist() -> PathBuf {
-    let dist = std::env::var_os("CRASHPOINT_DIST")
-        .map_or_else(|| Path::new(env!("CARGO_MANIFEST_DIR")).join("dist"), PathBuf::from);
+    let dist = in_checkout(std::env::var_os("CRASHPOINT_DIST").unwrap_or_else(|| "dist".into()));
     assert!(
         dist.join("index.html").is_file(),
-        "no built page in {}: run `trunk build` (or `make page`) first",
+        "no built page in {}: run `trunk build` first",
         dist.display()
     );
     dist
@@ -93,7 +97,7 @@ fn answer(mut stream: TcpStream, dist: &Path) -> std::io::Result<()> {
 }
 
 fn host() -> String {
-    let guide = include_str!("../../docs/embed.md");
+    let guide = include_str!("../../../docs/embed.md");
     let script = guide.split("```html\n").find(|part| part.starts_with("<script>"));
     let script = script
         .and_then(|part| part.split("```").next())

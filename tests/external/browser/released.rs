@@ -3,8 +3,8 @@
 use crate::page::with_page;
 use serde_json::json;
 
-const STORAGE: &str = include_str!("../released/7147834/storage.json");
-const STORAGE_WITH_PROGRESS: &str = include_str!("../released/fc2d028/page/storage.json");
+const STORAGE: &str = include_str!("../../released/7147834/storage.json");
+const STORAGE_WITH_PROGRESS: &str = include_str!("../../released/fc2d028/page/storage.json");
 
 #[test]
 fn the_released_storage_keys_are_read() {

@@ -1,7 +1,6 @@
 //! A page in a browser. Input is in `gestures.rs`.
 
 use std::panic::{AssertUnwindSafe, catch_unwind, resume_unwind};
-use std::path::PathBuf;
 use std::sync::Mutex;
 use std::time::{Duration, Instant};
 
@@ -307,7 +306,7 @@ impl Page {
 
     /// Saves a screenshot as `NAME.png` in the folder `CRASHPOINT_SHOTS`, if that is set.
     pub async fn screenshot(&self, name: &str) {
-        let Some(folder) = std::env::var_os("CRASHPOINT_SHOTS").map(PathBuf::from) else {
+        let Some(folder) = std::env::var_os("CRASHPOINT_SHOTS").map(server::in_checkout) else {
             return;
         };
         let picture = self.client.screenshot().await.expect("a picture");

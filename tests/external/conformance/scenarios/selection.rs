@@ -95,7 +95,7 @@ pub fn fixtures() -> Vec<ScenarioSource> {
 
 /// The `.crash` files of a folder of the project; the id is the file's name.
 pub fn texts_in(folder: &str) -> Vec<ScenarioSource> {
-    let entries = std::fs::read_dir(Path::new(env!("CARGO_MANIFEST_DIR")).join(folder));
+    let entries = std::fs::read_dir(Path::new(crate::ROOT).join(folder));
     let mut paths: Vec<_> = entries.expect(folder).flatten().map(|entry| entry.path()).collect();
     paths.sort();
     let read = |path: &PathBuf| {
