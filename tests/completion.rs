@@ -1,6 +1,6 @@
 //! Completion: what is offered at the caret.
 
-use crashpoint::catalog::scenarios;
+use crate::support::sample;
 use crashpoint::language::{self, Class, completions, opens_block};
 use std::collections::BTreeSet;
 
@@ -103,7 +103,7 @@ const NEW: [&str; 12] = [
 #[test]
 fn words_of_the_presets_are_offered_at_their_place() {
     let (mut keywords, mut names) = ([0_u32; 2], [0_u32; 2]);
-    for preset in scenarios::all().iter().step_by(8) {
+    for preset in sample::presets() {
         let mut known = BTreeSet::new();
         let mut start = 0;
         for line in preset.text.split_inclusive('\n') {

@@ -12,7 +12,7 @@ wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
 
 fn hashes() -> String {
     let mut text = String::new();
-    for (id, scenario) in support::presets() {
+    for (id, scenario) in support::all_presets() {
         let trace = run(&scenario.program, &support::faults(&scenario), EVENTS_MAX);
         writeln!(text, "{id} {}", trace.hash()).expect("a String takes everything");
     }
@@ -31,7 +31,7 @@ fn every_preset_has_the_committed_hash() {
 #[cfg_attr(not(target_arch = "wasm32"), test)]
 #[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
 fn two_runs_give_the_same_trace() {
-    for (id, scenario) in support::presets() {
+    for (id, scenario) in support::all_presets() {
         let faults = support::faults(&scenario);
         let once = run(&scenario.program, &faults, EVENTS_MAX).canonical();
         let twice = run(&scenario.program, &faults, EVENTS_MAX).canonical();

@@ -14,7 +14,7 @@ use std::rc::Rc;
 
 #[test]
 fn traces() {
-    for (id, scenario) in support::presets() {
+    for (id, scenario) in support::all_presets() {
         let trace = run(&scenario.program, &support::faults(&scenario), EVENTS_MAX);
         support::golden(&format!("traces/{id}.txt"), &trace.canonical());
     }
@@ -25,7 +25,7 @@ fn traces() {
 fn sweeps() {
     let (mut text, mut numbers) = (String::new(), String::new());
     let mut designs: Vec<(&str, Design)> = Vec::new();
-    for (id, scenario) in support::presets() {
+    for (id, scenario) in support::all_presets() {
         let scenario = Rc::new(scenario);
         let mut report = SweepReport::new(&scenario);
         let design = Design::of(&scenario);
@@ -55,7 +55,7 @@ fn sweeps() {
 #[test]
 fn explanations() {
     let mut text = String::new();
-    for (id, scenario) in support::presets() {
+    for (id, scenario) in support::all_presets() {
         let kept = support::faults_of_a_sweep(&scenario);
         let mut runs = vec![(String::from("as written"), support::faults(&scenario))];
         for crash_point in &run(&scenario.program, &kept, EVENTS_MAX).crash_points {

@@ -1,6 +1,6 @@
 //! Texts as people save, send and paste them give the clean text, or an error that names the cause.
 
-use crashpoint::catalog::scenarios;
+use crate::support::sample;
 use crashpoint::language;
 use crashpoint::language::input::{self, NotText, TextKind};
 
@@ -108,7 +108,7 @@ fn a_fence_is_removed_and_each_line_keeps_its_number() {
 #[test]
 fn a_valid_text_stays_as_it_is() {
     let odd = CLEAN.replace("'it''s'", "'“a”\u{a0}\t\r‘b’'").replace("why", "‘why’\r");
-    let presets = scenarios::all().iter().step_by(10).map(|preset| preset.text);
+    let presets = sample::presets().into_iter().map(|preset| preset.text);
     for text in presets.chain([&*odd]) {
         assert_eq!(clean(text), text);
     }

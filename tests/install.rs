@@ -1,4 +1,4 @@
-//! Cargo accepts each line of the project that installs from git. The build itself is the job of `make installs`.
+//! Cargo accepts each line of the project that installs from git. The build itself is the job of `make test-install`.
 
 use crate::open::opened::Folder;
 use std::collections::BTreeSet;
@@ -102,6 +102,7 @@ fn lines_of(file: &Path) -> Vec<Vec<String>> {
 }
 
 #[test]
+#[ignore = "needs git: make test-all"]
 fn cargo_accepts_each_line_that_installs_from_git() {
     for file in ["README.md", "docs/install.md", "tools/installs", "src/cli/open/page.rs"] {
         assert!(!lines_of(Path::new(file)).is_empty(), "{file} has no such line");
@@ -117,6 +118,7 @@ fn cargo_accepts_each_line_that_installs_from_git() {
 }
 
 #[test]
+#[ignore = "needs git: make test-all"]
 fn a_second_package_with_a_program_is_noticed() {
     let manifest = "[package]\nname = \"second\"\nversion = \"0.0.0\"\nedition = \"2024\"\n";
     let repository = Repository::with(&[("tests/second/Cargo.toml", manifest), ("tests/second/src/main.rs", "")]);

@@ -4,8 +4,9 @@
 //! read; and arbitrary input.
 #![cfg(not(target_arch = "wasm32"))]
 
+use crate::support::sample;
 use crashpoint::base::texts::Language;
-use crashpoint::catalog::scenarios::{self, Preset};
+use crashpoint::catalog::scenarios::Preset;
 use crashpoint::export::link::{
     COMFORTABLE, Decoded, FRAGMENT_LIMIT, LengthClass, LinkError, SharedScenario, SharedView, TEXT_LIMIT,
     changed_notice, decode, decode_among, encode, encode_among, length_class,
@@ -143,7 +144,7 @@ fn links_end_with_a_letter_or_digit_and_need_no_percent_encoding() {
 
 #[test]
 fn every_shipped_preset_has_a_short_link_that_decodes_to_it() {
-    for preset in scenarios::all() {
+    for preset in sample::presets() {
         let sample = shared(preset.text);
         let link = encode(&sample).unwrap();
         assert!(link.starts_with(&format!("1/{}.", preset.id)), "{link}");

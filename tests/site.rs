@@ -232,6 +232,7 @@ fn every_link_is_relative_and_leads_to_a_file() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn with_a_public_address_pages_have_complete_addresses_and_a_sitemap() {
     let files = by_path(site::files(Some("https://example.org/play")));
     let page = &files["q/save-then-publish/index.html"];

@@ -1,6 +1,6 @@
 //! Suggested promises: without their promises, the presets get suggestions that give the same verdict at every crash point.
 
-use crate::support;
+use crate::support::{self, sample};
 use crashpoint::analysis::search::CrashSweep;
 use crashpoint::analysis::verdict::{Verdict, broken_without_fault, suggestions};
 use crashpoint::catalog::scenarios;
@@ -76,7 +76,7 @@ const DIFFERENT: &[(&str, &str)] = &[
 fn suggested_promises_give_the_verdict_of_the_preset_at_every_crash_point() {
     let mut different: Vec<&str> = Vec::new();
     let mut details = String::new();
-    for preset in scenarios::all() {
+    for preset in sample::presets() {
         let bare = without_promises(preset.text);
         let found = suggestions(&support::read(&bare), &[])
             .into_iter()
@@ -92,16 +92,18 @@ fn suggested_promises_give_the_verdict_of_the_preset_at_every_crash_point() {
         }
     }
     let mut known: Vec<&str> = DIFFERENT.iter().flat_map(|(ids, _)| ids.split(' ')).collect();
+    let (all, same) = (scenarios::all().len(), scenarios::all().len() - known.len());
+    assert!(100 * same >= 85 * all, "{same} of {all}");
+    let tried = sample::presets();
+    known.retain(|id| sample::is_whole() || tried.iter().any(|preset| preset.id == *id));
     known.sort_unstable();
     different.sort_unstable();
     assert_eq!(different, known, "{details}");
-    let (all, same) = (scenarios::all().len(), scenarios::all().len() - known.len());
-    assert!(100 * same >= 85 * all, "{same} of {all}");
 }
 
 #[test]
 fn the_promises_of_presets_need_no_correction() {
-    for preset in scenarios::all() {
+    for preset in sample::presets() {
         let broken = broken_without_fault(preset.text);
         assert!(
             broken.iter().all(|broken| broken.correction.is_none()),

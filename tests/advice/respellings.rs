@@ -1,7 +1,7 @@
 //! Property: a valid text with one slip is cured to the same scenario, or not cured at all.
 
 use super::cured;
-use crashpoint::catalog::scenarios;
+use crate::support::sample;
 use crashpoint::language::parse;
 use crashpoint::model::program::Scenario;
 use std::collections::BTreeSet;
@@ -112,7 +112,7 @@ fn shape(line: &str) -> String {
 
 /// One line of each shape in the presets, with its text and its index.
 fn lines_of_presets() -> Vec<(Vec<&'static str>, usize)> {
-    let mut presets: Vec<&str> = scenarios::all().iter().map(|preset| preset.text).collect();
+    let mut presets: Vec<&str> = sample::presets().iter().map(|preset| preset.text).collect();
     presets.sort_by_key(|text| text.len());
     let mut shapes = BTreeSet::new();
     let mut found = Vec::new();
@@ -173,7 +173,7 @@ fn a_cure_gives_back_the_scenario_that_was_respelled() {
         wrong.len(),
         wrong.join("\n")
     );
-    assert!(cures > 1_000, "only {cures} slips are cured");
+    assert!(cures > 1_000 / sample::distance(), "only {cures} slips are cured");
 }
 
 #[test]
@@ -192,5 +192,5 @@ fn a_setting_of_another_product_is_not_cured_into_one_of_this_language() {
             }
         }
     }
-    assert!(tried > 100, "{tried}");
+    assert!(tried > 100 / sample::distance(), "{tried}");
 }

@@ -143,7 +143,7 @@ fn a_text_with_errors_an_unknown_product_and_an_unknown_broker_change_nothing() 
 
 #[test]
 fn every_preset_can_be_read_with_every_product() {
-    for preset in crashpoint::catalog::scenarios::all() {
+    for preset in sample::presets() {
         let scenario = language::parse(preset.text).expect("a preset");
         for broker in &scenario.program.brokers {
             for product in product::all() {

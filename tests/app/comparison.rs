@@ -558,6 +558,7 @@ fn a_matrix_cell_opens_its_design_with_that_crash() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn cells_that_take_too_long_are_pending() {
     let mut orders: String = (1..=400).map(|id| format!("({id}), ")).collect();
     orders.truncate(orders.len() - 2);

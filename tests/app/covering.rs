@@ -8,7 +8,6 @@ use crashpoint::app::lesson::LessonMessage;
 use crashpoint::app::lesson::view::{AnswerLook, ReplyTone};
 use crashpoint::app::timeline::layout::{Sheet, TimelineRoom};
 use crashpoint::app::{result, share_menu};
-use crashpoint::catalog::scenarios;
 
 /// Checks all that a find step hides, too.
 fn assert_design_is_covered(model: &mut Model, place: &str) {
@@ -101,7 +100,7 @@ fn no_bet_and_no_find_of_a_built_in_lesson_gives_its_result_away() {
 #[test]
 fn presets_can_be_predicted() {
     let mut model = open_at("predict/O1");
-    for preset in scenarios::all().iter().step_by(7) {
+    for preset in sample::presets() {
         update(&mut model, Command::Open(Opening::Preset(preset.id.into())));
         assert_run_is_covered(&mut model, preset.id);
     }

@@ -254,6 +254,30 @@ fn an_alternative_has_the_number_that_it_shows_when_it_is_opened() {
         .find(|design| design.title.contains("in-memory retry"));
     // Its own text has an outage, and the retries add crash points. Without it, it has the steps of the open design.
     assert_eq!(retry.expect("the design").number, "4 of 5 crash points hold");
+
+    for design in shown.list.iter().filter(|design| !design.number.is_empty()) {
+        let mut model = preset("O1");
+        update(&mut model, Command::Open(Opening::Variant(design.id.clone())));
+        finish(&mut model);
+        let opened = view(&model);
+        assert_eq!(
+            (&opened.header.id, opened.verdict.verdict),
+            (&design.id, design.verdict)
+        );
+        let numbers: Vec<u32> = design.number.split(' ').filter_map(|word| word.parse().ok()).collect();
+        let expected = match numbers[..] {
+            [holding, points] if holding < points => format!("{} of {points} crash points fail", points - holding),
+            [.., points] => format!("all {points} crash points hold"),
+            [] => panic!("{}", design.number),
+        };
+        let count = &opened.verdict.design.count;
+        assert!(
+            count.starts_with(&expected),
+            "{}: {count} after {}",
+            design.id,
+            design.number
+        );
+    }
 }
 
 #[test]

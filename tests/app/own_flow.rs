@@ -33,6 +33,7 @@ fn repaired() -> Model {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn the_comment_has_the_whole_change_also_after_a_reload() {
     let mut model = repaired();
     let mut reloaded = open_at(&model.session.link);
@@ -55,6 +56,7 @@ fn the_comment_has_the_whole_change_also_after_a_reload() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_moved_crash_and_a_pasted_scenario_are_no_change_of_the_design() {
     let mut model = pasted(SIGNUP);
     update(&mut model, ImportMessage::ConfirmAll);
@@ -69,6 +71,7 @@ fn a_moved_crash_and_a_pasted_scenario_are_no_change_of_the_design() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn the_copied_diagram_is_the_repaired_design_and_the_old_answers_go() {
     let mut model = repaired();
     assert!(view(&model).diagram.expect("the panel").questions.is_empty());

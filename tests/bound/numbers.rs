@@ -1,9 +1,9 @@
 //! Finding numbers, and writing their values.
 
 use super::{RETRY, changed, number, parsed, preset};
+use crate::support::sample;
 use crashpoint::analysis::bound::numbers;
 use crashpoint::base::texts::Language;
-use crashpoint::catalog::scenarios;
 
 fn keys(text: &str) -> Vec<String> {
     numbers(text, &parsed(text)).iter().map(|number| number.key()).collect()
@@ -97,7 +97,7 @@ fn only_values_that_the_language_accepts_are_read() {
 
 #[test]
 fn each_number_of_the_presets_takes_the_ends_of_its_scale_and_leaves_the_others() {
-    for preset in scenarios::all().iter().step_by(3) {
+    for preset in sample::presets() {
         let all = numbers(preset.text, &parsed(preset.text));
         for (own, value) in all
             .iter()

@@ -46,6 +46,7 @@ fn run_with(script: &str, folder: &Folder, paths: &str, baseline: &str) -> Outpu
 }
 
 #[test]
+#[ignore = "builds the program once more: make test-all"]
 fn the_steps_of_the_action_build_and_check() {
     let folder = Folder::new("action");
     folder.write("designs/order.crash", BROKEN);

@@ -18,6 +18,7 @@ fn repairs(text: &str) -> Vec<String> {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_window_that_outlasts_until_is_no_repair() {
     assert_eq!(repairs(&fixture("mark-misses")), [""; 0]);
     let never_done = replaced(
@@ -88,6 +89,7 @@ fn a_number_is_tried_as_a_cure() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_change_that_only_dodges_the_fault_of_the_text_is_no_repair() {
     for id in ["O17", "Q4", "wolverine-paused", "I12"] {
         // The fault of Q4 is a rule of its product.

@@ -131,6 +131,7 @@ fn a_healthy_result_holds_with_a_much_later_until() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn an_offered_repair_holds_with_a_much_later_until() {
     let mut compared = 0;
     let broken = |text: &String| assessed(text, EVENTS_MAX).0.verdict.kind().is_some();
@@ -162,6 +163,7 @@ fn an_offered_repair_holds_with_a_much_later_until() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn all_commands_agree_on_one_text() {
     for text in texts(25, 10) {
         // `check` accepts the findings that a text expects.

@@ -231,6 +231,7 @@ fn repair_and_sweep_name_a_failure_that_only_the_crash_of_the_text_causes() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn an_import_says_that_it_tried_a_part() {
     let mut diagram = "sequenceDiagram\n participant DB as Database\n participant K as Kafka\n S0->>DB: insert order\n S0->>K: publish E0\n".to_owned();
     for (own, next) in (0..51).zip(1..) {

@@ -20,6 +20,7 @@ fn shortened(text: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_time_limit_must_exceed_the_call_whatever_the_timers_of_the_text() {
     let (instances, services) = (
         shortened(&fixture("reaper")),
@@ -37,6 +38,7 @@ fn a_time_limit_must_exceed_the_call_whatever_the_timers_of_the_text() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_bound_holds_with_random_phases_of_each_instance() {
     let mut random = Random::new(38);
     for _ in 0..3 {

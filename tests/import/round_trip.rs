@@ -1,8 +1,8 @@
 //! The diagram of a design is read back as the same design.
 
+use crate::support::sample;
 use crashpoint::analysis::search::CrashSweep;
 use crashpoint::analysis::verdict::Verdict;
-use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::EVENTS_MAX;
 use crashpoint::export::mermaid;
 use crashpoint::import::{ImportAnswers, diagrams, import};
@@ -19,7 +19,7 @@ fn verdicts(scenario: Scenario) -> Vec<Option<Verdict>> {
 fn a_design_comes_back_with_the_same_verdict_at_every_crash_point() {
     let mut different = Vec::new();
     let mut details = String::new();
-    for preset in crate::support::sample::presets() {
+    for preset in sample::presets() {
         let scenario = language::parse(preset.text).expect("a preset");
         let diagram = mermaid::design(preset.text, &scenario);
         let found = diagrams(&diagram);
@@ -35,7 +35,7 @@ fn a_design_comes_back_with_the_same_verdict_at_every_crash_point() {
 
 #[test]
 fn a_run_has_few_arrows_and_shows_its_crashes() {
-    for preset in scenarios::all() {
+    for preset in sample::presets() {
         let scenario = language::parse(preset.text).expect("a preset");
         let diagram = mermaid::run(&scenario, crashpoint::base::texts::Language::En);
         let arrows = diagram

@@ -2,7 +2,7 @@
 
 use super::built_in::assert_holds;
 use super::{examiner, graded, said, step};
-use crate::support;
+use crate::support::{self, sample};
 use crashpoint::analysis::lessons::{self, Attempt, Grade, Standing, Step};
 use crashpoint::base::texts::Language::{De, En};
 use crashpoint::catalog::scenarios;
@@ -154,7 +154,7 @@ fn the_run_is_shown_up_to_its_fault_and_never_up_to_its_breach() {
 
 #[test]
 fn a_prediction_has_the_verdict_as_its_only_true_answer_and_a_reply_to_each_other() {
-    for preset in scenarios::all().iter().step_by(6) {
+    for preset in sample::presets() {
         let mut step = lessons::predict(preset.text).unwrap_or_else(|reason| panic!("{}: {reason:?}", preset.id));
         step.id = preset.id.to_owned();
         assert_holds(&step);

@@ -1,6 +1,7 @@
 //! Which entries and steps belong to which item.
 
 use super::{Run, support};
+use crate::support::sample;
 use crashpoint::analysis::journey::{Entry, HopKind, ItemId};
 use crashpoint::analysis::verdict::FindingDetails;
 use crashpoint::base::texts::Language;
@@ -234,7 +235,7 @@ fn at_every_crash_point_each_duplicate_effect_is_on_the_journey_of_its_cause() {
             }
         }
     }
-    assert!(compared > 500, "{compared}");
+    assert!(compared > 500 / sample::distance(), "{compared}");
 }
 
 #[test]

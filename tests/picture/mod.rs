@@ -1,6 +1,6 @@
 //! The journeys of items, the story of a run, and the system picture.
 
-use crate::support;
+use crate::support::{self, sample};
 
 mod journeys;
 mod scenes;
@@ -45,8 +45,8 @@ impl Run {
     }
 
     fn presets() -> impl Iterator<Item = (&'static str, Run)> {
-        crashpoint::catalog::scenarios::all()
-            .iter()
+        sample::presets()
+            .into_iter()
             .map(|preset| (preset.id, Run::of(preset.text)))
     }
 

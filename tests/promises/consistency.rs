@@ -120,12 +120,12 @@ fn verdict_numbers_and_sentence_agree_at_every_crash_point_of_every_preset() {
         }
     }
     assert!(found.is_empty(), "{}", found.join("\n"));
-    assert!(
-        FindingKind::ALL
-            .iter()
-            .all(|kind| verdicts.contains(&Verdict::Broken(*kind))),
-        "{verdicts:?}"
-    );
+    let expected: &[FindingKind] = match support::sample::is_whole() {
+        true => &FindingKind::ALL,
+        false => &[FindingKind::Lost, FindingKind::Duplicate, FindingKind::Phantom],
+    };
+    let is_seen = |kind: &FindingKind| verdicts.contains(&Verdict::Broken(*kind));
+    assert!(expected.iter().all(is_seen), "{verdicts:?}");
 }
 
 #[test]

@@ -1,8 +1,8 @@
 //! A suggested promise does not break a correct run.
 
 use super::{suggested, support, verdict};
+use crate::support::sample;
 use crashpoint::analysis::verdict::judge;
-use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{EVENTS_MAX, run};
 use crashpoint::model::program::Fault;
 
@@ -68,7 +68,7 @@ service Shop on db
 fn no_suggestion_breaks_a_preset_that_holds_without_faults() {
     let none: &[Fault] = &[];
     let mut tried = 0;
-    for preset in scenarios::all() {
+    for preset in sample::presets() {
         let scenario = support::read(preset.text);
         let end = run(&scenario.program, none, EVENTS_MAX).last;
         if judge(&scenario, &end).is_empty() {
@@ -79,5 +79,5 @@ fn no_suggestion_breaks_a_preset_that_holds_without_faults() {
             }
         }
     }
-    assert!(tried > 20, "{tried}");
+    assert!(tried > 20 / sample::distance(), "{tried}");
 }

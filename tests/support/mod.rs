@@ -10,12 +10,19 @@ use crashpoint::engine::simulation::{EVENTS_MAX, Trace, run};
 use crashpoint::language;
 use crashpoint::model::program::{Fault, Scenario};
 
+/// The presets of the sample, parsed.
 pub fn presets() -> Vec<(&'static str, Scenario)> {
-    let parsed = |preset: &scenarios::Preset| {
-        let scenario = language::parse(preset.text).unwrap_or_else(|found| panic!("{}: {found:?}", preset.id));
-        (preset.id, scenario)
-    };
+    sample::presets().into_iter().map(parsed).collect()
+}
+
+/// For golden files, which are always whole.
+pub fn all_presets() -> Vec<(&'static str, Scenario)> {
     scenarios::all().iter().map(parsed).collect()
+}
+
+fn parsed(preset: &scenarios::Preset) -> (&'static str, Scenario) {
+    let scenario = language::parse(preset.text).unwrap_or_else(|found| panic!("{}: {found:?}", preset.id));
+    (preset.id, scenario)
 }
 
 pub fn faults(scenario: &Scenario) -> Vec<Fault> {

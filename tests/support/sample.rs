@@ -1,15 +1,27 @@
-//! The presets of the slowest tests: all of them, or a sample if `CRASHPOINT_SAMPLE` is set, as it is by `make room`.
+//! The presets of a test that goes over many: a sample, or all of them if `CRASHPOINT_ALL` is set, as it is by `make test-all`.
+//!
+//! Golden files and the rules for a preset's own file do not use it: a new preset must meet them at once.
+#![allow(dead_code, reason = "each test program uses its own part")]
 
+use crashpoint::app::picker::patterns::PATTERNS;
 use crashpoint::catalog::scenarios::{self, Preset};
 
-/// Returns the distance between two presets of the sample. A test divides its least number of cases by it.
-pub fn distance() -> usize {
-    match std::env::var_os("CRASHPOINT_SAMPLE") {
-        Some(_) => 10,
-        None => 1,
-    }
+/// Distance between two presets of the sample, apart from the stories.
+const DISTANCE: usize = 16;
+
+pub fn is_whole() -> bool {
+    std::env::var_os("CRASHPOINT_ALL").is_some_and(|value| !value.is_empty() && value != "0")
 }
 
+/// Returns 1, or the distance of the sample. A test divides its number of cases by it.
+pub fn distance() -> usize {
+    if is_whole() { 1 } else { DISTANCE }
+}
+
+/// Returns the sample, which always has the stories of the three tours.
 pub fn presets() -> Vec<&'static Preset> {
-    scenarios::all().iter().step_by(distance()).collect()
+    let is_story = |id: &str| PATTERNS.iter().any(|pattern| pattern.stories.contains(&id));
+    let numbered = scenarios::all().iter().enumerate();
+    let chosen = numbered.filter(|(index, preset)| index % distance() == 0 || is_story(preset.id));
+    chosen.map(|(_, preset)| preset).collect()
 }

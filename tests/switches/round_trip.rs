@@ -1,9 +1,8 @@
 //! There and back gives the same program, from the text alone.
 
 use super::{design, preset, set};
-use crate::support::read;
+use crate::support::{read, sample};
 use crashpoint::analysis::edits::switches::{Switch, SwitchKind, switches};
-use crashpoint::catalog::scenarios;
 use crashpoint::import::import_text;
 use std::path::Path;
 
@@ -39,24 +38,15 @@ pub fn check(name: &str, text: &str) -> usize {
     all.len()
 }
 
-/// Distance between the texts that are tried. All of them take minutes: set `ALL_SWITCHES`.
-fn sample(distance: usize) -> usize {
-    if std::env::var_os("ALL_SWITCHES").is_some() {
-        1
-    } else {
-        distance
-    }
-}
-
 fn lines(text: &str) -> Vec<&str> {
     text.lines().filter(|line| !line.trim().is_empty()).collect()
 }
 
 #[test]
 fn every_switch_of_the_presets_leads_back() {
-    let presets = scenarios::all().iter().step_by(sample(16));
+    let presets = sample::presets().into_iter();
     let count: usize = presets.map(|preset| check(preset.id, preset.text)).sum();
-    assert!(count > 30, "{count}");
+    assert!(count > 480 / sample::distance(), "{count}");
 }
 
 #[test]
@@ -66,14 +56,14 @@ fn every_switch_of_imported_diagrams_leads_back() {
     let mut files: Vec<_> = entries.map(|entry| entry.expect("a file").path()).collect();
     files.sort();
     let mut count = 0;
-    for path in files.iter().step_by(sample(10)) {
+    for path in files.iter().step_by(sample::distance()) {
         let diagram = std::fs::read_to_string(path).expect("a diagram");
         let import = import_text(&diagram, 0, &Vec::new(), false).expect("an import");
         if crashpoint::language::parse(&import.text).is_ok() {
             count += check(&path.display().to_string(), &import.text);
         }
     }
-    assert!(count > 15, "{count}");
+    assert!(count > 150 / sample::distance(), "{count}");
 }
 
 #[test]

@@ -134,6 +134,7 @@ fn fixed_parts(message: &str) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn every_reason_is_reached() {
     let mut known = include_str!("../golden/explanations.txt").to_owned();
     for cause in &causes() {

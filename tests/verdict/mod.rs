@@ -10,10 +10,10 @@ mod kinds;
 mod near_causes;
 mod reasons;
 
+use crate::support::sample;
 use crashpoint::analysis::search::CrashSweep;
 use crashpoint::analysis::verdict::{self, Finding};
 use crashpoint::base::texts::Language;
-use crashpoint::catalog::scenarios;
 use crashpoint::engine::simulation::{self, EVENTS_MAX, FaultFilter, Trace};
 use crashpoint::export::json::{RunReport, SweepReport};
 use crashpoint::language;
@@ -84,7 +84,7 @@ fn renamed(text: &str) -> String {
 
 #[test]
 fn findings_do_not_depend_on_names() {
-    for preset in scenarios::all() {
+    for preset in sample::presets() {
         let (_, _, before) = judged(preset.text);
         let (_, _, after) = judged(&renamed(preset.text));
         assert_eq!(without_names(&before), without_names(&after), "{}", preset.id);
@@ -93,7 +93,7 @@ fn findings_do_not_depend_on_names() {
 
 #[test]
 fn every_finding_of_every_sweep_has_a_sentence_and_a_causal_chain() {
-    for preset in scenarios::all() {
+    for preset in sample::presets() {
         let (scenario, trace, findings) = judged(preset.text);
         for finding in &findings {
             let why = verdict::why(finding, &scenario, &trace);
