@@ -55,7 +55,7 @@
 //!
 //! # For contributors
 //!
-//! The rest of this page is about the code behind this interface. It is hidden here; `make rooms` opens its documentation.
+//! The rest of this page is about the code behind this interface. It is hidden here; `make docs` opens its documentation.
 //!
 //! ## Map
 //!

@@ -112,6 +112,7 @@ is_installed() {
 
 # try LABEL FUNCTION: installs the tool from one source, and reports the result and its time. A failure leaves nothing behind.
 try() {
+    announced "$name${version:+ $version}, into $root" && return
     local start=$SECONDS
     rm -rf "$root"
     mkdir -p "$root" || fail "cannot create $root; set CRASHPOINT_TOOLS to a folder that you can write to."

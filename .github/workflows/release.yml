@@ -21,7 +21,7 @@ jobs:
       - name: Compare the tag with the version in Cargo.toml
         if: github.ref_type == 'tag'
         run: test "$GITHUB_REF_NAME" = "v$(cargo pkgid | sed 's/.*[#@]//')"
-      - run: make installs
+      - run: make test-install
       - run: make dist
       - run: |
           mkdir release

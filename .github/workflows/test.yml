@@ -1,4 +1,4 @@
-# Runs `make test` and `make test-release`, and audits the dependencies. For a push to main, pages.yml calls it before it deploys.
+# Runs the stages of `make test-all` in parallel jobs, and audits the dependencies. For a push to main, pages.yml calls it before it deploys.
 name: Test
 on:
   push:
@@ -9,22 +9,46 @@ permissions:
   contents: read
 jobs:
   test:
+    name: ${{ matrix.name }}
     # A pull request from this repository is tested by its push.
     if: github.event_name != 'pull_request' || github.event.pull_request.head.repo.full_name != github.repository
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      # tests/tools/stages.mjs fails if a stage is missing here.
+      matrix:
+        include:
+          - { name: native, stages: native oracle diagrams }
+          - { name: linters, stages: check-native check-wasm library scripts set-up parts action }
+          - { name: browser, stages: wasm test-browser }
+          - { name: release, stages: wasm-optimised loading shipped browser-optimised }
+          - { name: servers, stages: conformance conformance-java }
     # The conformance tests are written for the servers of Debian 12. As root, tools/setup installs them.
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size=2g
+    env:
+      CRASHPOINT_ALL: 1
+      CRASHPOINT_TOOLS: /opt/crashpoint
     steps:
       - uses: actions/checkout@v7
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      - run: .ci/run
+      - uses: Swatinem/rust-cache@v2
+        with:
+          key: ${{ matrix.name }}
+      - uses: actions/cache@v5
+        with:
+          path: ${{ env.CRASHPOINT_TOOLS }}
+          key: tools-${{ matrix.name }}-${{ hashFiles('tools/env.sh', 'Trunk.toml', 'Cargo.toml', 'tests/external/conformance/java/pom.xml') }}
+          restore-keys: tools-${{ matrix.name }}-
+      - run: tools/stages ${{ matrix.stages }}
   deny:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
       - uses: EmbarkStudios/cargo-deny-action@v2
+        with:
+          arguments: --workspace --all-features

@@ -129,7 +129,8 @@ fn scenarios_load_and_end_as_they_expect() {
 /// Covers what cannot be run: commands within a sentence, `open`, and `make`.
 #[test]
 fn named_commands_options_and_make_targets_exist() {
-    let (commands, makefile) = (options_by_command(), Document::read("Makefile").text);
+    let commands = options_by_command();
+    let makefile = Document::read("Makefile").text + &Document::read("tools/internal.mk").text;
     let exists = |line: &str| match line.split_whitespace().collect::<Vec<_>>()[..] {
         ["make", target, ..] => makefile.contains(&format!("\n{target}:")),
         ["crashpoint", "help", name] => commands.contains_key(name),

@@ -46,7 +46,10 @@ fn is_path(span: &str) -> bool {
 #[test]
 fn links_and_paths_lead_somewhere() {
     let mut problems = Vec::new();
-    for document in Document::all().into_iter().chain([Document::read("src/lib.rs")]) {
+    for document in Document::all()
+        .into_iter()
+        .chain(["src/lib.rs", "tests/README.md"].map(Document::read))
+    {
         let prose = document.prose();
         let exists = |path: &str| Path::new(ROOT).join(path).exists() || folder_of(&document).join(path).exists();
         let paths = code_spans(&prose).filter(|span| is_path(span) && !exists(span));

@@ -11,7 +11,7 @@ import { test } from 'node:test';
 
 const shell = (script) => execFileSync('bash', ['-c', script], { encoding: 'utf8' }).trim();
 const [TRUNK, BINDGEN] = shell('. tools/env.sh; echo $TRUNK_VERSION $BINDGEN_VERSION').split(' ');
-const BASICS = 'bash cat chmod curl cut dirname env find grep gzip head id ln mkdir mv rm sed sha256sum shasum sleep tail tar uname';
+const BASICS = 'awk bash cat chmod curl cut dirname env find grep gzip head id ln mkdir mv rm sed sha256sum shasum sleep tail tar uname';
 
 /** Shell function for the mocks: `provide FOLDER TOOL` writes the programs of a tool at its pinned version. */
 const PROVIDE = `provide() {
@@ -71,9 +71,12 @@ async function machine(context, programs, host) {
   const home = mkdtempSync(join(tmpdir(), 'crashpoint-'));
   const [bin, tools, requests] = [join(home, 'bin'), join(home, 'my tools'), []];
   mkdirSync(bin);
-  for (const path of shell(`type -P ${BASICS}; true`).split('\n')) symlinkSync(path, join(bin, basename(path)));
   for (const [name, script] of Object.entries({ ...MOCKS, ...programs })) {
     writeFileSync(join(bin, name), `#!${join(bin, 'bash')}\n${PROVIDE}\n${script}\n`, { mode: 0o755 });
+  }
+  // After the mocks: one that is written through a link would replace the machine's own program.
+  for (const path of shell(`type -P ${BASICS}; true`).split('\n')) {
+    if (!existsSync(join(bin, basename(path)))) symlinkSync(path, join(bin, basename(path)));
   }
   const server = createServer(({ url }, response) => {
     requests.push(url);
@@ -86,8 +89,8 @@ async function machine(context, programs, host) {
   });
   const address = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}`;
   const env = { HOME: home, PATH: bin, CRASHPOINT_TOOLS: tools, CRASHPOINT_RELEASES: address, CONDA_CHANNEL_ALIAS: address };
-  /** @type {() => Promise<{ failed: boolean, log: string, sources: string[] }>} */
-  const setUp = () => new Promise((resolve) => execFile('tools/setup', ['page'], { env }, (error, _, log) => {
+  /** @type {(words?: string[]) => Promise<{ failed: boolean, log: string, sources: string[] }>} */
+  const setUp = (words = ['page']) => new Promise((resolve) => execFile('tools/setup', words, { env }, (error, _, log) => {
     resolve({ failed: Boolean(error), log, sources: [...log.matchAll(/installed from (.*) in \d+ s/g)].map(([, source]) => source) });
   }));
   return { setUp, tools, requests };
@@ -117,6 +120,25 @@ for (const [name, programs, host, sources] of CASES) {
     assert.deepEqual([(await setUp()).log, requests], ['', []], 'a second run does nothing');
   });
 }
+
+test('an announcement names each missing tool once, and installs nothing', async (context) => {
+  const root = { id: 'echo 0', 'apt-get': 'mkdir "$CRASHPOINT_TOOLS"' };
+  const { setUp, tools, requests } = await machine(context, root, releaseHost());
+  const { failed, log } = await setUp(['--announce', 'page', 'release', 'conformance', 'diagrams']);
+  assert.equal(failed, false, log);
+  for (const name of [`trunk ${TRUNK}, into`, `wasm-bindgen-cli ${BINDGEN}, into`, 'machine: chromium', 'machine: nodejs', '  mermaid ']) {
+    assert.equal(log.split(name).length, 2, `${name} in ${log}`);
+  }
+  assert.deepEqual([existsSync(tools), requests], [false, []]);
+  await setUp();
+  assert.equal((await setUp(['--announce', 'page'])).log, '');
+});
+
+test('the job of `make test` installs nothing, even as root', async (context) => {
+  const installs = 'mkdir -p "$CRASHPOINT_TOOLS"';
+  const { setUp, tools } = await machine(context, { id: 'echo 0', 'apt-get': installs, cargo: installs, rustup: installs, rustc: '' }, releaseHost());
+  assert.deepEqual([await setUp(['cargo']), existsSync(tools)], [{ failed: false, log: '', sources: [] }, false]);
+});
 
 test('an archive without its checksum is refused, and the build says how long it takes', async (context) => {
   const { setUp } = await machine(context, {}, releaseHost((archive) => Buffer.concat([archive, Buffer.alloc(1)])));
