@@ -20,32 +20,41 @@ async () => {
     (one('.cell') ?? one('.fault-spare')).dispatchEvent(new MouseEvent('click', { bubbles: true }));
     await until(marker);
   }
-  const start = middle(marker().querySelector('.marker-handle'));
-  const unpressed = height();
-  send(marker().querySelector('.marker-target'), 'pointerdown', start);
-  await until(() => one('.marker-dragging'));
-  await frame();
-  if (height() !== unpressed) faults.add('the press changes the height of the timeline');
 
-  const outside = all('#app *').filter((element) => !element.closest('.timeline-scroller, .caption > *, .verdict > *, .panel > *'));
-  const before = outside.map((element) => [element, box(element)]);
-  const place = () => one('.marker-dragging').getAttribute('aria-valuetext');
-  const visited = new Set([place()]);
-  // A design that fails without any fault has no dots, so its steps are the targets.
-  const rows = one('.cell') ? all('.strip').map((strip) => all('.cell', strip)) : [all('.timeline-sheet .block')];
-  for (const target of new Set(rows.flatMap((row) => [row.at(0), row.at(row.length / 2), row.at(-1)]))) {
-    if (!target?.isConnected) continue;
-    send(window, 'pointermove', middle(target));
+  /** @type {(dragged: Element) => Promise<boolean>} True if the marker has left its place. */
+  const drag = async (dragged) => {
+    const start = middle(dragged.querySelector('.marker-handle'));
+    const unpressed = height();
+    send(dragged.querySelector('.marker-target'), 'pointerdown', start);
+    await until(() => one('.marker-dragging'));
     await frame();
-    visited.add(place());
-    for (const [element, then] of before) {
-      const now = box(element);
-      const distance = Math.max(Math.abs(now.x - then.x), Math.abs(now.y - then.y));
-      if (now.width && then.width && distance > 1) faults.add(`${element.tagName}.${element.getAttribute('class')} moves by ${Math.round(distance)}`);
+    if (height() !== unpressed) faults.add('the press changes the height of the timeline');
+
+    const outside = all('#app *').filter((element) => !element.closest('.timeline-scroller, .caption > *, .verdict > *, .panel > *'));
+    const before = outside.map((element) => [element, box(element)]);
+    const place = () => one('.marker-dragging').getAttribute('aria-valuetext');
+    const visited = new Set([place()]);
+    // A design that fails without any fault has no dots, so its steps are the targets.
+    const rows = one('.cell') ? all('.strip').map((strip) => all('.cell', strip)) : [all('.timeline-sheet .block')];
+    for (const target of new Set(rows.flatMap((row) => [row.at(0), row.at(row.length / 2), row.at(-1)]))) {
+      if (!target?.isConnected) continue;
+      send(window, 'pointermove', middle(target));
+      await frame();
+      visited.add(place());
+      for (const [element, then] of before) {
+        const now = box(element);
+        const distance = Math.max(Math.abs(now.x - then.x), Math.abs(now.y - then.y));
+        if (now.width && then.width && distance > 1) faults.add(`${element.tagName}.${element.getAttribute('class')} moves by ${Math.round(distance)}`);
+      }
     }
+    send(window, 'pointercancel', start);
+    await until(() => !one('.marker-dragging'));
+    return visited.size > 1;
+  };
+
+  // An outage has only one place if all happens at one instant.
+  for (const dragged of new Set([marker(), ...all('.marker')])) {
+    if (await drag(dragged)) return [...faults];
   }
-  if (visited.size < 2) faults.add(`the marker has not left its place: ${place()}`);
-  send(window, 'pointercancel', start);
-  await until(() => !one('.marker-dragging'));
-  return [...faults];
+  return [...faults, 'no marker has left its place'];
 }
