@@ -22,14 +22,14 @@ serve: build-module ## serve the page on 127.0.0.1, and build it again after eac
 test: format ## formatter and native tests, on a sample of the presets; needs only Rust; ONLY=search::
 	cargo test -q --locked -- $(ONLY)
 
-# In a phase the lanes run side by side. The first has the stages that wait for browsers and servers; the second fills the idle time.
-# The Java clients run in real time, and so alone.
+# The lanes of a phase run side by side. The first has the stages that wait for browsers and servers or use one core; the second fills
+# the idle time. The Java clients run in real time, and so alone.
 test-all: export CRASHPOINT_ALL := 1
-test-all: ## everything that CI checks; names the browsers, servers and tools that it will install
+test-all: ## all tests and linters, on all presets; first names the browsers, servers and tools that it will install
 	@tools/setup --announce page $(TEST_JOBS)
 	@tools/stages format 'build-tests | build-test-page' install-tools \
-		'wasm test-browser conformance check-native check-wasm | scripts set-up native oracle diagrams' \
-		$(RELEASE_LANES) conformance-java
+		'wasm test-browser conformance $(RELEASE_STAGES) check-native check-wasm library | scripts test-tools native oracle diagrams parts action' \
+		conformance-java
 
 test-browser: tools-browser build-program $(PAGE)/index.html ## the page in Chromium; ONLY=dragging::, RELEASE=1 for the optimised module
 	CRASHPOINT_DIST=$(PAGE) $(EXTERNAL_TEST) browser -- $(ONLY)

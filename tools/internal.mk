@@ -93,7 +93,7 @@ build-java-applications: tools-libraries
 
 # ---- Stages of `make test-all`
 
-RELEASE_LANES := 'build-optimised-page wasm-optimised loading shipped browser-optimised | parts library action'
+RELEASE_STAGES := build-optimised-page wasm-optimised loading shipped browser-optimised
 
 format: tools-cargo
 	cargo fmt --all --check
@@ -129,7 +129,7 @@ scripts: tools-lint
 	$(WITH) tools/lint
 
 # The scripts of `tools`, with a mock of each source.
-set-up: tools-lint
+test-tools: tools-lint
 	$(WITH) node --test tests/tools/*.mjs
 
 # Mermaid's own parser reads the diagrams that the program writes.
@@ -178,7 +178,7 @@ tools-conformance: tools-cargo
 # ---- A release (CONTRIBUTING.md)
 
 # Prints the `items.rs` of this commit. Rustdoc's JSON is not stable; its format is that of the version in rust-toolchain.toml.
-list-items: tools-cargo
+list-items: tools-cargo tools-lint
 	@RUSTC_BOOTSTRAP=1 cargo rustdoc -q --locked --lib --target-dir target/items -- -Zunstable-options --output-format json --document-hidden-items
 	@$(WITH) node tools/items.mjs target/items/doc/crashpoint.json $$(git rev-parse --short=7 HEAD)
 
@@ -196,10 +196,11 @@ reality: conformance
 release-page: build-optimised-page
 rooms: docs
 served-page: build-test-page
+set-up: test-tools
 site: build-shipped-page
 toolchain: tools-rust
 tools release-tools: install-tools
 native-app: test
 room: test $(if $(filter app%,$(ROOM)),test-browser)
 test-release:
-	@tools/stages tools-page install-tools $(RELEASE_LANES)
+	@tools/stages tools-page install-tools '$(RELEASE_STAGES) | parts library action'

@@ -20,7 +20,7 @@ jobs:
       matrix:
         include:
           - { name: native, stages: native oracle diagrams }
-          - { name: linters, stages: check-native check-wasm library scripts set-up parts action }
+          - { name: linters, stages: check-native check-wasm library scripts test-tools parts action }
           - { name: browser, stages: wasm test-browser }
           - { name: release, stages: wasm-optimised loading shipped browser-optimised }
           - { name: servers, stages: conformance conformance-java }

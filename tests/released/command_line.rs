@@ -89,7 +89,8 @@ fn copy_of_inputs(release: &str) -> PathBuf {
 #[test]
 fn each_command_line_keeps_its_exit_status_and_json_keys() {
     let mut failures = Vec::new();
-    for (release, count) in RELEASES.into_iter().zip([40, 42, 13]) {
+    let counts: [usize; RELEASES.len()] = [40, 42, 13];
+    for (release, count) in RELEASES.into_iter().zip(counts) {
         let commands = rows::<3>(&format!("{release}/commands.txt"));
         assert_eq!(commands.len(), count);
         let printing = commands.iter().filter(|[_, line, _]| !line.contains(OUT));

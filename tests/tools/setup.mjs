@@ -1,4 +1,4 @@
-// tools/setup takes each tool from the first source that has it: `make set-up`. Every source is a mock, and the PATH has no other.
+// tools/setup takes each tool from the first source that has it: `make test-tools`. Every source is a mock, and the PATH has no other.
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

@@ -1,4 +1,4 @@
-// tools/stages, with a mock of make: `make set-up`. If it missed a failure, every other test would be in vain.
+// tools/stages, with a mock of make: `make test-tools`. If it missed a failure, every other test would be in vain.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
