@@ -100,11 +100,7 @@ fn the_card_counts_the_crash_points_as_the_list_of_designs_does() {
         let mut model = preset(id);
         finish(&mut model);
         let count = view(&model).verdict.design.count.clone();
-        let (points, failing) = (numbers[id].points, numbers[id].points - numbers[id].holding);
-        let expected = match failing {
-            0 => format!("all {points} crash points hold"),
-            _ => format!("{failing} of {points} crash points fail"),
-        };
+        let expected = card_count(numbers[id].holding, numbers[id].points);
         assert!(count.starts_with(&expected), "{id}: {count}");
     }
 }

@@ -100,6 +100,14 @@ fn verdict(model: &Model) -> Verdict {
     view(model).verdict.verdict
 }
 
+/// The start of the card's count for a design with these numbers.
+fn card_count(holding: u32, points: u32) -> String {
+    match points - holding {
+        0 => format!("all {points} crash points hold"),
+        failing => format!("{failing} of {points} crash points fail"),
+    }
+}
+
 fn marker(view: &View) -> &Marker {
     view.timeline.markers.first().expect("a marker on the timeline")
 }

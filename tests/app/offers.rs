@@ -265,11 +265,10 @@ fn an_alternative_has_the_number_that_it_shows_when_it_is_opened() {
             (&design.id, design.verdict)
         );
         let numbers: Vec<u32> = design.number.split(' ').filter_map(|word| word.parse().ok()).collect();
-        let expected = match numbers[..] {
-            [holding, points] if holding < points => format!("{} of {points} crash points fail", points - holding),
-            [.., points] => format!("all {points} crash points hold"),
-            [] => panic!("{}", design.number),
+        let [holding, points] = numbers[..] else {
+            panic!("{}", design.number)
         };
+        let expected = card_count(holding, points);
         let count = &opened.verdict.design.count;
         assert!(
             count.starts_with(&expected),
