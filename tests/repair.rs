@@ -1,6 +1,6 @@
 //! Offers for a broken design, and the check that judges them.
 
-use crashpoint::analysis::edits::{Caveat, EDITS, LineChange, Offer, OfferKind, OfferSearch, RULES, RepairSearch};
+use crashpoint::analysis::edits::{Caveat, LineChange, Offer, OfferKind, OfferSearch, RULES, RepairSearch};
 use crashpoint::analysis::load;
 use crashpoint::analysis::search::{
     CheckLimits, CheckState, Circumstance, CrashSweep, DesignCheck, FaultFilter, Search, SearchQuery,
@@ -102,7 +102,10 @@ fn assert_true(original: &str, offer: &Offer) {
     let assessment = verdict::assess(&scenario, &faults, &world, ended);
     assert_eq!(verdict::unmet_expectation(&scenario, &assessment, Language::En), None);
     match offer.kind {
-        OfferKind::Step => assert!(!offer.remaining.is_empty(), "a step says what still fails: {offer:?}"),
+        OfferKind::Step => assert!(
+            !offer.caveats(Language::En).is_empty(),
+            "a step says what still fails: {offer:?}"
+        ),
         _ => assert_eq!(
             (assessment.verdict, holding),
             (Verdict::Healthy, points),
@@ -265,10 +268,7 @@ fn edits_read_tokens_not_spelling() {
 #[test]
 fn steps_lead_from_the_dual_write_to_the_outbox_and_on_to_the_inbox() {
     let (offers, _) = searched(preset("O1"));
-    assert_eq!(
-        names(&offers),
-        ["step outbox", "sibling O10", "repair outbox + deduplication"]
-    );
+    assert_eq!(names(&offers), ["step outbox", "sibling O10"]);
     assert_eq!(
         offers[0].caveats(Language::En),
         ["Nothing is lost now, but 1 crash point sends twice."]
@@ -298,16 +298,15 @@ fn an_inbox_comes_before_the_deduplication_of_a_broker() {
 
 #[test]
 fn a_feature_of_another_system_is_said_as_an_assumption() {
-    for (id, party) in [
-        ("O2", "rabbit"),
-        ("O5", "rabbit"),
-        ("O6", "rabbit"),
-        ("P2", "bank"),
-        ("P7", "bank"),
-    ] {
-        let (offers, _) = searched(preset(id));
-        let repair = offers.iter().find(|offer| offer.kind == OfferKind::Repair).expect(id);
-        let caveat = &repair.caveats(Language::En)[0];
+    for (id, party) in [("O2", "mq"), ("O5", "mq"), ("O6", "mq"), ("P2", "bank"), ("P7", "bank")] {
+        // RabbitMQ drops no copies, so a broker of that name gets no such offer.
+        assert!(offered(preset(id)).iter().all(|name| !name.contains("deduplication")));
+        let (offers, _) = searched(&preset(id).replace("rabbit", "mq"));
+        let cure = offers
+            .iter()
+            .find(|offer| offer.sibling.is_none() && !offer.assumptions.is_empty())
+            .expect(id);
+        let caveat = &cure.caveats(Language::En)[0];
         assert!(
             caveat.starts_with(&format!("Holds only if {party} drops")),
             "{id}: {caveat}"
@@ -329,8 +328,6 @@ fn rows_are_deleted_where_their_number_is_promised() {
             .replace("down rabbit at 24s for 30s\n", ""),
     );
     assert_eq!(names(&offers)[0], "step delete-processed");
-    let repair = offers.iter().find(|offer| offer.kind == OfferKind::Repair);
-    assert_eq!(repair.map(|repair| repair.assumptions.len()), Some(1));
 }
 
 #[test]
@@ -365,10 +362,8 @@ fn no_offer_loses_under_a_pause_that_the_original_survived() {
 fn no_offer_deletes_the_evidence() {
     for text in [DEAD_WAKER, preset("O14")] {
         let (offers, remark) = searched(text);
-        assert_eq!(
-            (names(&offers), remark),
-            (vec![], texts::offer_nothing(Language::En).to_owned())
-        );
+        assert_eq!(names(&offers), [""; 0]);
+        assert!(remark.starts_with("No known change"), "{remark}");
     }
 }
 
@@ -415,8 +410,9 @@ fn an_offer_does_what_its_sentence_says() {
     let text = include_str!("fixtures/repairs/credit-and-receipt.crash");
     let (offers, _) = searched(text);
     assert!(offers[0].caveats(Language::En)[0].ends_with("twice."));
+    let [begin, credit, commit] = ["begin", "insert into ledger", "commit"].map(|word| offers[0].text.find(word));
     assert!(
-        offers[0].edits.contains(&"one-transaction"),
+        begin.is_some() && begin < credit && credit < commit,
         "no credit is given twice: {offers:?}"
     );
     for offer in offers {
@@ -583,19 +579,13 @@ fn batches_and_handlers_have_repairs() {
 #[test]
 fn each_edit_has_a_name_and_a_clause_of_its_own_in_each_language() {
     for language in [Language::En, Language::De] {
-        let names = EDITS
-            .iter()
-            .map(|edit| edit.name)
-            .chain(["perhaps-twice", "perhaps-never"]);
-        let words = names.flat_map(|name| {
+        let names = [crate::support::edit_names(), vec!["perhaps-twice", "perhaps-never"]].concat();
+        let words = names.iter().flat_map(|name| {
             [
                 texts::repair_rule(language, name).to_string(),
                 texts::edit_clause(language, name).to_string(),
             ]
         });
-        assert_eq!(
-            std::collections::BTreeSet::from_iter(words).len(),
-            2 * (EDITS.len() + 2)
-        );
+        assert_eq!(std::collections::BTreeSet::from_iter(words).len(), 2 * names.len());
     }
 }

@@ -29,9 +29,12 @@ repair-rule = { $rule ->
     [stop-batch] Batch abbrechen
     [one-handler] nur ein Handler
     [resend-failed] gescheiterte Einträge erneut senden
-    [switch] andere Schalterstellung
+    [reclaim] verwaiste Jobs freigeben
+    [acknowledge-each] jede Nachricht einzeln bestätigen
+    [park-row] fehlerhafte Zeile parken
+    [group-by-key] nach Key gruppieren
+    [own-id] eigene ID je Nachricht
     [number] anderer Wert
-    [product] anderer Broker
     [perhaps-twice] vielleicht doppelt
     [perhaps-never] vielleicht nie
    *[other] Outbox
@@ -66,6 +69,11 @@ edit-clause = { $edit ->
     [stop-batch] ein Fehler beendet den Batch, sodass keine spätere Nachricht überholt
     [one-handler] der Consumer schließt eine Nachricht ab, bevor er die nächste beginnt
     [resend-failed] die gescheiterten Einträge der Anfrage werden erneut gesendet, bis keiner übrig ist
+    [reclaim] die Reservierung speichert ihren Zeitpunkt, und ein Sweeper gibt zu alte Reservierungen frei
+    [acknowledge-each] jede Nachricht des Batches wird nach ihrer eigenen Arbeit bestätigt
+    [park-row] der Poller macht nach einer fehlerhaften Zeile weiter und holt sie nach 5 Fehlschlägen nicht mehr
+    [group-by-key] Nachrichten mit demselben Key werden nacheinander verarbeitet
+    [own-id] jede Nachricht bekommt eine eigene ID
     [perhaps-twice] das Versprechen lautet dann „mindestens einmal“
     [perhaps-never] das Versprechen lautet dann „höchstens einmal“
    *[other] Nachricht oder Aufruf wird in der Transaktion der Arbeit gespeichert und von einem Relay gesendet
@@ -122,6 +130,9 @@ offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Prod
 offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
 offer-longer-faults = Eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
 offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange hält sie ihre Verbindung und ihre Sperren, und kein anderer Prozess sieht ihre Zeilen oder kann übernehmen.
+offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }. Wer diese Zeilen braucht, wartet so lange.
+offer-borrowed-id = Die Nachricht hat keine ID, also verwendet die Inbox { $field }. Eine spätere Nachricht mit demselben Wert in { $field } wird übersprungen. Jede Nachricht braucht daher eine eigene ID.
+offer-slow-lock-waiter = { $holder } hält seine Zeilensperren jetzt während der Arbeit, sodass { $waiter } bis zu { $time } wartet.
 offer-setting = „{ $label }“ wird auf { $value } gesetzt.
 offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.
 offer-new-dead-letters = Diese Störungen können jetzt einen Dead Letter hinterlassen: { $faults }.
@@ -131,7 +142,8 @@ offer-repeats-in-queue = { $points ->
    *[other] An { $points } Absturzstellen erhält die Queue eine Nachricht weiterhin doppelt.
 } Das Versprechen zählt jetzt stattdessen die Arbeit des Empfängers.
 
-offer-nothing = Keine bekannte Änderung behebt den Fehler oder verbessert den Entwurf ohne neues Risiko.
+offer-nothing = Keine bekannte Änderung behebt den Fehler oder verbessert den Entwurf ohne neues Risiko. Versucht: { $tried }.
+offer-nothing-fits = Keine bekannte Änderung passt auf diesen Entwurf, daher wurde keine versucht.
 offer-no-repair = Keine bekannte Änderung behebt den Fehler vollständig.
 offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen.
 offer-never-once = „Genau einmal“ ist bei { $party } ohne Idempotenzschlüssel unmöglich, und Nachrichten an Menschen haben meist keinen. Es bleibt die Wahl: vielleicht doppelt oder vielleicht nie.

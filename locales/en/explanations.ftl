@@ -140,7 +140,7 @@ why-twice-in-pass = { $who } ran { $step } twice in one pass.
 # Arguments: $again, $step, $who
 why-both-in-pass = { $who } ran both { $step } and { $again } in one pass.
 # Arguments: $other, $step, $who
-why-done-by-each = { $who } and { $other } both run { $step }, and nothing keeps one of them from it.
+why-done-by-each = { $who } and { $other } both ran { $step }.
 # Arguments: $again, $other, $step, $who
 why-done-by-both = { $who } ran { $step }, and { $other } ran { $again } for the same cause.
 # Arguments: $other, $place, $who
@@ -237,8 +237,6 @@ why-still-waits = { $who } still waits in { $step }. Only its memory knows what 
 why-still-waits-after = { $cause }, and { $who } still waits in { $step }. Only its memory knows what else is to do.
 # Arguments: $cause, $write
 why-closed-before = { $write } before the work was done. { $cause }, and nothing makes up for it.
-# Arguments: $other, $place, $who
-why-closed-for-other = { $who } marked the row in { $place } as done while { $other } was still working on it.
 # Arguments: $place, $who
 why-closed-without-effect = { $who } marked the row in { $place } as done without doing the work.
 # Arguments: $other, $place, $who
@@ -258,6 +256,7 @@ why-recorded-alone = { $who } committed the row in { $place } before the work wa
 why-key-taken = { $other } had stored the same key in { $place }, so { $who } took its first delivery for a duplicate.
 # Arguments: $place, $who
 why-key-of-other-message = { $who } had stored the same key in { $place } for another message, so it took this one for a duplicate.
+why-same-id = Both messages have the id { $key }.
 # Arguments: $place, $who
 why-other-receiver = { $place } gives each message to only one receiver, and { $who } got this one.
 why-offset-passed = { $who } acknowledged a later message, and in a partition that acknowledges all earlier ones too.
@@ -433,6 +432,8 @@ survived-delivered-again = The message was not acknowledged, so it came again.
 survived-given-up = { $place } gave the message up after its last attempt, which the promises allow.
 # Arguments: $place, $who
 survived-row-still-open = The row was still safe in { $place }, and { $who } processed it later.
+# Arguments: $place, $who
+survived-position-kept = The position in { $place } had not moved past the row, so { $who } read it again.
 survived-read-again = { $who } read the change again.
 # Arguments: $step, $who
 survived-tried-again = { $who } tried { $step } again.

@@ -30,9 +30,12 @@ repair-rule = { $rule ->
     [stop-batch] stop the batch
     [one-handler] one handler
     [resend-failed] send failed entries again
-    [switch] another switch position
+    [reclaim] take back stale claims
+    [acknowledge-each] acknowledge each message
+    [park-row] park a failing row
+    [group-by-key] group by key
+    [own-id] an id for each message
     [number] another value
-    [product] another broker
     [perhaps-twice] perhaps twice
     [perhaps-never] perhaps never
    *[other] outbox
@@ -68,6 +71,11 @@ edit-clause = { $edit ->
     [stop-batch] a failure ends the batch, so no later message overtakes
     [one-handler] the consumer finishes a message before it begins the next one
     [resend-failed] the failed entries of the request are sent again until none is left
+    [reclaim] a claim stores its time, and a sweeper releases a claim that is too old
+    [acknowledge-each] each message of the batch is acknowledged after its own work
+    [park-row] the poller goes on after a row that fails, and no longer takes it after 5 failures
+    [group-by-key] messages with the same key are processed one after the other
+    [own-id] each message gets an id of its own
     [perhaps-twice] the promise becomes “at least one”
     [perhaps-never] the promise becomes “at most one”
    *[other] the message or call is stored in the transaction of the work, and a relay sends it
@@ -143,6 +151,11 @@ offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
 offer-longer-faults = A longer pause or outage may bring the failure back.
 offer-call-in-transaction = The transaction stays open while { $party } works. It holds its connection and its locks that long, and no other process sees its rows or can take over.
+# Arguments: $holder, $time
+offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Whoever needs these rows waits that long.
+offer-borrowed-id = The message has no id, so the inbox takes { $field } for it. A later message with the same { $field } is skipped: give each message an id of its own.
+# Arguments: $holder, $time, $waiter
+offer-slow-lock-waiter = { $holder } now holds its row locks during its work, so { $waiter } waits up to { $time }.
 # Arguments: $label, $value
 offer-setting = “{ $label }” is set to { $value }.
 # Arguments: $faults, $kind
@@ -154,7 +167,8 @@ offer-repeats-in-queue = { $points ->
    *[other] At { $points } crash points the queue still gets a message twice.
 } The promise now counts the receiver's work instead.
 
-offer-nothing = No known change repairs this design or improves it safely.
+offer-nothing = No known change repairs this design or improves it safely. Tried: { $tried }.
+offer-nothing-fits = No known change fits this design, so none was tried.
 offer-no-repair = No known change repairs this design completely.
 offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes.
 offer-never-once = Nothing can give exactly once at { $party } if it takes no idempotency key, as is usual for messages to people. The choice is: perhaps twice, or perhaps never.

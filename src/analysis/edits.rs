@@ -1,9 +1,8 @@
 //! Offers changes for a design that breaks a promise.
 //!
 //! Each of the named [`EDITS`] proposes changes of the text. [`OfferSearch`] tries them and their combinations, the smallest first,
-//! then every other choice of a switch and other values of the numbers,
-//! and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
-//! `judgement` has the rules for each [`OfferKind`].
+//! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
+//! `harm` drops the edits that change what the design is for, and `judgement` has the rules for each [`OfferKind`].
 //!
 //! [`switches`] and [`moves`] let the user make such edits directly, whether they help or not.
 //!
@@ -14,10 +13,12 @@ mod exploration;
 mod fault_places;
 mod finalists;
 mod findings;
+mod harm;
 mod judgement;
 pub mod moves;
 mod offer;
 mod own_faults;
+mod reading;
 mod search;
 mod settings;
 mod side_effects;

@@ -77,6 +77,8 @@ pub struct Database {
     waits: u64,
     /// Work of all statements.
     visited: u64,
+    /// Statements whose result depended on more than the rows.
+    volatile_reads: u64,
     /// A statement was ended at the limit of steps.
     has_exceeded_steps: bool,
     /// Number of the last `gen_random_uuid()`.
@@ -136,6 +138,7 @@ impl Database {
             commits: 0,
             waits: 0,
             visited: 0,
+            volatile_reads: 0,
             has_exceeded_steps: false,
             uuids: 0,
             last_transaction_id: schema.has_transaction_ids.then_some(0),
@@ -359,6 +362,10 @@ impl Database {
         self.visited
     }
 
+    pub(in crate::engine) fn volatile_reads(&self) -> u64 {
+        self.volatile_reads
+    }
+
     /// Runs or resumes a statement. Commits it if it is outside `begin`.
     #[allow(clippy::too_many_arguments)]
     fn run(
@@ -374,6 +381,7 @@ impl Database {
         let mut outcome = execution.run(self, schema, session, statement, parameters, stamp.at);
         let meter = std::mem::take(&mut execution.meter);
         self.visited += meter.work();
+        self.volatile_reads += u64::from(meter.is_volatile.get());
         if meter.is_exceeded() {
             self.has_exceeded_steps = true;
             outcome = Err(Failure::too_many_steps().into());

@@ -25,6 +25,7 @@ mod fingerprint;
 mod group_member;
 mod history;
 mod idle_counters;
+mod idle_rounds;
 mod injection;
 mod invariants;
 mod keep_block;

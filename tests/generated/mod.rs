@@ -6,6 +6,7 @@
 //! | `GENERATED_SECONDS` | the duration of a long run |
 //! | `GENERATED_SHRINK` | shortens the text of each printed failure, at the cost of about 80 scenarios |
 
+mod commands;
 mod failure;
 mod grammar;
 mod properties;

@@ -65,6 +65,10 @@ pub fn check(text: &str, seed: u64) -> (Run, Compared) {
     if run.trace.ended != Ended::Bound {
         compared.counterexamples = search_is_reproduced(text, &run.scenario, &mut Random::new(seed));
         explanations_keep_to_the_runs(&run, &journeys);
+        // Commands take most of the time, so the usual run has few of them.
+        if seed.is_multiple_of(9) || seed >= super::SEEDS {
+            super::commands::commands_end_well(text, seed);
+        }
     }
     (run, compared)
 }

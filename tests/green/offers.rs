@@ -67,9 +67,9 @@ fn a_transaction_around_a_call_says_so_and_ranks_below_a_key() {
 }
 
 #[test]
-fn every_edit_and_switch_is_tried_for_every_kind_of_finding() {
+fn every_edit_is_tried_for_every_kind_of_finding() {
     assert_eq!(repairs(&fixture("gate")), ["lock rows"]);
-    assert_eq!(repairs(&fixture("never-restarts")), ["Instances → 2"]);
+    assert_eq!(repairs(&fixture("never-restarts")), [""; 0]);
     assert_eq!(repairs(&fixture("fails-for-ever")), ["inbox"]);
 }
 
@@ -92,12 +92,7 @@ fn a_number_is_tried_as_a_cure() {
 #[ignore = "slow: make test-all"]
 fn a_change_that_only_dodges_the_fault_of_the_text_is_no_repair() {
     for id in ["O17", "Q4", "wolverine-paused", "I12"] {
-        // The fault of Q4 is a rule of its product.
-        let found = repairs(preset(id));
-        assert!(
-            found.iter().all(|name| id == "Q4" && name.starts_with("Broker")),
-            "{id}: {found:?}"
-        );
+        assert_eq!(repairs(preset(id)), [""; 0], "{id}");
     }
 }
 

@@ -81,6 +81,33 @@ fn violations(sources: &Sources) -> Vec<String> {
     found
 }
 
+/// The table of a select may be `NO_TABLE`, which is no index.
+#[test]
+fn the_table_of_a_select_is_read_through_its_accessor() {
+    let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/src");
+    let mut open = Vec::from_iter(
+        LEVELS[3..]
+            .concat()
+            .iter()
+            .map(|room| std::path::Path::new(folder).join(room)),
+    );
+    while let Some(path) = open.pop() {
+        match std::fs::read_dir(&path) {
+            Ok(entries) => open.extend(entries.flatten().map(|entry| entry.path())),
+            Err(_) => {
+                let text = std::fs::read_to_string(&path)
+                    .unwrap_or_default()
+                    .replace("select.tables(", "");
+                assert!(
+                    !text.contains("select.table") && !text.contains("NO_TABLE"),
+                    "{}",
+                    path.display()
+                );
+            }
+        }
+    }
+}
+
 #[test]
 fn imports_point_down_only() {
     let sources = source::of_crate();

@@ -3,7 +3,6 @@
 use super::commands::{options_by_command, options_in};
 use super::{Document, code_spans};
 use crashpoint::Verdict;
-use crashpoint::analysis::edits::EDITS;
 use crashpoint::analysis::edits::switches::SwitchKind;
 use crashpoint::base::limits;
 use crashpoint::base::texts::{self, Language};
@@ -34,7 +33,9 @@ fn repairs() {
     let document = Document::read("docs/change-a-design.md");
     let rows = document.rows("name");
     let stated = rows.iter().flat_map(|row| row[0].split(", "));
-    let names = EDITS.iter().map(|edit| texts::repair_rule(Language::En, edit.name));
+    let names = crate::support::edit_names()
+        .into_iter()
+        .map(|name| texts::repair_rule(Language::En, name));
     assert_eq!(BTreeSet::from_iter(stated), BTreeSet::from_iter(names));
 }
 

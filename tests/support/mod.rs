@@ -82,3 +82,11 @@ pub fn golden(name: &str, text: &str) {
         );
     }
 }
+
+/// The names of all edits that an offer can have. Those behind the released list are private.
+pub fn edit_names() -> Vec<&'static str> {
+    let released = crashpoint::analysis::edits::EDITS.iter().map(|edit| edit.name);
+    released
+        .chain(["reclaim", "acknowledge-each", "park-row", "group-by-key", "own-id"])
+        .collect()
+}

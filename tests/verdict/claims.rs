@@ -175,7 +175,6 @@ pub fn false_claim_in(scenario: &Scenario, faults: &[Fault]) -> Option<(&'static
 /// Returns what is wrong with the explanation of a run whose last fault is the one in question, and the explanation.
 fn false_claim(scenario: &Scenario, design: &Design, faults: &[Fault]) -> Option<(&'static str, String)> {
     let trace = run(&scenario.program, faults, EVENTS_MAX);
-    let (fault, others) = faults.split_last()?;
     if trace.events.len() >= EVENTS_MAX as usize || trace.not_reached().next().is_some() {
         return None;
     }
@@ -185,6 +184,9 @@ fn false_claim(scenario: &Scenario, design: &Design, faults: &[Fault]) -> Option
         .first()
         .map_or_else(|| explainer.why_healthy(), |worst| explainer.why(worst));
     let [said, german] = [Language::En, Language::De].map(|language| why.conclusion(&scenario.program, language));
+    let Some((fault, others)) = faults.split_last() else {
+        return super::facts::false_fact(&said, &why.events, &trace).map(|phrase| (phrase, said));
+    };
     let words: Vec<&&str> = words_of(fault.kind())
         .iter()
         .filter(|word| said.contains(**word))
@@ -192,6 +194,7 @@ fn false_claim(scenario: &Scenario, design: &Design, faults: &[Fault]) -> Option
     let blames_fault = words.iter().any(|word| !design.said.contains(**word));
     let claim = match findings.first() {
         _ if said.is_empty() || german.is_empty() || said.contains("  ") => "is empty or has a gap",
+        _ if let Some(phrase) = super::facts::false_fact(&said, &why.events, &trace) => phrase,
         None if said.contains("Nothing failed") => "denies the fault",
         None if said.contains("rolled back") && !has_open_transaction(&trace) => "invents a rollback",
         None => return None,

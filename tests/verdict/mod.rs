@@ -4,6 +4,7 @@ mod causes;
 pub mod claims;
 mod deciding;
 mod excuses;
+mod facts;
 mod gaps;
 mod incidents;
 mod kinds;

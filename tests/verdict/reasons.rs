@@ -590,8 +590,8 @@ expect lost
     let found = explained(text);
     assert_eq!(
         found.conclusion,
-        "The request of Intake was lost at the acknowledgement; Intake marked the row in the table “box” as done while Worker \
-         was still working on it. Worker crashed after step “work” and before the insert into deeds."
+        "The request of Intake was lost at the acknowledgement; Intake changed the row in the table “box” while Worker \
+         was still working with it. Worker crashed after step “work” and before the insert into deeds."
     );
     assert!(
         found

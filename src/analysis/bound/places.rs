@@ -170,6 +170,10 @@ fn in_statement(block: &Block<'_>, index: usize, owner: &str, deletes: &[&[Word<
             [label, colon, _] if colon.is(":") => (NumberKind::Sleep, label.text),
             _ => (NumberKind::Sleep, owner),
         },
+        // The argument of an input.
+        WordKind::Time(_) if block.is("at") && before.get(3).is_some_and(|open| open.is("(")) => {
+            (NumberKind::Circumstance, "at")
+        }
         WordKind::Time(_) => interval(block, before, owner, deletes),
         WordKind::Text if (previous.is("interval") || rest.begins(":: interval")) && value_of(word).is_some() => {
             interval(block, before, owner, deletes)

@@ -1,17 +1,17 @@
 //! The original text or an edited one, with what its runs show.
 
 use super::own_faults::OwnRun;
-use super::settings::{ChangedSetting, SettingKind};
-use super::side_effects::SideEffects;
-use super::table::{EDITS, EditRole};
-use super::{faults, read};
+use super::settings::{ChangedSetting, NUMBER};
+use super::side_effects::{SideEffects, SlowLock};
+use super::table::{ALL_EDITS, EditRole};
+use super::{faults, harm, read};
 use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, PointCount, causes};
 use crate::analysis::verdict::{self, Note, Verdict};
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
 use crate::base::sorting::Inserting;
 use crate::base::value::Name;
 use crate::engine::simulation::trace::Ended;
-use crate::engine::simulation::{self, Trace};
+use crate::engine::simulation::{self, Trace, World};
 use crate::language::outline::unshared_lines;
 use crate::model::program::{FaultKind, FindingKind, PromiseScope, Relation, Scenario};
 use std::collections::BTreeSet;
@@ -27,11 +27,11 @@ pub(super) const LIMITS: CheckLimits = CheckLimits {
 #[derive(Clone)]
 pub(super) struct Proposal {
     pub text: String,
-    /// Indices into [`EDITS`], in the order in which they were made.
+    /// Indices into [`ALL_EDITS`], in the order in which they were made.
     pub edits: Vec<usize>,
     /// Number of changed lines plus number of edits. Smaller proposals are tried first.
     pub size: usize,
-    /// The changed switch or number, for a proposal that changes a setting instead of applying named edits.
+    /// The changed number, for a proposal that changes a setting instead of applying named edits.
     pub setting: Option<ChangedSetting>,
 }
 
@@ -44,8 +44,12 @@ pub(super) struct Candidate {
     /// For each promise the number of its causes without any fault, or 1 if its query or its sequence has rows.
     evidence: Vec<usize>,
     side_effects: SideEffects,
+    /// The end of the run without faults.
+    end: World,
     /// An outside party that is now called within a transaction, and was not in the original.
     pub party_in_transaction: Option<Name>,
+    /// Slow work that is now done with locks.
+    pub slow_lock: Option<SlowLock>,
 }
 
 /// A candidate with the result of a crash at each crash point.
@@ -77,23 +81,18 @@ impl Proposal {
 
     /// The names of its edits, each once, in the order of the table.
     pub fn names(&self) -> Vec<&'static str> {
-        let used = (0..EDITS.len()).filter(|index| self.edits.contains(index));
-        let setting = self.setting.iter().map(|setting| setting.kind.name());
-        used.map(|index| EDITS[index].name).chain(setting).collect()
+        let used = (0..ALL_EDITS.len()).filter(|index| self.edits.contains(index));
+        let setting = self.setting.iter().map(|_| NUMBER);
+        used.map(|index| ALL_EDITS[index].name).chain(setting).collect()
     }
 
     pub fn has(&self, role: EditRole) -> bool {
-        self.edits.iter().any(|index| EDITS[*index].role == role)
+        self.edits.iter().any(|index| ALL_EDITS[*index].role == role)
     }
 
-    pub fn setting_kind(&self) -> Option<SettingKind> {
-        self.setting.as_ref().map(|setting| setting.kind)
-    }
-
-    /// True if it changes only the user's system: no assumption, no other product, no accepted loss and no new receiver.
+    /// True if it changes only the user's system: no assumption, no accepted loss and no new receiver.
     pub fn is_own(&self) -> bool {
-        self.setting_kind() != Some(SettingKind::Product)
-            && self.edits.iter().all(|index| EDITS[*index].role == EditRole::Own)
+        self.edits.iter().all(|index| ALL_EDITS[*index].role == EditRole::Own)
     }
 }
 
@@ -112,11 +111,16 @@ impl Candidate {
 
     /// `None` if the text is invalid or endless, has a word that its product ignores, has less evidence than the original, or
     /// drops changes that the original kept: then it might hold for that reason, and not for the one that its offer gives.
+    /// Also if it does `harm`.
     pub fn of(proposal: Proposal, original: &Candidate) -> Option<Candidate> {
         let scenario =
             read(&proposal.text).filter(|changed| changed.notes.len() <= original.run.scenario.notes.len())?;
         let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
-        if trace.ended == Ended::Bound {
+        let changes_outcome = || !harm::keeps_outcome((&original.run.scenario.program, &original.end), &trace);
+        if trace.ended == Ended::Bound
+            || harm::misplaces_statement(&original.proposal.text, &proposal.text)
+            || original.undisturbed.is_healthy() && changes_outcome()
+        {
             return None;
         }
         let run = OwnRun::of(proposal.text.clone(), scenario).with_faults_placed(&trace)?;
@@ -130,6 +134,8 @@ impl Candidate {
             .iter()
             .find(|party| !before.spanned.contains(party))
             .cloned();
+        let held_before = before.slow_lock.as_ref().map_or(0, |lock| lock.time);
+        candidate.slow_lock = now.slow_lock.clone().filter(|lock| lock.time > held_before);
         let mut evidence = candidate.evidence.iter().zip(&original.evidence);
         evidence.all(|(now, before)| now >= before).then_some(candidate)
     }
@@ -138,9 +144,11 @@ impl Candidate {
         let assessment = verdict::assess(&run.scenario, &[], &undisturbed.last, undisturbed.ended);
         let promises = run.scenario.promises.iter().zip(&assessment.counts);
         let evidence = promises.map(|(promise, count)| match promise.scope() {
-            PromiseScope::Query { database, select } => {
-                usize::from(!undisturbed.last.rows(database, select.table).is_empty())
-            }
+            PromiseScope::Query { database, select } => usize::from(
+                select
+                    .source_table()
+                    .is_some_and(|table| !undisturbed.last.rows(database, table).is_empty()),
+            ),
             // The items of a history include duplicates, which an edit may remove. So only their presence counts.
             PromiseScope::History(_) => causes(count).min(1),
             _ => causes(count),
@@ -149,12 +157,19 @@ impl Candidate {
         let disturbed = disturbed.map(|faults| simulation::run(&run.scenario.program, &faults, REPAIR_EVENTS));
         Candidate {
             side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
+            end: undisturbed.last.clone(),
             party_in_transaction: None,
+            slow_lock: None,
             evidence: evidence.collect(),
             undisturbed: assessment.verdict,
             proposal,
             run,
         }
+    }
+
+    /// True if it holds locks during a call or other slow work, where the original did not.
+    pub fn holds_locks_longer(&self) -> bool {
+        self.party_in_transaction.is_some() || self.slow_lock.is_some()
     }
 
     /// A check of every crash point, not yet begun.
@@ -225,7 +240,7 @@ impl Swept {
     /// True for a change that is no known cure for the failures of the original. It may hold only because a fault misses it.
     pub fn is_no_known_cure(&self, original: &Swept) -> bool {
         let (proposal, kinds) = (self.proposal(), original.kinds_to_cure());
-        let is_cure = |edit: &usize| EDITS[*edit].cures.iter().any(|kind| kinds.contains(kind));
+        let is_cure = |edit: &usize| ALL_EDITS[*edit].cures.iter().any(|kind| kinds.contains(kind));
         proposal.setting.is_some() || proposal.edits.first().is_some_and(|first| !is_cure(first))
     }
 

@@ -3,7 +3,7 @@
 use super::RULES_MAX;
 use super::candidate::{Proposal, Swept};
 use super::settings;
-use super::table::{EDITS, Edit, EditRole, Editable, exactly_once_at};
+use super::table::{ALL_EDITS, Edit, EditRole, Editable, exactly_once_at};
 use crate::model::program::FindingKind;
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ const TEXTS_MAX: usize = 500;
 /// Limit of edits in one text. Unlike in [`RULES_MAX`], the same edit at two places counts twice.
 const EDITS_MAX: usize = 4;
 
-/// Puts a setting behind all named edits.
+/// Puts a number behind all named edits.
 const SETTING_SIZE: usize = 1_000;
 
 /// Edits that move the same statement. One would undo the other, and the sentence of the offer would be false.
@@ -26,12 +26,12 @@ const OPPOSITES: [&[&str]; 2] = [
 pub(super) struct Exploration {
     open: Vec<Proposal>,
     seen: BTreeSet<String>,
-    /// Remaining changes of settings, in reverse order. `None` until the named edits are used up.
+    /// Remaining changes of numbers, in reverse order. `None` until the named edits are used up.
     settings: Option<Vec<Proposal>>,
 }
 
 impl Exploration {
-    /// Returns the next text: the smallest of the edits if `with_edits`, and after those the settings.
+    /// Returns the next text: the smallest of the edits if `with_edits`, and after those the numbers.
     pub fn next(&mut self, original: &Swept, with_edits: bool) -> Option<Proposal> {
         if let Some(proposal) = with_edits.then(|| self.smallest()).flatten() {
             return Some(proposal);
@@ -76,7 +76,7 @@ impl Exploration {
         self.seen.insert(proposal.text.clone());
         // Moving a fault changes no line number, so the scenario fits the text.
         let editable = Editable::new(&proposal.text, design.scenario());
-        for (index, edit) in EDITS.iter().enumerate() {
+        for (index, edit) in ALL_EDITS.iter().enumerate() {
             let has_room = proposal.names().len() < RULES_MAX || proposal.edits.contains(&index);
             let cures = proposal.edits.is_empty() || edit.cures.iter().any(|kind| kinds.contains(kind));
             if !has_room || proposal.edits.len() == EDITS_MAX || !cures || !fits(edit, design) {

@@ -3,8 +3,7 @@
 use super::candidate::{Candidate, Proposal, Swept};
 use super::judgement::is_progress;
 use super::read;
-use super::settings::SettingKind;
-use super::table::{EditRole, Editable, Weaker, exactly_once_at, takes_no_key, weakened};
+use super::table::{EditRole, Editable, Weaker, exactly_once_at, is_once_in_unread_queue, takes_no_key, weakened};
 use crate::analysis::search::DesignCheck;
 use crate::analysis::verdict::Verdict;
 use crate::base::sorting::SharedSort;
@@ -25,12 +24,10 @@ const SIBLINGS_MAX: usize = 12;
 pub(super) enum OfferSlot {
     /// A repair that changes only what the user controls.
     OwnRepair,
-    /// A repair in the user's system that only changes a setting, or whose transaction spans an outside call.
+    /// A repair in the user's system that only changes a number, or holds locks during slow work.
     LesserRepair,
     /// A repair that declares a feature of another system.
     AssumingRepair,
-    /// A repair by another broker product. Offered only if there is no other repair.
-    OtherProduct,
     PartialFix,
     Choice(Weaker),
     Sibling,
@@ -96,21 +93,16 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     let holding =
         |is_it: &dyn Fn(&Swept) -> bool| Vec::from_iter(tried.iter().filter(|design| design.holds() && is_it(design)));
     let mut lesser = holding(&|design| {
-        design.proposal().is_own()
-            && (design.proposal().setting.is_some() || design.candidate.party_in_transaction.is_some())
+        design.proposal().is_own() && (design.proposal().setting.is_some() || design.candidate.holds_locks_longer())
     });
-    lesser.sort_shared_by_key(|design| (design.candidate.party_in_transaction.is_some(), design.proposal().size));
+    lesser.sort_shared_by_key(|design| (design.candidate.holds_locks_longer(), design.proposal().size));
     add(OfferSlot::LesserRepair, lesser);
     let assumes = |design: &&Rc<Swept>| {
         design.proposal().has(EditRole::Assumption) && !design.proposal().has(EditRole::AtMostOnce)
     };
     let mut assuming: Vec<_> = tried.iter().filter(|design| design.holds()).filter(assumes).collect();
-    assuming.sort_shared_by_key(|design| (design.candidate.party_in_transaction.is_some(), design.proposal().size));
+    assuming.sort_shared_by_key(|design| (design.candidate.holds_locks_longer(), design.proposal().size));
     add(OfferSlot::AssumingRepair, assuming);
-    add(
-        OfferSlot::OtherProduct,
-        holding(&|design| design.proposal().setting_kind() == Some(SettingKind::Product)),
-    );
     for weaker in [Weaker::AtLeastOne, Weaker::AtMostOne] {
         let mut choices: Vec<_> = tried
             .iter()
@@ -139,8 +131,8 @@ fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[
             is_part && !design.holds() && design.worst() > original.worst()
         }
         (proposal, None) if proposal.has(EditRole::Receiver) => design.holds(),
-        // If such a design holds, it belongs in `LesserRepair` or `OtherProduct`.
-        (proposal, None) if proposal.setting.is_some() || design.candidate.party_in_transaction.is_some() => {
+        // If such a design holds, it belongs in `LesserRepair`.
+        (proposal, None) if proposal.setting.is_some() || design.candidate.holds_locks_longer() => {
             proposal.is_own() && !design.holds()
         }
         (proposal, None) => proposal.is_own(),
@@ -156,20 +148,25 @@ fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[
             Reverse(design.worst()),
             design.fails_without_crash(),
             !design.fails_only_in_requests(),
-            design.candidate.party_in_transaction.is_some(),
+            design.candidate.holds_locks_longer(),
             design.proposal().size,
         )
     });
     partial_fixes
 }
 
-/// True if the design works without faults, and fails only in the way that the weaker promise accepts at an outside party.
+/// True if the design works without faults, and fails only in the way that the weaker promise accepts at an outside party. As it is,
+/// it may also send twice to a queue whose receiver is not part of the text.
 fn is_choice(design: &Swept, weaker: Weaker) -> bool {
-    let is_at_outside_party = |promise: &usize| exactly_once_at(design.scenario(), *promise).is_some();
+    let may_repeat = weaker == Weaker::AtLeastOne && design.proposal().edits.is_empty();
+    let is_elsewhere = |promise: &usize| {
+        exactly_once_at(design.scenario(), *promise).is_some()
+            || may_repeat && is_once_in_unread_queue(design.scenario(), *promise)
+    };
     design.candidate.undisturbed.is_healthy()
         && design.verdicts().into_iter().eq([Verdict::Broken(weaker.accepts())])
         && !design.broken.is_empty()
-        && design.broken.iter().all(is_at_outside_party)
+        && design.broken.iter().all(is_elsewhere)
 }
 
 /// The outside party at which a choice weakens the promise. Prefers a party that accepts no idempotency key.

@@ -4,12 +4,14 @@ use super::candidate::{Candidate, Swept};
 use super::exploration::Exploration;
 use super::finalists::{self, Finalist, OfferSlot};
 use super::offer::{Caveat, Offer, OfferKind};
-use super::settings::SettingKind;
-use super::table::{EditRole, takes_no_key};
-use super::{difference, judgement};
-use crate::analysis::search::{DesignCheck, DesignFailure};
+use super::table::inbox::{is_message_id, stored_field};
+use super::table::{ALL_EDITS, EditRole, takes_no_key};
+use super::{LineChange, difference, judgement};
+use crate::analysis::search::{Assumption, DesignCheck, DesignFailure};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
+use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
+use crate::model::program::Program;
 use std::rc::Rc;
 
 pub(super) struct Findings {
@@ -19,6 +21,8 @@ pub(super) struct Findings {
     /// `None` after the exploration has ended.
     pub exploration: Option<Exploration>,
     tried: Vec<Rc<Swept>>,
+    /// The names of all edits that were tried, also in texts that were dropped at once.
+    pub tried_edits: Vec<&'static str>,
     /// Designs that wait for the thorough check, in order.
     pub finalists: Vec<Finalist>,
     pub offers: Vec<Offer>,
@@ -35,6 +39,7 @@ impl Findings {
             failures: failures.to_vec(),
             exploration: (!kinds.is_empty()).then_some(exploration),
             tried: Vec::new(),
+            tried_edits: Vec::new(),
             finalists: Vec::new(),
             offers: Vec::new(),
             party_of_choice: None,
@@ -46,7 +51,7 @@ impl Findings {
         let (Some(design), Some(exploration)) = (design.map(Rc::new), &mut self.exploration) else {
             return;
         };
-        let is_plain = design.proposal().setting.is_none() && design.candidate.party_in_transaction.is_none();
+        let is_plain = design.proposal().setting.is_none() && !design.candidate.holds_locks_longer();
         if design.holds() && design.proposal().is_own() && is_plain {
             self.finalists
                 .push(Finalist::Edited(OfferSlot::OwnRepair, Rc::clone(&design)));
@@ -65,28 +70,49 @@ impl Findings {
         self.finalists = finalists::all(
             &self.original,
             &self.tried,
-            self.offers.first().map(|repair| &*repair.edits),
+            self.offers
+                .iter()
+                .find(|offer| offer.kind == OfferKind::Repair)
+                .map(|repair| &*repair.edits),
         );
     }
 
-    pub fn judge(&mut self, finalist: &Finalist, offered: &Candidate, check: &DesignCheck) {
-        let place = finalist.place();
-        let Some(offer) = self.offer(finalist, offered, check) else {
-            if let (Finalist::Edited(_, design), Some(exploration)) = (finalist, &mut self.exploration) {
-                exploration.extend(&self.original, design, &judgement::kinds_in_variations(check));
-            }
-            return;
-        };
-        if let Finalist::Edited(OfferSlot::Choice(_), design) = finalist {
-            self.party_of_choice = finalists::party_of_choice(design);
+    /// Returns the offer of a finalist that qualifies. It still lacks its doubts.
+    pub fn judge(&mut self, finalist: &Finalist, offered: &Candidate, check: &DesignCheck) -> Option<Offer> {
+        let offer = self.offer(finalist, offered, check);
+        if let (None, Finalist::Edited(_, design), Some(exploration)) = (&offer, finalist, &mut self.exploration) {
+            exploration.extend(&self.original, design, &judgement::kinds_in_variations(check));
         }
-        self.offers.push(offer);
+        offer
+    }
+
+    /// Adds an offer with its doubts. A repair is only a partial fix if a run shows a doubt, and the search goes on from it.
+    pub fn accept(&mut self, finalist: &Finalist, mut offer: Offer) {
+        let place = finalist.place();
+        let is_doubtful = offer.kind == OfferKind::Repair && offer.doubts.iter().any(|doubt| doubt.text.is_some());
+        if let Finalist::Edited(_, design) = finalist {
+            if matches!(place, OfferSlot::Choice(_)) {
+                self.party_of_choice = finalists::party_of_choice(design);
+            }
+            if let Some(exploration) = self.exploration.as_mut().filter(|_| is_doubtful) {
+                exploration.extend(&self.original, design, &[Duplicate, WrongValue, OutOfOrder]);
+            }
+        }
+        if is_doubtful {
+            offer.kind = OfferKind::Step;
+        }
+        let is_extension = |known: &Offer| known.edits.iter().all(|edit| offer.edits.contains(edit));
+        let is_needless =
+            |known: &Offer| known.kind == OfferKind::Step && known.holds() && (is_doubtful || is_extension(known));
+        if offer.kind != OfferKind::Step || !self.offers.iter().any(is_needless) {
+            self.offers.push(offer);
+        }
         let is_choice_first = self.party_of_choice.as_deref().is_some_and(takes_no_key);
-        self.offers.sort_shared_by_key(|offer| rank(offer, is_choice_first));
-        let has_repair = self.offers.iter().any(|offer| offer.kind == OfferKind::Repair);
-        let is_needed = |other: OfferSlot| other != place && !(has_repair && other == OfferSlot::OtherProduct);
-        self.finalists.retain(|other| is_needed(other.place()));
-        if place == OfferSlot::OwnRepair {
+        let program = &self.original.scenario().program;
+        self.offers
+            .sort_shared_by_key(|offer| rank(offer, program, is_choice_first));
+        self.finalists.retain(|other| other.place() != place);
+        if place == OfferSlot::OwnRepair && !is_doubtful {
             self.end_exploration();
         }
     }
@@ -104,6 +130,8 @@ impl Findings {
             remaining: Vec::new(),
             difference: Vec::new(),
             setting: offered.proposal.setting.clone(),
+            slow_lock: None,
+            borrowed_id: None,
             doubts: Vec::new(),
         };
         match finalist {
@@ -124,9 +152,7 @@ impl Findings {
     fn needs_sibling(&self, sibling: &Candidate, offer: &Offer) -> bool {
         let is_better =
             offer.assumptions.is_empty() && finalists::has_same_task(self.original.scenario(), &sibling.run.scenario);
-        let holds = |other: &&Offer| {
-            other.kind != OfferKind::Choice && other.setting.is_none() && other.after.holding == other.after.points
-        };
+        let holds = |other: &&Offer| other.kind != OfferKind::Choice && other.setting.is_none() && other.holds();
         self.offers
             .iter()
             .filter(holds)
@@ -141,8 +167,11 @@ impl Findings {
         };
         let is_lucky = design.is_no_known_cure(&self.original) && judgement::keeps_failure(&self.original, check);
         // Some outage outlasts any limit, so a changed number may keep the failure. It is offered as a partial fix.
-        let is_number = design.proposal().setting_kind() == Some(SettingKind::Number);
+        let is_number = design.proposal().setting.is_some();
+        // A queue may get a message twice only if nothing can prevent it.
+        let is_at_queue = matches!(place, OfferSlot::Choice(_)) && finalists::party_of_choice(design).is_none();
         is_good
+            && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
     }
@@ -168,15 +197,11 @@ impl Findings {
         offer
             .remaining
             .extend(offered.party_in_transaction.clone().map(Caveat::CallInTransaction));
-        match design.proposal().setting_kind() {
-            Some(SettingKind::Number) => {
-                // A limit that outlasts the faults of the check still fails under longer faults.
-                offer.kind = OfferKind::Step;
-                offer.remaining.insert(0, Caveat::LongerFaults);
-                offer.remaining.push(Caveat::NoExactBorder);
-            }
-            Some(SettingKind::Product) => offer.remaining.insert(0, Caveat::OtherProduct),
-            Some(SettingKind::Switch) | None => {}
+        if design.proposal().setting.is_some() {
+            // A limit that outlasts the faults of the check still fails under longer faults.
+            offer.kind = OfferKind::Step;
+            offer.remaining.insert(0, Caveat::LongerFaults);
+            offer.remaining.push(Caveat::NoExactBorder);
         }
         if offer.kind == OfferKind::Choice {
             offer.remaining.insert(0, Caveat::WeakerPromise);
@@ -188,6 +213,15 @@ impl Findings {
         }
         offer.text = offered.run.text_with_expectation();
         offer.difference = difference(&self.original.proposal().text, &offer.text);
+        offer.slow_lock = offered
+            .slow_lock
+            .clone()
+            .filter(|_| offered.party_in_transaction.is_none());
+        let added = offer.difference.iter().filter(|line| line.change == LineChange::Added);
+        let borrowed = added
+            .filter_map(|line| stored_field(&line.text))
+            .find(|field| !is_message_id(field));
+        offer.borrowed_id = borrowed.map(Name::from);
         offer
     }
 }
@@ -196,32 +230,37 @@ fn holds(offered: &Candidate, check: &DesignCheck) -> bool {
     check.holds() && offered.run.assessment.verdict.is_healthy()
 }
 
-/// Sort key of an offer: changes to the user's system come before changes that rely on another system.
-fn rank(offer: &Offer, is_choice_first: bool) -> usize {
+/// Sort key of an offer: complete cures come before partial ones, and changes to the user's system before those that rely on another.
+fn rank(offer: &Offer, program: &Program, is_choice_first: bool) -> usize {
     let is_own = |name: &&str| {
-        super::EDITS
+        ALL_EDITS
             .iter()
             .any(|edit| edit.name == *name && edit.role == EditRole::Own)
     };
-    let spans_call = offer
-        .remaining
-        .iter()
-        .any(|caveat| matches!(caveat, Caveat::CallInTransaction(_)));
-    let setting = offer.setting.as_ref().map(|setting| setting.kind);
+    let spans_call = |caveat: &Caveat| matches!(caveat, Caveat::CallInTransaction(_));
+    let holds_locks = offer.slow_lock.is_some() || offer.remaining.iter().any(spans_call);
+    // Few brokers drop copies, so a cure that asks this of a broker without a product is not known to be complete.
+    let is_guess = |assumption: &Assumption| match assumption {
+        Assumption::Deduplication { broker, .. } => program
+            .brokers
+            .iter()
+            .any(|own| own.name == *broker && own.product.is_none()),
+        _ => false,
+    };
+    let relies_on_guess = offer.edits.contains(&"deduplication") && offer.assumptions.iter().any(is_guess);
     match offer.kind {
-        _ if setting == Some(SettingKind::Product) => 9,
-        // The transaction holds locks and a connection during the call, so an idempotency key ranks higher.
-        OfferKind::Repair | OfferKind::Step if spans_call => 6,
-        // A change of the design ranks higher than a change of a setting.
-        OfferKind::Repair if setting.is_some() => 4,
-        OfferKind::Step if setting.is_some() => 6,
+        OfferKind::Repair | OfferKind::Step if relies_on_guess => 8,
+        // The transaction holds locks and a connection during the work, so an idempotency key ranks higher.
+        OfferKind::Repair if holds_locks => 2,
         OfferKind::Repair if offer.edits.iter().all(is_own) => 0,
-        OfferKind::Step => 1,
-        // The party accepts no idempotency key, so the choice ranks higher than a repair that assumes one.
-        OfferKind::Choice if is_choice_first => 2,
-        OfferKind::Sibling if offer.assumptions.is_empty() => 3,
-        OfferKind::Repair => 5,
-        OfferKind::Choice => 7,
-        OfferKind::Sibling => 8,
+        OfferKind::Repair => 1,
+        OfferKind::Step if holds_locks || offer.setting.is_some() => 9,
+        OfferKind::Step if offer.holds() => 3,
+        OfferKind::Step => 4,
+        // The party accepts no idempotency key, so nothing better exists.
+        OfferKind::Choice if is_choice_first => 5,
+        OfferKind::Sibling if offer.assumptions.is_empty() => 6,
+        OfferKind::Choice => 10,
+        OfferKind::Sibling => 11,
     }
 }

@@ -2,9 +2,11 @@
 
 use super::DiffLine;
 use super::settings::ChangedSetting;
+use super::side_effects::SlowLock;
 use super::table::joined_names;
 use crate::analysis::describe;
 use crate::analysis::search::{Assumption, Doubt, FaultFilter, PointCount};
+use crate::analysis::translated::capitalised;
 use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
 use crate::base::value::Name;
@@ -54,6 +56,9 @@ pub struct Offer {
     /// Empty for a sibling.
     pub difference: Vec<DiffLine>,
     pub(super) setting: Option<ChangedSetting>,
+    pub(super) slow_lock: Option<SlowLock>,
+    /// The field that a new inbox takes for the id, if the message has none.
+    pub(super) borrowed_id: Option<Name>,
     /// Those of the offered text.
     pub(super) doubts: Vec<Doubt>,
 }
@@ -88,11 +93,15 @@ pub enum Caveat {
     NoExactBorder,
     /// The new value outlasts the faults of the check, but may not outlast longer faults.
     LongerFaults,
-    /// The design holds by the rules of another broker product.
+    /// The design holds by the rules of another broker product. No offer has it: a product is changed by its switch.
     OtherProduct,
 }
 
 impl Offer {
+    pub(super) fn holds(&self) -> bool {
+        self.after.holding == self.after.points
+    }
+
     /// "Repair", "Partial fix".
     pub fn label(&self, language: Language) -> &'static str {
         match self.kind {
@@ -130,10 +139,7 @@ impl Offer {
             .collect();
         // The weaker promise follows from the changes.
         clauses.rotate_left(usize::from(self.kind == OfferKind::Choice));
-        let clauses = clauses.join("; ");
-        let mut letters = clauses.chars();
-        let first = letters.next().into_iter().flat_map(char::to_uppercase);
-        first.chain(letters).chain(['.']).collect()
+        capitalised(&(clauses.join("; ") + "."))
     }
 
     /// "4 of 7 → 12 of 12".
@@ -147,6 +153,12 @@ impl Offer {
         let assumptions = self.assumptions.iter().map(|assumption| assumption.sentence(language));
         assumptions
             .chain(self.remaining.iter().map(|caveat| caveat.sentence(language)))
+            .chain(self.slow_lock.iter().map(|lock| lock.sentence(language)))
+            .chain(
+                self.borrowed_id
+                    .iter()
+                    .map(|field| texts::offer_borrowed_id(language, field)),
+            )
             .chain(self.doubts.iter().map(|doubt| doubt.sentence(language).to_owned()))
             .collect()
     }
@@ -198,7 +210,8 @@ impl Caveat {
 /// The sentence above a list of offers, or in its place.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum OfferRemark {
-    NothingQualifies,
+    /// With the edits that were tried.
+    NothingQualifies(Vec<&'static str>),
     /// There are offers, and none of them is a repair.
     NoRepair,
     /// The search reached a limit.
@@ -212,7 +225,11 @@ pub(super) enum OfferRemark {
 impl OfferRemark {
     pub fn sentence(&self, language: Language) -> String {
         match self {
-            OfferRemark::NothingQualifies => texts::offer_nothing(language).to_owned(),
+            OfferRemark::NothingQualifies(tried) if tried.is_empty() => texts::offer_nothing_fits(language).to_owned(),
+            OfferRemark::NothingQualifies(tried) => {
+                let names = Vec::from_iter(tried.iter().map(|name| texts::repair_rule(language, name)));
+                texts::offer_nothing(language, &names.join(", "))
+            }
             OfferRemark::NoRepair => texts::offer_no_repair(language).to_owned(),
             OfferRemark::Incomplete => texts::offer_incomplete(language).to_owned(),
             OfferRemark::NoExactlyOnce { party, may_take_key } => match may_take_key {

@@ -15,7 +15,7 @@ use std::rc::Rc;
 /// Work after which no further check begins.
 const WORK_MAX: u64 = crate::base::limits::REPAIR_WORK;
 
-/// Work after which no further setting is tried. The rest is for the thorough checks.
+/// Work after which no further number is tried. The rest is for the thorough checks.
 const SETTINGS_WORK_MAX: u64 = REPAIR_EXPLORATION_WORK + (WORK_MAX - REPAIR_EXPLORATION_WORK) / 3;
 
 /// A search that can be continued step by step.
@@ -26,8 +26,6 @@ pub struct OfferSearch {
     work: u64,
     /// True if a limit prevented the check of some text.
     is_cut: bool,
-    /// Number of offers that have got their doubts. That is the last part of the search.
-    doubted: usize,
 }
 
 /// The subject of the running check.
@@ -35,8 +33,8 @@ enum CheckSubject {
     Original(Candidate),
     Proposal(Candidate),
     Finalist(Finalist, Candidate),
-    /// With the index of the offer.
-    Offer(usize),
+    /// An offer that still lacks its doubts.
+    Offer(Finalist, Box<Offer>),
 }
 
 impl OfferSearch {
@@ -49,7 +47,6 @@ impl OfferSearch {
             findings: None,
             work: 0,
             is_cut: false,
-            doubted: 0,
         }
     }
 
@@ -85,6 +82,7 @@ impl OfferSearch {
     /// The sentence above or instead of the offers, after the search: why there is no repair, or why every repair has a condition.
     pub fn remark(&self, language: Language) -> Option<String> {
         let has_repair = self.offers().iter().any(|offer| offer.kind == OfferKind::Repair);
+        let has_sibling = self.offers().iter().any(|offer| offer.kind == OfferKind::Sibling);
         let remark = match &self.findings {
             _ if !self.is_over() => return None,
             Some(findings) if findings.original.kinds_to_cure().is_empty() => return None,
@@ -97,16 +95,15 @@ impl OfferSearch {
             },
             _ if has_repair => return None,
             _ if self.is_cut => OfferRemark::Incomplete,
-            _ if self.offers().is_empty() => OfferRemark::NothingQualifies,
+            _ if self.offers().is_empty() => OfferRemark::NothingQualifies(self.findings.as_ref()?.tried_edits.clone()),
+            _ if has_sibling => return None,
             _ => OfferRemark::NoRepair,
         };
         Some(remark.sentence(language))
     }
 
     fn is_over(&self) -> bool {
-        let is_open = |findings: &Findings| {
-            findings.exploration.is_some() || !findings.finalists.is_empty() || self.doubted < findings.offers.len()
-        };
+        let is_open = |findings: &Findings| findings.exploration.is_some() || !findings.finalists.is_empty();
         self.running.is_none() && !self.findings.as_ref().is_some_and(is_open)
     }
 
@@ -129,22 +126,17 @@ impl OfferSearch {
             let Some(proposal) = next.flatten() else {
                 return findings.end_exploration();
             };
+            for name in proposal.names() {
+                findings
+                    .tried_edits
+                    .extend(Some(name).filter(|name| !findings.tried_edits.contains(name)));
+            }
             let Some(candidate) = Candidate::of(proposal, &findings.original.candidate) else {
                 return;
             };
             self.work += u64::from(candidate.run.events) * 20;
             let check = candidate.check();
             self.running = Some((CheckSubject::Proposal(candidate), check));
-        } else if let Some(offer) = findings.offers.get(self.doubted) {
-            let scenario = super::read(&offer.text).filter(|_| offer.after.holding == offer.after.points);
-            self.running = scenario.map(|scenario| {
-                let options = CheckOptions::crashes(&super::faults(&scenario));
-                (
-                    CheckSubject::Offer(self.doubted),
-                    DesignCheck::of(&offer.text, &scenario, options, LIMITS),
-                )
-            });
-            self.doubted += 1;
         }
         self.work += self.running.as_ref().map_or(0, |(_, check)| check.work_done());
     }
@@ -158,9 +150,28 @@ impl OfferSearch {
             }
             (CheckSubject::Proposal(candidate), Some(findings)) => findings.add(candidate.swept(check)),
             (CheckSubject::Finalist(finalist, candidate), Some(findings)) => {
-                findings.judge(&finalist, &candidate, check)
+                match findings.judge(&finalist, &candidate, check) {
+                    Some(offer)
+                        if offer.holds()
+                            && let Some(scenario) = super::read(&offer.text) =>
+                    {
+                        let options = CheckOptions::crashes(&super::faults(&scenario));
+                        let whole = DesignCheck::of(&offer.text, &scenario, options, LIMITS);
+                        self.running = Some((CheckSubject::Offer(finalist, Box::new(offer)), whole));
+                    }
+                    Some(offer) => findings.accept(&finalist, offer),
+                    None => {}
+                }
             }
-            (CheckSubject::Offer(index), Some(findings)) => return findings.offers[index].doubts = check.doubts(),
+            (CheckSubject::Offer(finalist, offer), Some(findings)) => {
+                return findings.accept(
+                    &finalist,
+                    Offer {
+                        doubts: check.doubts(),
+                        ..*offer
+                    },
+                );
+            }
             (_, None) => {}
         }
         self.is_cut |= check.state() == CheckState::TooLarge;

@@ -1,10 +1,33 @@
-//! Effects of a wider transaction that no promise detects: it spans an outside call, or leaves changes uncommitted.
+//! Effects of a wider transaction that no promise detects: it spans an outside call or other slow work, or leaves changes uncommitted.
 
-use crate::base::value::Name;
+use crate::base::texts::{self, Language};
+use crate::base::value::{Millis, Name};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
-use crate::model::program::{Instruction, Party, Pc, Request, Service};
+use crate::model::program::{Instruction, Party, Pc, Program, Relation, Request, Service};
 use crate::model::sql::Statement;
+
+/// Work that takes at least this long is slow.
+const SLOW: Millis = 1_000;
+
+/// The longest time for which a pass holds locks while it sleeps or waits for a call.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(super) struct SlowLock {
+    holder: Name,
+    /// Another service that writes to a table of these locks.
+    waiter: Option<Name>,
+    pub time: Millis,
+}
+
+impl SlowLock {
+    pub fn sentence(&self, language: Language) -> String {
+        let time = texts::duration(self.time, language);
+        match &self.waiter {
+            Some(waiter) => texts::offer_slow_lock_waiter(language, &self.holder, &time, waiter),
+            None => texts::offer_slow_lock(language, &self.holder, &time),
+        }
+    }
+}
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct SideEffects {
@@ -12,6 +35,7 @@ pub(super) struct SideEffects {
     pub spanned: Vec<Name>,
     /// A pass ends without an error, and without `commit` or `rollback` for the rows that it has changed.
     pub drops_changes: bool,
+    pub slow_lock: Option<SlowLock>,
 }
 
 impl SideEffects {
@@ -30,6 +54,7 @@ impl SideEffects {
         // `None` outside a transaction; else whether it has changed a row.
         let first = pass.steps.first().and_then(|step| trace.history().step(*step));
         let mut has_changed = first.filter(|first| is_begun_before(service, first.pc)).map(|_| false);
+        let (mut locked, mut time) = (Vec::new(), 0);
         for event in pass.steps.iter().filter_map(|step| trace.events.get(*step as usize)) {
             let EventKind::Step {
                 step, line, outcome, ..
@@ -37,7 +62,21 @@ impl SideEffects {
             else {
                 continue;
             };
-            match service.request(*step, *line) {
+            let request = service.request(*step, *line);
+            match request {
+                _ if has_changed.is_none() => (locked, time) = (Vec::new(), 0),
+                Some(request @ Request::Sql { .. }) if matches!(outcome, StepOutcome::Rows(1..)) => {
+                    locked.extend(locked_by(request, &trace.program))
+                }
+                Some(Request::Sleep(_) | Request::CallOutside { .. } | Request::CallService { .. })
+                    if !locked.is_empty() && trace.faults().is_empty() =>
+                {
+                    time += event.at - event.sent_at;
+                    self.note_lock(&trace.program, service, &locked, time);
+                }
+                _ => {}
+            }
+            match request {
                 Some(Request::Sql { statement, .. }) => match (statement.main(), outcome) {
                     (Statement::Begin(_), _) => has_changed = Some(false),
                     (Statement::Commit | Statement::Rollback | Statement::PrepareTransaction(_), _) => {
@@ -54,6 +93,42 @@ impl SideEffects {
             }
         }
         self.drops_changes |= has_changed == Some(true) && pass.end == PassOutcome::Done;
+    }
+
+    fn note_lock(&mut self, program: &Program, holder: &Service, locked: &[Relation], time: Millis) {
+        if time < self.slow_lock.as_ref().map_or(SLOW, |known| known.time + 1) {
+            return;
+        }
+        let waits = |other: &&Service| {
+            let mut written = other.requests().flat_map(|(.., request)| program.written_by(request));
+            other.name != holder.name && written.any(|table| locked.contains(&table))
+        };
+        let waiter = program.services.iter().find(waits).map(|other| other.name.clone());
+        self.slow_lock = Some(SlowLock {
+            holder: holder.name.clone(),
+            waiter,
+            time,
+        });
+    }
+}
+
+/// The tables in which a statement locks the rows that it finds.
+fn locked_by(request: &Request, program: &Program) -> Vec<Relation> {
+    match request {
+        Request::Sql {
+            database,
+            statement: Statement::Select(select),
+            ..
+        } if select.lock.is_some() => {
+            let tables = select.tables().into_iter();
+            tables
+                .map(|table| Relation::Table {
+                    database: *database,
+                    table,
+                })
+                .collect()
+        }
+        _ => program.written_by(request),
     }
 }
 

@@ -12,7 +12,6 @@ mod inbox;
 mod locks;
 mod mark;
 mod outbox;
-mod reading;
 mod record;
 mod relay;
 mod removal;
@@ -224,12 +223,6 @@ impl Switch {
 
     pub fn current(&self) -> &Choice {
         &self.choices[self.current]
-    }
-
-    /// Returns the text with this choice, without the marks for the way back. Faults and `expect` are not adapted.
-    pub(super) fn unmarked(&self, text: &str, scenario: &Scenario, choice: &str) -> Option<String> {
-        let changed = Version::new(text, scenario).at(&self.key, |site| Version::changed(site, choice))?;
-        Some(changed.text.to_string())
     }
 
     /// Returns the text with this choice. Its faults follow their steps, and its `expect` line is set aside until the design returns.

@@ -1,10 +1,13 @@
 //! The table of named edits. An edit proposes texts; only a check decides whether one of them is better.
 
 mod batches;
+mod claims;
 mod clients;
 pub(super) mod declarations;
 pub(super) mod editable;
 pub(super) mod inbox;
+mod loops;
+mod messages;
 pub(super) mod outbox;
 pub(super) mod promises;
 mod sequence;
@@ -12,7 +15,7 @@ mod switched;
 mod transactions;
 
 pub(super) use editable::Editable;
-pub(super) use promises::{Weaker, exactly_once_at, takes_no_key, weakened};
+pub(super) use promises::{Weaker, exactly_once_at, is_once_in_unread_queue, takes_no_key, weakened};
 
 use crate::base::texts::{self, Language};
 use crate::model::program::FindingKind::{self, *};
@@ -65,7 +68,7 @@ const REPEATED: &[FindingKind] = &[Duplicate, WrongValue];
 const MISSING: &[FindingKind] = &[Lost, Stuck, WrongValue];
 const GIVEN_UP: &[FindingKind] = &[Lost, Stuck, DeadLettered];
 
-/// All edits, in the order in which an offer names them. New ones go to the end ([`super::RULES`]).
+/// Edits that an offer can name, in its order. The length is part of a released type, so further ones are private.
 pub const EDITS: [Edit; 29] = [
     plain("outbox", &[Phantom, Lost, Stuck, WrongValue], switched::outbox),
     plain("inbox", REPEATED, switched::inbox),
@@ -121,6 +124,26 @@ pub const EDITS: [Edit; 29] = [
     ),
     plain("resend-failed", MISSING, batches::resend_failed),
 ];
+
+const MORE_EDITS: [Edit; 5] = [
+    plain("reclaim", &[Lost, Stuck], claims::reclaim),
+    plain(
+        "acknowledge-each",
+        &[Duplicate, WrongValue, Blocked, DeadLettered],
+        loops::acknowledge_each,
+    ),
+    plain("park-row", &[Blocked], loops::park_row),
+    plain("group-by-key", &[OutOfOrder, WrongValue], messages::group_by_key),
+    plain("own-id", MISSING, messages::own_id),
+];
+
+pub(super) const ALL_EDITS: [Edit; EDITS.len() + MORE_EDITS.len()] = {
+    let mut all = [EDITS[0]; _];
+    let (released, more) = all.split_at_mut(EDITS.len());
+    released.copy_from_slice(&EDITS);
+    more.copy_from_slice(&MORE_EDITS);
+    all
+};
 
 /// "outbox + inbox".
 pub(super) fn joined_names(names: &[&str], language: Language) -> String {

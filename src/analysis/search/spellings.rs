@@ -183,9 +183,8 @@ impl<'p> CodePlace<'p> {
         let ([Expr::Column { depth: 0, column }], None) = (&select.items.exprs[..], &select.join) else {
             return false;
         };
-        let table = self.program.databases[usize::from(database)]
-            .tables
-            .get(usize::from(select.table));
+        let tables = &self.program.databases[usize::from(database)].tables;
+        let table = select.first_table().and_then(|table| tables.get(usize::from(table)));
         let column = table.and_then(|table| table.columns.get(usize::from(*column)));
         column.is_some_and(|column| column.kind == SqlType::Boolean)
             && !self.service.reads_field(&select.items.names[0])

@@ -26,10 +26,9 @@ pub(super) fn value(context: &CheckContext<'_>, database: u16, select: &Select, 
     {
         return Vec::new();
     }
-    let relation = Relation::Table {
-        database,
-        table: select.table,
-    };
+    // A select without a table is about the whole database, for which its first table stands.
+    let table = select.source_table().unwrap_or(0);
+    let relation = Relation::Table { database, table };
     let facts = context.evidence.facts(relation).iter();
     vec![Violation {
         kind: FindingKind::WrongValue,

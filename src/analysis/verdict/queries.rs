@@ -4,7 +4,7 @@ use super::Evidence;
 use crate::base::value::Value;
 use crate::model::expression::{Failure, Query, several_rows};
 use crate::model::program::Relation;
-use crate::model::sql::{self, Select};
+use crate::model::sql::Select;
 use std::cell::RefCell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -57,7 +57,7 @@ pub(super) fn rows_of(evidence: &dyn Evidence, query: &Query, parameters: &[Valu
 
 /// Returns the tables that a select reads, also in its sub-selects.
 pub(super) fn tables_of(database: u16, select: &Select) -> Vec<Relation> {
-    let outer = sql::tables(select.table, &select.join).into_iter();
+    let outer = select.tables().into_iter();
     let inner = select
         .selects()
         .into_iter()

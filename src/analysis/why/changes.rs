@@ -8,7 +8,7 @@ use crate::analysis::verdict::{PromiseRows, Subject};
 use crate::base::fact::{Change, EventId, Fact, INITIAL};
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::{Pass, PassOutcome, UnmetCondition, UsedStatement};
-use crate::model::expression::{Expr, is_true};
+use crate::model::expression::{ErrorClass, Expr, is_true};
 use crate::model::program::{CAUSE, EFFECT, FollowStart, Relation, Request, TransactionAction, TriggerKind};
 use crate::model::sql::Statement;
 
@@ -87,6 +87,18 @@ impl<'a> TraceQuery<'a> {
 
     pub fn finds(&self, id: EventId, row: Entry) -> bool {
         self.found(id).any(|found| found == row)
+    }
+
+    /// The row whose key kept an insert from adding its own. For one that waited for another transaction it is the last committed row.
+    pub fn row_that_refused(&self, id: EventId) -> Option<Entry> {
+        let (table, _) = self.touches(id).filter(|(_, access)| *access == TableAccess::Inserts)?;
+        let is_duplicate = self.error_class(id) == Some(ErrorClass::Duplicate);
+        // An `insert … select` also adds nothing if its select is empty.
+        let has_values = matches!(self.statement(id)?.main(), Statement::Insert(insert) if insert.select.is_none());
+        let last = || self.written(table).take_while(|fact| fact.stamp.event < id).last();
+        let last = || Some(entry_of(table, last().filter(|_| is_duplicate || has_values)?));
+        let row = self.found(id).find(|row| row.relation == table).or_else(last);
+        row.filter(|_| is_duplicate || self.rows(id) == Some(0))
     }
 
     /// True if a step of the pass found or changed the row.
@@ -184,7 +196,7 @@ impl<'a> TraceQuery<'a> {
                 ..
             } => Some(Relation::Table {
                 database,
-                table: select.first_table()?,
+                table: select.source_table()?,
             }),
             _ => None,
         }

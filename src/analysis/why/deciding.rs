@@ -9,5 +9,5 @@ mod misses;
 mod writes;
 
 pub(super) use branches::Skip;
-pub(super) use conditions::{condition_columns, is_by_key};
+pub(super) use conditions::{condition_columns, is_by_key, reads_behind};
 pub(super) use writes::{DecidingWrite, Written};

@@ -4,6 +4,7 @@ mod absorbed;
 
 use super::Explanation;
 use super::counterfactual::{run_without, struck};
+use super::deciding::reads_behind;
 use super::incident::Incident;
 use super::reason::{Reason, Sign};
 use super::trace_query::{TableAccess, TraceQuery};
@@ -220,6 +221,13 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
     };
     // The pass of another message has work of its own, and may only look at the row.
     let may_resume = |other: &&Pass| other.began_at() > at && (other.message.is_none() || pass.message.is_none());
+    if let Some(reason) = trace
+        .passes()
+        .filter(may_resume)
+        .find_map(|later| position_kept(trace, later, &touched))
+    {
+        return Some(reason);
+    }
     let mut later = trace.passes().filter(may_resume).filter_map(takes);
     let (look, row, work) = later.next()?;
     let table = row.relation;
@@ -233,6 +241,24 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
     };
     let write = trace.last_write(row, &[], trace.took_effect_at(released) + 1)?;
     say!(trace, [released, work] => survived_row_released(who(work), write(&write)))
+}
+
+/// A pass found one of these rows behind a position that its block keeps in another table.
+fn position_kept(trace: &TraceQuery<'_>, pass: &Pass, rows: &[Entry]) -> Option<Reason> {
+    let (block, program) = (trace.block(pass)?, trace.program);
+    let written = Vec::from_iter(
+        block
+            .steps(program)
+            .flat_map(|(.., request)| program.written_by(request)),
+    );
+    let position = block
+        .inputs(program)
+        .into_iter()
+        .find(|table| written.contains(table))?;
+    let is_behind = |id, row: Entry| trace.statement(id).is_some_and(|own| reads_behind(own, row.relation));
+    let is_read = |id, row: Entry| rows.contains(&row) && !written.contains(&row.relation) && is_behind(id, row);
+    let look = pass.first_step(|id| trace.found(*id).any(|row| is_read(*id, row)))?;
+    say!(trace, [look] => survived_position_kept(place(position), who(look)))
 }
 
 fn finished(trace: &TraceQuery<'_>, end: Incident) -> Option<Reason> {

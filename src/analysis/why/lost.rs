@@ -14,7 +14,7 @@ use super::trace_query::TraceQuery;
 use crate::analysis::verdict::Subject;
 use crate::base::fact::EventId;
 use crate::base::value::Row;
-use crate::engine::simulation::{Pass, PassOutcome};
+use crate::engine::simulation::PassOutcome;
 use crate::model::expression::Expr;
 use crate::model::program::routes::Routes;
 use crate::model::program::{PromiseKind, Relation, Request, Service};
@@ -95,12 +95,20 @@ impl<'a, 's> LostItem<'a, 's> {
     pub fn error_not_retried(&self) -> Option<Reason> {
         let trace = self.trace;
         let mut failures = self.journey.steps_backwards().filter_map(|(_, id)| trace.failure(id));
-        let failure =
-            failures.find(|failure| !self.succeeded_on_retry(failure.event) && !trace.is_ack(failure.event))?;
+        let failure = failures.find(|own| !self.succeeded_on_retry(own.event) && !trace.is_ack(own.event));
+        let failure = failure.filter(|own| !self.is_tried_again(own.event))?;
         match trace.is_in_transaction(failure.event) {
             true => say!(trace, [failure.event] => why_failed_and_rolled_back(clause(failure))),
             false => say!(trace, [failure.event] => why_not_retried(clause(failure))),
         }
+    }
+
+    /// True if the block of an event ran again for the item. The later pass then explains the loss.
+    fn is_tried_again(&self, event: EventId) -> bool {
+        let block = self.trace.pass_at(event).and_then(|pass| self.trace.block(pass));
+        let row = self.trace.row_taken(event);
+        let mut later = self.journey.passes.iter().filter(|later| later.began_at() > event);
+        later.any(|pass| self.trace.block(pass) == block && row.is_none_or(|(_, row)| self.trace.had_row(pass, row)))
     }
 
     /// True if a step that failed succeeded later for this item.
@@ -135,11 +143,7 @@ impl<'a, 's> LostItem<'a, 's> {
         let trace = self.trace;
         self.journey.passes.iter().rev().find_map(|pass| {
             let last = pass.last_event()?;
-            // If the block ran again for the item, the later pass explains the loss.
-            let is_again = |other: &&Pass| other.began_at() > last && trace.block(other) == trace.block(pass);
-            let end = trace
-                .interruption(last)
-                .filter(|_| !self.journey.passes.iter().any(is_again))?;
+            let end = trace.interruption(last).filter(|_| !self.is_tried_again(last))?;
             let pending = match trace.failure(end.event) {
                 Some(_) => trace.step_of(end.event),
                 None => trace.trace.next_step(last).or(trace.first_step_prevented(end.event)),

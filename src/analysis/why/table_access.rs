@@ -20,7 +20,7 @@ impl TableAccess {
             return None;
         };
         let access = |statement: &Statement| match statement {
-            Statement::Select(select) => Some((select.first_table()?, TableAccess::Reads)),
+            Statement::Select(select) => Some((select.source_table()?, TableAccess::Reads)),
             Statement::Insert(insert) => Some((insert.table, TableAccess::Inserts)),
             Statement::Update(update) => Some((update.table, TableAccess::Changes)),
             Statement::Delete(delete) => Some((delete.table, TableAccess::Changes)),

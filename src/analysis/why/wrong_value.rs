@@ -60,7 +60,9 @@ fn wrong_rows(case: &Case<'_, '_>) -> Option<Vec<u64>> {
     let schema = &trace.program.databases[usize::from(*database)].tables;
     let last = trace.trace.last.database(*database);
     let rows = last.found_rows(schema, !0, &statement, &[], trace.evidence.now());
-    let of_table = rows.into_iter().filter(|(table, _)| *table == select.table);
+    let of_table = rows
+        .into_iter()
+        .filter(|(table, _)| Some(*table) == select.source_table());
     Some(of_table.map(|(_, row)| row).collect())
 }
 
@@ -192,8 +194,19 @@ pub(super) fn old_value(case: &Case<'_, '_>) -> Option<Reason> {
                 .commits(row)
                 .find(|at| (read..write).contains(at) && !trace.is_same_pass(*at, write))?;
             let by = trace.changer(commit, row)?;
-            say!(trace, [write, read, by] =>
-                why_old_value(rival(by, write), place(row.relation), who(write)))
+            let reason =
+                say!(trace, [write, read, by] => why_old_value(rival(by, write), place(row.relation), who(write)))?;
+            // The other pass has asked for the work again, in vain.
+            let (pass, mut asked) = (trace.pass_at(write)?, trace.pass(by).into_iter());
+            let refused =
+                asked.find_map(|id| Some((id, trace.row_that_refused(id).filter(|job| trace.had_row(pass, *job))?)));
+            Some(
+                reason.and(
+                    refused.and_then(
+                        |(id, job)| say!(trace, [id] => why_key_exists(place(job.relation), step(id), who(id))),
+                    ),
+                ),
+            )
         })
     })
 }

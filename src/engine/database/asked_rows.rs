@@ -6,30 +6,43 @@ use super::meter::Meter;
 use super::read::{RowQuery, SnapshotReader, StatementScope};
 use crate::base::value::{Millis, Value};
 use crate::model::expression::{Expr, Function, Operator};
-use crate::model::sql::{Select, Statement};
+use crate::model::sql::{Join, Select, Statement};
 
 impl Database {
     /// Returns table and identity of the committed rows that a select, update or delete asks for. Aggregates ask for no row.
     pub fn asked_rows(&self, statement: &Statement, parameters: &[Value], now: Millis) -> Vec<(u16, u64)> {
-        let (table, filter) = match statement {
-            Statement::Select(select) if select.items.aggregates => return Vec::new(),
-            Statement::Select(select) => (select.table, &select.filter),
-            Statement::Update(update) => (update.table, &update.filter),
-            Statement::Delete(delete) => (delete.table, &delete.filter),
-            _ => return Vec::new(),
-        };
         let scope = StatementScope {
             parameters,
             now,
             clock: now,
             snapshot: self.current_snapshot(None),
         };
-        let mut asked = self.matching(table, filter.as_ref(), &scope);
-        let mut selects = Vec::new();
-        collect_selects(filter.as_ref(), &mut selects);
-        for select in selects {
-            asked.extend(self.matching(select.table, select.filter.as_ref(), &scope));
+        let asked = |step: &Statement| match step {
+            Statement::Select(select) => self.asked_by_select(select, &scope),
+            Statement::Update(update) => self.asked_by(RowQuery::of_update(update), &scope),
+            Statement::Delete(delete) => self.asked_by(RowQuery::of_delete(delete), &scope),
+            _ => Vec::new(),
+        };
+        statement.steps().into_iter().flat_map(asked).collect()
+    }
+
+    fn asked_by_select(&self, select: &Select, scope: &StatementScope<'_>) -> Vec<(u16, u64)> {
+        match select.items.aggregates {
+            true => Vec::new(),
+            false => self.asked_by(RowQuery::of(select), scope),
         }
+    }
+
+    /// With the rows of the selects that choose them, in the condition or in `from`.
+    fn asked_by(&self, query: RowQuery<'_>, scope: &StatementScope<'_>) -> Vec<(u16, u64)> {
+        let mut selects = Vec::from_iter(query.join.into_iter().flat_map(Join::selects));
+        collect_selects(query.filter, &mut selects);
+        let mut asked = self.matching(query.table, query.filter, scope);
+        asked.extend(
+            selects
+                .into_iter()
+                .flat_map(|select| self.asked_by_select(select, scope)),
+        );
         asked
     }
 
@@ -68,7 +81,7 @@ fn collect_selects<'e>(filter: Option<&'e Expr>, found: &mut Vec<&'e Select>) {
             collect_selects(Some(one), found);
             collect_selects(Some(other), found);
         }
-        Some(Expr::InSelect(_, select) | Expr::Scalar(select)) if !select.items.aggregates => found.push(select),
+        Some(Expr::InSelect(_, select) | Expr::Scalar(select)) => found.push(select),
         _ => {}
     }
 }

@@ -96,10 +96,8 @@ impl Database {
 fn selected(reader: &SnapshotReader<'_>, select: &Select, scope: &dyn Scope) -> Vec<(u16, u64)> {
     let limit = reader.limit(select, scope).unwrap_or(usize::MAX);
     let mut found = found_by(reader, RowQuery::of(select), limit, scope);
-    for part in select.join.iter().flat_map(|join| &join.parts) {
-        if let RowSource::Select(inner) = &part.rows {
-            found.extend(selected(reader, inner, scope));
-        }
+    for inner in select.join.iter().flat_map(|join| join.selects()) {
+        found.extend(selected(reader, inner, scope));
     }
     found
 }
@@ -111,10 +109,13 @@ fn found_by(reader: &SnapshotReader<'_>, query: RowQuery<'_>, limit: usize, scop
         return rows.into_iter().map(|(identity, _)| (query.table, identity)).collect();
     };
     let mut found = Vec::new();
-    for (_, row) in rows {
+    for (first, row) in rows {
         for (number, part) in join.parts.iter().enumerate() {
             if let RowSource::Table(table) = part.rows {
-                let identity = row.values().get(ctid_column(join, number)).and_then(identity_of);
+                let identity = match number {
+                    0 => Some(first),
+                    _ => row.values().get(ctid_column(join, number)).and_then(identity_of),
+                };
                 found.extend(identity.map(|identity| (table, identity)));
             }
         }

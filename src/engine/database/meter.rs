@@ -26,6 +26,8 @@ const COVERED_STEPS: u64 = 1_024;
 pub(super) struct Meter {
     rows: Cell<u64>,
     steps: Cell<u64>,
+    /// The statement has read the clock, or taken an id: the next execution can differ although no row has changed.
+    pub is_volatile: Cell<bool>,
 }
 
 impl Meter {

@@ -81,12 +81,8 @@ impl AskedRow<'_> {
         let mut unmet = Vec::new();
         for condition in conditions {
             // A sub-select of the same table that chooses the row has the condition that matters.
-            if let Expr::Binary(Operator::Equal, _, chosen) = condition
-                && let Expr::Scalar(select) = &**chosen
-                && select.table == self.table
-                && !select.items.aggregates
-            {
-                unmet.extend(self.unmet_by_select(select)?);
+            if let Some(inner) = chooser(condition, row).and_then(|select| self.unmet_by_select(select)) {
+                unmet.extend(inner);
             } else if !self.reader.matches(Some(condition), row, self.scope).unwrap_or(false) {
                 unmet.push(self.unmet_condition(condition, row, first_column));
             }
@@ -96,11 +92,7 @@ impl AskedRow<'_> {
 
     fn unmet_by_join(&self, query: RowQuery<'_>, join: &Join) -> Option<Vec<UnmetCondition>> {
         // A select in `from` chooses the rows to change.
-        let selects = join.parts.iter().filter_map(|part| match &part.rows {
-            RowSource::Select(select) => Some(select),
-            _ => None,
-        });
-        if let Some(unmet) = selects.into_iter().find_map(|select| self.unmet_by_select(select)) {
+        if let Some(unmet) = join.selects().find_map(|select| self.unmet_by_select(select)) {
             return Some(unmet);
         }
         let is_own = |part: &JoinPart| matches!(part.rows, RowSource::Table(table) if table == self.table);
@@ -186,6 +178,21 @@ impl AskedRow<'_> {
         };
         of_table.unwrap_or_else(|| columns(condition, first_column))
     }
+}
+
+/// The select of `id = (select id …)` or `id in (select id …)`.
+fn chooser<'e>(condition: &'e Expr, row: &Row) -> Option<&'e Select> {
+    let (own, select) = match condition {
+        Expr::InSelect(own, select) => (own, select),
+        Expr::Binary(Operator::Equal, own, chosen) if let Expr::Scalar(select) = &**chosen => (own, select),
+        _ => return None,
+    };
+    let name = match **own {
+        Expr::Column { column, .. } => row.names().get(usize::from(column)),
+        _ => None,
+    };
+    name.is_none_or(|name| select.items.names.contains(name))
+        .then_some(select)
 }
 
 fn conjuncts(filter: Option<&Expr>) -> Vec<&Expr> {

@@ -37,7 +37,7 @@ impl<'p> Outlook<'p> {
     /// `None` if nothing can happen any more.
     pub fn of(program: &'p Program, world: &World) -> Option<Outlook<'p>> {
         let reads_clock = program.services.iter().any(Service::reads_clock);
-        if world.is_quiescent() && !reads_clock {
+        if world.is_quiescent() && (!reads_clock || world.idles_for_ever(program)) {
             return None;
         }
         let mut outlook = Outlook {

@@ -71,7 +71,7 @@ impl Kernel<'_> {
         let (now, events) = (self.world.now, self.world.events);
         let state = self.world.instance_mut(instance);
         let (event, polls) = match state.idle[usize::from(trigger)] {
-            Some((event, polls)) => (event, polls + 1),
+            Some((event, polls)) => (event, polls.saturating_add(1)),
             None => (events, 1),
         };
         Rc::make_mut(&mut state.idle)[usize::from(trigger)] = Some((event, polls));

@@ -41,6 +41,8 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         followers: Vector::new(),
         unreached: Vector::new(),
         idle_pollers: IdlePollers::default(),
+        poll_rounds: RedBlackTreeMap::new(),
+        silent_changes: 0,
         work: 0,
         stopped_statement: None,
         watch: None,

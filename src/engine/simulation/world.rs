@@ -63,6 +63,10 @@ pub struct World {
     /// Receivers and followers whose party is unreachable. They ask again when one comes back.
     pub(super) unreached: Vector<TaskId>,
     pub(super) idle_pollers: IdlePollers,
+    /// The last round of each poller.
+    pub(super) poll_rounds: RedBlackTreeMap<(InstanceId, u16), PollRound>,
+    /// Changes of a memory, and uses of `now()` and `fresh` in a program. No event records them.
+    pub(super) silent_changes: u64,
     /// Work so far (instructions, agenda entries, requests, values), limited by the budget.
     pub(super) work: u64,
     /// Line of the statement that reached the limit of steps. The run ends there: the limit caused the failure, not the design.
@@ -80,6 +84,16 @@ pub(super) struct IdlePollers {
     /// Number of the current stretch without a change.
     pub epoch: u64,
     pub pollers: u32,
+}
+
+/// A round of a poller; see `idle_rounds`.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct PollRound {
+    /// The count of changes when it began.
+    pub changes: u64,
+    pub began: Millis,
+    /// Its duration, if it has ended without work.
+    pub idle_for: Option<Millis>,
 }
 
 /// A party that is down.

@@ -28,6 +28,18 @@ impl Select {
         Some(self.table).filter(|table| *table != NO_TABLE)
     }
 
+    /// The tables in its `from`, without those of its inner selects.
+    pub(crate) fn tables(&self) -> Vec<u16> {
+        self.first_table()
+            .map_or_else(Vec::new, |first| tables(first, &self.join))
+    }
+
+    /// As [`Select::first_table`], or else the first table that one of its inner selects reads.
+    pub(crate) fn source_table(&self) -> Option<u16> {
+        let inner = || self.selects().into_iter().find_map(|select| select.source_table());
+        self.first_table().or_else(inner)
+    }
+
     /// True if its rows depend on those of a recursive union around it.
     pub fn reads_working_table(&self) -> bool {
         let parts = self.join.iter().flat_map(|join| &join.parts);
@@ -46,6 +58,14 @@ impl Select {
 }
 
 impl Join {
+    /// The selects in `from`, and the parts of a `with` that only read.
+    pub(crate) fn selects(&self) -> impl Iterator<Item = &Select> {
+        self.parts.iter().filter_map(|part| match &part.rows {
+            RowSource::Select(select) => Some(&**select),
+            _ => None,
+        })
+    }
+
     /// The tables in `from`, but not those of its selects.
     pub fn tables(&self) -> impl Iterator<Item = u16> {
         self.parts.iter().filter_map(|part| match part.rows {
@@ -142,7 +162,7 @@ impl Statement {
         let mut found = Vec::new();
         for step in self.steps() {
             match step {
-                Statement::Select(select) => found.extend(tables(select.table, &select.join)),
+                Statement::Select(select) => found.extend(select.tables()),
                 Statement::Update(Update { table, join, .. }) | Statement::Delete(Delete { table, join, .. }) => {
                     found.extend(tables(*table, join));
                 }
@@ -151,10 +171,10 @@ impl Statement {
         }
         let mut selects = self.selects();
         while let Some(select) = selects.pop() {
-            found.extend(tables(select.table, &select.join));
+            found.extend(select.tables());
             selects.extend(select.selects());
         }
-        let mut known = std::collections::BTreeSet::from([NO_TABLE]);
+        let mut known = std::collections::BTreeSet::new();
         found.retain(|table| known.insert(*table));
         found
     }

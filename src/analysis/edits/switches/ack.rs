@@ -2,8 +2,8 @@
 
 use super::SwitchKind;
 use super::consumer::{Consumer, MessageScope, consumers};
-use super::reading::{action, does, exits, is_inline, main_path, statements};
 use super::site::Site;
+use crate::analysis::edits::reading::{action, does, exits, is_inline, main_path, statements};
 use crate::analysis::edits::table::Editable;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
 
@@ -70,7 +70,7 @@ fn first(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
     Some(editable.spliced(splices))
 }
 
-/// Acknowledges at the end, and before each early exit.
+/// Acknowledges at the end of the pass or of its transaction, and before each early exit.
 fn last(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
     let body = place.body();
     let ack = format!("ack {}", place.message?);
@@ -91,10 +91,26 @@ fn last(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
         }
     }
     if !(body.statements.last()).is_some_and(|last| exits(last.block) && !is_inline(last.block)) {
-        splices.push(editable.new_lines(body.lines().end, body.lines().start, &ack_line(editable, place)?));
+        let end = broker_commit(editable, body).unwrap_or(body.lines().end);
+        splices.push(editable.new_lines(end, body.lines().start, &ack_line(editable, place)?));
     }
     splices.extend(removed(editable, place, &is_early));
     Some(editable.spliced(splices))
+}
+
+/// The start of the last `commit on` a broker, if an acknowledgement is part of that transaction.
+fn broker_commit(editable: &Editable<'_>, body: &Body<'_>) -> Option<usize> {
+    let (_, commit) = body.of_kind(StatementKind::Commit).next_back()?;
+    let broker = editable
+        .declared("broker")
+        .find(|broker| commit.request().has(&format!("on {}", broker.name())))?;
+    let (begin, lines) = (format!("begin on {}", broker.name()), body.trigger.descendants());
+    let mut inside = lines
+        .iter()
+        .rev()
+        .filter(|line| line.line < commit.block.line)
+        .take_while(|line| !line.words.has(&begin));
+    inside.any(|line| does(line, &["ack"])).then_some(commit.lines.start)
 }
 
 /// The outermost `ack` with its label, comment and handlers, without indentation; or a new one.

@@ -1,6 +1,8 @@
 //! The code that handles a message or a request that can come twice.
 
-use super::reading::{bodies_of, does, inlined, is_called_again, main_path, mentions, name, sends, writes};
+use crate::analysis::edits::reading::{
+    bodies_of, does, inlined, is_called_again, main_path, mentions, name, sends, writes,
+};
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::inbox::identity;
 use crate::language::outline::{Block, Body, Word, Words};

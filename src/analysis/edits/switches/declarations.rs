@@ -2,8 +2,8 @@
 
 use super::SwitchKind;
 use super::consumer::consumers;
-use super::reading::{action, does, is_called_again, service};
 use super::site::{OFF, ON, Site};
+use crate::analysis::edits::reading::{action, does, is_called_again, service};
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::declarations::{renewal, with_key};
 use crate::analysis::edits::table::editable::name_before_columns;

@@ -1,11 +1,11 @@
 //! Recognises the statements with which a consumer remembers a message and skips a known one, and changes them.
 
 use super::consumer::MessageScope;
-use super::reading::{
+use super::removal::Removal;
+use crate::analysis::edits::reading::{
     action, borders, database_at, does, exits, is_about, is_inline, lines_of, located, main_path, statements, table,
     transaction_at, variable, writes,
 };
-use super::removal::Removal;
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::editable::on_database;
 use crate::language::outline::{Block, Body, Splice, Statement, Words};

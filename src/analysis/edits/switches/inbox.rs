@@ -2,9 +2,11 @@
 
 use super::consumer::{Consumer, MessageScope, consumers};
 use super::guard::Guard;
-use super::reading::{action, database_of_work, does, is_about, is_promised, main_path, sends, table, writes};
 use super::site::{OFF, Site};
 use super::{SwitchKind, ack};
+use crate::analysis::edits::reading::{
+    action, database_of_work, does, is_about, is_promised, main_path, sends, table, writes,
+};
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::editable::on_database;
 use crate::analysis::edits::table::inbox::{INBOX_COLUMNS, inbox_insert, inbox_table};

@@ -1,10 +1,10 @@
 //! The switch between reading rows without a lock, waiting for their lock, and skipping locked rows.
 
 use super::SwitchKind;
-use super::reading::{
+use super::site::Site;
+use crate::analysis::edits::reading::{
     action, borders, database_at, does, is_about, lines_of, located, main_path, table, transaction_at,
 };
-use super::site::Site;
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::editable::on_database;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, Words};

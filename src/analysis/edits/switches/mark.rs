@@ -1,8 +1,8 @@
 //! The switch between marking a row before and after its message is sent.
 
 use super::SwitchKind;
-use super::reading::{action, bodies_of, does, is_about, is_inline, lines_of, sends, table, variable};
 use super::site::Site;
+use crate::analysis::edits::reading::{action, bodies_of, does, is_about, is_inline, lines_of, sends, table, variable};
 use crate::analysis::edits::table::Editable;
 use crate::language::outline::{Block, Body, Statement, StatementKind};
 use std::ops::Range;

@@ -1,13 +1,13 @@
 //! The switch between sending directly and sending through an outbox.
 
 use super::SwitchKind;
-use super::reading::{
-    action, bodies_of, borders, database_at, database_of_work, does, head_of, is_about, is_inline, is_promised,
-    located, main_path, mentions, name, sends, table, writes,
-};
 use super::relay::{Relay, relays};
 use super::removal::Removal;
 use super::site::{OFF, ON, Site};
+use crate::analysis::edits::reading::{
+    action, bodies_of, borders, database_at, database_of_work, does, head_of, is_about, is_inline, is_promised,
+    located, main_path, mentions, name, sends, table, writes,
+};
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::editable::tables;
 use crate::analysis::edits::table::outbox::with_relay;

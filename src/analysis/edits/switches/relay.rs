@@ -1,6 +1,6 @@
 //! Recognises a relay: a trigger that reads the rows of a table and sends their fields.
 
-use super::reading::{action, does, sends, table, variable};
+use crate::analysis::edits::reading::{action, does, sends, table, variable};
 use crate::analysis::edits::table::Editable;
 use crate::language::outline::{Block, Word, Words};
 

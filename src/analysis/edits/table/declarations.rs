@@ -11,11 +11,10 @@ const ATTEMPTS: u32 = 10;
 
 /// The queue stores a message id only once.
 pub fn deduplication(editable: &Editable<'_>) -> Vec<String> {
-    // A broker named Kafka is treated as that product, even without `like kafka`. `rabbit` is not: the examples call any broker so.
+    // A broker named Kafka is treated as that product, even without `like kafka`.
     let can_drop = |queue: &QueueSchema| {
         let broker = &editable.scenario.program.brokers[usize::from(queue.broker)];
-        let named =
-            product::mentioned_in(&broker.name).filter(|_| broker.product.is_none() && &*broker.name != "rabbit");
+        let named = product::mentioned_in(&broker.name).filter(|_| broker.product.is_none());
         named.is_none_or(|product| product.unsupported(Clause::Dedupe).is_none())
     };
     let queues = editable
@@ -34,11 +33,7 @@ pub fn no_deduplication(editable: &Editable<'_>) -> Vec<String> {
 /// The queue stores its messages, also while its receivers or the broker are down.
 pub fn durable_queue(editable: &Editable<'_>) -> Vec<String> {
     let without = |(block, _)| ["volatile", "at most once"].map(|rule| without_rule(editable, block, rule, 0));
-    let stored = editable.declared("broker").map(|broker| {
-        let product = broker.words.behind("like").filter(|product| product.begins("nats"))?;
-        Some((product.span(), "jetstream".to_owned()))
-    });
-    editable.each(editable.queues().flat_map(without).chain(stored).flatten())
+    editable.each(editable.queues().flat_map(without).flatten())
 }
 
 /// The queue redelivers a message until it is processed. A dead-letter queue stays in use: a promise may watch it.

@@ -82,11 +82,36 @@ impl<'t> Editable<'t> {
         Some(self.new_lines(last.end, last.start, table))
     }
 
+    /// Adds a column to the table that a statement is about, before its constraints. Returns its name, which may get a number.
+    pub fn with_column(&self, table: &str, name: &str, kind: &str) -> Option<(String, Splice)> {
+        let mut all = self.declared("database").flat_map(tables);
+        let columns = all
+            .find(|(own, _)| own.eq_ignore_ascii_case(table))?
+            .1
+            .words
+            .inside()?
+            .items();
+        let name = free(name, |name| columns.iter().any(|column| column.begins(name)));
+        let is_constraint = |item: &[Word<'_>]| {
+            ["primary", "unique", "constraint", "check", "foreign"]
+                .iter()
+                .any(|word| item.begins(word))
+        };
+        let last = columns.iter().rfind(|item| !is_constraint(item))?;
+        Some((name.clone(), self.appended(last, &format!(", {name} {kind}"))))
+    }
+
+    /// The end of the run without faults.
+    pub fn end(&self) -> &World {
+        self.end
+            .get_or_init(|| end_of(&self.scenario.program, &[], REPAIR_EVENTS).0)
+    }
+
     /// The type of a column for a field that is sent to a queue, topic or outside party. Variables have no declared types, so it is that
     /// of the first value in the run without faults.
     pub fn field_type(&self, target: &str, field: &str) -> &'static str {
         let program = &self.scenario.program;
-        let end = self.end.get_or_init(|| end_of(program, &[], REPAIR_EVENTS).0);
+        let end = self.end();
         let topics = program.topics.iter().filter(|topic| *topic.name == *target);
         let subscribed = topics
             .flat_map(|topic| &topic.queues)

@@ -21,6 +21,12 @@ pub fn inbox_insert(table: &str, consumer: &str, key: &str) -> String {
     format!("insert into {table} (consumer, message_id) values ('{consumer}', :{key}::text)")
 }
 
+/// The field of a message that the insert of [`inbox_insert`] in this line stores.
+pub fn stored_field(line: &str) -> Option<&str> {
+    let (_, values) = line.split_once("(consumer, message_id) values")?;
+    Some(values.split_once("::text")?.0.rsplit_once('.')?.1)
+}
+
 /// The handler that ends the pass for a repeated message.
 fn on_duplicate(body: &Body<'_>, has_transaction: bool) -> String {
     let acknowledges = body.trigger.descendants().iter().any(|block| block.is("ack"));
@@ -108,7 +114,28 @@ fn keyed_by_consumer(editable: &Editable<'_>, name: &str, table: &Block<'_>) -> 
     Some(splices)
 }
 
-/// The field that identifies a message of a queue: `id`, or the first one.
+/// True for the name of a field that identifies a message, and not the entity that the message is about.
+pub fn is_message_id(field: &str) -> bool {
+    const OWNERS: [&str; 10] = [
+        "",
+        "message",
+        "msg",
+        "event",
+        "command",
+        "request",
+        "outbox",
+        "idempotency",
+        "dedup",
+        "deduplication",
+    ];
+    let name = field.to_lowercase().replace('_', "");
+    let mut owners = ["id", "uuid", "guid", "key"]
+        .into_iter()
+        .filter_map(|end| name.strip_suffix(end));
+    !["key", "messagekey", "msgkey", "eventkey"].contains(&&*name) && owners.any(|owner| OWNERS.contains(&owner))
+}
+
+/// The field that identifies a message of a queue: its id, or else the first field that is not its partition key.
 pub fn identity<'p>(program: &'p Program, queue: &str) -> &'p str {
     let is_it = |index: &u16| *program.queues[usize::from(*index)].name == *queue;
     let sent = program
@@ -126,6 +153,9 @@ pub fn identity<'p>(program: &'p Program, queue: &str) -> &'p str {
         Destination::Topic(topic) => program.topics[usize::from(*topic)].queues.iter().any(is_it),
     });
     let fields = sent.next().map_or(&[][..], |(_, fields)| fields);
-    let field = fields.iter().find(|(name, _)| &**name == "id").or(fields.first());
+    let named = |wanted: &str| fields.iter().find(|(name, _)| &**name == wanted);
+    let is_key = |value| named("key").is_some_and(|(_, key)| key == value);
+    let field = named("id").or_else(|| fields.iter().find(|(name, _)| is_message_id(name)));
+    let field = field.or_else(|| fields.iter().find(|(_, value)| !is_key(value)));
     field.map_or("id", |(name, _)| name)
 }

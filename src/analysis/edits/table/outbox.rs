@@ -1,6 +1,7 @@
 //! The outbox: the message is stored in the transaction of the work, and a relay sends it.
 
 use super::editable::{Editable, free, is_on, name_before_columns, on_database};
+use crate::analysis::edits::reading::{ends_pass, lines_of};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 
 /// Columns that every outbox has.
@@ -74,7 +75,7 @@ fn replaced(
 }
 
 /// Puts the insert into the transaction before, around or behind the request at this index; without any, into a new one with the writes
-/// of its block. `None` if there is no work to commit it with.
+/// of its block. `None` if there is no work to commit it with, or a branch between the two can end the pass.
 fn stored(
     editable: &Editable<'_>,
     body: &Body<'_>,
@@ -98,6 +99,14 @@ fn stored(
     };
     let place = match commits().rfind(|(index, _)| *index < at).or(commits().next()) {
         _ if is_open => send.lines.start,
+        Some((index, _))
+            if body.statements[index.min(at)..index.max(at)]
+                .iter()
+                .flat_map(lines_of)
+                .any(ends_pass) =>
+        {
+            return None;
+        }
         Some((_, commit)) => commit.lines.start,
         None => {
             let writes = || body.of_kind(StatementKind::Write).map(|(_, write)| &write.lines);
@@ -173,6 +182,7 @@ fn in_sql(value: &[Word<'_>]) -> String {
 #[cfg(test)]
 mod tests {
     use super::in_sql;
+    use crate::analysis::edits::reading::{ends_pass, lines_of};
     use crate::language::outline::Outline;
 
     #[test]

@@ -64,6 +64,15 @@ pub fn exactly_once_at(scenario: &Scenario, promise: usize) -> Option<&Name> {
     record.uniques.is_empty().then_some(&record.name)
 }
 
+/// True if this promise wants exactly one message in a queue that no service receives from.
+pub fn is_once_in_unread_queue(scenario: &Scenario, promise: usize) -> bool {
+    let Some(Relation::Queue(index)) = scenario.promises.get(promise).and_then(exactly_one) else {
+        return false;
+    };
+    let mut triggers = scenario.program.services.iter().flat_map(|service| &service.triggers);
+    !triggers.any(|trigger| matches!(trigger.kind, TriggerKind::Receive { queue, .. } if queue == index))
+}
+
 /// The text in which these promises of exactly one effect are weaker.
 pub fn weakened(editable: &Editable<'_>, promises: &[usize], weaker: Weaker) -> String {
     let words = match weaker {
@@ -97,18 +106,9 @@ fn without_sentences(editable: &Editable<'_>, promise: &Block<'_>) -> Vec<Splice
 
 /// Adds a receiver with an inbox to a queue that has none, and promises its work in place of the messages.
 pub fn receiver_with_inbox(editable: &Editable<'_>) -> Vec<String> {
-    let program = &editable.scenario.program;
-    let is_received = |index: u16| {
-        let mut triggers = program.services.iter().flat_map(|service| &service.triggers);
-        triggers.any(|trigger| matches!(trigger.kind, TriggerKind::Receive { queue, .. } if queue == index))
-    };
-    let mut changes = Vec::new();
-    for (block, promise) in editable.declared("promise").zip(&editable.scenario.promises) {
-        if matches!(exactly_one(promise), Some(Relation::Queue(queue)) if !is_received(queue)) {
-            changes.extend(with_receiver(editable, block));
-        }
-    }
-    editable.texts(changes)
+    let promises = editable.declared("promise").enumerate();
+    let unread = promises.filter(|(index, _)| is_once_in_unread_queue(editable.scenario, *index));
+    editable.texts(unread.filter_map(|(_, block)| with_receiver(editable, block)))
 }
 
 fn with_receiver(editable: &Editable<'_>, promise: &Block<'_>) -> Option<Vec<Splice>> {

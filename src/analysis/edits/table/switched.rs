@@ -1,7 +1,7 @@
 //! Edits that set a switch, so that the switch shows them and can take them back.
 
 use super::editable::Editable;
-use super::{sequence, transactions};
+use super::{loops, sequence, transactions};
 use crate::analysis::edits::switches::{AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to};
 
 /// Stores the request in the transaction of the work; a relay sends it.
@@ -11,7 +11,11 @@ pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
 
 /// Stores the message id in the transaction of the work.
 pub fn inbox(editable: &Editable<'_>) -> Vec<String> {
-    set_to(editable, SwitchKind::Inbox, SAME)
+    [
+        set_to(editable, SwitchKind::Inbox, SAME),
+        loops::inbox_for_each(editable),
+    ]
+    .concat()
 }
 
 pub fn acknowledge_last(editable: &Editable<'_>) -> Vec<String> {

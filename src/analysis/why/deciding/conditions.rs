@@ -15,12 +15,11 @@ impl TraceQuery<'_> {
     }
 }
 
-/// Visits each `where` on a table: that of the statement, and those of the selects directly inside.
+/// Visits each `where` on a table: that of the statement, and those of its selects.
 pub(super) fn visit_conditions<'e>(statement: &'e Statement, on: Relation, each: &mut dyn FnMut(&'e Expr)) {
-    let inner = statement
-        .selects()
-        .into_iter()
-        .map(|select| Some((select.table, select.filter.as_ref()?)));
+    let mut selects = statement.selects();
+    let inner = std::iter::from_fn(|| selects.pop().inspect(|select| selects.extend(select.selects())));
+    let inner = inner.map(|select| select.first_table().zip(select.filter.as_ref()));
     for (filtered, filter) in statement.steps().into_iter().map(filter_of).chain(inner).flatten() {
         if matches!(on, Relation::Table { table, .. } if table == filtered) {
             filter.visit(each);
@@ -31,7 +30,7 @@ pub(super) fn visit_conditions<'e>(statement: &'e Statement, on: Relation, each:
 /// The table of a statement, and its condition.
 fn filter_of(statement: &Statement) -> Option<(u16, &Expr)> {
     match statement {
-        Statement::Select(select) => Some((select.table, select.filter.as_ref()?)),
+        Statement::Select(select) => select.first_table().zip(select.filter.as_ref()),
         Statement::Update(update) => Some((update.table, update.filter.as_ref()?)),
         Statement::Delete(delete) => Some((delete.table, delete.filter.as_ref()?)),
         _ => None,
@@ -64,4 +63,13 @@ pub(in super::super) fn is_by_key(trace: &TraceQuery<'_>, table: Relation, state
         }
     });
     by_key
+}
+
+/// True for a condition such as `id > :last`.
+pub(in super::super) fn reads_behind(statement: &Statement, table: Relation) -> bool {
+    let mut found = false;
+    visit_conditions(statement, table, &mut |part| {
+        found |= matches!(part, Expr::Binary(Operator::Greater | Operator::GreaterOrEqual, ..));
+    });
+    found
 }

@@ -8,7 +8,7 @@ use super::writes::DecidingWrite;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Value};
-use crate::engine::simulation::{BranchRead, Lookup, UnmetCondition, World};
+use crate::engine::simulation::{BranchRead, Lookup, Pass, UnmetCondition, World};
 use crate::model::expression::Expr;
 use crate::model::program::{Instruction, Relation, Request};
 use std::borrow::Cow;
@@ -89,10 +89,14 @@ impl<'a> TraceQuery<'a> {
         let mut misses: Vec<Miss> = misses.filter(|(_, by_key)| !by_key).map(|(miss, _)| miss).collect();
         let is_own = |miss: &Miss| {
             lookup.event.is_some_and(|step| {
-                let is_had = self.pass_at(step).is_some_and(|pass| self.had_row(pass, miss.row));
+                let own = self.pass_at(step);
+                let is_had = own.is_some_and(|pass| self.had_row(pass, miss.row));
+                let message = own.and_then(|pass| pass.message);
+                let is_attempt = |pass: &&Pass| message.is_some() && pass.message == message;
+                let mut attempts = self.history.passes.iter().filter(is_attempt);
                 let items = self.journeys.of_event(step);
                 let is_same_item = self.journeys.of_entry(miss.row).iter().any(|item| items.contains(item));
-                is_same_item || is_had && items.is_empty()
+                is_same_item || is_had && items.is_empty() || attempts.any(|pass| self.had_row(pass, miss.row))
             })
         };
         if let Some(index) = misses.iter().position(is_own) {
@@ -166,8 +170,10 @@ impl<'a> TraceQuery<'a> {
     /// The last write of a value that a statement compares these columns with, such as the position of a reader.
     pub fn write_of_bound(&self, lookup: Lookup, table: Relation, columns: &[u16]) -> Option<DecidingWrite> {
         let Request::Sql {
-            database, statement, ..
-        } = self.step_at(lookup)?.1
+            database,
+            ref statement,
+            ..
+        } = *self.step_at(lookup)?.1
         else {
             return None;
         };
@@ -177,13 +183,9 @@ impl<'a> TraceQuery<'a> {
                 let reads = reads.get(usize::from(*slot)).into_iter().flatten();
                 writes.extend(reads.filter_map(|read| self.write_behind(read)));
             }
-            Expr::Scalar(select) => {
-                let (database, table) = (*database, select.table);
+            Expr::Scalar(select) if let Some(table) = select.source_table() => {
                 let table = Relation::Table { database, table };
-                let last = self
-                    .program
-                    .table_schema(table)
-                    .and_then(|_| self.written(table).last());
+                let last = self.written(table).last();
                 writes.extend(last.and_then(|fact| self.last_write(entry_of(table, fact), &[], EventId::MAX)));
             }
             _ => {}

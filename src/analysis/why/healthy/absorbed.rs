@@ -182,16 +182,11 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
     }
 }
 
-/// True for an insert whose row already existed. An insert that waited for another transaction has no found row in the trace.
+/// True for an insert whose row an earlier step had committed.
 fn is_refused_insert(trace: &TraceQuery<'_>, id: EventId) -> bool {
-    let Some((table, TableAccess::Inserts)) = trace.touches(id) else {
-        return false;
-    };
-    let is_known = match trace.found(id).next() {
-        Some(row) => trace.commits(row).next().is_some(),
-        None => trace.written(table).next().is_some(),
-    };
-    is_known && (trace.rows(id) == Some(0) || trace.error_class(id) == Some(ErrorClass::Duplicate))
+    trace
+        .row_that_refused(id)
+        .is_some_and(|row| trace.commit_before(row, id).is_some())
 }
 
 /// Explains a step that fails its pass on every attempt. Such a step is not a protection.

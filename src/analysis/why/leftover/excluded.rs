@@ -53,6 +53,10 @@ impl LeftRow<'_, '_> {
             return Some(reason.and(trace.state(end)));
         }
         if let Some(write) = trace.excluding_write(self.row, asking.iter().copied()) {
+            // No statement has chosen the id: a sub-select keeps the row out.
+            if trace.excluding_cell(self.row, asking.iter().copied())?.0 == "id".into() {
+                return Some(trace.condition_misses(asking.first()?, self.row)?.after(trace.state(end)));
+            }
             return self.not_asked_for(&write);
         }
         match (&trace.excluding_cell(self.row, asking.iter().copied()), end) {

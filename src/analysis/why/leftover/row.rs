@@ -92,6 +92,9 @@ impl<'s> LeftRow<'_, 's> {
         let ended_at = trace.event(pass.last_event()?)?.at;
         let is_passed_over = (ended_at + 1..trace.trace.ended_at - POLL_TIME).contains(&asking.at);
         if let Some(found) = obstacle(trace, pass, self.finders().count()) {
+            if let Some(head) = self.failed_before(pass, look) {
+                return self.behind_row(head, &found);
+            }
             return match matches!(found.signs[..], [Sign::Fails]) && !is_passed_over && self.blocks_others() {
                 true => say!(trace, found.events.clone() => why_blocks_others(reason(&found))),
                 false => Some(found),
@@ -111,6 +114,24 @@ impl<'s> LeftRow<'_, 's> {
             (_, None) if pass.steps.iter().any(|id| trace.changes_row(*id, self.row)) => None,
             (_, None) => self.after_gap(pass).or_else(|| self.left_as_it_is(pass, look)),
         }
+    }
+
+    /// The row at which a pass failed, if that came before the turn of this one.
+    fn failed_before(&self, pass: &Pass, look: EventId) -> Option<Entry> {
+        let (trace, last) = (self.trace, *pass.steps.last()?);
+        let mut earlier = trace.found(look).take_while(|row| *row != self.row);
+        let is_about = |id: EventId, row: Entry| id > look && trace.journeys.sources_of(id).contains(&row);
+        let head = earlier.find(|row| match trace.failure(last) {
+            Some(_) => is_about(last, *row),
+            None => !pass.has_step(|id| trace.changes_row(id, *row)),
+        });
+        head.filter(|_| matches!(pass.end, PassOutcome::Failed(_)) && !pass.has_step(|id| is_about(id, self.row)))
+    }
+
+    fn behind_row(&self, head: Entry, obstacle: &Reason) -> Option<Reason> {
+        let trace = self.trace;
+        let key = subject::shown_key(trace.program, head.relation, &trace.versions(head).last()?.row);
+        say!(trace, obstacle.events.clone() => why_behind_other(entry(head.relation, &key), reason(obstacle)))
     }
 
     /// A pass found the row and came to its end without changing it.
@@ -189,9 +210,7 @@ impl<'s> LeftRow<'_, 's> {
             .filter(|head| *head != self.row && head.relation == table)?;
         let is_asked = |other: &UsedStatement<'_>| other.step == used.step && other.unmet.is_empty();
         trace.statements_on(head).into_iter().find(is_asked)?;
-        let key = subject::shown_key(trace.program, table, &trace.versions(head).last()?.row);
         let left = || say!(trace, [look] => why_leaves_it(place(table), who(look)));
-        let found = obstacle(trace, pass, 1).or_else(left)?;
-        say!(trace, found.events.clone() => why_behind_other(entry(table, &key), reason(&found)))
+        self.behind_row(head, &obstacle(trace, pass, 1).or_else(left)?)
     }
 }

@@ -129,7 +129,7 @@ impl LostItem<'_, '_> {
             Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end) => {
                 say!(trace, [end, step] => why_forgotten(clause(crash)))
             }
-            _ => say!(trace, [step] => why_not_retried(clause(failure))),
+            _ => say!(trace, [step] => why_not_retried(clause(failure))).filter(|_| !self.is_tried_again(step)),
         }
     }
 

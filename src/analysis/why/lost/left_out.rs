@@ -2,7 +2,6 @@
 
 use super::super::deciding::{DecidingWrite, Skip};
 use super::super::reason::Reason;
-use super::super::trace_query::TableAccess;
 use super::LostItem;
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
@@ -19,10 +18,7 @@ impl<'s> LostItem<'_, 's> {
         let mut steps = self.journey.steps_backwards().map(|(_, step)| step);
         let step = steps.find(|step| trace.request(*step).is_some_and(|request| self.routes.reaches(request)))?;
         (trace.rows(step) == Some(0) || trace.error_class(step) == Some(ErrorClass::Duplicate)).then_some(())?;
-        let (TableAccess::Inserts, Some(row)) = (
-            trace.touches(step)?.1,
-            trace.found(step).find(|row| row.relation == table),
-        ) else {
+        let Some(row) = trace.row_that_refused(step) else {
             return trace.changed_no_row(step, trace.miss(trace.lookup(step)?, None));
         };
         let reason = say!(trace, [step] => why_key_exists(place(table), step(step), who(step)))?;

@@ -5,10 +5,9 @@ use super::super::leftover;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{MessageRef, TableAccess};
 use super::LostItem;
-use crate::analysis::journey::Entry;
-use crate::base::fact::{EventId, INITIAL};
+use crate::base::fact::EventId;
+use crate::base::value::Value;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
-use crate::model::expression::ErrorClass;
 use crate::model::program::{Party, Relation, Request};
 use crate::model::sql::Statement;
 
@@ -187,50 +186,46 @@ impl LostItem<'_, '_> {
     fn mistaken_for_duplicate(&self, id: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
         let (table, access) = trace.touches(id)?;
-        let is_found = match access {
-            TableAccess::Inserts => trace.error_class(id) == Some(ErrorClass::Duplicate) || trace.rows(id) == Some(0),
-            TableAccess::Reads => trace.rows(id) > Some(0) && self.is_record(id, table),
-            TableAccess::Changes => false,
+        let row = match access {
+            TableAccess::Reads if self.is_record(id, table) => trace.found(id).find(|row| row.relation == table)?,
+            _ => trace.row_that_refused(id)?,
         };
         // A handler that went on to its work has not taken the message for a duplicate.
         let works =
             |step: &EventId| *step > id && trace.request(*step).is_some_and(|request| self.routes.reaches(request));
-        (is_found
-            && !trace
-                .pass(id)
-                .iter()
-                .any(|step| works(step) && trace.concerns(*step, message)))
-        .then_some(())?;
-        let row = self.conflicting_row(id, table)?;
+        if trace
+            .pass(id)
+            .iter()
+            .any(|step| works(step) && trace.concerns(*step, message))
+        {
+            return None;
+        }
         let written = trace
             .commits(row)
             .filter(|commit| *commit < id && !trace.is_same_pass(*commit, id))
             .last()?;
-        if !trace
-            .delivery(written)
-            .is_some_and(|(_, other)| self.is_copy(other, message))
-        {
-            let insert = trace.changer(written, row).unwrap_or(written);
-            let reason = match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
-                true => say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id))),
-                false => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
-            };
-            let write = trace.last_write(row, &[], id);
-            return Some(reason?.and(write.and_then(|write| trace.written_for_other(&write, Some(id)))));
+        let first = trace.delivery(written).map(|(_, other)| other);
+        let shared_id = first.and_then(|first| self.shared_id(first, message));
+        if first == Some(message) || shared_id.is_some() {
+            let end = trace.interruption(written);
+            if trace.pass(written).iter().any(|later| *later > id) {
+                let reason = say!(trace, [id, written] => why_ack_of_duplicate(rival(written, id), who(id)))?;
+                return Some(reason.and(trace.state(end)));
+            }
+            let failure = || trace.failures(trace.pass_at(written)?).rfind(|own| own.event > written);
+            if let Some(end) = end.or_else(failure) {
+                return say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table), who(written)));
+            }
         }
-        let end = trace.interruption(written);
-        if trace.pass(written).iter().any(|later| *later > id) {
-            return Some(
-                say!(trace, [id, written] => why_ack_of_duplicate(rival(written, id), who(id)))?.and(trace.state(end)),
-            );
-        }
-        let failure = || {
-            trace
-                .failures(trace.pass_at(written)?)
-                .rfind(|failure| failure.event > written)
+        let insert = trace.changer(written, row).unwrap_or(written);
+        let reason = match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
+            true if first == Some(message) => None,
+            true => say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id))),
+            false => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
         };
-        let end = end.or_else(failure)?;
-        say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table), who(written)))
+        let other = trace.last_write(row, &[], id);
+        let reason = reason?.and(other.and_then(|write| trace.written_for_other(&write, Some(id))));
+        Some(reason.and(shared_id.and_then(|key| say!(trace, [] => why_same_id(value(key))))))
     }
 
     /// True if the block of a select inserts into its table, too: it keeps a record of its work there.
@@ -245,19 +240,9 @@ impl LostItem<'_, '_> {
         })
     }
 
-    /// True for the same message, or for two messages of one queue with the same id.
-    fn is_copy(&self, one: MessageRef, other: MessageRef) -> bool {
+    /// The id of two different messages of one queue, if they have the same.
+    fn shared_id(&self, one: MessageRef, other: MessageRef) -> Option<&Value> {
         let id = |message| self.trace.message(message).and_then(|(_, row)| row.get("id"));
-        one == other || one.0 == other.0 && id(one).is_some() && id(one) == id(other)
-    }
-
-    /// The row that a statement conflicted with. An insert that waited for a lock has none in the trace: use the last committed row.
-    fn conflicting_row(&self, id: EventId, relation: Relation) -> Option<Entry> {
-        self.trace.found(id).find(|row| row.relation == relation).or_else(|| {
-            let earlier = self.trace.facts(relation);
-            let earlier = earlier.filter(|fact| fact.stamp != INITIAL && fact.stamp.event < id);
-            let identity = earlier.last()?.identity;
-            Some(Entry { relation, identity })
-        })
+        id(one).filter(|own| one != other && one.0 == other.0 && **own != Value::Null && Some(*own) == id(other))
     }
 }

@@ -26,7 +26,7 @@ impl LostItem<'_, '_> {
         let claim = updates.map(|fact| fact.stamp.event).filter(|at| *at < by).last();
         if let Some(claim) = claim.filter(|claim| !trace.is_same_pass(*claim, by)) {
             if trace.who(claim) != trace.who(by) && trace.pass_at(claim)?.outlasts(by) {
-                let reason = say!(trace, [by, claim] => why_closed_for_other(who(claim), place(table), who(by)))?;
+                let reason = say!(trace, [by, claim] => why_changed_at_work(who(claim), place(table), who(by)))?;
                 return Some(reason.and(trace.state(trace.interruption(claim))));
             }
             if let Some(read) = trace.before(mark).find(|id| *id < claim && trace.finds(*id, row)) {

@@ -39,6 +39,7 @@ impl Scope for ReadScope<'_> {
         self.outer.me()
     }
     fn now(&self) -> Millis {
+        self.reader.meter.is_volatile.set(true);
         self.outer.now()
     }
     fn fresh(&self, prefix: &str) -> i64 {
@@ -55,12 +56,15 @@ impl Scope for ReadScope<'_> {
         }
     }
     fn clock(&self) -> Millis {
+        self.reader.meter.is_volatile.set(true);
         self.outer.clock()
     }
     fn uuid(&self) -> Value {
+        self.reader.meter.is_volatile.set(true);
         self.reader.locks.map_or(Value::Null, ExpressionLocks::uuid)
     }
     fn transaction_id(&self) -> Value {
+        self.reader.meter.is_volatile.set(true);
         self.reader
             .locks
             .map_or(Value::Null, ExpressionLocks::take_transaction_id)

@@ -28,6 +28,9 @@ impl Kernel<'_> {
         } else if self.world.instance(instance).life != life || !self.world.instance(instance).up {
             return;
         }
+        if matches!(fired.kind, TriggerKind::Every(_)) && self.skip_idle_rounds(instance, trigger, life) {
+            return;
+        }
         let task = self.new_task(instance, trigger);
         match fired.kind {
             TriggerKind::Receive { .. } | TriggerKind::Follow { .. } => {

@@ -177,6 +177,9 @@ impl Kernel<'_> {
                 if !live {
                     self.record_idle(instance, trigger);
                 }
+                if !live && !failed {
+                    self.note_idle_round(instance, trigger);
+                }
                 // A pass that only read will do the same again.
                 if began_in == Some(self.world.idle_pollers.epoch) {
                     self.count_idle_poller(instance, trigger);

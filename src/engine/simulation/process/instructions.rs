@@ -114,9 +114,10 @@ impl Kernel<'_> {
                 let (instance, live) = (task.instance, task.live);
                 let state = self.world.instance_mut(instance);
                 let memory = &mut Rc::make_mut(&mut state.memory)[usize::from(slot)];
-                let is_change = live && *memory != value;
+                let is_change = *memory != value;
                 *memory = value;
-                if is_change {
+                self.world.silent_changes += u64::from(is_change);
+                if is_change && live {
                     self.end_idle_stretch();
                 }
             }

@@ -7,7 +7,7 @@ use crate::base::value::{Millis, Value};
 use crate::model::expression::{ErrorClass, Expr, Failure, Scope, Slot, evaluate};
 use crate::model::program::{Program, Service};
 use rpds::RedBlackTreeMap;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
 /// For a task: its variables, the instance's memory, the present instant.
@@ -17,6 +17,8 @@ pub(in crate::engine::simulation) struct TaskScope<'a> {
     pub(super) world: &'a World,
     pub(super) program: &'a Program,
     pub(super) fresh: RefCell<RedBlackTreeMap<Rc<str>, i64>>,
+    /// `now()` or `fresh` was used.
+    is_volatile: Cell<bool>,
 }
 
 /// For the initial values of an instance's memory.
@@ -42,6 +44,7 @@ impl<'a> TaskScope<'a> {
             world,
             program,
             fresh: RefCell::new(world.fresh.clone()),
+            is_volatile: Cell::new(false),
         }
     }
 }
@@ -62,9 +65,11 @@ impl Scope for TaskScope<'_> {
         me(self.program, self.world, self.task.instance)
     }
     fn now(&self) -> Millis {
+        self.is_volatile.set(true);
         self.world.now
     }
     fn fresh(&self, prefix: &str) -> i64 {
+        self.is_volatile.set(true);
         next_fresh(&self.fresh, prefix)
     }
 }
@@ -107,7 +112,8 @@ impl Kernel<'_> {
         let task = self.world.tasks.get(&owner).ok_or_else(gone)?;
         let scope = TaskScope::of(self.program, self.world, task);
         let answer = ask(&scope);
-        let fresh = scope.fresh.into_inner();
+        let (fresh, is_volatile) = (scope.fresh.into_inner(), scope.is_volatile.get());
+        self.world.silent_changes += u64::from(is_volatile);
         self.world.fresh = fresh;
         answer
     }

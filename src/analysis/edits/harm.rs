@@ -1,0 +1,157 @@
+//! Harm that no promise sees: an edit changes the outcome of a run that was right, or the conditions under which a statement runs.
+
+use super::reading::{action, does, ends_pass, main_path, sends, writes};
+use crate::base::sorting::SharedSort;
+use crate::base::value::{Name, Row, Value};
+use crate::engine::simulation::trace::Ended;
+use crate::engine::simulation::{Trace, World};
+use crate::language::outline::{Block, Outline, Words};
+use crate::model::program::value_flow::{Holder, ValueFlow};
+use crate::model::program::{Program, Relation, Service};
+
+/// True if the run of an edited text ends with the calls, messages and rows of the original. Bookkeeping may differ, columns and tables
+/// may be added, and so may entries where the edit has added a statement that makes them.
+pub(super) fn keeps_outcome((program, end): (&Program, &World), edited: &Trace) -> bool {
+    let hidden = [program, &edited.program].map(|own| ValueFlow::of(own).bookkeeping(own));
+    program.relations().all(|relation| {
+        let name = program.relation_name(relation);
+        let mut relations = edited.program.relations();
+        let Some(same) = relations.find(|own| edited.program.relation_name(*own) == name) else {
+            return false;
+        };
+        let (before, after) = (entries(end, relation), entries(&edited.last, same));
+        let is_hidden = |side: usize, relation, rows: &[Row], name: &Name| {
+            let index = rows
+                .first()
+                .and_then(|row| row.names().iter().position(|own| own == name));
+            index.is_some_and(|index| hidden[side].contains(&Holder::in_row(relation, index, name)))
+        };
+        let mut columns = before.first().map_or_else(Vec::new, |row| row.names().to_vec());
+        // The key of a message only decides its order.
+        let is_key = |name: &Name| matches!(relation, Relation::Queue(_)) && &**name == "key";
+        columns.retain(|name| {
+            !is_key(name) && !is_hidden(0, relation, &before, name) && !is_hidden(1, same, &after, name)
+        });
+        let (before, after) = (projected(&before, &columns), projected(&after, &columns));
+        let may_grow = writers(&edited.program, same) > writers(program, relation);
+        before == after || may_grow && before.iter().all(|entry| after.contains(entry)) || never_rests(edited, same)
+    })
+}
+
+fn entries(world: &World, relation: Relation) -> Vec<Row> {
+    match relation {
+        Relation::Table { database, table } => world.rows(database, table).into_iter().map(|(_, row)| row).collect(),
+        _ => world.facts(relation).iter().map(|fact| fact.row.clone()).collect(),
+    }
+}
+
+fn projected(rows: &[Row], columns: &[Name]) -> Vec<Vec<Value>> {
+    let values = |row: &Row| Vec::from_iter(columns.iter().map(|name| row.get(name).cloned().unwrap_or(Value::Null)));
+    let mut all = Vec::from_iter(rows.iter().map(values));
+    all.sort_shared();
+    all
+}
+
+fn writers(program: &Program, relation: Relation) -> usize {
+    let requests = program.services.iter().flat_map(Service::requests);
+    requests
+        .filter(|(.., request)| program.written_by(request).contains(&relation))
+        .count()
+}
+
+/// True for a heartbeat or a source without an end: its state depends on the moment at which `until` ends the run.
+fn never_rests(trace: &Trace, relation: Relation) -> bool {
+    let last = trace.last.facts(relation).iter().last();
+    trace.ended == Ended::Until && last.is_some_and(|fact| fact.stamp.at > trace.ended_at / 4 * 3)
+}
+
+/// True if a statement has moved across a branch that can end the pass, or out of its transaction.
+pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
+    let outlines = [original, edited].map(Outline::new);
+    let [before, after] = outlines.each_ref().map(triggers);
+    before.iter().any(|(name, lines)| {
+        let same = after.iter().find(|(other, _)| other == name);
+        same.is_some_and(|(_, others)| crosses_exit(lines, others) || leaves_transaction(lines, others))
+    })
+}
+
+/// A line that an edit may move or pass.
+struct Line {
+    code: String,
+    role: LineRole,
+    is_in_transaction: bool,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum LineRole {
+    Effect,
+    Acknowledgement,
+    Exit,
+}
+
+/// The lines of each trigger, by the name of its service and its position.
+fn triggers<'o>(outline: &'o Outline<'_>) -> Vec<((&'o str, usize), Vec<Line>)> {
+    let of_service = |service: &'o Block<'o>| {
+        let triggers = service.children.iter().filter(|block| !block.is("client")).enumerate();
+        triggers.map(|(index, trigger)| ((service.name(), index), lines(outline, trigger)))
+    };
+    outline.declared("service").flat_map(of_service).collect()
+}
+
+fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
+    let is_of_broker = |border: &Block<'_>| {
+        let party = action(border).behind("on").unwrap_or_default();
+        outline.declared("broker").any(|broker| party.begins(broker.name()))
+    };
+    let mut borders = main_path(trigger);
+    borders.retain(|block| does(block, &["begin", "commit"]));
+    let line = |block: &Block<'_>| {
+        let role = match () {
+            () if ends_pass(block) => LineRole::Exit,
+            () if writes(block) || sends(block) => LineRole::Effect,
+            () if does(block, &["ack"]) => LineRole::Acknowledgement,
+            () => return None,
+        };
+        let mut own = borders.iter().filter(|border| is_of_broker(border) != writes(block));
+        let last = own.rfind(|border| border.line < block.line);
+        Some(Line {
+            code: outline.code(&block.words),
+            role,
+            is_in_transaction: last.is_some_and(|border| does(border, &["begin"])) && !does(block, &["call"]),
+        })
+    };
+    trigger.descendants().into_iter().filter_map(line).collect()
+}
+
+fn crosses_exit(before: &[Line], after: &[Line]) -> bool {
+    let order = |lines: &[Line], others: &[Line]| {
+        let count = |lines: &[Line], line: &Line| lines.iter().filter(|own| own.code == line.code).count();
+        let is_kept =
+            |line: &&Line| line.role != LineRole::Acknowledgement && count(lines, line) == count(others, line);
+        let (mut exits, mut effects) = (0, Vec::new());
+        for line in lines.iter().filter(is_kept) {
+            match line.role {
+                LineRole::Exit => exits += 1,
+                _ => effects.push((line.code.clone(), exits)),
+            }
+        }
+        effects.sort_shared();
+        effects
+    };
+    order(before, after) != order(after, before)
+}
+
+fn leaves_transaction(before: &[Line], after: &[Line]) -> bool {
+    let mut inside = before
+        .iter()
+        .filter(|line| line.is_in_transaction && line.role != LineRole::Exit);
+    inside.any(|line| {
+        let outside = |lines: &[Line]| {
+            lines
+                .iter()
+                .filter(|own| own.code == line.code && !own.is_in_transaction)
+                .count()
+        };
+        outside(after) > outside(before)
+    })
+}

@@ -1,0 +1,139 @@
+//! The edit that takes back the claim of a worker which has not finished its row.
+
+use super::editable::Editable;
+use crate::analysis::edits::reading::{action, does, name, sends, writes};
+use crate::base::value::Millis;
+use crate::language::outline::{Block, Splice, Word, WordKind, Words};
+
+const MINUTE: Millis = 60_000;
+
+/// A claim is stale after this many times the longest wait in the text.
+const MARGIN: Millis = 3;
+
+/// Stores the time of each claim, and adds a service that releases old ones.
+pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
+    let mut changes = Vec::new();
+    for body in editable
+        .bodies()
+        .iter()
+        .filter(|body| body.is_outermost() && body.trigger.is("every"))
+    {
+        let lines = body.trigger.descendants();
+        let is_followed = |claim: &Block<'_>| {
+            lines
+                .iter()
+                .any(|later| later.line > claim.line && (writes(later) || sends(later)))
+        };
+        // What an error handler writes is a result, not a claim.
+        let handlers = lines.iter().filter(|line| line.is("on"));
+        let handled = Vec::from_iter(handlers.map(|handler| handler.line..=handler.last_line));
+        let mut claims = lines.iter().filter(|line| {
+            does(line, &["update", "with"]) && is_followed(line) && !handled.iter().any(|own| own.contains(&line.line))
+        });
+        let database = body.database();
+        changes.extend(claims.find_map(|claim| with_sweeper(editable, (body.service, database?), &lines, claim)));
+    }
+    editable.texts(changes)
+}
+
+fn with_sweeper(
+    editable: &Editable<'_>,
+    (service, database): (&Block<'_>, &str),
+    lines: &[&Block<'_>],
+    claim: &Block<'_>,
+) -> Option<Vec<Splice>> {
+    let words = action(claim);
+    let set = words.locate("set")?;
+    let table = name(words[..set.start].rsplit(|word| word.is("update")).next()?)?;
+    let changes = assignments(&words[set.end..]);
+    let asking = Vec::from_iter(
+        lines
+            .iter()
+            .filter(|line| line.line <= claim.line)
+            .filter_map(|line| line.words.behind("where")),
+    );
+    let (column, value, open) = changes.items().into_iter().find_map(|item| {
+        let (column, value) = (item[0].text, item.get(2..)?);
+        let open = asking
+            .iter()
+            .find_map(|condition| open_value(condition, column, value))?;
+        Some((column, value, open))
+    })?;
+    let claimed = match open {
+        "null" => format!("{column} is not null"),
+        _ => format!("{column} = {}", editable.code(value)),
+    };
+    let mut splices = Vec::new();
+    let stamped = changes
+        .items()
+        .into_iter()
+        .find(|item| item.len() == 5 && item[2..].begins("now ( )"));
+    let time = match stamped {
+        Some(item) => item[0].text.to_owned(),
+        None => {
+            let (time, added) = editable.with_column(table, "claimed_at", "timestamptz")?;
+            splices.extend([added, editable.appended(changes, &format!(", {time} = now()"))]);
+            time
+        }
+    };
+    let minutes = (MARGIN * longest_wait(editable) / MINUTE + 1).max(2);
+    let sweeper = format!(
+        "\nservice {} on {database}\n  every 1min\n    update {table} set {column} = {open} where {claimed} and {time} < now() - interval '{minutes} minutes'",
+        editable.unused("Sweeper")
+    );
+    let place = editable.lines(service);
+    splices.push(editable.new_lines(place.end, place.start, &sweeper));
+    if let Some((line, until)) = editable
+        .members("scenario", "until")
+        .next()
+        .zip(editable.scenario.program.until)
+    {
+        splices.push((
+            line.words[1..].span(),
+            format!("{}min", until / MINUTE + 2 * minutes + 2),
+        ));
+    }
+    Some(splices)
+}
+
+/// The words of `set` up to the next clause.
+fn assignments<'w>(words: &'w [Word<'w>]) -> &'w [Word<'w>] {
+    let mut depth = 0;
+    let end = words.iter().position(|word| {
+        depth += i32::from(word.is("(")) - i32::from(word.is(")"));
+        depth < 0 || depth == 0 && ["where", "from", "returning", ";"].iter().any(|own| word.is(own))
+    });
+    &words[..end.unwrap_or(words.len())]
+}
+
+/// The value of a column that a poller looks for, if its claim sets another one.
+fn open_value<'w>(condition: &[Word<'w>], column: &str, claimed: &[Word<'_>]) -> Option<&'w str> {
+    if condition.has(&format!("{column} is null")) {
+        return Some("null");
+    }
+    let compared = condition
+        .behind(&format!("{column} ="))
+        .or(condition.behind(&format!("{column} in (")));
+    let is_constant = |word: &&Word<'_>| {
+        matches!(word.kind, WordKind::Text | WordKind::Int(_)) || word.is("true") || word.is("false")
+    };
+    let open = compared
+        .and_then(<[Word<'_>]>::first)
+        .filter(is_constant)
+        .map(|word| word.text);
+    let open = open.or(condition.has(&format!("not {column}")).then_some("false"));
+    open.filter(|open| matches!(claimed, [value] if is_constant(&value) && !value.is(open)))
+}
+
+/// The longest `sleep` or `takes`.
+fn longest_wait(editable: &Editable<'_>) -> Millis {
+    let lines = editable.service_blocks().chain(editable.declared("outside"));
+    let waits =
+        lines.filter_map(
+            |line| match line.words.behind("sleep").or(line.words.behind("takes"))?.first()?.kind {
+                WordKind::Time(time) => Some(time),
+                _ => None,
+            },
+        );
+    waits.max().unwrap_or(0)
+}

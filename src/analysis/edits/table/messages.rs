@@ -1,0 +1,94 @@
+//! Edits of the `key` and the `id` of messages.
+
+use super::editable::{Editable, name_before_columns};
+use crate::analysis::edits::reading::{action, does};
+use crate::base::value::Value;
+use crate::language::outline::{Splice, Word, Words};
+use crate::model::program::Relation;
+
+/// The fields of each `publish` to a queue, or to a topic that has it.
+fn publishes<'e>(editable: &'e Editable<'e>, queue: &str) -> Vec<&'e [Word<'e>]> {
+    let mut topics = Vec::from_iter(editable.members("broker", "topic"));
+    topics.retain(|topic| topic.words.behind("to").is_some_and(|queues| queues.has(queue)));
+    let leads_there = |name: &str| name == queue || topics.iter().any(|topic| topic.name() == name);
+    let requests = editable
+        .service_blocks()
+        .filter(|block| does(block, &["publish"]))
+        .map(action);
+    requests
+        .filter(|request| name_before_columns(request).is_some_and(leads_there))
+        .filter_map(Words::inside)
+        .collect()
+}
+
+fn field<'w>(fields: &'w [Word<'w>], name: &str) -> Option<&'w [Word<'w>]> {
+    fields.items().into_iter().find(|item| item[0].is(name))?.get(2..)
+}
+
+/// Messages get the key by which a promise orders them, and a queue without partitions has one message of each key in flight.
+pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
+    let ordered_by = editable
+        .declared("promise")
+        .find_map(|promise| Some(promise.words.behind("per")?.last()?.text));
+    let grouped = editable.queues().map(|(block, queue)| {
+        let sent = publishes(editable, block.name());
+        let keyed = |fields: &&[Word<'_>]| {
+            let value = editable.code(field(fields, ordered_by?)?);
+            Some(match field(fields, "key") {
+                Some(key) => (key.span(), value),
+                None => editable.appended(fields, &format!(", key = {value}")),
+            })
+        };
+        let mut splices: Vec<Splice> = sent.iter().filter_map(keyed).collect();
+        let has_key = !splices.is_empty() || sent.iter().any(|fields| field(fields, "key").is_some());
+        if has_key && !queue.rules.grouped && queue.rules.partitions.is_none() {
+            splices.push(editable.appended(&block.words, " grouped"));
+        }
+        splices
+    });
+    editable.texts(grouped.filter(|splices| !splices.is_empty()))
+}
+
+/// Different messages that share an id get ids of their own: with the value of another field, or new ones.
+pub fn own_id(editable: &Editable<'_>) -> Vec<String> {
+    let mut changes = Vec::new();
+    for (number, queue) in (0..).zip(&editable.scenario.program.queues) {
+        let rows = Vec::from_iter(
+            editable
+                .end()
+                .facts(Relation::Queue(number))
+                .iter()
+                .map(|fact| &fact.row),
+        );
+        let shared = rows.iter().enumerate().find_map(|(index, row)| {
+            let id = row.get("id").filter(|id| **id != Value::Null)?;
+            Some((
+                *row,
+                *rows[..index]
+                    .iter()
+                    .find(|other| other.get("id") == Some(id) && *other != row)?,
+            ))
+        });
+        let Some((one, other)) = shared else { continue };
+        let sent = publishes(editable, &queue.name);
+        let with_id = |id: &dyn Fn(&[Word<'_>], &[Word<'_>]) -> Option<String>| -> Option<Vec<Splice>> {
+            let new = sent
+                .iter()
+                .map(|fields| field(fields, "id").and_then(|old| Some((old.span(), id(fields, old)?))));
+            new.collect()
+        };
+        changes.extend(with_id(&|_, old| {
+            (old.len() == 1 && old[0].text.starts_with('\'')).then(|| "fresh('message')".to_owned())
+        }));
+        for (name, _) in one.fields().filter(|(name, value)| other.get(name) != Some(value)) {
+            changes.extend(with_id(&|fields, old| {
+                Some(format!(
+                    "{} || '-' || {}",
+                    editable.code(old),
+                    editable.code(field(fields, name)?)
+                ))
+            }));
+        }
+    }
+    editable.texts(changes)
+}

@@ -1,0 +1,295 @@
+//! Offers for code as it is written in real systems: the usual cure, no harm, and the true cause. The results are model-labelled.
+
+use super::offers::offers;
+use super::{assessed, command, fixture, preset, replaced};
+use crate::support;
+use crashpoint::analysis::edits::{Offer, OfferKind};
+use crashpoint::analysis::verdict::Explainer;
+use crashpoint::base::texts::Language;
+
+fn text(name: &str) -> String {
+    fixture(&format!("../offers/{name}"))
+}
+
+fn cause(text: &str) -> String {
+    let (scenario, (assessment, trace)) = (support::read(text), assessed(text, 10_000));
+    let explainer = Explainer::new(&scenario, &trace);
+    let why = assessment
+        .findings
+        .first()
+        .map_or_else(|| explainer.why_healthy(), |worst| explainer.why(worst));
+    why.conclusion(&scenario.program, Language::En)
+}
+
+fn named(offer: &Offer) -> String {
+    format!("{} {}", offer.kind.name(), offer.edits.join(" + "))
+}
+
+fn first(text: &str) -> Offer {
+    offers(text)
+        .into_iter()
+        .next()
+        .unwrap_or_else(|| panic!("no offer for\n{text}"))
+}
+
+#[test]
+fn the_cause_is_true_and_names_the_other_item() {
+    for (name, said) in [
+        ("insert-of-empty-select", "Nothing failed in this run."),
+        (
+            "refused-publish-after-delete",
+            "Orders found no matching row in the table “orders”",
+        ),
+        ("refused-publish-after-delete", "Orders deleted the row"),
+        ("claim-in-with", "Worker crashed after the update of jobs"),
+        ("cursor-not-moved", "The position in the table “position” had not moved"),
+        ("row-that-always-fails", "The item waits behind"),
+        (
+            "job-not-added-again",
+            "the table “jobs” already had a row with the same key",
+        ),
+        ("two-messages-one-id", "Both messages have the id 'a'."),
+    ] {
+        let found = cause(&text(name));
+        assert!(found.contains(said), "{name}: {found}");
+    }
+}
+
+#[test]
+fn each_spelling_of_a_claim_has_the_same_cause() {
+    const NEXT: &str = "select id from jobs where state = 'new' limit 1 for update skip locked";
+    let set = "set state = 'active'";
+    let spellings = [
+        format!("update jobs j {set} where id = ({NEXT})"),
+        format!("update jobs j {set} where id in ({NEXT})"),
+        format!("update jobs j {set} from ({NEXT}) next where j.id = next.id"),
+        format!("with next as ({NEXT}) update jobs j {set} from next where j.id = next.id"),
+        format!("with next as ({NEXT}) update jobs j {set} where id in (select id from next)"),
+    ];
+    for (name, said) in [
+        ("claim-from-with", "Supervisor set state = 'new'"),
+        (
+            "claim-never-released",
+            "Worker set state = 'active' in the table “jobs”, and no service looks for such rows.",
+        ),
+    ] {
+        let original = text(name);
+        let (before, rest) = original.split_once("job = ").expect("a claim");
+        let (_, behind) = rest.split_once("\n    if job").expect("its test");
+        let causes = spellings
+            .each_ref()
+            .map(|claim| cause(&format!("{before}job = {claim} returning j.*\n    if job{behind}")));
+        assert!(cause(&original).contains(said), "{}", cause(&original));
+        assert!(
+            causes.iter().all(|own| *own == causes[0] && own.contains(said)),
+            "{causes:#?}"
+        );
+    }
+}
+
+#[test]
+fn a_promised_value_without_a_table_of_its_own_is_explained() {
+    let design = "scenario s\ndatabase d\n  table t (id int)\nservice A on d\n  at 0s insert into t (id) values (1)\n";
+    for select in ["1", "n from (select id as n from t) x", "(select count(*) from t)"] {
+        let text = format!("{design}promise value (select {select}) = 2\n");
+        assert_eq!(command(&["run"], &text).0, 1, "{select}");
+    }
+    assert_eq!(
+        command(
+            &["run"],
+            "scenario s\ndatabase d\nservice A on d\n  start sleep 1s\npromise value (select 1) = 2\n"
+        )
+        .0,
+        1
+    );
+}
+
+#[test]
+fn the_usual_cure_is_the_first_offer() {
+    for (text, expected) in [
+        (text("stale-claim"), "repair reclaim"),
+        (text("batch-without-inbox"), "repair inbox"),
+        (text("row-that-always-fails"), "repair park-row"),
+        (text("two-messages-one-id"), "repair own-id"),
+        (text("publish-behind-branch"), "repair outbox"),
+        (text("relay-on-rabbitmq"), "step receiver-inbox"),
+        (preset("P8").to_owned(), "repair group-by-key"),
+    ] {
+        assert_eq!(named(&first(&text)), expected, "{text}");
+    }
+}
+
+#[test]
+fn a_message_that_fails_is_given_back_without_its_batch() {
+    let text = replaced(
+        &text("batch-without-inbox"),
+        "      insert",
+        "      if r.id = 0 fail\n      insert",
+    );
+    let text = replaced(&text, "  at 0s", "  at 0s publish work (id = 0)\n  at 0s");
+    let text = replaced(
+        &replaced(&text, "queue work", "queue work attempts 2 drop"),
+        "batch 10",
+        "batch 10 within 1s",
+    );
+    let text = replaced(
+        &text,
+        "promise one app.results for each bus.work",
+        "promise at least one app.results for each bus.work where id > 0",
+    );
+    let all = offers(&text);
+    assert!(
+        all.iter()
+            .any(|offer| offer.edits.contains(&"acknowledge-each") && offer.text.contains("nack r")),
+        "{all:?}"
+    );
+}
+
+#[test]
+fn no_offer_moves_a_request_across_a_branch_that_ends_the_pass() {
+    let all = offers(&text("publish-behind-branch"));
+    assert!(!all.is_empty());
+    for offer in all {
+        let is_sending = |line: &str| line.contains("publish ship") || line.contains("insert into outbox");
+        let mut before = offer.text.lines().take_while(|line| !line.contains("if not found"));
+        assert!(!before.any(is_sending), "{}", offer.text);
+    }
+}
+
+#[test]
+fn an_acknowledgement_stays_in_its_transaction() {
+    let offer = first(&text("ack-in-one-branch"));
+    assert_eq!(named(&offer), "repair acknowledge-last");
+    assert!(
+        offer.text.contains("\n    ack m\n    commit on bus\n"),
+        "{}",
+        offer.text
+    );
+}
+
+#[test]
+fn an_inbox_stores_the_id_of_the_message_and_says_when_it_has_none() {
+    let original = text("partition-key-beside-event-id");
+    let all = offers(&original);
+    assert_eq!(
+        Vec::from_iter(all.iter().map(named)),
+        ["step receiver-inbox", "choice perhaps-twice"]
+    );
+    assert!(all[0].text.contains(":m.event_id::text"), "{}", all[0].text);
+    let is_warned = |offer: &Offer| {
+        offer
+            .caveats(Language::En)
+            .iter()
+            .any(|own| own.starts_with("The message has no id"))
+    };
+    let other = first(&replaced(
+        &original,
+        ", event_id = r",
+        ", entity = r.entity, number = r",
+    ));
+    assert!(other.text.contains(":m.number::text"), "{}", other.text);
+    assert_eq!((is_warned(&all[0]), is_warned(&other)), (false, true));
+}
+
+#[test]
+fn a_lock_during_slow_work_names_who_waits() {
+    let caveats = first(&text("job-not-added-again")).caveats(Language::En);
+    assert!(
+        caveats.iter().any(|own| own.ends_with("so Api waits up to 10 min.")),
+        "{caveats:?}"
+    );
+}
+
+#[test]
+fn no_switch_is_offered_and_the_remark_says_what_was_tried() {
+    assert_eq!(offers(&text("paused-in-memory")), []);
+    let said = command(&["repair"], &text("paused-in-memory")).1;
+    assert!(said.contains("Tried: ") && said.contains("inbox"), "{said}");
+    for name in ["relay-on-rabbitmq", "partition-key-beside-event-id"] {
+        let broker = |text: &str| text.lines().find(|line| line.starts_with("broker")).map(str::to_owned);
+        assert!(
+            offers(&text(name))
+                .iter()
+                .all(|offer| broker(&offer.text) == broker(&text(name)))
+        );
+    }
+}
+
+#[test]
+fn an_inbox_that_would_drop_a_second_event_is_not_offered() {
+    // The promise counts only the first event, and `order_id` is the first field of both.
+    let text = "scenario s\ndatabase d\n  table log (order_id int, kind text)\nbroker b\n  queue q\nservice A\n  \
+        at 0s publish q (order_id = 1, kind = 'placed')\n  at 1min publish q (order_id = 1, kind = 'paid')\nservice B on d\n  \
+        receive q as m\n    insert into log (order_id, kind) values (:m.order_id, :m.kind)\n    ack m\n\
+        promise one d.log where kind = 'placed' for each b.q where kind = 'placed' matching effect.order_id = cause.order_id\n";
+    let has_inbox = |text: &str| offers(text).iter().any(|offer| offer.edits == ["inbox"]);
+    assert!(!has_inbox(text));
+    assert!(has_inbox(&replaced(
+        text,
+        "order_id = 1, kind = 'paid'",
+        "order_id = 2, kind = 'paid'"
+    )));
+}
+
+#[test]
+fn a_cure_with_a_doubt_is_no_repair_and_ranks_below_the_complete_one() {
+    let text = "scenario s\ndatabase d\n  table seen (id int)\n  table totals (n int)\n  insert into totals (n) values (0)\nbroker b\n  queue q\n\
+        service A\n  at 0s publish q (id = 1)\nservice B on d\n  receive q as m\n    ack m\n    update totals set n = n + 1\n    \
+        insert into seen (id) values (:m.id)\npromise at least one d.seen for each b.q matching effect.id = cause.id\n";
+    let all = offers(text);
+    assert_eq!(
+        Vec::from_iter(all.iter().map(named)),
+        ["repair inbox + acknowledge-last", "step acknowledge-last"]
+    );
+    assert!(
+        all[1]
+            .caveats(Language::En)
+            .iter()
+            .any(|own| own.starts_with("Holds, but"))
+    );
+}
+
+#[test]
+fn idle_polls_do_not_use_up_the_search() {
+    let often = text("poll-each-second");
+    let names = |text: &str| {
+        Vec::from_iter(
+            offers(text)
+                .iter()
+                .filter(|own| own.kind == OfferKind::Choice)
+                .map(named),
+        )
+    };
+    assert_eq!(names(&often).len(), 2);
+    assert_eq!(names(&often), names(&replaced(&often, "every 1s", "every 1min")));
+}
+
+#[test]
+fn skipped_polls_give_the_trace_of_executed_ones() {
+    let skipped = text("poll-each-second") + "crash after Worker.call-mail.1 restart 5s\n";
+    // A poll that reads the clock is always executed.
+    let executed = replaced(&skipped, "if not j done", "if now() is null or not j done");
+    let [skipped, executed] = [skipped, executed].map(|text| assessed(&text, 100_000).1);
+    assert_eq!(skipped.canonical(), executed.canonical());
+    assert!(
+        skipped.cost() * 5 < executed.cost(),
+        "{} {}",
+        skipped.cost(),
+        executed.cost()
+    );
+}
+
+#[test]
+fn public_reports_get_their_cause_and_no_harmful_offer() {
+    // Reports 18 to 20 do not get their decisive cause. `-`: there is no offer. `?`: the offer is not tested.
+    for row in include_str!("../fixtures/public-reports/results.txt").lines() {
+        let [name, said, offer] = Vec::from_iter(row.split(" | "))[..] else {
+            panic!("{row}")
+        };
+        let text = fixture(&format!("../public-reports/{name}"));
+        assert!(cause(&text).contains(said), "{name}: {}", cause(&text));
+        if offer != "?" {
+            assert_eq!(offers(&text).first().map_or("-".to_owned(), named), offer, "{name}");
+        }
+    }
+}
