@@ -74,6 +74,8 @@ pub use sql_notes::SqlNote;
 pub use table::slips::TableError;
 pub use table::{LineReading, Row, RowId, RowState, Table};
 pub use tables::tables;
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+pub(crate) use tables::translated_tables;
 
 use outcome::judged;
 

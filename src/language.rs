@@ -32,6 +32,8 @@ mod parser;
 
 pub use diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, NameKind, Problem, Span, TokenClass, nearest};
 pub use editor::completion::{Completions, Suggestion, completions, opens_block};
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+pub(crate) use editor::fixes::foreign_tables;
 pub use editor::highlight::{Class, highlight};
 pub use editor::reference::explain;
 pub use fault::{FAULT_LINE_WORDS, FAULT_WORDS};
@@ -100,9 +102,12 @@ fn check(text: &str) -> CheckedText {
             syntax_errors: 1,
         };
     }
-    let (file, mut diagnostics) = read(text);
+    let (file, mut diagnostics, unread) = read(text);
     let syntax_errors = diagnostics.len();
-    let scenario = file.map(|file| compile::compile(&file, &mut diagnostics));
+    let mut found = Vec::new();
+    let scenario = compile::compile(&file, &mut found);
+    diagnostics.extend(found.into_iter().filter(|error| unread.leaves_sure(&error.problem)));
+    let scenario = unread.is_empty().then_some(scenario);
     CheckedText {
         scenario,
         diagnostics,
@@ -110,14 +115,14 @@ fn check(text: &str) -> CheckedText {
     }
 }
 
-/// Parses a text. Without a syntax tree its names cannot be resolved, because some are missing.
-fn read(text: &str) -> (Option<ast::File>, Vec<Diagnostic>) {
+/// Parses a text, as far as it can be read.
+fn read(text: &str) -> (ast::File, Vec<Diagnostic>, parser::Unread) {
     let mut diagnostics = Vec::new();
     let lines = lines::tree(text, &mut diagnostics);
     let mut parser = parser::Parser::default();
     let file = parser.file(&lines);
     diagnostics.append(&mut parser.diagnostics);
-    ((!parser.names_missing).then_some(file), diagnostics)
+    (file, diagnostics, parser.unread)
 }
 
 /// The first diagnostics in source order, without the duplicates of handlers that are inlined several times.

@@ -22,6 +22,17 @@ fn mermaid_reads_the_designs_and_runs_of_all_presets() {
             ));
         }
     }
+    let words = "properties details par_over sequenceDiagram autonumber off accTitle accDescr end title mail-worker x-x loop-back a-end";
+    for name in words.split(' ') {
+        let text = format!(
+            "scenario n\ndatabase {name}\n  table t (id int)\nbroker b\n  queue t.new\nservice A on {name}\n  at 0s\n    insert into t (id) values (1)\n    publish t.new (id = 1)\n"
+        );
+        let scenario = language::parse(&text).expect(name);
+        diagrams.extend(
+            [mermaid::design(&text, &scenario), mermaid::run(&scenario, Language::En)]
+                .map(|own| (name.to_owned(), own)),
+        );
+    }
     let mut node = Command::new("node");
     node.args(["tools/mermaid.mjs", &folder])
         .stdin(Stdio::piped())

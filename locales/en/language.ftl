@@ -51,6 +51,7 @@ problem-operator-one = `{ $operator }` does not work for { $operand }.
 problem-column-type = Column `{ $column }` is of type { $wanted }, but the value is of type { $found }.
 # Arguments: $text, $wanted
 problem-bad-literal = '{ $text }' is no { $wanted }.
+problem-date = '{ $text }' is no time of a run, which has no dates. `to_timestamp(0)` is its start, and `to_timestamp(-1)` lies before everything in it.
 # Arguments: $found, $name
 problem-no-fields = `{ $name }` is of type { $found } and has no fields.
 problem-list-in-parentheses = `in (…)` takes single values, and this is a list. In SQL write `= any(:list)`, elsewhere `in list`.
@@ -100,6 +101,9 @@ problem-no-reply = This step waits for no answer. For an `async` publish, write 
 problem-excused-at-most-one = `at most one` allows a cause without an effect, so there is nothing to excuse. Leave out `unless`.
 problem-excused-value = A promised value has no rows to excuse. Write the condition in its `select`.
 problem-needs-until = This repeats for ever and compares with `now()`, so the run never ends. Write `until 10min` below `scenario`.
+run-length-chosen = The text has no `until`, and a poller compares with `now()`. So the run ends after { $length }, which is enough for its slowest timer.
+# Arguments: $length, $timer
+run-length-cut = The text has no `until`, and a poller compares with `now()`. So the run ends after { $length }, before its timer of { $timer }. To wait for that, write `until` below `scenario`.
 # Arguments: $from, $service
 problem-before-start = This never runs: `{ $service }` starts later, at { $from }.
 problem-code-too-large = The service is larger than { $limit } instructions, copies of its handlers included.
@@ -155,6 +159,8 @@ mistake-routine = Crashpoint's SQL has no `{ $construct }`. Write its statements
 mistake-no-json = Crashpoint's SQL has no `{ $construct }`: JSON is stored as a text. Give the field a column of its own.
 # Arguments: $found, $wanted
 mistake-not-postgres = `{ $found }` is not PostgreSQL. Write `{ $wanted }`.
+mistake-other-dialect = These tables are not PostgreSQL, as `{ $found }` shows. `crashpoint import` translates such a script.
+fix-import-tables = Translate the tables
 mistake-not-simulated = `{ $found }` is not simulated.
 # Arguments: $found, $wanted
 mistake-nearest = `{ $found }` is not simulated here. The nearest is `{ $wanted }`.

@@ -16,6 +16,8 @@ pub(crate) use fault::point;
 pub use fault::{fault, fault_filter, fault_kind, marker, missing_fault, missing_site, short_place};
 pub(crate) use places::{named_party, party, relation, with_capitals};
 pub(crate) use products::LeaseWord;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use products::chosen_length;
 pub use products::{assumed_names, assumed_settings, broker_label, evidence, ignored_checks, note, product_remarks};
 pub use steps::{StepWords, beside_noun};
 

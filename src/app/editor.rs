@@ -3,8 +3,10 @@
 #[cfg(target_arch = "wasm32")]
 pub mod component;
 pub mod field;
+pub mod indenting;
 pub mod keys;
 pub mod typing;
+pub mod undo;
 pub mod view;
 
 pub use view::TAB;

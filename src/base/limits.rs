@@ -1,4 +1,7 @@
-//! The limits of size, nesting and work. `docs/limits.md` states each of them; a test compares it with [`ALL`].
+//! The limits of size, nesting and work. `docs/limits.md` states those that users meet; a test compares it with [`ALL`].
+//!
+//! Work counts instructions, polls, values and the rows that SQL reads; in the check of a design an event costs about 10. The steps of a
+//! statement count its rows, its expressions and the bytes of their texts; 32 steps are one unit of work.
 //!
 //! Numbers that only decide how much is shown, or how hard a hint is looked for, stay with their code.
 
@@ -52,11 +55,11 @@ limits! {
     CHECK_EVENTS: u32 = 100_000;
     /// Events without anything new after which a run without `until` counts as endless. Its first as many events are not examined.
     REPEATED_EVENTS: u32 = 500;
-    /// Events for which a run that holds at its `until` is continued; as many as it has had, if that is more.
+    /// Events for which a run that holds at its `until` is continued; as many as it has had, if that is more. Past it: later events are not seen.
     OUTLOOK_EVENTS: u32 = 400;
-    /// Days without a change after which that continuation ends.
+    /// Days without a change after which that continuation ends. Past it: later events are not seen.
     OUTLOOK_DAYS: i64 = 400;
-    /// Work of a run, for each event that it may have.
+    /// Work of a run, for each event that it may have. Past it: the run stops, as at its limit of events.
     WORK_PER_EVENT: u64 = 16;
     /// Steps of one SQL statement, of a promise's select, and of the initial rows of a database.
     STATEMENT_STEPS: u64 = 8_000_000;
@@ -73,65 +76,65 @@ limits! {
 
     /// Faults of one combination.
     SEARCH_FAULTS: usize = 3;
-    /// States and combinations that a search remembers.
+    /// States and combinations that a search remembers. Past it: the search stops and says so.
     SEARCH_STATES: usize = 250_000;
     /// Events of an endless run that is swept: it is repeated for each crash point.
     ENDLESS_SWEEP_EVENTS: u32 = 2_000;
-    /// Events of a run in the check for assumptions that follows `run` and `repair`.
+    /// Events of a run in the check for assumptions that follows `run` and `repair`. Past it: further ones are not named.
     QUICK_CHECK_EVENTS: u32 = 20_000;
-    /// Work of that check.
+    /// Work of that check. Past it: the result says that this search was not completed.
     QUICK_CHECK_WORK: u64 = 8_000_000;
-    /// Work of a check after which its timers get no further phase.
+    /// Work of a check after which its timers get no further phase. Past it: the least likely phases are left out; if none was tried, the result says so.
     TIMING_WORK: u64 = 1_500_000;
-    /// Work of a search in the page.
+    /// Work of a search in the page. Past it: the search stops and says so.
     PAGE_SEARCH_WORK: u64 = 400_000_000;
-    /// Events of its run without an added fault.
+    /// Events of its run without an added fault. Past it: the run is taken as endless.
     PAGE_SEARCH_EVENTS: u32 = 20_000;
-    /// Events of all crashes for the number of a design in the page.
+    /// Events of all crashes for the number of a design in the page. Past it: the number is left out.
     PAGE_DESIGN_EVENTS: usize = 200_000;
-    /// Events of all crashes that look for the weak place of a healthy run.
+    /// Events of all crashes that look for the weak place of a healthy run. Past it: no place is named.
     ADVICE_EVENTS: usize = 20_000;
     /// Events of all crashes of one design in *Compare*.
     COMPARISON_EVENTS: usize = 20_000;
-    /// Work of the what-if dots.
+    /// Work of the what-if dots. Past it: the other dots stay open.
     PREVIEW_WORK: u64 = 8_000_000;
-    /// Work of all crashes of one scenario in `check`.
+    /// Work of all crashes of one scenario in `check`. Past it: the other crash points are reported as not tried.
     CHECK_WORK: u64 = 1_000_000_000;
-    /// Work of all crashes for a comment or slide.
+    /// Work of all crashes for a comment or slide. Past it: the number of crash points is left out.
     SHARE_WORK: u64 = 100_000_000;
-    /// Work of the search for repairs.
+    /// Work of the search for repairs. Past it: the search stops and says so.
     REPAIR_WORK: u64 = 12_000_000;
     /// Different edits of one repair.
     REPAIR_EDITS: usize = 3;
-    /// Work of proposing edited texts.
+    /// Work of proposing edited texts. Past it: no further text is proposed.
     REPAIR_EXPLORATION_WORK: u64 = 6_000_000;
     /// Events of a run of an edited text, without a crash.
     REPAIR_EVENTS: u32 = 2_000;
-    /// Events of all its crashes.
+    /// Events of all its crashes. Past it: the edit is not offered.
     REPAIR_SWEEP_EVENTS: usize = 200_000;
-    /// Work of its whole check.
+    /// Work of its whole check. Past it: the edit is not offered.
     REPAIR_CHECK_WORK: u64 = 4_000_000;
-    /// Work of the search for repairs that follows a broken `run`.
+    /// Work of the search for repairs that follows a broken `run`. Past it: `run` refers to `repair`.
     RUN_REPAIR_WORK: u64 = 3_000_000;
-    /// Work of the search for the bound of a number.
+    /// Work of the search for the bound of a number. Past it: no further value is tried.
     BOUND_WORK: u64 = 30_000_000;
-    /// Work for one value of that number.
+    /// Work for one value of that number. Past it: its result is unknown.
     BOUND_VALUE_WORK: u64 = 8_000_000;
     /// Events of a run with that value, without a crash.
     BOUND_EVENTS: u32 = 5_000;
-    /// Work of that search with the reasons of its borders.
+    /// Work of that search with the reasons of its borders. Past it: no further reason is tested.
     BOUND_REASONS_WORK: u64 = 40_000_000;
-    /// Events through which items are followed.
+    /// Events through which items are followed. Past it: later events have no item.
     JOURNEY_EVENTS: u32 = 5_000;
     /// Events that an explanation reads.
     HISTORY_EVENTS: u32 = 20_000;
-    /// Events of all runs with fewer faults for one finding.
+    /// Events of all runs with fewer faults for one finding. Past it: the explanation names no fault, and says so.
     COUNTERFACTUAL_EVENTS: usize = 100_000;
-    /// Events of the run without faults, from which promises are checked for gaps and suggested.
+    /// Events of the run without faults, from which promises are checked for gaps and suggested. Past it: later events are not seen.
     UNDISTURBED_EVENTS: u32 = 20_000;
-    /// Events for which a run is continued to tell *blocked* from *stuck*: a redelivery and a pass of each poller.
+    /// Events for which a run is continued to tell *blocked* from *stuck*: a redelivery and a pass of each poller. Past it: later attempts are not seen.
     ATTEMPT_EVENTS: u32 = 300;
-    /// Events for which a run is continued to find the step that a crash prevented.
+    /// Events for which a run is continued to find the step that a crash prevented. Past it: the step is not named.
     NEXT_STEP_EVENTS: u32 = 500;
 
     // Links, files and lessons.
@@ -154,9 +157,9 @@ limits! {
     LESSON_STEPS: usize = 50;
     /// Events of a run in a lesson.
     LESSON_EVENTS: u32 = 10_000;
-    /// Work of judging a step or an attempt.
+    /// Work of judging a step or an attempt. Past it: it is not judged.
     LESSON_WORK: u64 = 20_000_000;
-    /// Work of judging a step that asks for a number.
+    /// Work of judging a step that asks for a number. Past it: it is not judged.
     LESSON_NUMBER_WORK: u64 = 100_000_000;
 
     // Import.
@@ -165,9 +168,9 @@ limits! {
     IMPORT_BYTES: usize = 8 * 1024 * 1024;
     /// Events of a run that judges an import.
     IMPORT_EVENTS: u32 = 3_000;
-    /// Work of all crashes of an import.
+    /// Work of all crashes of an import. Past it: the result is unknown.
     IMPORT_WORK: u64 = 2_000_000;
-    /// Events for the results of all other answers to its questions.
+    /// Events for the results of all other answers to its questions. Past it: further answers are shown without a result.
     IMPORT_ANSWERS_EVENTS: usize = 60_000;
     /// Diagrams of a document to choose from.
     DOCUMENT_DIAGRAMS: usize = 100;

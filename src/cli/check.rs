@@ -133,7 +133,7 @@ impl CheckCommand {
                 Found::Unread(file, remarks) => Some(ExaminedScenario::unread(file, remarks)),
                 Found::GuessedEmpty { file, line, guesses } => self
                     .confirmed
-                    .then(|| ExaminedScenario::guessed_empty(file, *line, *guesses)),
+                    .then(|| ExaminedScenario::guessed_empty(file, *line, guesses)),
                 Found::LeftOut(_) | Found::Note(..) => None,
             });
             examined.into_iter().flatten().collect()

@@ -82,6 +82,11 @@ impl ScenarioSource {
     fn read_file(&self, path: &Path) -> Result<Vec<ScenarioPart>, CliError> {
         let text = read_text(path, "a file", import::TEXT_MAX, input::decode)?;
         let parts = scenarios_of_file(path, &text);
+        if parts.is_empty() && !import::declared_diagrams(&text).is_empty() {
+            return Err(CliError::Input(format!(
+                "{self}: this file has a diagram, and no scenario. `crashpoint check {self}` checks the diagram; `crashpoint import {self}` makes a scenario of it, for this command"
+            )));
+        }
         let parts = if parts.is_empty() {
             input::scenarios(&text)
         } else {
@@ -113,7 +118,11 @@ impl ScenarioSource {
             let sentence = describe::note(note, Language::En);
             print_note(&format!("{self}: line {}: {sentence}", part.lines_before + note.line));
         }
-        for (_, sentence) in describe::ignored_checks(&scenario, Language::En) {
+        let checks = describe::ignored_checks(&scenario, Language::En).into_iter();
+        for sentence in checks
+            .map(|(_, sentence)| sentence)
+            .chain(describe::chosen_length(&scenario, Language::En))
+        {
             print_note(&format!("{self}: {sentence}"));
         }
         Ok(scenario)

@@ -73,7 +73,7 @@ fn escaped(text: &str) -> String {
 }
 
 /// Mermaid reads these words as the beginning of a statement, in any case.
-const RESERVED: [&str; 24] = [
+const RESERVED: [&str; 32] = [
     "participant",
     "actor",
     "create",
@@ -98,11 +98,19 @@ const RESERVED: [&str; 24] = [
     "link",
     "links",
     "as",
+    "properties",
+    "details",
+    "par_over",
+    "sequenceDiagram",
+    "autonumber",
+    "off",
+    "accTitle",
+    "accDescr",
 ];
 
 /// The name of a participant in arrows.
 fn participant_id(name: &str) -> String {
-    let name = name.replace('#', "_");
+    let name = name.replace(['#', '-', '.'], "_");
     match RESERVED.iter().any(|word| word.eq_ignore_ascii_case(&name)) {
         true => format!("{name}_"),
         false => name,

@@ -13,6 +13,8 @@ use std::collections::BTreeMap;
 /// A text with one of its diagrams read.
 struct Annotated {
     text: String,
+    /// The original ends its lines as old Macs do; `text` has line feeds in their place.
+    has_carriage_returns: bool,
     /// Index of the diagram.
     number: usize,
     reading: Reading,
@@ -89,7 +91,7 @@ pub fn set(text: &str, diagram: usize, row: RowId, meaning: &str) -> Result<Stri
     }
     // With a promise the comments would pass for the whole table.
     match after.reading.comments.promises.is_empty() && before.reading.comments.guesses.is_empty() {
-        true => Ok(after.text),
+        true => Ok(after.with_own_line_ends(after.text.clone())),
         false => Ok(after.written(false)),
     }
 }
@@ -120,13 +122,18 @@ impl Annotated {
                 None => reading = Reading::of(&diagram, &ImportAnswers::new()),
             }
         }
-        // Edits go by line numbers, which differ for line ends of old Macs.
-        let has_same_lines = clean.lines().count() == text.lines().count();
+        let has_carriage_returns = !text.trim_end().contains('\n') && text.contains('\r');
+        let text = if has_carriage_returns {
+            text.replace('\r', "\n")
+        } else {
+            text.to_owned()
+        };
         let lines = found
             .iter()
             .flat_map(|found| (found.line..).zip(found.text.trim_end().lines()));
         Annotated {
-            text: String::from(if has_same_lines { text } else { clean.as_str() }),
+            text,
+            has_carriage_returns,
             number,
             reading,
             sign: found.as_ref().map_or("%%", |found| found.comment_sign()),
@@ -229,6 +236,13 @@ impl Annotated {
             }
             text.extend((!removed.contains(&number)).then_some(line));
         }
-        text
+        self.with_own_line_ends(text)
+    }
+
+    fn with_own_line_ends(&self, text: String) -> String {
+        match self.has_carriage_returns {
+            true => text.replace('\n', "\r"),
+            false => text,
+        }
     }
 }

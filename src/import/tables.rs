@@ -24,6 +24,22 @@ pub fn tables(script: &str) -> String {
     written(script, false).0
 }
 
+/// Translates the lines below a `database`: a script, and tables in the words of the language.
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+pub(crate) fn translated_tables(lines: &str) -> String {
+    let statement = |line: &str| match line.trim_start().to_ascii_lowercase() {
+        own if own.starts_with("table ") => format!(";create {line}\n"),
+        own if own.starts_with("create ") || own.starts_with("insert ") => format!(";{line}\n"),
+        _ => format!("{line}\n"),
+    };
+    let (text, _) = written(&lines.lines().map(statement).collect::<String>(), true);
+    let below = text.lines().skip_while(|line| !line.starts_with("database")).skip(1);
+    let indented = below
+        .filter(|line| !line.is_empty())
+        .map(|line| format!("  {}", line.trim_start()));
+    Vec::from_iter(indented).join("\n")
+}
+
 /// Texts in rows are replaced by harmless ones unless `keeps_values`.
 pub(super) fn import(script: &str, keeps_values: bool) -> Import {
     let (text, schema) = written(script, keeps_values);

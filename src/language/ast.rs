@@ -58,6 +58,7 @@ pub struct File {
     pub faults: Vec<FaultLine>,
     pub promises: Vec<PromiseSyntax>,
     pub expected: Option<Vec<ExpectedFinding>>,
+    pub timers: crate::model::program::settings::Timers,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -23,6 +23,7 @@ use super::diagnostics::Diagnostic;
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::expression::Function;
+use crate::model::program::settings::Timers;
 use crate::model::program::{Program, Request, Scenario, Service};
 use crate::model::sql::{DatabaseSchema, Default, Statement};
 use std::rc::Rc;
@@ -61,6 +62,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     let variables = variables.map(|(index, service)| variables_of(service, index, &symbols.inferred));
     let variables = variables.collect();
     let head = &file.scenario;
+    settings.end_by_timers = (head.until.is_none() && symbols.needs_until.get()).then(|| file.timers.clone());
     let scenario = Scenario {
         id: head.id.clone().unwrap_or_else(|| Name::from("")),
         title: head.title.clone(),
@@ -81,7 +83,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
             topics: symbols.topics,
             outsides: symbols.outsides,
             services,
-            until: head.until,
+            until: head.until.or(settings.end_by_timers.as_ref().map(Timers::until)),
             settings: Rc::new(settings),
         }),
     };

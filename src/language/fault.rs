@@ -4,9 +4,10 @@
 
 use super::cursor::{Cursor, Parsed};
 use super::diagnostics::{Diagnostic, TokenClass};
-use super::lexer::{self, TokenKind};
+use super::keywords;
+use super::lexer::{self, Token, TokenKind};
 use crate::base::limits;
-use crate::base::value::{Duration, Millis};
+use crate::base::value::{Duration, Millis, Name};
 use crate::model::program::{
     DURATION_DEFAULT, Fault, FaultTime, Point, ProcessName, RESTART_DEFAULT, Side, StepName, StepVisits,
 };
@@ -41,11 +42,11 @@ pub fn read(cursor: &mut Cursor<'_>) -> Parsed<Fault> {
         let visits = visits(cursor)?;
         Ok(Fault::Delay(visits, lasting(cursor, "by")?))
     } else if cursor.eat("down") {
-        let party = cursor.name()?.text;
+        let party = party(cursor)?;
         let moment = moment(cursor)?;
         Ok(Fault::Down(party, moment, lasting(cursor, "for")?))
     } else if cursor.eat("cut") {
-        let (one, other) = (cursor.name()?.text, cursor.name()?.text);
+        let (one, other) = (party(cursor)?, party(cursor)?);
         let moment = moment(cursor)?;
         Ok(Fault::Cut(one, other, moment, lasting(cursor, "for")?))
     } else if cursor.eat("deliver") {
@@ -141,7 +142,11 @@ fn visits(cursor: &mut Cursor<'_>) -> Parsed<StepVisits> {
 fn step(cursor: &mut Cursor<'_>) -> Parsed<StepName> {
     let ProcessName { service, instance } = process(cursor)?;
     cursor.require_symbol(".")?;
-    let step = cursor.hyphenated(TokenClass::Step)?.text;
+    let mut step = cursor.hyphenated(TokenClass::Step)?.text;
+    // The step of `publish orders.created` is `publish-orders-created`.
+    while cursor.at_symbol(".") && cursor.peek_second().is_some_and(is_step_part) && cursor.symbol(".") {
+        step = format!("{step}-{}", cursor.hyphenated(TokenClass::Step)?.text).into();
+    }
     let visit = if cursor.symbol(".") {
         cursor.count(1, i64::from(u32::MAX))?
     } else {
@@ -155,9 +160,23 @@ fn step(cursor: &mut Cursor<'_>) -> Parsed<StepName> {
     })
 }
 
+fn is_step_part(token: &Token<'_>) -> bool {
+    token.kind == TokenKind::Word && !keywords::is_keyword(token.text)
+}
+
+fn party(cursor: &mut Cursor<'_>) -> Parsed<Name> {
+    let has_hyphen = cursor.peek_second().is_some_and(|next| next.is_symbol("-"));
+    let name = if has_hyphen {
+        cursor.hyphenated(TokenClass::Name)
+    } else {
+        cursor.name()
+    };
+    Ok(name?.text)
+}
+
 /// `Relay#2`; the instance defaults to 1.
 fn process(cursor: &mut Cursor<'_>) -> Parsed<ProcessName> {
-    let service = cursor.name()?.text;
+    let service = party(cursor)?;
     let instance = if cursor.symbol("#") {
         cursor.count(1, i64::from(limits::INSTANCES))?
     } else {

@@ -56,6 +56,14 @@ impl Token<'_> {
         matches!(self.kind, TokenKind::Symbol(s) if s == symbol)
     }
 
+    /// True if it can follow a hyphen within a name.
+    pub fn is_name_part(&self) -> bool {
+        matches!(
+            self.kind,
+            TokenKind::Word | TokenKind::Int(_) | TokenKind::Time(_) | TokenKind::NumberLike(_)
+        )
+    }
+
     /// Error of a token that is invalid in every context.
     pub fn diagnostic(&self) -> Option<Diagnostic> {
         match &self.kind {

@@ -4,15 +4,19 @@
 
 use super::diagnostics::{Diagnostic, Problem, Span};
 use super::lexer::{self, Token, TokenKind};
-use pasted_sql::{OpenParentheses, continues_sql};
+use flat::FlatLine;
+pub use flat::takes_block;
 use std::iter::Peekable;
 
-mod pasted_sql;
+mod continuation;
+mod flat;
+mod long_names;
+mod routines;
 
 /// Maximum levels of indentation.
 pub const LEVELS_MAX: usize = crate::base::limits::INDENTATION_LEVELS;
 
-/// A line with at least one token besides comments, and the deeper lines below it.
+/// A line with at least one token besides comments, the lines that finish it, and the deeper lines below it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct SourceLine<'t> {
     pub number: u32,
@@ -37,7 +41,8 @@ impl<'t> SourceLine<'t> {
 
     /// Number of the last deeper line, or of this line.
     pub fn last(&self) -> u32 {
-        self.children.last().map_or(self.number, SourceLine::last)
+        let own = self.tokens.last().map_or(self.number, |token| token.span.line);
+        self.children.last().map_or(own, SourceLine::last)
     }
 
     /// Tokens of all deeper lines, and whether one of these lines is broken.
@@ -54,41 +59,35 @@ impl<'t> SourceLine<'t> {
     }
 }
 
-struct Flat<'t> {
-    indentation: usize,
-    number: u32,
-    tokens: Vec<Token<'t>>,
-    broken: bool,
-}
-
 /// Builds the line tree and reports invalid tokens.
 pub fn tree<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> Vec<SourceLine<'t>> {
     // Some editors start a file with a byte-order mark.
-    let text = text.strip_prefix('\u{feff}').unwrap_or(text);
+    let texts = Vec::from_iter(text.strip_prefix('\u{feff}').unwrap_or(text).split('\n'));
     let mut flat = Vec::new();
     let mut in_comment = false;
-    let mut parentheses = OpenParentheses::default();
-    for (index, line) in text.split('\n').enumerate() {
-        let number = u32::try_from(index + 1).unwrap_or(u32::MAX);
-        let mut tokens = tokens_outside_comment(line, number, in_comment);
+    for (text, number) in texts.iter().zip(1..) {
+        let mut tokens = tokens_outside_comment(text, number, in_comment);
         in_comment = match tokens.last() {
             Some(last) => is_open_comment(last),
-            None => in_comment && !line.contains("*/"),
+            None => in_comment && !text.contains("*/"),
         };
         tokens.retain(|token| token.kind != TokenKind::Comment);
-        let indentation = parentheses.indentation(&mut tokens);
-        let error = tokens.iter().find_map(Token::diagnostic);
-        let broken = error.is_some();
-        diagnostics.extend(error);
-        if let Some(indentation) = indentation {
-            flat.push(Flat {
-                indentation,
-                number,
-                tokens,
-                broken,
-            });
-        }
+        flat.extend(tokens.first().map(|first| first.start).map(|indentation| FlatLine {
+            indentation,
+            number,
+            text,
+            tokens,
+            broken: false,
+        }));
     }
+    let mut flat = continuation::joined(routines::without(flat, diagnostics));
+    for line in &mut flat {
+        let parts = line.tokens.chunk_by(|one, next| one.span.line == next.span.line);
+        let errors = Vec::from_iter(parts.filter_map(|part| part.iter().find_map(Token::diagnostic)));
+        line.broken = !errors.is_empty();
+        diagnostics.extend(errors);
+    }
+    long_names::join(&mut flat, &texts);
     let mut lines = flat.into_iter().peekable();
     let mut roots = block(&mut lines, 0, 0, diagnostics);
     // The first line of a text must not be indented.
@@ -124,7 +123,7 @@ fn is_open_comment(token: &Token<'_>) -> bool {
 
 /// Takes the next lines that are indented by at least `indentation`.
 fn block<'t>(
-    lines: &mut Peekable<impl Iterator<Item = Flat<'t>>>,
+    lines: &mut Peekable<impl Iterator<Item = FlatLine<'t>>>,
     indentation: usize,
     level: usize,
     diagnostics: &mut Vec<Diagnostic>,
@@ -152,20 +151,6 @@ fn block<'t>(
                 while lines.next_if(|line| line.indentation > own).is_some() {}
             }
         }
-        while let Some(last) = lines.next_if(|next| next.indentation == own && continues_sql(&line, &next.tokens)) {
-            line.children.push(SourceLine {
-                number: last.number,
-                tokens: last.tokens,
-                children: Vec::new(),
-                ragged: true,
-                broken: last.broken,
-            });
-            let deeper = lines.peek().map(|next| next.indentation).filter(|deeper| *deeper > own);
-            if let Some(deeper) = deeper.filter(|_| level < LEVELS_MAX) {
-                line.children.extend(self::block(lines, deeper, level + 1, diagnostics));
-                adopt(lines, own, &mut line.children, level, diagnostics);
-            }
-        }
         block.push(line);
     }
     block
@@ -173,7 +158,7 @@ fn block<'t>(
 
 /// Adds the lines that are less deep than `children` but deeper than their parent, as ragged children.
 fn adopt<'t>(
-    lines: &mut Peekable<impl Iterator<Item = Flat<'t>>>,
+    lines: &mut Peekable<impl Iterator<Item = FlatLine<'t>>>,
     parent: usize,
     children: &mut Vec<SourceLine<'t>>,
     level: usize,

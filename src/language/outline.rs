@@ -49,12 +49,6 @@ pub struct TextBlock {
     pub children: Vec<TextBlock>,
 }
 
-/// Words that begin a statement with a block. Deeper lines below any other statement continue it.
-const WITH_BLOCK: [&str; 18] = [
-    "scenario", "database", "broker", "service", "promise", "at", "every", "start", "stop", "handle", "receive",
-    "follow", "if", "else", "for", "repeat", "try", "on",
-];
-
 /// Lines of the `scenario` block that say nothing about the run.
 const ABOUT_THE_TEXT: [&str; 6] = ["title", "about", "variants", "system", "pattern", "report"];
 
@@ -130,7 +124,7 @@ impl<'t> Outline<'t> {
 
 impl<'t> Block<'t> {
     fn new(line: &SourceLine<'t>, starts: &[usize]) -> Block<'t> {
-        let (continuation, children) = match takes_block(line) {
+        let (continuation, children) = match lines::takes_block(&line.tokens) {
             true => (Vec::new(), &*line.children),
             false => (line.continuation().0, &[][..]),
         };
@@ -167,27 +161,6 @@ impl<'t> Block<'t> {
         };
         self.children.iter().filter(is_sentence)
     }
-}
-
-/// True if the deeper lines are statements of their own.
-pub(super) fn takes_block(line: &SourceLine<'_>) -> bool {
-    let second = line.tokens.get(1);
-    let is_keep_block = line.starts_with("keep") && second.is_some_and(|next| next.is_word("every"));
-    // The same words can name a variable or a step.
-    let is_name = second.is_some_and(|next| next.is_symbol("=") || next.is_symbol(":"));
-    (is_keep_block || WITH_BLOCK.iter().any(|word| line.starts_with(word))) && !is_name && !ends_with_sql(line)
-}
-
-/// True for `at 1s insert into …`: the deeper lines continue the SQL statement.
-fn ends_with_sql(line: &SourceLine<'_>) -> bool {
-    let mut depth = 0;
-    line.tokens.iter().skip(2).any(|token| {
-        depth += i32::from(token.is_symbol("(")) - i32::from(token.is_symbol(")"));
-        let is_verb = ["select", "insert", "update", "delete"]
-            .iter()
-            .any(|verb| token.is_word(verb));
-        depth == 0 && is_verb && !line.starts_with("promise") && !line.starts_with("scenario")
-    })
 }
 
 #[cfg(test)]

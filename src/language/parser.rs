@@ -11,6 +11,8 @@ mod settings;
 mod sql;
 mod sql_names;
 mod statement;
+mod timers;
+mod unread;
 mod unsupported;
 
 use super::ast::{File, Ident, SelectSyntax};
@@ -21,12 +23,12 @@ use super::lines::SourceLine;
 use crate::base::limits;
 use crate::base::value::{Name, Value};
 use crate::model::program::{ExpectedFinding, FaultLine, FindingKind};
+pub use unread::Unread;
 
 #[derive(Default)]
 pub struct Parser {
     pub diagnostics: Vec<Diagnostic>,
-    /// A declaration has a syntax error. Names are not resolved then, because its names would be reported as unknown.
-    pub names_missing: bool,
+    pub unread: Unread,
     /// Blocks around the current statement.
     levels: usize,
 }
@@ -37,11 +39,11 @@ impl Parser {
         self.check_first(lines.first());
         for line in lines {
             if self.diagnostics.len() >= limits::ERRORS {
-                self.names_missing = true;
+                self.unread.is_all = true;
                 break;
             }
             if line.broken {
-                self.names_missing = true;
+                self.unread.add(line);
                 continue;
             }
             self.check_indentation(line);
@@ -49,6 +51,8 @@ impl Parser {
             let read = self.section(&mut file, &mut cursor, line);
             self.keep(read);
         }
+        declaration::read_topics_as_logs(&mut file);
+        file.timers = timers::of(lines);
         file
     }
 
@@ -61,7 +65,7 @@ impl Parser {
             problem.line = problem.line.max(1);
             problem.column = problem.column.max(1);
             self.diagnostics.push(*problem);
-            self.names_missing = true;
+            self.unread.is_all = true;
         }
     }
 
@@ -70,17 +74,17 @@ impl Parser {
             self.scenario(file, cursor, line)
         } else if cursor.eat("database") {
             let database = self.database(cursor, line);
-            self.declared(database, &mut file.databases)
+            self.declared(line, database, &mut file.databases)
         } else if cursor.eat("broker") {
             let broker = self.broker(cursor, line);
-            self.declared(broker, &mut file.brokers)
+            self.declared(line, broker, &mut file.brokers)
         } else if cursor.eat("outside") {
             self.continues(cursor, line);
             let outside = declaration::outside(cursor);
-            self.declared(outside, &mut file.outsides)
+            self.declared(line, outside, &mut file.outsides)
         } else if cursor.eat("service") {
             let service = self.service(cursor, line);
-            self.declared(service, &mut file.services)
+            self.declared(line, service, &mut file.services)
         } else if cursor.eat("promise") {
             file.promises.push(self.promise(cursor, line)?);
             Ok(())
@@ -89,6 +93,11 @@ impl Parser {
             expect(file, cursor)
         } else {
             self.continues(cursor, line);
+            // It can be a misspelled declaration.
+            let is_fault = fault::FAULT_LINE_WORDS.iter().any(|word| line.starts_with(word));
+            if !is_fault && !line.children.is_empty() {
+                self.unread.add(line);
+            }
             let fault = fault::read(cursor)?;
             cursor.finish()?;
             let line = line.number;
@@ -98,14 +107,14 @@ impl Parser {
     }
 
     /// Adds a declaration, or records that one is missing.
-    fn declared<T>(&mut self, declaration: Parsed<T>, all: &mut Vec<T>) -> Parsed<()> {
+    fn declared<T>(&mut self, line: &SourceLine<'_>, declaration: Parsed<T>, all: &mut Vec<T>) -> Parsed<()> {
         match declaration {
             Ok(declaration) => {
                 all.push(declaration);
                 Ok(())
             }
             Err(problem) => {
-                self.names_missing = true;
+                self.unread.add(line);
                 Err(problem)
             }
         }
@@ -133,11 +142,11 @@ impl Parser {
             self.check_indentation(line);
             let mut cursor = Cursor::new(line.tokens.clone());
             if line.broken | self.continues(&mut cursor, line) {
-                self.names_missing = true;
+                self.unread.add(line);
                 continue;
             }
             let declaration = read(&mut cursor).and_then(|read| cursor.finish().map(|()| read));
-            let kept = self.declared(declaration, &mut all);
+            let kept = self.declared(line, declaration, &mut all);
             self.keep(kept);
         }
         all

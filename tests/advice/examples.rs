@@ -55,7 +55,7 @@ fn a_cure_keeps_the_value() {
 }
 
 #[test]
-fn a_name_with_dots_is_cured_where_it_is_declared_and_used() {
+fn a_name_with_dots_stays_and_a_use_in_another_spelling_is_cured() {
     let text = |declared: &str, used: &str| {
         format!(
             "scenario s\nbroker kafka\n  queue {declared}\n  topic all to {used}\nservice Shop\n  start\n    publish {used} (id = 1)\n\
@@ -66,9 +66,8 @@ fn a_name_with_dots_is_cured_where_it_is_declared_and_used() {
         ("order.placed", "order_placed"),
         ("shop.order-placed.v1", "shop_order_placed_v1"),
     ] {
-        for declared in [written, meant] {
-            assert_eq!(cured(&text(declared, written)), Some(text(meant, meant)));
-        }
+        assert!(parse(&text(written, written)).is_ok(), "{written}");
+        assert_eq!(cured(&text(meant, written)), Some(text(meant, meant)));
     }
 }
 

@@ -161,6 +161,11 @@ fn a_cure_gives_back_the_scenario_that_was_respelled() {
                 continue;
             };
             cures += 1;
+            let errors = parse(&text).expect_err("a slip");
+            let first = errors[0].fix.as_ref().expect("a cure").apply(&text);
+            if errors.len() > 1 || parse(&first).is_err() {
+                wrong.push(format!("{}\n{slip}\nnot one error with one correction\n", lines[at]));
+            }
             if meaning(&parse(&cure).expect("cured")) != meant {
                 let changed: Vec<&str> = cure.lines().filter(|line| !lines.contains(line)).collect();
                 wrong.push(format!("{}\n{slip}\n{}\n", lines[at], changed.join("\n")));

@@ -40,7 +40,7 @@ fn press(editor: &mut FieldState, key: &str, marked: &str) -> Option<String> {
             text.replace_range(change.range, &change.text);
             Some(mark(&text, &change.selection))
         }
-        KeyEffect::Nothing | KeyEffect::NextError => Some(marked.to_owned()),
+        KeyEffect::Nothing | KeyEffect::NextError | KeyEffect::PageUndo { .. } => Some(marked.to_owned()),
     }
 }
 
@@ -125,4 +125,129 @@ fn a_suggestion_is_chosen_with_arrows_and_enter() {
     assert_eq!(names(&editor), None);
     press(&mut editor, "Ctrl+Space", text);
     assert_eq!(names(&editor), Some(vec!["shop".to_owned()]));
+}
+
+/// A field that gets keys as a browser sends them.
+#[derive(Default)]
+struct Typist {
+    state: FieldState,
+    text: String,
+}
+
+impl Typist {
+    fn key(&mut self, key: &str, typed: &str) {
+        let (before, end) = (self.text.clone(), self.text.len());
+        match self.state.press(key, &before, end..end) {
+            KeyEffect::Change(change) => self.text.replace_range(change.range, &change.text),
+            KeyEffect::Default if key == "Backspace" => _ = self.text.pop(),
+            _ => self.text += typed,
+        }
+        if let Some(change) = self
+            .state
+            .input(&before, &self.text, self.text.len(), key != "Backspace")
+        {
+            self.text.replace_range(change.range, &change.text);
+        }
+    }
+
+    /// `<` is Backspace.
+    fn types(&mut self, text: &str) {
+        for letter in text.chars() {
+            match letter {
+                '\n' => self.key("Enter", ""),
+                '<' => self.key("Backspace", ""),
+                ' ' => self.key("Space", " "),
+                _ => self.key(&letter.to_uppercase().to_string(), &letter.to_string()),
+            }
+        }
+    }
+}
+
+#[test]
+fn a_text_that_is_typed_without_any_indentation_gets_its_own() {
+    let meant = "\
+scenario own
+  until 1min
+database shop
+  create table orders (
+    id int,
+    service text
+    )
+  table order_log (id int)
+broker bus
+  queue order
+  queue orders
+service Shop on shop
+  memory n = 0
+  at 0s
+    delay = 5s
+    if n = 1
+      done
+    for m in (select id from orders)
+      if n = 2
+        n = 3
+      else
+        n = 4
+    commit
+  receive order as m
+    ack m
+  stop
+    commit
+stop Shop at 5s
+promise one bus.order for each shop.orders matching effect.id = cause.id
+  waiting in bus.order
+promise no bus.order
+expect healthy";
+    let lines = meant.lines().map(str::trim_start);
+    let mut typist = Typist::default();
+    typist.types(&Vec::from_iter(lines).join("\n").replace("n = 4\n", "n = 4\n<<"));
+    assert_eq!(typist.text, meant);
+}
+
+#[test]
+fn undo_takes_back_a_word_or_a_run_of_deletions() {
+    let mut typist = Typist::default();
+    typist.types("scenario own\ndatabase shopp<<");
+    for earlier in [
+        "scenario own\ndatabase shopp",
+        "scenario own\n  database ",
+        "scenario own\n  ",
+        "scenario own",
+        "scenario ",
+        "",
+    ] {
+        typist.key("Ctrl+Z", "");
+        assert_eq!(typist.text, earlier);
+    }
+    typist.key("Ctrl+Y", "");
+    assert_eq!(typist.text, "scenario ");
+    typist.key("Ctrl+Z", "");
+    assert_eq!(
+        typist.state.press("Ctrl+Z", "", 0..0),
+        KeyEffect::PageUndo { is_back: true }
+    );
+}
+
+#[test]
+fn an_own_text_is_no_preset_because_of_its_id() {
+    use crashpoint::app::core::presets::{origin, text};
+    let preset = text("signup").expect("a preset");
+    assert_eq!(origin(&preset.replace("  title", "  -- was")), "signup");
+    assert_eq!(
+        origin("scenario signup\ndatabase app\n  table users (id int primary key)\n"),
+        ""
+    );
+}
+
+#[test]
+fn tables_of_another_dialect_are_translated_by_one_click() {
+    use crashpoint::app::core::command::Command;
+    let text = "scenario t\ndatabase shop\n  table own (id int)\n  CREATE TABLE `outbox` (\n`id` bigint unsigned AUTO_INCREMENT PRIMARY KEY\n) ENGINE=InnoDB;\n\nservice A on shop\n  at 0s select o.id from outbox o, own\n";
+    let mut user = crate::support::random_user::RandomUser::new(1);
+    user.send(Command::EditText(text.into()));
+    user.send(Command::EditDone);
+    let editor = &user.shown.editor;
+    let fixed = &editor.diagnostics[0].fix.as_ref().expect("a correction").text;
+    assert!(fixed.contains("\n  table outbox (id big"), "{fixed}");
+    crate::support::read(fixed);
 }

@@ -106,6 +106,19 @@ fn a_document_is_annotated_in_place_and_only_then_judged() {
         "{error}"
     );
 
+    let (status, said, _) = folder.check("a.md --confirmed");
+    assert!(status == 1 && said.contains("Open: line "), "{said}");
+
+    let old_mac = "# Notes\rSay “hello”.\r> ```mermaid\r> sequenceDiagram\r>   Shop->>Postgres: insert order\r> ```\r";
+    folder.write("mac.md", old_mac);
+    assert_eq!(folder.output_of("import mac.md --annotate --in-place").0, 0);
+    let written = fs::read_to_string(folder.0.join("mac.md")).expect("the file");
+    let kept = written.split_inclusive('\r').filter(|line| !is_new(line));
+    assert_eq!(
+        (kept.collect::<String>().as_str(), written.len() > old_mac.len()),
+        (old_mac, true)
+    );
+
     folder.write("latin.mmd", b"sequenceDiagram\nShop->>DB: Geb\xfchr\n");
     assert_eq!(folder.output_of("import latin.mmd --annotate --in-place").0, 2);
 }

@@ -293,3 +293,16 @@ fn public_reports_get_their_cause_and_no_harmful_offer() {
         }
     }
 }
+
+#[test]
+fn no_offer_rolls_back_the_note_of_a_failure() {
+    for offer in offers(&text("failure-noted-in-handler")) {
+        assert!(!offer.edits.contains(&"one-transaction"), "{}", offer.text);
+    }
+}
+
+#[test]
+fn a_party_with_a_hyphen_keeps_its_name_in_a_cause() {
+    let crashed = text("failure-noted-in-handler").replace("\npromise", "\ncrash before Worker.call-mail-api\npromise");
+    assert!(cause(&crashed).contains("the call to mail-api"), "{}", cause(&crashed));
+}

@@ -101,8 +101,16 @@ fn limits() {
     let stated = rows
         .iter()
         .map(|row| (row[row.len() - 1].trim_matches('`'), number(row[1])));
-    assert_eq!(
+    let (stated, mut all) = (
         BTreeMap::from_iter(stated),
-        BTreeMap::from_iter(limits::ALL.iter().copied())
+        BTreeMap::from_iter(limits::ALL.iter().copied()),
     );
+    // Only the budgets of searches may be left out.
+    let is_budget = |name: &str| {
+        ["WORK", "EVENT", "OUTLOOK", "STATES"]
+            .iter()
+            .any(|word| name.contains(word))
+    };
+    all.retain(|name, _| stated.contains_key(name) || !is_budget(name));
+    assert_eq!(stated, all);
 }

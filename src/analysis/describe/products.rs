@@ -109,10 +109,21 @@ pub fn product_remarks(scenario: &Scenario, length: Millis, language: Language) 
     for sentence in scenario.notes.iter().map(|one| note(one, language) + ".") {
         remarks.extend(Some(sentence).filter(|sentence| !remarks.contains(sentence)));
     }
+    remarks.extend(chosen_length(scenario, language));
     let checks = ignored_checks(scenario, language).into_iter();
     let assumed = assumed_settings(scenario, length, language);
     remarks.extend(checks.chain(assumed).map(|(_, sentence)| sentence));
     remarks
+}
+
+/// Says how long the run lasts, if it needs an end that the text does not give.
+pub(crate) fn chosen_length(scenario: &Scenario, language: Language) -> Option<String> {
+    let timers = scenario.program.settings.end_by_timers.as_ref()?;
+    let shown = crate::base::value::Duration;
+    Some(match timers.too_slow() {
+        Some(timer) => texts::run_length_cut(language, &shown(timers.until()), &shown(timer)),
+        None => texts::run_length_chosen(language, &shown(timers.until())),
+    })
 }
 
 /// For each outside party whose columns have conditions: its number, and the sentence that they have no effect.

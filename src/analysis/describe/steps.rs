@@ -12,6 +12,8 @@ pub struct StepWords<'a> {
     kind: &'a str,
     /// Table, queue or party; the whole name of a step with a label.
     target: &'a str,
+    /// The target is a service and its handler: `call-Payment-pay`.
+    has_handler: bool,
 }
 
 impl<'a> StepWords<'a> {
@@ -24,13 +26,24 @@ impl<'a> StepWords<'a> {
             None if matches!(name, "begin" | "commit" | "rollback" | "ack" | "mark") => (name, name),
             _ => ("label", name),
         };
-        StepWords { name, kind, target }
+        StepWords {
+            name,
+            kind,
+            target,
+            has_handler: kind == "call",
+        }
     }
 
     /// As [`StepWords::of`], but knows a label that looks like the name of a statement: `insert-order` before `insert into orders`.
-    pub(crate) fn in_program(program: &Program, service: &'a Service, step: u16) -> Option<StepWords<'a>> {
+    pub(crate) fn in_program(program: &'a Program, service: &'a Service, step: u16) -> Option<StepWords<'a>> {
         let words = StepWords::of(service.steps.get(usize::from(step))?);
-        let mut requests = service.requests().filter(|(index, ..)| *index == step);
+        let mut requests = service.requests().filter(|(index, ..)| *index == step).peekable();
+        if let Some(long) = requests
+            .peek()
+            .and_then(|(.., request)| words.with_long_name(program, request))
+        {
+            return Some(long);
+        }
         if words.target == words.name || requests.all(|(.., request)| words.describe(program, request)) {
             return Some(words);
         }
@@ -39,6 +52,7 @@ impl<'a> StepWords<'a> {
             name,
             kind,
             target: name,
+            has_handler: false,
         })
     }
 
@@ -50,8 +64,36 @@ impl<'a> StepWords<'a> {
     }
 
     /// As [`StepWords::in_program`] and [`StepWords::among`].
-    pub(crate) fn in_service(program: &Program, service: &'a Service, step: u16) -> Option<StepWords<'a>> {
+    pub(crate) fn in_service(program: &'a Program, service: &'a Service, step: u16) -> Option<StepWords<'a>> {
         Some(StepWords::in_program(program, service, step)?.among(service.steps.iter().map(|step| &**step)))
+    }
+
+    /// The words of a step whose queue or party has hyphens or dots in its own name.
+    fn with_long_name(self, program: &'a Program, request: &Request) -> Option<StepWords<'a>> {
+        let (kind, target): (_, &str) = match *request {
+            Request::Publish {
+                destination: Destination::Queue(queue),
+                ..
+            } => ("publish-to", &program.queues[usize::from(queue)].name),
+            Request::Publish {
+                destination: Destination::Topic(topic),
+                ..
+            } => ("publish-to", &program.topics[usize::from(topic)].name),
+            Request::CallOutside { outside, .. } => ("call", &program.outsides[usize::from(outside)].record.name),
+            Request::CallService { service, .. } => ("call", &program.services[usize::from(service)].name),
+            _ => return None,
+        };
+        let written = self.name.split_once('-')?.1;
+        let handler = written
+            .strip_prefix(&target.replace('.', "-"))
+            .filter(|_| target.contains(['-', '.']))?;
+        let target = if handler.is_empty() { target } else { written };
+        Some(StepWords {
+            kind,
+            target,
+            has_handler: !handler.is_empty(),
+            ..self
+        })
     }
 
     /// True if the verb and the target are those of a request.
@@ -119,10 +161,9 @@ impl<'a> StepWords<'a> {
         }
     }
 
-    /// A call to a service names its handler: `call-Payment-pay`.
     fn target(self) -> String {
-        match self.kind {
-            "call" => self.target.replace('-', "."),
+        match self.target.rsplit_once('-') {
+            Some((service, handler)) if self.has_handler => format!("{service}.{handler}"),
             _ => self.target.to_owned(),
         }
     }

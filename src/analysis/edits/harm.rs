@@ -1,6 +1,6 @@
 //! Harm that no promise sees: an edit changes the outcome of a run that was right, or the conditions under which a statement runs.
 
-use super::reading::{action, does, ends_pass, main_path, sends, writes};
+use super::reading::{action, does, ends_pass, exits, main_path, sends, writes};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::trace::Ended;
@@ -65,14 +65,38 @@ fn never_rests(trace: &Trace, relation: Relation) -> bool {
     trace.ended == Ended::Until && last.is_some_and(|fact| fact.stamp.at > trace.ended_at / 4 * 3)
 }
 
-/// True if a statement has moved across a branch that can end the pass, or out of its transaction.
+/// True if a statement has moved across a branch that can end the pass, out of its transaction, or into one that it never commits.
 pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
     let outlines = [original, edited].map(Outline::new);
     let [before, after] = outlines.each_ref().map(triggers);
-    before.iter().any(|(name, lines)| {
-        let same = after.iter().find(|(other, _)| other == name);
-        same.is_some_and(|(_, others)| crosses_exit(lines, others) || leaves_transaction(lines, others))
-    })
+    uncommitted_branches(&outlines[1]) > uncommitted_branches(&outlines[0])
+        || before.iter().any(|(name, lines)| {
+            let same = after.iter().find(|(other, _)| other == name);
+            same.is_some_and(|(_, others)| crosses_exit(lines, others) || leaves_transaction(lines, others))
+        })
+}
+
+/// Counts the branches that write within a transaction and then leave without its commit, such as a handler that notes a failure.
+fn uncommitted_branches(outline: &Outline<'_>) -> usize {
+    let of_trigger = |trigger: &Block<'_>| {
+        let path = main_path(trigger);
+        let is_uncommitted = |branch: &&Block<'_>| {
+            let mut borders = path
+                .iter()
+                .filter(|border| border.line < branch.line && does(border, &["begin", "commit"]));
+            let has = |test: fn(&Block<'_>) -> bool| branch.children.iter().any(test);
+            borders.next_back().is_some_and(|border| does(border, &["begin"]))
+                && has(writes)
+                && has(exits)
+                && !has(|line| does(line, &["commit", "rollback"]))
+        };
+        trigger.descendants().into_iter().filter(is_uncommitted).count()
+    };
+    outline
+        .declared("service")
+        .flat_map(|service| &service.children)
+        .map(of_trigger)
+        .sum()
 }
 
 /// A line that an edit may move or pass.

@@ -66,7 +66,10 @@ fn has_other_faults(scenario: &Scenario) -> bool {
     let preset = scenarios::find(&scenario.id).and_then(|preset| parse(preset.text).ok());
     preset.is_some_and(|preset| {
         let (of_preset, given) = (preset.faults.iter(), scenario.faults.iter());
-        preset.expected == scenario.expected && !of_preset.map(|line| &line.fault).eq(given.map(|line| &line.fault))
+        let is_same = preset.title == scenario.title || preset.program == scenario.program;
+        is_same
+            && preset.expected == scenario.expected
+            && !of_preset.map(|line| &line.fault).eq(given.map(|line| &line.fault))
     })
 }
 

@@ -2,7 +2,7 @@
 
 use crate::analysis::describe;
 use crate::analysis::verdict::Verdict;
-use crate::app::core::design_text::same_design;
+use crate::app::core::design_text::{same_design, scenario_id};
 use crate::app::core::values::Opening;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
@@ -161,6 +161,21 @@ pub fn facet_name(name: &str, language: Language) -> String {
 pub fn text(id: &str) -> Option<&'static str> {
     let preset = scenarios::find(id).map(|preset| preset.text);
     preset.or_else(|| challenges::find(id).map(|challenge| challenge.text))
+}
+
+/// The id of the preset or exercise that a text was made from; empty for one's own, even if it has the id of a preset.
+pub fn origin(text: &str) -> &str {
+    let id = scenario_id(text);
+    let resembles = |original: &str| {
+        let is_titled = |line: &str| line.starts_with("  title ") && text.contains(line);
+        let code = || {
+            original
+                .lines()
+                .filter(|line| line.starts_with("  ") && !line.contains('"') && line.len() > 20)
+        };
+        original.lines().any(is_titled) || 2 * code().filter(|line| text.contains(line)).count() > code().count()
+    };
+    if self::text(id).is_some_and(resembles) { id } else { "" }
 }
 
 /// True unless the text is the preset with this id. Fault lines are ignored, since moving a marker changes them.

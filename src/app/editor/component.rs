@@ -68,18 +68,20 @@ pub fn Editor(props: &EditorProps) -> Html {
                 { texts::title_and_texts(*language) }
             </button>
             <div class="program-text" ref={panel}>
-                <Gutter lines={editor.lines.clone()} {ask} />
-                <div class="program-code">
-                    <Code lines={editor.lines.clone()} />
-                    <textarea ref={area} class="program-field" aria-label={texts::program_text(*language)} value={editor.text.to_string()}
-                        aria-describedby="program-hint" aria-autocomplete="list" aria-controls={suggestions::LIST}
-                        aria-activedescendant={active}
-                        wrap="off" spellcheck="false" autocomplete="off" autocapitalize="off"
-                        oninput={field.callback(Field::on_input)} onblur={field.callback(Field::on_blur)}
-                        onfocus={field.callback(Field::on_focus)} onclick={field.callback(Field::on_click)}
-                        onkeyup={field.callback(Field::on_key_up)} onkeydown={field.callback(Field::on_key_down)} />
-                    { errors::marks(editor, ask) }
-                    { suggestions::mark(&state, &editor.text) }
+                <div class="program-lines">
+                    <Gutter lines={editor.lines.clone()} {ask} />
+                    <div class="program-code">
+                        <Code lines={editor.lines.clone()} />
+                        <textarea ref={area} class="program-field" aria-label={texts::program_text(*language)} value={editor.text.to_string()}
+                            aria-describedby="program-hint" aria-autocomplete="list" aria-controls={suggestions::LIST}
+                            aria-activedescendant={active}
+                            spellcheck="false" autocomplete="off" autocapitalize="off"
+                            oninput={field.callback(Field::on_input)} onblur={field.callback(Field::on_blur)}
+                            onfocus={field.callback(Field::on_focus)} onclick={field.callback(Field::on_click)}
+                            onkeyup={field.callback(Field::on_key_up)} onkeydown={field.callback(Field::on_key_down)} />
+                        { errors::marks(editor, ask) }
+                        { suggestions::mark(&state, &editor.text) }
+                    </div>
                 </div>
             </div>
             <suggestions::Suggestions language={*language} list={state.list.clone()} choose={field.callback(Field::choose)} />
@@ -119,9 +121,23 @@ fn use_folded_lines(panel: &NodeRef, editor: &view::EditorView, unfolded: &UseSt
         .first()
         .is_some_and(|error| error.line <= editor.head);
     let folded = if **unfolded || has_hidden_error { 0 } else { editor.head };
-    let panel = panel.clone();
-    use_effect_with(folded, move |folded| {
-        browser::set_property(&panel, "--folded", &folded.to_string())
+    let rows = panel.clone();
+    use_effect_with(editor.lines.len(), move |count| {
+        browser::set_property(&rows, "--lines", &(count + 1).to_string())
+    });
+    let (panel, head) = (
+        panel.clone(),
+        editor.text.lines().take(folded as usize).map(str::len).sum::<usize>(),
+    );
+    use_effect_with((folded, head), move |&(folded, _)| {
+        // Lines wrap, so their height depends on the width.
+        let fold = move || {
+            let height = browser::height_above(&panel, folded + 1).unwrap_or(0.0);
+            browser::set_property(&panel, "--folded", &format!("{height}px"));
+        };
+        fold();
+        let watching = (browser::SizeWatch::of(".program-text"), browser::on_resize(fold));
+        move || drop(watching)
     });
     let unfold = unfolded.setter();
     use_effect_with((), move |()| {

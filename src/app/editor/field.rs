@@ -1,7 +1,9 @@
 //! Keys and completion of the program's text field. The field itself stays the browser's.
 
+use super::indenting;
 use super::keys::{EDITOR, EditorKey};
 use super::typing::{self, TextChange};
+use super::undo::FieldHistory;
 use crate::app::core::keys;
 use crate::language::{self, Completions, Suggestion};
 use std::ops::Range;
@@ -14,6 +16,9 @@ pub struct FieldState {
     pub list: Option<SuggestionList>,
     /// Escape was the last key: Tab now leaves the field.
     is_leaving: bool,
+    /// The user has turned to the list. Until then Enter begins a line, so that no suggestion replaces a name of one's own.
+    is_choosing: bool,
+    history: FieldHistory,
 }
 
 /// An open list of suggestions.
@@ -34,6 +39,10 @@ pub enum KeyEffect {
     Nothing,
     Change(TextChange),
     NextError,
+    /// The field has no step left, so the page takes back or repeats one of its own.
+    PageUndo {
+        is_back: bool,
+    },
 }
 
 impl SuggestionList {
@@ -61,13 +70,15 @@ impl FieldState {
         {
             return KeyEffect::Default;
         }
+        self.history.before_key(text, &selection);
         let was_leaving = std::mem::take(&mut self.is_leaving);
         if let Some(list) = &mut self.list {
             let count = list.suggestions.len();
+            self.is_choosing |= key.starts_with("Arrow");
             match key {
                 "ArrowDown" => list.chosen = (list.chosen + 1) % count,
                 "ArrowUp" => list.chosen = (list.chosen + count - 1) % count,
-                "Enter" | "Tab" => {
+                "Enter" | "Tab" if self.is_choosing || key == "Tab" => {
                     let chosen = list.chosen;
                     return self.choose(chosen).map_or(KeyEffect::Default, KeyEffect::Change);
                 }
@@ -86,7 +97,17 @@ impl FieldState {
             return KeyEffect::Default;
         };
         let change = match key {
-            EditorKey::NewLine => typing::new_line(text, selection),
+            EditorKey::NewLine => indenting::new_line(text, selection),
+            EditorKey::Erase => {
+                return indenting::outdented(text, selection).map_or(KeyEffect::Default, KeyEffect::Change);
+            }
+            EditorKey::Undo | EditorKey::Redo => {
+                let is_back = key == EditorKey::Undo;
+                return self
+                    .history
+                    .step(is_back)
+                    .map_or(KeyEffect::PageUndo { is_back }, KeyEffect::Change);
+            }
             EditorKey::Indent | EditorKey::Outdent if was_leaving => return KeyEffect::Default,
             EditorKey::Indent => typing::indent(text, selection, true),
             EditorKey::Outdent => typing::indent(text, selection, false),
@@ -102,6 +123,7 @@ impl FieldState {
             EditorKey::Comment => typing::toggle_comment(text, selection),
             EditorKey::Complete => {
                 self.open(language::completions(text, selection.end), selection.end);
+                self.is_choosing = true;
                 return KeyEffect::Nothing;
             }
             EditorKey::Find => return KeyEffect::Default,
@@ -110,8 +132,26 @@ impl FieldState {
         KeyEffect::Change(change)
     }
 
+    /// Notes an input into the field, which had the text `before`. Returns a correction of its line's indentation.
+    pub fn input(&mut self, before: &str, text: &str, caret: usize, is_insertion: bool) -> Option<TextChange> {
+        self.history.begin(before);
+        if !self.history.after_input(text, caret) {
+            return None;
+        }
+        let aligned = indenting::aligned(text, caret).filter(|_| is_insertion && text.len() <= before.len() + 4);
+        match &aligned {
+            Some(change) => {
+                self.history.amend(change);
+                self.list = None;
+            }
+            None => self.typed(text, caret, is_insertion),
+        }
+        aligned
+    }
+
     /// Opens, narrows or closes the list after an input. Deleting opens no list.
     pub fn typed(&mut self, text: &str, caret: usize, is_insertion: bool) {
+        self.is_choosing &= self.list.is_some();
         let last = text[..caret].chars().next_back().unwrap_or(' ');
         if !(last.is_alphanumeric() || "_-.:".contains(last)) || !is_insertion && self.list.is_none() {
             self.list = None;
@@ -158,5 +198,15 @@ impl FieldState {
     pub fn close(&mut self) {
         self.list = None;
         self.is_leaving = false;
+    }
+
+    /// Notes that a pasted text was cleaned.
+    pub fn cleaned(&mut self, text: &str) {
+        self.history.replace(text);
+    }
+
+    /// Notes the text and selection that a click has found.
+    pub fn clicked(&mut self, text: &str, selection: &Range<usize>) {
+        self.history.before_key(text, selection);
     }
 }

@@ -6,6 +6,10 @@ use crate::base::texts;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EditorKey {
     NewLine,
+    /// Backspace, which takes a whole level within the indentation.
+    Erase,
+    Undo,
+    Redo,
     Indent,
     Outdent,
     /// Lets the next Tab leave the field.
@@ -21,10 +25,14 @@ pub enum EditorKey {
 }
 
 pub const EDITOR: &[KeyBinding<EditorKey>] = {
-    use EditorKey::{Comment, Complete, Duplicate, Find, Indent, Leave, MoveDown, MoveUp, NewLine, NextError, Outdent};
+    use EditorKey::*;
     &[
         (&[("Ctrl+Space", Complete)], texts::keys_complete),
-        (&[("Enter", NewLine)], texts::keys_new_line),
+        (&[("Enter", NewLine), ("Backspace", Erase)], texts::keys_new_line),
+        (
+            &[("Ctrl+Z", Undo), ("Ctrl+Shift+Z", Redo), ("Ctrl+Y", Redo)],
+            texts::keys_undo_word,
+        ),
         (&[("Tab", Indent), ("Shift+Tab", Outdent)], texts::keys_indent),
         (&[("Escape", Leave)], texts::keys_leave),
         (&[("F8", NextError)], texts::keys_next_error),

@@ -1,6 +1,5 @@
 //! Edits that a key makes in the program's text: indentation, moved and duplicated lines, comments.
 
-use crate::language;
 use std::ops::Range;
 
 /// Replaces a part of the text and then selects another. Offsets are in bytes; the selection's are those in the new text.
@@ -12,17 +11,17 @@ pub struct TextChange {
 }
 
 /// One level of indentation.
-const LEVEL: &str = "  ";
+pub(super) const LEVEL: &str = "  ";
 
-fn line_start(text: &str, at: usize) -> usize {
+pub(super) fn line_start(text: &str, at: usize) -> usize {
     text[..at].rfind('\n').map_or(0, |end| end + 1)
 }
 
-fn line_end(text: &str, at: usize) -> usize {
+pub(super) fn line_end(text: &str, at: usize) -> usize {
     text[at..].find('\n').map_or(text.len(), |end| at + end)
 }
 
-fn indentation(line: &str) -> usize {
+pub(super) fn indentation(line: &str) -> usize {
     line.len() - line.trim_start_matches(' ').len()
 }
 
@@ -32,21 +31,6 @@ fn lines(text: &str, selection: &Range<usize>) -> Range<usize> {
     // A selection of whole lines ends at the start of the next one.
     let ends_before = selection.end > selection.start && text[..selection.end].ends_with('\n');
     start..line_end(text, selection.end - usize::from(ends_before))
-}
-
-/// A line break with the indentation of the line, one level more below the first line of a block.
-pub fn new_line(text: &str, selection: Range<usize>) -> TextChange {
-    let line = &text[line_start(text, selection.start)..selection.start];
-    let ends_line = text[selection.end..line_end(text, selection.end)].trim().is_empty();
-    let is_deeper = ends_line && language::opens_block(text, selection.start);
-    let level = if is_deeper { LEVEL } else { "" };
-    let text = format!("\n{}{level}", " ".repeat(indentation(line)));
-    let caret = selection.start + text.len();
-    TextChange {
-        range: selection,
-        text,
-        selection: caret..caret,
-    }
 }
 
 /// Changes each line of a selection. The ends of the selection keep their distance from the ends of their lines.

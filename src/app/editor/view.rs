@@ -188,10 +188,7 @@ pub fn view(context: &ViewContext<'_>, marker_lines: &[Option<u32>], marks: &[Li
         column: error.column(),
         length: error.length(),
         message: error.text(context.language),
-        fix: error.fix().map(|fix| FixView {
-            label: fix.label(context.language),
-            text: fix.apply(&session.text).into(),
-        }),
+        fix: fix_of(error, &session.text, context.language),
     };
     EditorView {
         text: session.text.clone(),
@@ -200,6 +197,22 @@ pub fn view(context: &ViewContext<'_>, marker_lines: &[Option<u32>], marks: &[Li
         head: head(&session.text),
         is_typing: false,
     }
+}
+
+fn fix_of(error: &TextError, text: &str, language: texts::Language) -> Option<FixView> {
+    if let TextError::Text(diagnostic) = error
+        && let Some(script) = crate::language::foreign_tables(text, diagnostic)
+    {
+        let tables = crate::import::translated_tables(&text[script.clone()]);
+        return Some(FixView {
+            label: texts::fix_import_tables(language).to_owned(),
+            text: format!("{}{tables}{}", &text[..script.start], &text[script.end..]).into(),
+        });
+    }
+    error.fix().map(|fix| FixView {
+        label: fix.label(language),
+        text: fix.apply(text).into(),
+    })
 }
 
 /// Gives each line its number, and as key the hash of its text. Equal lines count up from there.

@@ -2,7 +2,6 @@
 //! only on request: the search would otherwise follow every drag.
 
 use crate::analysis::edits::{DiffLine, Offer, OfferKind, OfferSearch};
-use crate::app::core::design_text::scenario_id;
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::slices::{SLICE, Sliced};
 use crate::base::texts::{self, Language};
@@ -87,7 +86,7 @@ impl ChangesState {
 
     /// True if the open text has not been searched yet, and will be.
     pub fn is_unknown(&self, session: &Session) -> bool {
-        self.current(session).is_none() && challenges::find(scenario_id(&session.text)).is_none()
+        self.current(session).is_none() && challenges::find(crate::app::core::presets::origin(&session.text)).is_none()
     }
 
     /// Computes one slice.

@@ -1,7 +1,7 @@
 //! Tracks the saved scenarios, and the changes that are not written yet.
 
 use crate::app::core::command::{Command, Effect};
-use crate::app::core::design_text::{same_design, scenario_id};
+use crate::app::core::design_text::same_design;
 use crate::app::core::kept::{DocumentId, InvalidEdit, KeptKey, KeptScenario, StorageAnswer, StorageRequest};
 use crate::app::core::presets::{self, PresetSummary};
 use crate::app::core::scenario::bare;
@@ -38,7 +38,7 @@ impl SavedScenario {
     pub fn changed_title(&self, language: Language) -> Option<String> {
         let titles = self.changed_titles.get_or_init(|| {
             let text = &self.kept.text;
-            presets::text(scenario_id(text))?;
+            presets::text(presets::origin(text))?;
             let scenario = crate::language::parse_if_valid(text)?;
             let faults = bare(&scenario.faults);
             Some(Language::ALL.map(|language| Title::of(text, &scenario, &faults, language).line(language)))

@@ -136,10 +136,11 @@ pub fn group(state: &SavedState, session: &Session, compared: &[Rc<str>]) -> Pic
 
 fn title(saved: &SavedScenario, language: Language) -> String {
     let Some(written) = in_language(&saved.summary().title, language) else {
-        return texts::untitled(language).to_owned();
+        let id = Some(scenario_id(&saved.kept.text)).filter(|id| !id.is_empty());
+        return id.unwrap_or(texts::untitled(language)).to_owned();
     };
     // A preset's text with an error has no change that could be named.
-    let unnamed = || match presets::text(scenario_id(&saved.kept.text)) {
+    let unnamed = || match presets::text(presets::origin(&saved.kept.text)) {
         Some(_) => format!("{written} ({})", texts::edited(language)),
         None => written.to_string(),
     };

@@ -34,7 +34,9 @@ pub struct Featured {
 impl Featured {
     pub fn of(row: &SwitchRow, loaded: &LoadedScenario) -> Option<Featured> {
         let ranked = row.ranked();
-        let story = STORIES.iter().find(|(ids, _)| ids.contains(&&*loaded.scenario.id));
+        let story = STORIES
+            .iter()
+            .find(|(ids, _)| ids.contains(&crate::app::core::presets::origin(&loaded.text)));
         let own = story.and_then(|(_, kind)| ranked.iter().find(|entry| entry.key().starts_with(kind)));
         let is_tried = own.is_none() && loaded.run.trace.events.len() <= EVENTS_MAX;
         let trial = |entry: &&SwitchEntry| match entry {

@@ -78,7 +78,7 @@ fn of_diagram(file: &SourceFile, found: &FoundDiagram<'_>, number: usize) -> Vec
     if !unread.is_empty() {
         return vec![Found::Unread(file.clone(), unread)];
     }
-    let scenario = |text: &str, sources, assumptions, identity| {
+    let scenario = |text: &str, sources, (assumptions, guesses), identity| {
         Found::Scenario(CheckedDocument {
             file: file.clone(),
             lines_before: found.line - 1,
@@ -87,6 +87,7 @@ fn of_diagram(file: &SourceFile, found: &FoundDiagram<'_>, number: usize) -> Vec
                 sources,
                 assumptions,
                 identity,
+                guesses,
             }),
         })
     };
@@ -94,7 +95,7 @@ fn of_diagram(file: &SourceFile, found: &FoundDiagram<'_>, number: usize) -> Vec
     let identity = DiagramIdentity::of(&diagram, exact.is_some());
     // The examination reports the errors of the language.
     if let Some(exact) = exact.filter(|exact| !exact.errors.is_empty()) {
-        return vec![scenario(&exact.text, exact.sources, String::new(), identity)];
+        return vec![scenario(&exact.text, exact.sources, Default::default(), identity)];
     }
     let import = import::import(&diagram, &ImportAnswers::new());
     if !import.table.errors.is_empty() {
@@ -114,7 +115,7 @@ fn of_diagram(file: &SourceFile, found: &FoundDiagram<'_>, number: usize) -> Vec
     all.push(scenario(
         &import.text,
         import.sources.clone(),
-        assumptions(&import),
+        (assumptions(&import), open_guesses(&import)),
         identity,
     ));
     all
@@ -154,7 +155,7 @@ fn without_store(file: &SourceFile, line: u32, import: &Import) -> Vec<Found> {
         found.push(Found::GuessedEmpty {
             file: file.clone(),
             line,
-            guesses: import.table.guesses(),
+            guesses: open_guesses(import),
         });
     }
     found
@@ -175,6 +176,19 @@ fn left_out_lines(file: &SourceFile, import: &Import) -> Option<Found> {
         ),
     };
     Some(file.note(*first, text))
+}
+
+/// "line 4, Shop → DB: `write orders`".
+fn open_guesses(import: &Import) -> Vec<String> {
+    let rows = import.table.rows.iter().filter(|row| row.state == RowState::Guess);
+    let named = |row: &Row| {
+        let line = (row.line > 0).then(|| format!("line {}", row.line));
+        let place = line
+            .into_iter()
+            .chain(Some(row.subject.clone()).filter(|subject| !subject.is_empty()));
+        format!("{}: `{}`", Vec::from_iter(place).join(", "), row.meaning)
+    };
+    rows.map(named).collect()
 }
 
 fn assumptions(import: &Import) -> String {

@@ -48,7 +48,7 @@ pub enum Found {
     GuessedEmpty {
         file: SourceFile,
         line: u32,
-        guesses: usize,
+        guesses: Vec<String>,
     },
     Note(SourceFile, LineRemark),
 }
@@ -113,6 +113,8 @@ pub struct DiagramOrigin {
     /// The questions with their assumed answers.
     pub assumptions: String,
     pub identity: DiagramIdentity,
+    /// The guesses that are not confirmed, each with its line.
+    pub guesses: Vec<String>,
 }
 
 impl DiagramOrigin {

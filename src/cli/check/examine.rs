@@ -53,6 +53,8 @@ pub fn examine(document: &CheckedDocument, events_max: u32, workers: &Workers) -
             ));
             let defaults = describe::assumed_settings(&scenario, length, LANGUAGE);
             notes.extend(at_parties(document, "broker", defaults));
+            let chosen = describe::chosen_length(&scenario, LANGUAGE).map(|sentence| (0, sentence));
+            notes.extend(at_parties(document, "scenario", Vec::from_iter(chosen)));
             notes.extend(examination.conclude(&scenario));
             assumed = AssumedSettingReport::all(&scenario, length);
         }
@@ -81,6 +83,11 @@ pub fn examine(document: &CheckedDocument, events_max: u32, workers: &Workers) -
         notes,
         assumed,
         draft: draft.map(|draft| (document.lines_before + 1, draft)),
+        guesses: document
+            .origin
+            .iter()
+            .flat_map(|origin| origin.guesses.clone())
+            .collect(),
         tried: examination.tried,
         problems: examination.problems,
         doubts: Vec::new(),

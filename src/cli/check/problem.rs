@@ -95,6 +95,8 @@ pub struct ExaminedScenario {
     pub assumed_answers: String,
     /// With the first line of the scenario or diagram.
     pub draft: Option<(u32, Draft)>,
+    /// The open guesses of a draft, each with its line.
+    pub guesses: Vec<String>,
 }
 
 impl ExaminedScenario {
@@ -112,13 +114,14 @@ impl ExaminedScenario {
     }
 
     /// A diagram that stores nothing if its guesses are right.
-    pub fn guessed_empty(file: &SourceFile, line: u32, guesses: usize) -> ExaminedScenario {
+    pub fn guessed_empty(file: &SourceFile, line: u32, guesses: &[String]) -> ExaminedScenario {
         let draft = Draft {
-            guesses,
+            guesses: guesses.len(),
             ..Draft::default()
         };
         ExaminedScenario {
             draft: Some((line, draft)),
+            guesses: guesses.to_vec(),
             ..ExaminedScenario::without_run(file)
         }
     }
@@ -135,6 +138,7 @@ impl ExaminedScenario {
             assumed: Vec::new(),
             assumed_answers: String::new(),
             draft: None,
+            guesses: Vec::new(),
         }
     }
 
@@ -166,7 +170,8 @@ impl ExaminedScenario {
 
     /// Makes a draft fail.
     pub fn require_confirmation(&mut self) {
-        if let Some(LineRemark { line, text }) = self.draft_remark() {
+        if let Some(LineRemark { line, mut text }) = self.draft_remark() {
+            text.extend(self.guesses.iter().map(|guess| format!(" Open: {guess}.")));
             self.problems.insert(
                 0,
                 CheckProblem {

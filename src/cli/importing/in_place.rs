@@ -55,6 +55,11 @@ impl ImportCommand {
         if self.file.as_os_str() == STANDARD_INPUT || !self.file.is_file() {
             return Err(self.invalid("--in-place needs a file; without it the result is printed"));
         }
+        let lines = |text: &str| input::with_line_feeds(text).trim_end().lines().count();
+        let is_mixed = saved.contains('\n') && !saved.trim_end().contains('\n');
+        if lines(saved) > 1 && (is_mixed || !saved.contains(['\n', '\r'])) {
+            return Err(self.invalid("--in-place would change the line ends; save the file with LF or CRLF first"));
+        }
         let bytes = fs::read(&self.file).map_err(|error| self.invalid(&error.to_string()))?;
         let mut marks = ["", BYTE_ORDER_MARK].into_iter();
         let mark = marks.find(|mark| bytes.strip_prefix(mark.as_bytes()) == Some(saved.as_bytes()));

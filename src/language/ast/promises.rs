@@ -60,3 +60,19 @@ pub enum SentencePartSyntax {
     Text(Rc<str>),
     Value(Expression),
 }
+
+impl PromiseSyntax {
+    /// The sets that it reads.
+    pub fn sets(&self) -> impl Iterator<Item = &RowSetSyntax> {
+        use PromiseKindSyntax::{Agree, AtMost, Each, InOrder, No, Value};
+        let own = match &self.kind {
+            Each {
+                effect, cause, waiting, ..
+            } => [effect, cause].into_iter().chain(waiting).collect(),
+            Agree { effect, cause, .. } => vec![effect, cause],
+            InOrder { set, .. } | No(set) | AtMost(_, set) => vec![set],
+            Value(..) => Vec::new(),
+        };
+        own.into_iter().chain(self.unless.iter().map(|(_, set)| set))
+    }
+}

@@ -221,6 +221,19 @@ fn relation(path: &[Ident], symbols: &Symbols) -> Result<Relation, Diagnostic> {
     };
     let names = rest.iter().map(|ident| &*ident.text).collect::<Vec<_>>();
     if let Ok(database) = symbols.database(party) {
+        // In `db.sales.orders` the schema has no meaning.
+        let is_table = |name: &Ident| {
+            symbols.databases[usize::from(database)]
+                .tables
+                .iter()
+                .any(|table| table.name == name.text)
+        };
+        if let [schema, table, ..] = rest
+            && !is_table(schema)
+            && is_table(table)
+        {
+            return relation(&[&path[..1], &rest[1..]].concat(), symbols);
+        }
         let Some(name) = rest.first() else {
             return Err(unknown(NameKind::Relation, party, relations(symbols)));
         };

@@ -307,7 +307,7 @@ impl ServiceCompiler<'_> {
         change: &Ident,
     ) -> TriggerKind {
         let name = &self.service.name.text;
-        let found = self.symbols.table(self.databases, table, Some(name));
+        let found = self.symbols.table_in_sql(self.databases, table, Some(name));
         let (database, index) = self.resolved(found).unwrap_or_default();
         let mut fields = super::expression::shape_of(self.symbols, database, index);
         fields.push((Name::from("change"), Type::Text));

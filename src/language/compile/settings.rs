@@ -29,6 +29,7 @@ pub(super) fn resolve(
     let clients = services.map(|(index, service)| resolver.clients(index, service));
     let clients = clients.collect();
     Settings {
+        end_by_timers: None,
         queues,
         brokers: resolver.symbols.brokers.iter().map(of_broker).collect(),
         clients,

@@ -13,7 +13,7 @@ use super::symbols::Symbols;
 use super::types::Type;
 use crate::base::value::Name;
 use crate::language::ast::{self, Ident, Qualified, SqlSyntax};
-use crate::language::diagnostics::{Diagnostic, NameKind, Problem, Span, nearest};
+use crate::language::diagnostics::{Diagnostic, NameKind, Problem, Span};
 use crate::model::expression::Expr;
 use crate::model::sql::{Insert, Statement, TableSchema};
 use std::rc::Rc;
@@ -41,7 +41,7 @@ pub fn initial(
             diagnostics.push(Diagnostic::new(*span, Problem::NoReturningHere));
         }
         let mut compiler = Compiler::new(symbols, Names::Constant, diagnostics);
-        match compiler.table(&[database], &insert.table, None) {
+        match symbols.table_in_sql(&[database], &insert.table, None) {
             Ok((database, table)) => initial.extend(compiler.insert(database, table, insert).map(|(insert, _)| insert)),
             Err(problem) => compiler.diagnostics.push(problem),
         }
@@ -143,7 +143,7 @@ impl Compiler<'_> {
     fn rows(&mut self, sql: &SqlSyntax, databases: &[u16], service: &Name, span: Span) -> Option<CompiledSql> {
         let first = with::first_table(sql, &mut Vec::new());
         let database = match first {
-            Some(table) => match self.table(databases, table, Some(service)) {
+            Some(table) => match self.symbols.table_in_sql(databases, table, Some(service)) {
                 Ok((database, _)) => database,
                 Err(problem) => {
                     self.diagnostics.push(problem);
@@ -191,44 +191,11 @@ impl Compiler<'_> {
     }
 
     fn own_table(&mut self, database: u16, table: &Qualified) -> Option<u16> {
-        let found = self.table(&[database], table, None);
+        let found = self.symbols.table_in_sql(&[database], table, None);
         found
             .map(|(_, table)| table)
             .map_err(|problem| self.diagnostics.push(problem))
             .ok()
-    }
-
-    /// Resolves a table as SQL does: capitals do not matter, and the name in front can be a schema.
-    fn table(&self, databases: &[u16], table: &Qualified, service: Option<&Name>) -> Result<(u16, u16), Diagnostic> {
-        let exact = self.symbols.table(databases, table, service);
-        if exact.is_ok() {
-            return exact;
-        }
-        let names = || self.symbols.databases.iter().map(|database| &*database.name);
-        let is_schema =
-            |owner: &Ident| !names().any(|name| name == &*owner.text) && nearest(&owner.text, names()).is_none();
-        let mut other = table.clone();
-        other.owner = other.owner.filter(|owner| !is_schema(owner));
-        let all = databases
-            .iter()
-            .filter_map(|database| self.symbols.databases.get(usize::from(*database)));
-        let same = |name: &&Name| name.eq_ignore_ascii_case(&table.name.text);
-        let mut tables = all.flat_map(|database| database.tables.iter().map(|table| &table.name));
-        if !tables.clone().any(|name| *name == table.name.text)
-            && let Some(name) = tables.find(same)
-        {
-            other.name.text = name.clone();
-        }
-        if other == *table {
-            return exact;
-        }
-        let found = self.symbols.table(databases, &other, service);
-        let is_broker = |owner: &Ident| self.symbols.brokers.iter().any(|broker| broker.name == owner.text);
-        match table.owner.as_ref().is_some_and(is_broker) {
-            // The author means a queue, so the error is about the broker's name.
-            true => found.or(exact),
-            false => found,
-        }
     }
 
     /// Enters the scope of joined rows. Returns the enclosing scope.

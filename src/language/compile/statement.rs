@@ -114,7 +114,9 @@ impl ServiceCompiler<'_> {
     }
 
     fn step(&mut self, label: Option<&Ident>, name: &str) -> u16 {
-        self.code.step(label.map_or(name, |label| &label.text))
+        // In a fault line a dot ends the name of the step.
+        self.code
+            .step(&label.map_or(name, |label| &label.text).replace('.', "-"))
     }
 
     /// Variable for a result of this type.

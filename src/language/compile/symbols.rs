@@ -25,7 +25,8 @@ pub struct Symbols {
     pub topics: Vec<Topic>,
     pub outsides: Vec<Outside>,
     pub services: Vec<ServiceHead>,
-    pub has_until: bool,
+    /// A poller compares with `now()`, so the run has no end of its own.
+    pub needs_until: Cell<bool>,
     /// From queue to queue: moves of messages without a publish.
     pub ways: Vec<(u16, u16)>,
     pub inferred: Inferred,
@@ -69,10 +70,7 @@ impl Inferred {
 /// Checks the names of the parties, and returns a table without declarations.
 pub fn empty(file: &File, diagnostics: &mut Vec<Diagnostic>) -> Symbols {
     check_parties(file, diagnostics);
-    Symbols {
-        has_until: file.scenario.until.is_some(),
-        ..Symbols::default()
-    }
+    Symbols::default()
 }
 
 /// Declares the brokers and services.

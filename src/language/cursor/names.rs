@@ -6,6 +6,9 @@ use crate::language::diagnostics::{Diagnostic, Problem, TokenClass};
 use crate::language::keywords;
 use crate::language::lexer::TokenKind;
 
+/// Reserved words that are ordinary names outside SQL, and behind a colon.
+const ONLY_IN_SQL: [&str; 6] = ["asc", "default", "desc", "limit", "order", "values"];
+
 impl Cursor<'_> {
     /// A name: a word that is not reserved.
     pub fn name(&mut self) -> Parsed<Ident> {
@@ -16,7 +19,9 @@ impl Cursor<'_> {
         match self.peek() {
             Some(token) if token.kind == TokenKind::Word => {
                 let ident = Ident::new(token.text, token.span);
-                if keywords::is_reserved(token.text) {
+                let is_variable = self.at.checked_sub(1).is_some_and(|at| self.tokens[at].is_symbol(":"));
+                let is_free = (!self.sql || is_variable) && ONLY_IN_SQL.iter().any(|word| token.is_word(word));
+                if keywords::is_reserved(token.text) && !is_free {
                     let problem = Problem::Reserved(ident.text);
                     return Err(Box::new(Diagnostic::new(ident.span, problem)));
                 }
@@ -78,7 +83,7 @@ impl Cursor<'_> {
                 .filter(|token| (token.span.line, token.start) == end)
         };
         while let Some(hyphen) = adjacent(length, end).filter(|token| token.is_symbol("-"))
-            && let Some(part) = adjacent(length + 1, (end.0, hyphen.end())).filter(|token| is_name_part(&token.kind))
+            && let Some(part) = adjacent(length + 1, (end.0, hyphen.end())).filter(|token| token.is_name_part())
         {
             end.1 = part.end();
             length += 2;
@@ -98,11 +103,4 @@ impl Cursor<'_> {
         self.symbol(":");
         Some(label)
     }
-}
-
-fn is_name_part(kind: &TokenKind) -> bool {
-    matches!(
-        kind,
-        TokenKind::Word | TokenKind::Int(_) | TokenKind::Time(_) | TokenKind::NumberLike(_)
-    )
 }

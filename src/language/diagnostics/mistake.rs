@@ -108,7 +108,20 @@ pub enum Mistake {
     Routine(String),
 }
 
+/// What [`Mistake::NotPostgres`] wants for whole tables.
+const IMPORT: &str = "crashpoint import";
+
 impl Mistake {
+    /// Tables in the SQL of another database, which this word shows.
+    pub(crate) fn other_dialect(found: String) -> Mistake {
+        let wanted = IMPORT.to_owned();
+        Mistake::NotPostgres { found, wanted }
+    }
+
+    pub(crate) fn is_other_dialect(&self) -> bool {
+        matches!(self, Mistake::NotPostgres { wanted, .. } if wanted == IMPORT)
+    }
+
     pub fn text(&self, language: Language) -> String {
         use Mistake::*;
         match self {
@@ -151,6 +164,7 @@ impl Mistake {
             NoJson(construct) => texts::mistake_no_json(language, construct),
             Form(form) => texts::mistake_form(language, form),
             OtherNotation => texts::mistake_other_notation(language).into(),
+            NotPostgres { found, .. } if self.is_other_dialect() => texts::mistake_other_dialect(language, found),
             NotPostgres { found, wanted } => texts::mistake_not_postgres(language, found, wanted),
             NotSimulated(found) => texts::mistake_not_simulated(language, found),
             NearestWithoutProduct { found, wanted, product } => {

@@ -86,6 +86,10 @@ impl Problem {
                 column_type,
                 found,
             } => texts::problem_column_type(language, column, found, column_type),
+            BadLiteral {
+                text,
+                wanted: "timestamptz",
+            } => texts::problem_date(language, text),
             BadLiteral { text, wanted } => texts::problem_bad_literal(language, text, wanted),
             NoFields { name, found } => texts::problem_no_fields(language, found, name),
             WrongType {

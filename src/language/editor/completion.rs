@@ -9,7 +9,6 @@ use crate::language::cursor::CARET;
 use crate::language::diagnostics::{Expected, Problem, TokenClass};
 use crate::language::lexer::{Token, TokenKind};
 use crate::language::lines::{self, SourceLine};
-use crate::language::outline::takes_block;
 use crate::language::parser::Parser;
 use names::KnownNames;
 
@@ -81,7 +80,8 @@ fn completions_from(text: &str, start: usize, caret: usize, is_hyphenated: bool)
     let Some(place) = source.as_ref().and_then(|source| place(source)) else {
         return Completions::default();
     };
-    let takes_hyphens = place.expects(TokenClass::Step) || place.expects(TokenClass::Id) || place.after("like");
+    let takes_hyphens =
+        place.expects(TokenClass::Step) || place.expects(TokenClass::Id) || place.expects(TokenClass::Name);
     if is_hyphenated && !takes_hyphens {
         return Completions::default();
     }
@@ -168,7 +168,7 @@ fn last_line<'l, 't>(lines: &'l mut [SourceLine<'t>]) -> Option<&'l mut SourceLi
 fn statement<'t>(lines: &[SourceLine<'t>]) -> Vec<Token<'t>> {
     let Some(last) = lines.last() else { return Vec::new() };
     // The lines below a promise speak of its rows.
-    if !last.children.is_empty() && takes_block(last) && !last.starts_with("promise") {
+    if !last.children.is_empty() && lines::takes_block(&last.tokens) && !last.starts_with("promise") {
         return statement(&last.children);
     }
     let mut tokens = last.tokens.clone();
@@ -179,11 +179,6 @@ fn statement<'t>(lines: &[SourceLine<'t>]) -> Vec<Token<'t>> {
 impl CursorPlace<'_> {
     fn expects(&self, class: TokenClass) -> bool {
         self.expected.contains(&Expected::A(class))
-    }
-
-    /// True directly after this word.
-    fn after(&self, word: &str) -> bool {
-        self.statement.last().is_some_and(|token| token.is_word(word))
     }
 
     /// The expected words of the language. `before` is the text before the word, without the spaces between.

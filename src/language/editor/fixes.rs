@@ -10,6 +10,7 @@ mod clauses;
 mod columns;
 mod context;
 mod declare;
+mod dialect;
 mod faults;
 mod forms;
 mod headers;
@@ -21,7 +22,9 @@ mod literals;
 mod names;
 mod places;
 mod promises;
+mod rename;
 mod requests;
+mod rounds;
 mod search;
 mod signs;
 mod sql;
@@ -34,9 +37,10 @@ use crate::language::CheckedText;
 use crate::language::diagnostics::{Diagnostic, Fix, FixAction, Mistake, NameKind, Problem, Span};
 use crate::language::lexer::{Token, TokenKind};
 use context::ErrorContext;
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+pub(crate) use dialect::foreign_tables;
 use lined_text::{LinedText, TextLine};
 use std::ops::Range;
-use trial::FixTrial;
 
 /// Errors of one text that are explained.
 const EXPLAINED_MAX: usize = 20;
@@ -94,8 +98,8 @@ const SYNTAX_RULES: [FixRule; 21] = [
     headers::rule,
     instances::rule,
     unsupported::rule,
-    names::dotted,
-    sql::syntax_rule,
+    rename::rule,
+    sql::duplicate_key,
     words::first_word,
     search::misspelled,
     literals::spaced_time,
@@ -118,7 +122,7 @@ const SYNTAX_RULES: [FixRule; 21] = [
 const NAME_RULES: [FixRule; 8] = [
     unsupported::rule,
     sql::rule,
-    names::dotted,
+    rename::rule,
     names::rule,
     indentation::rule,
     hoist::rule,
@@ -128,34 +132,28 @@ const NAME_RULES: [FixRule; 8] = [
 
 /// The errors of a text, in source order, with the messages of known mistakes and the edits that remove them.
 pub fn explain(text: &str, checked: CheckedText) -> Vec<Diagnostic> {
-    let errors = (checked.syntax_errors, checked.diagnostics.len());
-    let unread_lines = Vec::from_iter(
-        checked
-            .diagnostics
-            .iter()
-            .take(checked.syntax_errors)
-            .map(|found| found.line),
-    );
-    let mut diagnostics = crate::language::sorted(checked.diagnostics);
-    if diagnostics.iter().any(|found| found.problem.is_limit()) {
-        return diagnostics;
+    if checked.diagnostics.iter().any(|found| found.problem.is_limit()) {
+        return crate::language::sorted(checked.diagnostics);
     }
     let source = LinedText::new(text);
-    if let Some(only) = headers::no_program(&source, &diagnostics) {
+    if let Some(only) = headers::no_program(&source, &crate::language::sorted(checked.diagnostics.clone())) {
         return vec![only];
     }
+    without_consequences(text, crate::language::sorted(rounds::all_errors(text, checked)))
+}
+
+/// The errors of one version of a text in source order, without those that only follow from a part that was not read.
+fn own_errors(source: &LinedText<'_>, checked: &CheckedText) -> Vec<Diagnostic> {
+    let mut diagnostics = crate::language::sorted(checked.diagnostics.clone());
     // Each `publish` declares the fields of its queue, so they are unknown while one cannot be read.
-    if unread_lines.into_iter().any(|line| is_in_publish(&source, line)) {
+    let mut unread = checked
+        .diagnostics
+        .iter()
+        .take(checked.syntax_errors.min(crate::base::limits::ERRORS));
+    if unread.any(|found| is_in_publish(source, found.line)) {
         diagnostics.retain(|found| !is_unknown_field(&found.problem));
     }
-    let trial = FixTrial::new(errors);
-    let program = checked.scenario.map(|scenario| scenario.program);
-    for diagnostic in diagnostics.iter_mut().take(EXPLAINED_MAX) {
-        if let Some(context) = ErrorContext::new(&source, &trial, program.as_deref(), diagnostic.clone()) {
-            context.explain(diagnostic);
-        }
-    }
-    without_consequences(text, crate::language::sorted(diagnostics))
+    dialect::condensed(source, diagnostics)
 }
 
 fn is_in_publish(source: &LinedText<'_>, line: u32) -> bool {

@@ -39,7 +39,11 @@ pub fn highlight(line: &str) -> Vec<(Range<usize>, Class)> {
             ),
             false => keywords::is_keyword(token.text),
         };
-        if let Some(class) = class(token, previous, is_keyword) {
+        // `order.id`, `order-api`
+        let is_owner = tokens.get(index + 1).is_some_and(|next| {
+            next.start == token.end() && (next.is_symbol(".") || next.is_symbol("-") && !token.is_word("dead"))
+        });
+        if let Some(class) = class(token, previous, is_keyword && !is_owner) {
             parts.push((token.start..token.end(), class));
         }
         previous = Some(token);

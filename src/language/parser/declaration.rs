@@ -5,10 +5,12 @@ use super::{Parser, once, settings, sql, twice};
 use crate::base::limits;
 use crate::base::value::Name;
 use crate::language::ast::{
-    BrokerSyntax, DatabaseSyntax, File, InsertSyntax, OutsideSyntax, QueueSyntax, ScenarioHeader, TopicSyntax,
+    BrokerSyntax, DatabaseSyntax, File, Ident, InsertSyntax, OutsideSyntax, PromiseSyntax, QueueSyntax, ScenarioHeader,
+    TopicSyntax, TriggerKindSyntax,
 };
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::{Diagnostic, Problem, TokenClass};
+use crate::language::lexer::Token;
 use crate::language::lines::SourceLine;
 use crate::model::program::{Dedupe, Exhausted, QueueRules, StaleHandle, Unroutable};
 use std::rc::Rc;
@@ -82,7 +84,7 @@ impl Parser {
             match entry {
                 DeclarationEntry::Created(sql::Created::Table(table)) => database.tables.push(table),
                 // The missing declaration has its own error.
-                DeclarationEntry::Migration(_) if self.names_missing => {}
+                DeclarationEntry::Migration(_) if !self.unread.is_empty() => {}
                 DeclarationEntry::Migration(migration) => _ = self.keep(migration.apply(&mut database)),
                 DeclarationEntry::Created(sql::Created::Index(index)) => database.indexes.push(index),
                 DeclarationEntry::Created(sql::Created::Enum(found)) => database.enums.push(found),
@@ -108,6 +110,8 @@ impl Parser {
         let entries = self.declarations(&line.children, |cursor| {
             if cursor.eat("queue") {
                 queue(cursor).map(BrokerItem::Queue)
+            } else if is_log(cursor) && cursor.eat("topic") {
+                queue(cursor).map(|queue| BrokerItem::Queue(log(queue, product.as_ref())))
             } else if cursor.eat("topic") {
                 topic(cursor).map(BrokerItem::Topic)
             } else {
@@ -169,12 +173,7 @@ fn translated(texts: &mut Vec<(Name, Rc<str>)>, cursor: &mut Cursor<'_>) -> Pars
 
 /// Behind `queue`.
 fn queue(cursor: &mut Cursor<'_>) -> Parsed<QueueSyntax> {
-    let mut queue = QueueSyntax {
-        name: cursor.name()?,
-        rules: QueueRules::default(),
-        exhausted: None,
-        settings: Vec::new(),
-    };
+    let mut queue = plain_queue(cursor.name()?);
     let rules = &mut queue.rules;
     loop {
         if cursor.eat("lease") {
@@ -245,6 +244,73 @@ fn unroutable(cursor: &mut Cursor<'_>) -> Parsed<Unroutable> {
         Ok(Unroutable::Confirmed)
     } else {
         Err(cursor.failure())
+    }
+}
+
+/// True for a topic with the rules of a queue.
+fn is_log(cursor: &Cursor<'_>) -> bool {
+    let rules = [
+        "partitions",
+        "lease",
+        "attempts",
+        "expires",
+        "dead",
+        "dedupe",
+        "session",
+        "poll",
+    ];
+    let is_rule = |token: &Token<'_>| rules.iter().any(|rule| token.is_word(rule));
+    cursor.at_word("topic") && cursor.peek_at(2).is_some_and(is_rule)
+}
+
+/// A topic as Kafka has it: each group gets every message. A product has its own rule for that.
+fn log(mut queue: QueueSyntax, product: Option<&Ident>) -> QueueSyntax {
+    queue.rules.partitions = queue.rules.partitions.or(product.is_none().then_some(1));
+    queue
+}
+
+/// Makes a log of each topic without `to` that a service or a promise reads. One that is only published to is unroutable.
+pub(super) fn read_topics_as_logs(file: &mut File) {
+    let triggers = file.services.iter().flat_map(|service| &service.triggers);
+    let received = triggers.filter_map(|trigger| match &trigger.kind {
+        TriggerKindSyntax::Receive { queue, .. } => Some((queue.owner.as_ref(), &queue.name)),
+        _ => None,
+    });
+    let sets = file.promises.iter().flat_map(PromiseSyntax::sets);
+    let read = Vec::from_iter(received.chain(sets.filter_map(|set| Some((set.path.first(), set.path.get(1)?)))));
+    let queues = file.brokers.iter().flat_map(|broker| &broker.queues);
+    let queues = Vec::from_iter(queues.map(|queue| queue.name.text.clone()));
+    for broker in &mut file.brokers {
+        let is_read = |topic: &mut TopicSyntax| {
+            let is_own = |owner: Option<&Ident>| {
+                owner.map_or(!queues.contains(&topic.name.text), |owner| {
+                    owner.text == broker.name.text
+                })
+            };
+            topic.queues.is_empty()
+                && read
+                    .iter()
+                    .any(|(owner, name)| name.text == topic.name.text && is_own(*owner))
+        };
+        if broker
+            .product
+            .as_ref()
+            .is_none_or(|product| product.text.eq_ignore_ascii_case("kafka"))
+        {
+            let logs = broker.topics.extract_if(.., is_read);
+            broker
+                .queues
+                .extend(logs.map(|topic| log(plain_queue(topic.name), broker.product.as_ref())));
+        }
+    }
+}
+
+fn plain_queue(name: Ident) -> QueueSyntax {
+    QueueSyntax {
+        name,
+        rules: QueueRules::default(),
+        exhausted: None,
+        settings: Vec::new(),
     }
 }
 

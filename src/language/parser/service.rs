@@ -34,13 +34,13 @@ impl Parser {
         while let Some(line) = lines.next() {
             self.check_indentation(line);
             if line.broken {
-                self.names_missing = true;
+                self.unread.add(line);
                 continue;
             }
             let mut cursor = Cursor::new(line.tokens.clone());
             let read = self.member(&mut service, &mut cursor, line, &mut lines);
             if read.is_err() {
-                self.names_missing = true;
+                self.unread.add(line);
             }
             self.keep(read);
         }
@@ -57,7 +57,7 @@ impl Parser {
     ) -> Parsed<()> {
         if cursor.eat("memory") {
             if self.continues(cursor, line) {
-                self.names_missing = true;
+                self.unread.add(line);
                 return Ok(());
             }
             let name = cursor.name()?;

@@ -5,7 +5,7 @@ use crate::language::diagnostics::{Diagnostic, Problem};
 use crate::language::lexer::TokenKind;
 
 /// First words of statements that are not supported.
-const OTHER_STATEMENTS: [&str; 17] = [
+const OTHER_STATEMENTS: [&str; 18] = [
     "alter",
     "analyze",
     "copy",
@@ -20,6 +20,7 @@ const OTHER_STATEMENTS: [&str; 17] = [
     "merge",
     "prepare",
     "reindex",
+    "release",
     "revoke",
     "truncate",
     "vacuum",

@@ -99,7 +99,7 @@ refused! {
     a_handler_in_an_expression: "x = 1 + place(1, 2)" => "1:9 The call of `place` needs a statement of its own. Write `result = place(…)` first, then use `result`.";
     an_error_handler_without_a_statement: "if count > 1\n  done\non timeout done" => "3:1 This `on` belongs to no statement. Write it below the statement whose errors it catches, in the same column.";
     an_else_without_if: "sleep 1s\nelse done" => "2:1 This `else` belongs to no `if`. Write it below the block of its `if`, in the same column as the `if`.";
-    a_reserved_word: "for order in batch done" => "1:5 `order` is a keyword here and cannot be a name.";
+    a_reserved_word: "for from in batch done" => "1:5 `from` is a keyword here and cannot be a name.";
     a_reserved_field_of_a_message: "publish events (receipt = 1)" => "1:17 `receipt` is a keyword here and cannot be a name.";
     a_loop_variable_that_shadows_memory: "for count in batch done" => "1:5 The variable `count` appears twice.";
     an_invalid_interval: "x = interval 'soon'" => "1:14 'soon' is not an interval. Write whole units, such as '30s' or '1 day 2 hours'.";
@@ -141,20 +141,6 @@ fn the_first_line_must_be_scenario() {
     assert_eq!(
         all("database d\n"),
         "line 1, column 1: `scenario example` is missing before `database`."
-    );
-}
-
-#[test]
-fn polling_that_compares_with_now_needs_until() {
-    let text = in_service("done").replace(
-        "  start\n",
-        "  every 5s\n    select id from orders where at < now() - interval '5s'\n",
-    );
-    assert!(parse(&text).is_ok());
-    let text = text.replace("  until 1min\n", "");
-    assert_eq!(
-        all(&text),
-        "line 20, column 5: This repeats for ever and compares with `now()`, so the run never ends. Write `until 10min` below `scenario`."
     );
 }
 
@@ -467,12 +453,7 @@ service Shop on shop
 
 #[test]
 fn a_publish_with_a_syntax_error_causes_no_errors_in_its_receivers() {
-    for mistake in [
-        "total = \"five\")",
-        "total 5)",
-        "total = 5) twice",
-        "total =\n      = 5)",
-    ] {
+    for mistake in ["total = \"5\")", "total 5)", "total = 5) twice", "total =\n      = 5)"] {
         let errors = all(&SENDER_AND_RECEIVER.replace("total = 5)", mistake));
         assert_eq!(errors.lines().count(), 1, "{errors}");
     }

@@ -4,6 +4,7 @@
 
 mod assumed;
 pub(crate) mod table;
+mod timers;
 
 use super::product::ProductDefault;
 use super::{Intake, Program, QueueSchema};
@@ -11,6 +12,7 @@ use crate::base::value::Millis;
 pub(crate) use assumed::caveats;
 pub use assumed::{AssumedSetting, assumed};
 use std::collections::BTreeMap;
+pub(crate) use timers::Timers;
 
 /// The settings of a program.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -26,6 +28,8 @@ pub struct Settings {
     pub intakes: BTreeMap<(u16, u16), Intake>,
     /// The defaults of products that the text leaves in force; [`assumed()`] selects those that matter.
     pub(crate) defaults: Vec<UsedDefault>,
+    /// Set if the end of the run is not from the text, but from these times.
+    pub(crate) end_by_timers: Option<Timers>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

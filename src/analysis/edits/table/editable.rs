@@ -51,7 +51,10 @@ impl<'t> Editable<'t> {
     pub fn queues(&self) -> impl Iterator<Item = (&Block<'t>, &QueueSchema)> {
         let program = &self.scenario.program;
         self.declared("broker").flat_map(move |broker| {
-            let queues = broker.children.iter().filter(|block| block.is("queue"));
+            let queues = broker
+                .children
+                .iter()
+                .filter(|block| block.is("queue") || block.is("topic"));
             queues.filter_map(move |block| {
                 let is_it = |queue: &&QueueSchema| {
                     *queue.name == *block.name() && *program.brokers[usize::from(queue.broker)].name == *broker.name()

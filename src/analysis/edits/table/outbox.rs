@@ -182,7 +182,6 @@ fn in_sql(value: &[Word<'_>]) -> String {
 #[cfg(test)]
 mod tests {
     use super::in_sql;
-    use crate::analysis::edits::reading::{ends_pass, lines_of};
     use crate::language::outline::Outline;
 
     #[test]

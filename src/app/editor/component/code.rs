@@ -57,7 +57,10 @@ fn CodeLine(CodeLineProps { class, pieces, note }: &CodeLineProps) -> Html {
         <div class={class.clone()}>
             <span class="code-text">{ for pieces.iter().map(piece) }</span>
             if !note.is_empty() {
-                <span class="code-where">{ note }</span>
+                <div class="code-over">
+                    { for pieces.iter().map(|piece| Html::from(&piece.text)) }
+                    <span class="code-where">{ note }</span>
+                </div>
             }
         </div>
     }

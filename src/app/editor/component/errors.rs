@@ -11,35 +11,40 @@ use yew::prelude::*;
 /// More marks than fit on a page.
 const MARKS_MAX: usize = 20;
 
-/// Marks over the text. Their place is made of line breaks and spaces: the text has letters of one width and does not wrap.
+/// Marks over the text. An invisible copy of the text gives them their place, since it wraps in the same way.
 pub fn marks(editor: &EditorView, ask: &Callback<Command>) -> Html {
-    let errors = editor.diagnostics.iter().take(MARKS_MAX).enumerate();
-    let mut last = 0;
-    let marks = errors.map(|(index, error)| {
-        // The first error of a line has its correction there; the message is in the list below.
-        let is_first = std::mem::replace(&mut last, error.line) != error.line;
-        let line = editor.text.lines().nth(error.line as usize - 1).unwrap_or_default();
-        html! { <div key={index} class="code-mark">{ mark(error, line, is_first, ask) }</div> }
+    let errors = &editor.diagnostics[..editor.diagnostics.len().min(MARKS_MAX)];
+    let (mut lines, mut next) = (editor.text.split('\n'), 1);
+    let marks = errors.chunk_by(|one, next| one.line == next.line).map(|own| {
+        let above = lines.by_ref().take(own[0].line.saturating_sub(next) as usize);
+        let above: String = above.flat_map(|line| [line, "\n"]).collect();
+        let line = lines.next().unwrap_or_default().to_owned();
+        next = own[0].line + 1;
+        html! {
+            <>
+                <div>{ above }</div>
+                <div class="code-line">{ &line }<div class="code-over">{ marked(&line, own, ask) }</div></div>
+            </>
+        }
     });
-    html! { <div class="code-marks" aria-hidden="true">{ for marks }</div> }
+    html! { <div class="code-mark code-marks" aria-hidden="true">{ for marks }</div> }
 }
 
-/// Line breaks and spaces in front of a place in the text.
-pub fn blank(breaks: usize, spaces: usize) -> String {
-    format!("{}{}", "\n".repeat(breaks), " ".repeat(spaces))
-}
-
-fn mark(error: &DiagnosticView, line: &str, is_first: bool, ask: &Callback<Command>) -> Html {
-    let (column, length) = (error.column as usize - 1, error.length.max(1) as usize);
-    let end = line.chars().count().max(column + length);
+/// The first error of a line has its correction there, if there is room; the messages are in the list below.
+fn marked(line: &str, errors: &[DiagnosticView], ask: &Callback<Command>) -> Html {
+    let (mut letters, mut column, mut parts) = (line.chars(), 1, Vec::new());
+    for error in errors {
+        let (before, length) = (error.column.saturating_sub(column), error.length.max(1));
+        let plain: String = letters.by_ref().take(before as usize).collect();
+        let wrong: String = letters.by_ref().take(length as usize).collect();
+        parts.push(html! { <>{ plain }<u>{ if wrong.is_empty() { " " } else { &wrong } }</u></> });
+        column += before + length;
+    }
     html! {
         <>
-            { blank(error.line as usize - 1, column) }
-            <u>{ blank(0, length) }</u>
-            if is_first {
-                { blank(0, end + 2 - column - length) }
-                { for error.fix.iter().map(|fix| fix_button(fix, error.line, ask, "-1")) }
-            }
+            { for parts }
+            { letters.as_str() }
+            { for errors[0].fix.iter().map(|fix| fix_button(fix, errors[0].line, ask, "-1")) }
         </>
     }
 }

@@ -69,11 +69,25 @@ impl Field {
         let Some((text, selection)) = browser::field_text(&self.area) else {
             return;
         };
-        let is_redrawn = {
+        let (aligned, is_redrawn) = {
             let mut state = self.state.borrow_mut();
             let was_open = state.list.is_some();
-            state.typed(&text, selection.end, browser::inserts(&event));
-            was_open || state.list.is_some()
+            let is_typed = browser::inserts(&event) && !browser::is_pasted(&event);
+            let aligned = state.input(&self.editor.text, &text, selection.end, is_typed);
+            (aligned, was_open || state.list.is_some())
+        };
+        let text = match aligned {
+            Some(change) => {
+                let text = format!(
+                    "{}{}{}",
+                    &text[..change.range.start],
+                    change.text,
+                    &text[change.range.end..]
+                );
+                browser::set_field(&self.area, &text, &change.selection);
+                text
+            }
+            None => text,
         };
         if is_redrawn {
             self.redraw.force_update();
@@ -82,6 +96,7 @@ impl Field {
             true => typing::pasted(text),
             false => text,
         };
+        self.state.borrow_mut().cleaned(&text);
         self.ask.emit(match browser::is_keystroke(&event) {
             true => Command::Type(text.into()),
             false => Command::EditText(text.into()),
@@ -110,6 +125,10 @@ impl Field {
         match effect {
             KeyEffect::Default | KeyEffect::Nothing => {}
             KeyEffect::Change(change) => self.apply(&change),
+            KeyEffect::PageUndo { is_back } => {
+                self.ask.emit(Command::EditDone);
+                self.ask.emit(if is_back { Command::Undo } else { Command::Redo });
+            }
             KeyEffect::NextError => self.show_error(self.editor.error_after(caret)),
         }
         if is_redrawn {
@@ -122,6 +141,9 @@ impl Field {
     }
 
     pub fn on_click(&self, _: MouseEvent) {
+        if let Some((text, selection)) = browser::field_text(&self.area) {
+            self.state.borrow_mut().clicked(&text, &selection);
+        }
         self.close_suggestions();
         self.follow_caret();
     }

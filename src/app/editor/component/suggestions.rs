@@ -1,6 +1,5 @@
 //! The list of suggestions at the caret. The field keeps the focus and names the chosen entry to screen readers.
 
-use super::errors::blank;
 use crate::app::editor::field::{FieldState, SuggestionList};
 use crate::app::ui::browser;
 use crate::app::ui::send::sends;
@@ -20,14 +19,15 @@ pub fn id(index: usize) -> String {
 
 /// An invisible copy of the text up to the typed part, whose end is the place of the list.
 pub fn mark(state: &FieldState, text: &str) -> Html {
-    let before = state.list.as_ref().and_then(|list| text.get(..list.typed.start));
+    let halves = state
+        .list
+        .as_ref()
+        .and_then(|list| text.split_at_checked(list.typed.start));
     html! {
-        <div class="code-mark" aria-hidden="true" hidden={before.is_none()}>
-            { for before.map(|before| {
-                let (lines, line) = before.rsplit_once('\n').unwrap_or(("", before));
-                let breaks = lines.matches('\n').count() + usize::from(before.contains('\n'));
-                html! { <>{ blank(breaks, line.chars().count()) }<span id={MARK}>{ NO_WIDTH }</span></> }
-            }) }
+        <div class="code-mark" aria-hidden="true" hidden={halves.is_none()}>
+            if let Some((before, after)) = halves {
+                { before }<span id={MARK}>{ after.split([' ', '\n']).next().filter(|word| !word.is_empty()).unwrap_or(NO_WIDTH) }</span>
+            }
         </div>
     }
 }

@@ -44,10 +44,8 @@ pub fn heading(session: &Session) -> Heading {
     let text = |texts: &[_]| in_language(texts, language).map_or_else(String::new, |text| text.to_string());
     let head = session.has_never_run().then(|| PresetSummary::of_head(&session.text));
     let title = session.loaded.title(language);
-    let listing = session
-        .presets
-        .iter()
-        .find(|listing| *listing.preset.id == *scenario.id);
+    let id = presets::origin(&session.loaded.text);
+    let listing = session.presets.iter().find(|listing| listing.preset.id == id);
     let change = listing.map_or(PresetChange::None, |listing| change(session, listing));
     let mut about = text(&scenario.about);
     if listing.is_some_and(|listing| change != PresetChange::None && about == text(&listing.summary().about)) {

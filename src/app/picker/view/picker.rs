@@ -2,7 +2,6 @@
 
 use super::title;
 use crate::analysis::verdict::Verdict;
-use crate::app::core::design_text::scenario_id;
 use crate::app::core::presets::{
     Facets, PickerGroup, PresetEntry, PresetListing, SearchTexts, facet_names, in_language,
 };
@@ -24,7 +23,7 @@ pub fn picker(session: &Session, compared: &[&str], others: impl FnOnce() -> Vec
     if !matches!(session.overlay, Some(Overlay::Picker | Overlay::Adding)) {
         return Rc::new([]);
     }
-    let own = [scenario_id(&session.loaded.text)];
+    let own = [crate::app::core::presets::origin(&session.loaded.text)];
     let open = match session.overlay {
         Some(Overlay::Adding) => compared,
         _ => &own,

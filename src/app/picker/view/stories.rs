@@ -24,7 +24,10 @@ pub struct Stories {
 }
 
 pub fn stories(session: &Session, is_learning: bool) -> Stories {
-    let (id, language) = (&*session.loaded.scenario.id, session.language);
+    let (id, language) = (
+        crate::app::core::presets::origin(&session.loaded.text),
+        session.language,
+    );
     let open = pattern_of(id);
     let patterns = PATTERNS.iter().map(|pattern| PresetButton {
         id: pattern.stories[0],

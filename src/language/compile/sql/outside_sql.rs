@@ -89,7 +89,7 @@ impl Compiler<'_> {
     pub fn database_of(&mut self, select: &SelectSyntax) -> Option<u16> {
         let Some(table) = table_of(select) else { return Some(0) };
         let all: Vec<u16> = (0..number(self.symbols.databases.len())).collect();
-        let found = self.table(&all, table, None);
+        let found = self.symbols.table_in_sql(&all, table, None);
         Some(found.map_err(|problem| self.diagnostics.push(problem)).ok()?.0)
     }
 }

@@ -34,8 +34,8 @@ impl ServiceCompiler<'_> {
         let compiled = compiler.sql(sql, self.databases, &self.service.name.text, span);
         let compares_now = compiler.compares_now;
         let parameters: Vec<Expr> = compiler.parameters.into_iter().map(|(expr, _)| expr).collect();
-        if compares_now && self.role == ServiceRole::Poller && !self.symbols.has_until {
-            self.report(span, Problem::NeedsUntil);
+        if compares_now && self.role == ServiceRole::Poller {
+            self.symbols.needs_until.set(true);
         }
         let compiled = compiled?;
         let request = Request::Sql {

@@ -143,6 +143,43 @@ impl Symbols {
         }
     }
 
+    /// Resolves a table as SQL does: capitals do not matter, and the name in front can be a schema.
+    pub fn table_in_sql(
+        &self,
+        databases: &[u16],
+        table: &Qualified,
+        service: Option<&Name>,
+    ) -> Result<(u16, u16), Diagnostic> {
+        let exact = self.table(databases, table, service);
+        if exact.is_ok() {
+            return exact;
+        }
+        let names = || self.databases.iter().map(|database| &*database.name);
+        let is_schema = |owner: &Ident| !names().any(|name| name == &*owner.text);
+        let mut other = table.clone();
+        other.owner = other.owner.filter(|owner| !is_schema(owner));
+        let all = databases
+            .iter()
+            .filter_map(|database| self.databases.get(usize::from(*database)));
+        let same = |name: &&Name| name.eq_ignore_ascii_case(&table.name.text);
+        let mut tables = all.flat_map(|database| database.tables.iter().map(|table| &table.name));
+        if !tables.clone().any(|name| *name == table.name.text)
+            && let Some(name) = tables.find(same)
+        {
+            other.name.text = name.clone();
+        }
+        if other == *table {
+            return exact;
+        }
+        let found = self.table(databases, &other, service);
+        let is_broker = |owner: &Ident| self.brokers.iter().any(|broker| broker.name == owner.text);
+        match table.owner.as_ref().is_some_and(is_broker) {
+            // The author means a queue, so the error is about the broker's name.
+            true => found.or(exact),
+            false => found,
+        }
+    }
+
     pub(super) fn not_on(&self, service: &Name, table: &Qualified, database: u16) -> Diagnostic {
         let problem = Problem::NotOn {
             service: service.clone(),

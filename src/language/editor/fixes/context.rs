@@ -5,7 +5,7 @@ use super::trial::FixTrial;
 use super::{Correction, FixRule, NAME_RULES, SYNTAX_RULES, is_adjacent, is_syntax_error, write};
 use crate::language::diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, Problem, TokenClass};
 use crate::language::lexer::Token;
-use crate::model::program::{Program, Service, TriggerKind};
+use crate::model::program::{Program, Scenario, Service, TriggerKind};
 use std::ops::Range;
 
 /// An error and its place in the text.
@@ -21,7 +21,7 @@ pub struct ErrorContext<'c, 't> {
 }
 
 impl<'c, 't> ErrorContext<'c, 't> {
-    pub fn new(
+    fn new(
         source: &'c LinedText<'t>,
         trial: &'c FixTrial,
         program: Option<&'c Program>,
@@ -46,6 +46,20 @@ impl<'c, 't> ErrorContext<'c, 't> {
         })
     }
 
+    /// Gives an error its known mistake and its edit, if a rule has them.
+    pub fn explain_in(
+        source: &'c LinedText<'t>,
+        trial: &'c FixTrial,
+        scenario: Option<&'c Scenario>,
+        error: &mut Diagnostic,
+    ) {
+        let program = scenario.map(|scenario| &*scenario.program);
+        let context = ErrorContext::new(source, trial, program, error.clone());
+        if let Some(context) = context.filter(|_| !matches!(error.problem, Problem::Mistake(_))) {
+            context.explain(error);
+        }
+    }
+
     /// The same error, for rules that look at another token.
     pub fn at_token(&self, line: usize, at: usize) -> ErrorContext<'c, 't> {
         ErrorContext {
@@ -57,7 +71,7 @@ impl<'c, 't> ErrorContext<'c, 't> {
     }
 
     /// Takes the first advice that holds.
-    pub fn explain(&self, diagnostic: &mut Diagnostic) {
+    fn explain(&self, diagnostic: &mut Diagnostic) {
         let rules: &[FixRule] = match is_syntax_error(&self.diagnostic.problem) {
             true => &SYNTAX_RULES,
             false => &NAME_RULES,

@@ -227,10 +227,11 @@ fn other_quotes(context: &ErrorContext<'_, '_>, found: char) -> Option<Correctio
         return Some(Correction::known(Mistake::Join, [write(range, joined(inner))]));
     }
     if found == '`' {
-        return Some(Correction::known(
-            Mistake::QuotedName(inner.to_owned()),
-            [write(range, inner)],
-        ));
+        // MySQL quotes all names of a line so.
+        let whole = start..start + 2 + rest.rfind('`')?;
+        let unquoted = context.source.slice(whole.clone()).replace('`', "");
+        let fixes = [write(whole, unquoted), write(range, inner)];
+        return Some(Correction::known(Mistake::QuotedName(inner.to_owned()), fixes));
     }
     let single = format!("'{inner}'");
     let advice = Correction::guess(Mistake::SingleQuotes(single.clone()), [write(range.clone(), single)]);

@@ -1,12 +1,9 @@
-//! Misspelled, dotted and reserved names, colons of variables, and databases that a service does not use.
+//! Misspelled names, colons of variables, and databases that a service does not use.
 
 use super::types::received_name;
 use super::{Correction, ErrorContext, FixAction, forms, insert, is_name, is_one_of, replace, words, write};
 use crate::language::diagnostics::{Fix, Mistake, NameKind, Problem, TokenClass, surely_meant};
-use crate::language::lexer::{Token, TokenKind};
-
-/// Words that can stand in front of the name of a queue or topic.
-const BEFORE_QUEUE: &str = "queue publish receive redrive dead to one each";
+use crate::language::lexer::TokenKind;
 
 /// Errors of the compiler.
 pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
@@ -17,6 +14,26 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         Problem::Unknown { thing, .. } => return unknown(context, *thing, text).into_iter().collect(),
         Problem::Colon(_) => Some(write(place, text.trim_start_matches(':'))),
         Problem::NoColon(_) => Some(write(place, format!(":{}", text.trim_start_matches('@')))),
+        // `mail.email`: the first set of a promise is its effect.
+        Problem::NoRow(name) if context.ahead(1).is_some_and(|dot| dot.is_symbol(".")) => {
+            let lines = context
+                .source
+                .lines
+                .get(context.source.section(context.line))
+                .unwrap_or_default();
+            let tokens = lines.iter().flat_map(|line| &line.tokens);
+            let mut effect = tokens.take_while(|token| !is_one_of(token, "each with"));
+            let row = if effect.any(|token| *token.text == **name) {
+                "effect"
+            } else {
+                "cause"
+            };
+            let fix = context.found().map(|found| write(context.range(found), row));
+            return vec![Correction {
+                is_guess: true,
+                ..Correction::edit(fix)
+            }];
+        }
         Problem::NoRow(name) => {
             let writes = |row: &str| write(place.clone(), format!("{row}.{name}"));
             let mut rows: Vec<&str> = vec!["effect", "cause"];
@@ -37,11 +54,6 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         Problem::NoValue => without_variable(context),
         Problem::OnNone { service } => used_database(context, service, None),
         Problem::NotOn { service, database, .. } => used_database(context, service, Some(&**database)),
-        Problem::NeedsUntil => {
-            let header = context.source.declarations("scenario").next().unwrap_or(0);
-            let action = FixAction::Insert("until 10min".to_owned());
-            Some(context.source.insert_before(header + 1, "  until 10min", action))
-        }
         _ => None,
     };
     vec![Correction::edit(fix)]
@@ -50,46 +62,11 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
 /// Errors of the parser about a name.
 pub fn syntax_rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     let advice = match &context.diagnostic.problem {
-        Problem::Reserved(name) => reserved(context, name),
         Problem::NotAStep => without_label(context).map(|fix| Correction::edit([fix])),
         Problem::Expected { .. } if context.expects(TokenClass::Name) => missing_message(context),
         _ => None,
     };
     advice.into_iter().collect()
-}
-
-/// `queue order.placed`, and the lines that use it: a dot only separates the broker from its queue or topic.
-pub fn dotted(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
-    let tokens = context.tokens();
-    let is_part = |token: &Token<'_>| is_name(token) || token.is_symbol(".") || token.is_symbol("-");
-    let (first, last) = context.adjacent_run(is_part);
-    let leading = first.checked_sub(1).and_then(|at| tokens.get(at));
-    let is_topic = tokens.first().is_some_and(|word| word.is_word("topic"));
-    let is_queue = leading.is_some_and(|word| is_topic || is_one_of(word, BEFORE_QUEUE));
-    let (Some(first), Some(last)) = (tokens.get(first), tokens.get(last).filter(|last| is_name(last))) else {
-        return Vec::new();
-    };
-    let range = context.range_to(first, last);
-    let written = context.source.slice(range.clone());
-    let Some((owner, rest)) = written.split_once('.').filter(|_| is_queue) else {
-        return Vec::new();
-    };
-    let joined = |name: &str| name.replace(['.', '-'], "_");
-    let is_declared = |kind: &str| {
-        let mut lines = context
-            .source
-            .declarations(kind)
-            .filter_map(|line| context.source.lines.get(line));
-        lines.any(|line| line.tokens.get(1).is_some_and(|name| name.text == owner))
-    };
-    let advice = if is_declared("broker") && joined(rest) != rest {
-        context.instead(range, &format!("{owner}.{}", joined(rest)))
-    } else {
-        context.guess_instead(range, &joined(written))
-    };
-    // A promise can also name a table.
-    let is_table = is_declared("database") && leading.is_some_and(|word| is_one_of(word, "one each"));
-    (!is_table).then_some(advice).into_iter().collect()
 }
 
 /// A name without a similar one.
@@ -172,61 +149,6 @@ fn missing_message(context: &ErrorContext<'_, '_>) -> Option<Correction> {
             Some(Correction::guess(Mistake::MissingAtEnd(message.to_owned()), [fix]))
         }
     }
-}
-
-/// A keyword as the name of a table or queue, or of a variable.
-fn reserved(context: &ErrorContext<'_, '_>, name: &str) -> Option<Correction> {
-    let first = context.tokens().first()?;
-    let place = context.place();
-    let next = context.ahead(1).map_or("", |next| next.text);
-    let Some(previous) = context.previous() else {
-        // `limit = 10`
-        return (next == "=").then(|| Correction::edit([write(place, format!("this_{name}"))]));
-    };
-    if is_one_of(previous, "table queue topic") {
-        return Some(Correction::edit([write(place, format!("{name}s"))]));
-    }
-    if is_one_of(previous, "from into update join publish receive follow") {
-        let program = context.program?;
-        let tables = program
-            .databases
-            .iter()
-            .flat_map(|database| &database.tables)
-            .map(|table| &*table.name);
-        let queues = program.queues.iter().map(|queue| &*queue.name);
-        return surely_meant(name, tables.chain(queues)).map(|near| Correction::edit([write(place, near)]));
-    }
-    // A handler, and its calls.
-    if next == "("
-        && !context
-            .tokens()
-            .iter()
-            .any(|token| is_one_of(token, "select insert update delete where if"))
-    {
-        return Some(Correction::edit([write(place, format!("do_{name}"))]));
-    }
-    let names_variable = is_one_of(first, "for handle receive follow") && super::among(previous.text, "for as ( ,");
-    names_variable.then(|| Correction::edit(renamed(context, name)))
-}
-
-/// Renames a variable in its whole block.
-fn renamed(context: &ErrorContext<'_, '_>, name: &str) -> Option<Fix> {
-    let source = context.source;
-    let new = format!("this_{name}");
-    let lines = source.block(context.line);
-    let range = source.range(&lines);
-    let mut text = source.slice(range.clone()).to_owned();
-    for line in source.lines.get(lines)?.iter().rev() {
-        for (at, token) in line.tokens.iter().enumerate().rev() {
-            let near = |at: Option<usize>| at.and_then(|at| line.tokens.get(at)).map_or("", |token| token.text);
-            let is_other = near(at.checked_sub(1)) == "." || super::among(near(Some(at + 1)), "by into =");
-            if is_name(token) && token.text == name && !is_other {
-                let start = line.range(token).start - range.start;
-                text.replace_range(start..start + name.len(), &new);
-            }
-        }
-    }
-    Some(replace(range, text, FixAction::Write(new)))
 }
 
 /// `x = commit`.

@@ -13,29 +13,15 @@ const ENTRIES: &str = "exclude";
 /// Errors of the compiler and of unsupported constructs.
 pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     let advice = match &context.diagnostic.problem {
-        Problem::NotInSql(construct) => routine(context).or_else(|| unsupported(context, construct)),
+        Problem::NotInSql(construct) => unsupported(context, construct),
         Problem::NoUnique => conflict_columns(context),
         _ => None,
     };
     advice.into_iter().collect()
 }
 
-/// Errors of the lexer and the parser.
-pub fn syntax_rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
-    routine(context).map_or_else(|| duplicate_key(context), |advice| vec![advice])
-}
-
-/// Any error in the definition of a routine. The lexer stops at a body in `$$` before the parser can name the statement.
-fn routine(context: &ErrorContext<'_, '_>) -> Option<Correction> {
-    let line = context.source.lines.get(context.source.statement(context.line))?;
-    let mut words = line.tokens.iter().filter(|_| line.starts_with("create")).skip(1);
-    let object = words.find(|word| !is_one_of(word, "or replace constraint"))?;
-    let mistake = Mistake::Routine(format!("create {}", object.text.to_ascii_lowercase()));
-    is_one_of(object, "trigger function procedure").then(|| Correction::known(mistake, []).at(object.span))
-}
-
 /// `on duplicate key update total = 1`.
-fn duplicate_key(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
+pub fn duplicate_key(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
     let words = [context.found(), context.ahead(1), context.ahead(2)];
     let [Some(duplicate), Some(key), Some(update)] = words else {
         return Vec::new();
@@ -70,7 +56,10 @@ fn unsupported(context: &ErrorContext<'_, '_>, construct: &str) -> Option<Correc
         );
         return Some(Correction::known(Mistake::NoSqlFor { construct, wanted }, []));
     }
-    let is_statement = among(&key, "alter comment drop grant revoke set truncate vacuum analyze");
+    let is_statement = among(
+        &key,
+        "alter comment drop grant release revoke set truncate vacuum analyze",
+    );
     if is_statement || key.starts_with("create_") {
         return left_out(statement(context)?);
     }

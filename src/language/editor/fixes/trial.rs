@@ -12,9 +12,10 @@ const PARSED_MAX: usize = 256 * 1024;
 /// Budget for compiling the whole text.
 const COMPILED_MAX: usize = 128 * 1024;
 
+#[derive(Default)]
 pub struct FixTrial {
     /// Syntax errors and all errors of the text.
-    errors: (usize, usize),
+    errors: Cell<(usize, usize)>,
     parsed: Cell<usize>,
     compiled: Cell<usize>,
 }
@@ -26,12 +27,9 @@ fn spend(spent: &Cell<usize>, max: usize, text: &str) -> bool {
 }
 
 impl FixTrial {
-    pub fn new(errors: (usize, usize)) -> FixTrial {
-        FixTrial {
-            errors,
-            parsed: Cell::new(0),
-            compiled: Cell::new(0),
-        }
+    /// Goes on with a text that has so many errors.
+    pub fn begin(&self, errors: (usize, usize)) {
+        self.errors.set(errors);
     }
 
     /// True if edits are refused because the budget is used up.
@@ -47,7 +45,7 @@ impl FixTrial {
     /// True if the text has fewer errors after the edit. Syntax errors count first: they hide others.
     pub fn leaves_fewer(&self, source: &LinedText<'_>, fix: &Fix) -> bool {
         let checked = self.checked(&fix.apply(source.text));
-        checked.is_some_and(|checked| (checked.syntax_errors, checked.diagnostics.len()) < self.errors)
+        checked.is_some_and(|checked| (checked.syntax_errors, checked.diagnostics.len()) < self.errors.get())
     }
 
     /// True if neither the statement in this line nor the edited lines have an error after the edit.
@@ -89,7 +87,7 @@ impl FixTrial {
         }
         let lines_before = excerpt.before.matches('\n').count() as u32;
         let touched = touched(source, line, fix);
-        let (_, errors) = read(&text);
+        let (_, errors, _) = read(&text);
         let positions = errors.into_iter().filter_map(|found| {
             let line = found.line.checked_sub(lines_before)? + excerpt.first_line as u32;
             let position = position(&text, found.line, found.column).checked_sub(before)?;

@@ -19,12 +19,31 @@ pub fn mismatch(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
             wanted: "boolean",
             found: "int",
         } => Some(Correction::edit([write(place, format!("{text} > 0"))])),
+        // `rows.id` is the id of the first row.
+        Problem::WrongType { wanted: "list", .. }
+            if let Some((_, field)) = text.strip_prefix(':').and_then(|path| path.split_once('.')) =>
+        {
+            let (construct, wanted) = (
+                format!("any({text})"),
+                format!("ids = select {field} from …; … = any(:ids)"),
+            );
+            Some(Correction::known(Mistake::NoSqlFor { construct, wanted }, []))
+        }
         Problem::WrongType {
             wanted: "list",
             found: "int",
         } => forms::loop_header(context),
         Problem::WrongType { wanted: "message", .. } => {
             received_name(context).map(|message| Correction::edit([write(place, message)]))
+        }
+        Problem::BadLiteral {
+            text,
+            wanted: "timestamptz",
+        } => {
+            let is_past = ["19", "00", "2000", "epoch", "-infinity"]
+                .iter()
+                .any(|start| text.starts_with(start));
+            is_past.then(|| Correction::edit([write(place, "to_timestamp(-1)")]))
         }
         Problem::BadLiteral { .. } => [context.ahead(1), context.previous()]
             .into_iter()

@@ -72,6 +72,30 @@ pub fn advice(context: &ErrorContext<'_, '_>, section: &str) -> Option<Correctio
         None => (instead(section, found.text)?, found),
     };
     let range = context.range_to(found, last);
+    let next = context.tokens().iter().find(|token| token.start >= last.end());
+    let is_declared = |word: &str| {
+        let mut lines = context.source.lines.iter().filter(|line| line.starts_with(word));
+        lines.any(|line| {
+            line.tokens
+                .get(1)
+                .zip(next)
+                .is_some_and(|(own, next)| own.text == next.text)
+        })
+    };
+    let wanted = match wanted {
+        "publish" if is_declared("outside") => "call",
+        "call" if is_declared("queue") || is_declared("topic") => "publish",
+        // `on POST /signup`
+        "receive" if context.tokens().iter().any(|token| token.is_symbol("/")) => {
+            let name = context
+                .tokens()
+                .iter()
+                .rfind(|token| is_name(token))
+                .map_or("", |name| name.text);
+            return Some(Correction::known(Mistake::Form(format!("handle {name}()")), []));
+        }
+        other => other,
+    };
     if let Some(mistake) = wanted.strip_prefix('!') {
         return Some(without_equivalent(context, found, mistake));
     }

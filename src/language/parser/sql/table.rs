@@ -24,7 +24,7 @@ pub enum Created {
 }
 
 /// Objects that `create` does not make here.
-const OTHER_OBJECTS: [&str; 6] = ["database", "function", "procedure", "role", "trigger", "view"];
+const OTHER_OBJECTS: [&str; 3] = ["database", "role", "view"];
 
 /// After `create`.
 pub fn create(cursor: &mut Cursor<'_>) -> Parsed<Created> {
@@ -68,7 +68,10 @@ fn other_object(cursor: &Cursor<'_>) -> Box<Diagnostic> {
 }
 
 /// Statements of a migration that change no result.
-const WITHOUT_EFFECT: [&str; 7] = [
+const WITHOUT_EFFECT: [&str; 10] = [
+    "drop function if exists",
+    "drop trigger if exists",
+    "drop type if exists",
     "alter sequence",
     "create schema",
     "create extension",

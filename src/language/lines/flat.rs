@@ -1,0 +1,43 @@
+//! A line before it has its place in the tree.
+
+use crate::language::lexer::Token;
+
+/// True for one of these words or signs.
+pub(super) fn is_among(token: &Token<'_>, list: &str) -> bool {
+    list.split(' ').any(|word| token.is_word(word) || token.is_symbol(word))
+}
+
+pub(super) struct FlatLine<'t> {
+    pub indentation: usize,
+    pub number: u32,
+    pub text: &'t str,
+    pub tokens: Vec<Token<'t>>,
+    pub broken: bool,
+}
+
+impl FlatLine<'_> {
+    /// True if it begins with one of these words, and not as the name of a variable.
+    pub fn begins(&self, words: &str) -> bool {
+        let is_name = self.tokens.get(1).is_some_and(|next| next.is_symbol("="));
+        !is_name && self.tokens.first().is_some_and(|first| is_among(first, words))
+    }
+}
+
+/// Words that begin a statement with a block. Deeper lines below any other statement continue it.
+const WITH_BLOCK: &str =
+    "scenario database broker service promise at every start stop handle receive follow if else for repeat try on";
+
+/// True if the lines below one with these tokens are statements of their own.
+pub fn takes_block(tokens: &[Token<'_>]) -> bool {
+    let is = |at: usize, words: &str| tokens.get(at).is_some_and(|token| is_among(token, words));
+    // In `at 1s insert into …` the deeper lines continue the SQL statement.
+    let mut depth = 0;
+    let ends_with_sql = tokens.iter().skip(2).any(|token| {
+        depth += i32::from(token.is_symbol("(")) - i32::from(token.is_symbol(")"));
+        depth == 0 && is_among(token, "select insert update delete")
+    });
+    // The same words can name a variable or a step.
+    (is(0, WITH_BLOCK) || is(0, "keep") && is(1, "every"))
+        && !is(1, "= :")
+        && (!ends_with_sql || is(0, "promise scenario"))
+}

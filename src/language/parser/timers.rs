@@ -1,0 +1,46 @@
+//! Finds the times for which a program waits. A run that needs an end and has no `until` must outlast them.
+
+use crate::base::value::Millis;
+use crate::language::interval;
+use crate::language::lexer::{Token, TokenKind};
+use crate::language::lines::SourceLine;
+use crate::model::program::settings::Timers;
+
+pub(super) fn of(lines: &[SourceLine<'_>]) -> Timers {
+    let mut timers = Timers::default();
+    let is_program = |line: &&SourceLine<'_>| {
+        ["database", "broker", "outside", "service"]
+            .iter()
+            .any(|word| line.starts_with(word))
+    };
+    for section in lines.iter().filter(is_program) {
+        let tokens = [section.tokens.clone(), section.continuation().0].concat();
+        for at in 1..tokens.len() {
+            // The other times of a broker are limits for which nobody waits.
+            let counts = !section.starts_with("broker") || tokens[at - 1].is_word("lease");
+            if let Some(time) = time_at(&tokens, at).filter(|_| counts) {
+                timers.add(time, tokens[at - 1].is_word("every"));
+            }
+        }
+    }
+    timers
+}
+
+/// `30s`, `'5 minutes'`, `90 * interval '1 second'` and `mins => 5`.
+fn time_at(tokens: &[Token<'_>], at: usize) -> Option<Millis> {
+    let number = |distance: usize| match tokens.get(at.checked_sub(distance)?)?.kind {
+        TokenKind::Int(number) => Some(number),
+        _ => None,
+    };
+    match &tokens[at].kind {
+        TokenKind::Time(time) => Some(*time),
+        TokenKind::Text(text) => {
+            let factor = number(3).filter(|_| tokens[at - 2].is_symbol("*"));
+            Some(interval::parse(text)?.saturating_mul(factor.unwrap_or(1)))
+        }
+        TokenKind::Int(count) if at > 2 && tokens[at - 1].is_symbol(">") && tokens[at - 2].is_symbol("=") => {
+            interval::parse(&format!("{count} {}", tokens[at - 3].text))
+        }
+        _ => None,
+    }
+}

@@ -1,0 +1,51 @@
+//! The end of a run whose text has no `until`, although a poller compares with the clock and would never come to rest.
+
+use crate::base::value::Millis;
+
+const MINUTE: Millis = 60_000;
+
+/// The shortest run.
+const LENGTH_MIN: Millis = 10 * MINUTE;
+
+/// The run lasts this many times its slowest timer, so that a retry and its retry fit in.
+const MARGIN: Millis = 3;
+
+/// Rounds of the fastest poller for which a timer is awaited; at least an hour. Each costs time at each crash point.
+const ROUNDS_MAX: Millis = 4_000;
+
+/// The times for which a program waits.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub(crate) struct Timers {
+    times: Vec<Millis>,
+    fastest_poll: Option<Millis>,
+}
+
+impl Timers {
+    pub fn add(&mut self, time: Millis, is_poll: bool) {
+        self.times.push(time);
+        if is_poll {
+            self.fastest_poll = Some(self.fastest_poll.map_or(time, |known| known.min(time)));
+        }
+    }
+
+    fn is_awaited(&self, time: Millis) -> bool {
+        time <= (ROUNDS_MAX * self.fastest_poll.unwrap_or(0))
+            .clamp(60 * MINUTE, crate::base::limits::DAYS * 60 * MINUTE)
+    }
+
+    pub fn until(&self) -> Millis {
+        let slowest = self
+            .times
+            .iter()
+            .copied()
+            .filter(|time| self.is_awaited(*time))
+            .max()
+            .unwrap_or(0);
+        ((MARGIN * slowest + MINUTE - 1) / MINUTE * MINUTE).max(LENGTH_MIN)
+    }
+
+    /// The slowest timer, if the run does not wait for it.
+    pub fn too_slow(&self) -> Option<Millis> {
+        self.times.iter().copied().max().filter(|time| !self.is_awaited(*time))
+    }
+}
