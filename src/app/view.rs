@@ -113,7 +113,8 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
         picture: Rc::new(picture::view::view(context, before.map(|before| &*before.picture))),
         controls: Rc::new(controls(context)),
         is_program_unread: session.is_program_unread && is_edited(&session.text, &session.loaded.scenario.id),
-        is_welcoming: session.greeting == Greeting::FirstVisit,
+        is_welcoming: session.greeting == Greeting::FirstVisit
+            && !crate::app::core::presets::origin(&session.loaded.text).is_empty(),
         // Undo can return to a text that is from no diagram.
         tab: match session.tab {
             import::TAB if diagram.is_none() => editor::TAB,

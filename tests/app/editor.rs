@@ -188,13 +188,19 @@ service Shop on shop
         n = 3
       else
         n = 4
+    update orders
+      set id = 2
+      where id = 1
+    on error
+      done
     commit
   receive order as m
     ack m
   stop
     commit
 stop Shop at 5s
-promise one bus.order for each shop.orders matching effect.id = cause.id
+promise one bus.order for each shop.orders
+  matching effect.id = cause.id
   waiting in bus.order
 promise no bus.order
 expect healthy";
@@ -243,11 +249,11 @@ fn an_own_text_is_no_preset_because_of_its_id() {
 fn tables_of_another_dialect_are_translated_by_one_click() {
     use crashpoint::app::core::command::Command;
     let text = "scenario t\ndatabase shop\n  table own (id int)\n  CREATE TABLE `outbox` (\n`id` bigint unsigned AUTO_INCREMENT PRIMARY KEY\n) ENGINE=InnoDB;\n\nservice A on shop\n  at 0s select o.id from outbox o, own\n";
-    let mut user = crate::support::random_user::RandomUser::new(1);
+    let mut user = crate::user::RandomUser::new(1);
     user.send(Command::EditText(text.into()));
     user.send(Command::EditDone);
     let editor = &user.shown.editor;
     let fixed = &editor.diagnostics[0].fix.as_ref().expect("a correction").text;
     assert!(fixed.contains("\n  table outbox (id big"), "{fixed}");
-    crate::support::read(fixed);
+    assert!(crashpoint::language::parse(fixed).is_ok(), "{fixed}");
 }

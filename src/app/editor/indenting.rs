@@ -18,6 +18,29 @@ const MEMBERS: [(&str, &str); 5] = [
     ),
 ];
 
+/// Beginnings of a line that continues its statement.
+const CLAUSES: &str =
+    "from,where,set,values,and,or,order by,limit,returning,join,left join,inner join,on conflict,for update,matching";
+
+fn is_clause(line: &str) -> bool {
+    let line = line.trim().to_ascii_lowercase();
+    let goes_on =
+        |rest: &str| rest.is_empty() || rest.starts_with(' ') && !rest.starts_with(" =") && !rest.starts_with(" in ");
+    CLAUSES
+        .split(',')
+        .any(|clause| line.strip_prefix(clause).is_some_and(goes_on))
+}
+
+/// The first line of the statement that a line below these would continue.
+fn statement<'t>(above: &[&'t str]) -> Option<&'t str> {
+    let mut open = 0;
+    let begins = |line: &&str| {
+        open += open_parentheses(line);
+        open >= 0 && !is_clause(line)
+    };
+    above.iter().copied().find(begins)
+}
+
 fn is_among(word: &str, list: &str) -> bool {
     list.split(' ').any(|own| own.eq_ignore_ascii_case(word))
 }
@@ -46,10 +69,13 @@ fn column(above: &[&str], line: &str) -> Option<usize> {
     let mut words = line.split_whitespace();
     let (first, second) = (words.next()?, words.next().unwrap_or_default());
     let continues = above.first().is_some_and(|last| last.trim_end().ends_with(','));
-    if second.starts_with(['=', '(', ':'])
-        || continues
-        || above.iter().map(|line| open_parentheses(line)).sum::<isize>() > 0
-    {
+    if continues || above.iter().map(|line| open_parentheses(line)).sum::<isize>() > 0 {
+        return None;
+    }
+    if is_clause(line) {
+        return statement(above).map(|first| indentation(first) + LEVEL.len());
+    }
+    if second.starts_with(['=', '(', ':']) {
         return None;
     }
     if first == "else" {
@@ -107,18 +133,13 @@ pub fn new_line(text: &str, selection: Range<usize>) -> TextChange {
         code => format!("{}{code}", " ".repeat(own)),
     };
     let before = format!("{}{line}", &text[..start]);
-    let mut open = open_parentheses(&line);
-    let next = match open {
+    let first = statement(&section(&before)).map_or(own, indentation);
+    let next = match open_parentheses(&line) {
         _ if !ends_line => own,
         1.. => own + LEVEL.len(),
-        ..0 => {
-            let opens = |line: &&&str| {
-                open += open_parentheses(line);
-                open >= 0
-            };
-            above.iter().find(opens).map_or(own, |line| indentation(line))
-        }
-        0 if language::opens_block(&before, before.len()) => own + LEVEL.len(),
+        _ if language::opens_block(&before, before.len()) => first + LEVEL.len(),
+        ..0 => first,
+        0 if is_clause(&line) => first,
         0 if is_among(first_word(&line), "done fail break return") => {
             let parent = above.iter().map(|line| indentation(line)).find(|parent| *parent < own);
             parent.unwrap_or(own)

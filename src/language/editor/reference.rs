@@ -16,13 +16,30 @@ pub fn explain(text: &str, caret: usize) -> Option<String> {
     let (range, class) = words.find(|(range, _)| range.start <= column && column <= range.end)?;
     let word = &line[range.clone()];
     match class {
+        // In SQL the other words of the language are names.
+        Class::Keyword if is_in_sql(&line[..range.end]) && !word.eq_ignore_ascii_case("within") => {
+            let rules = GRAMMAR.split_once("\nsql  ")?.1.split_once("\nfault  ")?.0;
+            rule(rules, &word.to_ascii_lowercase())
+        }
         Class::Keyword => {
             let word = word.to_ascii_lowercase();
-            entry(&word, &line[range.start..]).or_else(|| rule(&word))
+            entry(&word, &line[range.start..]).or_else(|| rule(GRAMMAR, &word))
         }
         Class::Name => declaration(text, word).map(|line| format!("{word}: `{line}`")),
         Class::Text | Class::Number | Class::Comment => None,
     }
+}
+
+/// True if the line up to a word is a statement of SQL, or one of its clauses.
+fn is_in_sql(start: &str) -> bool {
+    let start = start.to_ascii_lowercase();
+    let is_clause = ["from ", "where ", "set ", "and ", "or ", "order by "]
+        .iter()
+        .any(|clause| start.trim_start().starts_with(clause));
+    is_clause
+        || start
+            .split(' ')
+            .any(|word| ["select", "insert", "update", "delete"].contains(&word))
 }
 
 /// The entry of the section on words. Some words have several: the one that has most in common with the line explains it.
@@ -58,12 +75,12 @@ fn entry(word: &str, line: &str) -> Option<String> {
 }
 
 /// The rule of the grammar that has the word: SQL is explained by its syntax.
-fn rule(word: &str) -> Option<String> {
+fn rule(rules: &str, word: &str) -> Option<String> {
     let has_word = |rule: &&str| {
         let mut quoted = rule.split('"').skip(1).step_by(2);
         quoted.any(|words| words.split(' ').any(|own| own == word))
     };
-    let rules = GRAMMAR
+    let rules = rules
         .lines()
         .filter(|line| line.contains(" = ") || line.starts_with("   "));
     let rule = rules.filter(has_word).min_by_key(|rule| !rule.starts_with(word))?;
@@ -96,7 +113,7 @@ mod tests {
     fn every_keyword_is_explained() {
         let missing = keywords::all()
             .iter()
-            .filter(|word| entry(word, word).or_else(|| rule(word)).is_none());
+            .filter(|word| entry(word, word).or_else(|| rule(GRAMMAR, word)).is_none());
         assert_eq!(missing.collect::<Vec<_>>(), [&""; 0]);
     }
 
@@ -105,6 +122,7 @@ mod tests {
         assert!(help("  queue q lease 30s", "lease").starts_with("`lease 30s`: queue rule: the visibility timeout"));
         assert!(help("    keep every 5s extend m", "keep").starts_with("`keep every 20s update …`"));
         assert!(help("    update t set a = 1", "update").starts_with("`update TABLE set"));
+        assert_eq!(help("      where not done", "done"), "");
     }
 
     #[test]
