@@ -435,3 +435,16 @@ promise at most 1 shop.a
         assert!(set.faults_in_order().is_empty(), "{set:?}");
     }
 }
+
+#[test]
+fn two_faults_at_one_crash_point_strike_as_in_a_run_with_both_lines() {
+    let text = "scenario t\ndatabase d\n  table t (id int)\nservice A on d\n  start insert into t (id) values (1)\n";
+    let scenario = support::read(text);
+    let kinds = ["crash", "crash-never", "stop"].map(|name| FaultFilter::named(name).expect("a kind"));
+    let sets = explored(&scenario, &kinds, 2, false);
+    assert!(sets.len() > 4);
+    for set in sets {
+        let trace = run(&scenario.program, &set.faults, EVENTS_MAX);
+        assert_eq!(trace.not_reached().count(), 0, "{:?}", set.faults);
+    }
+}

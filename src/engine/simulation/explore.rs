@@ -265,6 +265,11 @@ impl<V: Clone> Explorer<V> {
                     *usual = restart;
                 }
             }
+            candidates.retain(|fault| {
+                before
+                    .as_ref()
+                    .is_none_or(|world| !world.is_too_late_for(&self.program, fault))
+            });
             let skipped = std::mem::take(&mut frame.skipped_candidates);
             let candidates: Vec<(usize, Fault)> = candidates.into_iter().enumerate().skip(skipped).collect();
             frame.candidates = candidates.into_iter();

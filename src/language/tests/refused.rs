@@ -453,7 +453,7 @@ service Shop on shop
 
 #[test]
 fn a_publish_with_a_syntax_error_causes_no_errors_in_its_receivers() {
-    for mistake in ["total = \"5\")", "total 5)", "total = 5) twice", "total =\n      = 5)"] {
+    for mistake in ["total: 5)", "total 5)", "total = 5) twice", "total =\n      = 5)"] {
         let errors = all(&SENDER_AND_RECEIVER.replace("total = 5)", mistake));
         assert_eq!(errors.lines().count(), 1, "{errors}");
     }

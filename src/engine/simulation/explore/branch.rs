@@ -5,7 +5,7 @@ use super::super::fingerprint::FactsFingerprint;
 use super::super::kernel::{Budget, Kernel};
 use super::super::recorder::Recorder;
 use super::super::trace::Ended;
-use super::super::world::{ArmedFault, World};
+use super::super::world::{ArmedFault, ArmedSite, World};
 use super::visited::{CacheMiss, StateQuery};
 use super::{ExploredSet, Reordering};
 use crate::base::value::Millis;
@@ -154,6 +154,21 @@ impl<V> BranchFrame<V> {
 }
 
 impl World {
+    /// True if a fault has struck at the same crash point, and this one would have come before it in a run with both lines.
+    pub(super) fn is_too_late_for(&self, program: &Program, fault: &Fault) -> bool {
+        let mut struck = self
+            .armed
+            .iter()
+            .zip(self.struck.iter())
+            .filter(|(_, event)| event.is_some());
+        struck.any(|(armed, _)| {
+            let new = ArmedFault::resolve(program, fault);
+            matches!(new.site, ArmedSite::Point { .. })
+                && new.site == armed.site
+                && new.precedence() < armed.precedence()
+        })
+    }
+
     /// Adds a fault. Its crash point must not have passed.
     fn arm(&mut self, program: &Program, fault: &Fault) {
         Rc::make_mut(&mut self.armed).push(ArmedFault::resolve(program, fault));
