@@ -34,6 +34,7 @@ doubt-if-close-items = die Vorgänge gleichzeitig kommen
 doubt-if-row-order = das Select in Zeile { $line }, dem ein `order by` fehlt, seine Zeilen in anderer Reihenfolge liefert
 doubt-if-message-order = in einer Queue ohne feste Reihenfolge eine Nachricht eine andere überholt
 doubt-if-partitions = die Schlüssel von `{ $queue }` in andere Partitionen fallen
+doubt-if-partition-order = eine spätere Nachricht aus `{ $queue }` eine in einer anderen Partition überholt
 doubt-if-product = der Broker `{ $broker }` sich wie das echte Produkt verhält (`like { $product }`)
 doubt-if-without-faults = die Störungen des Textes ausbleiben
 

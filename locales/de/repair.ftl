@@ -90,6 +90,18 @@ assumes-key = Gilt nur, wenn { $party } Wiederholungen am Schlüssel ({ $key }) 
 assumes-deduplication = Gilt nur, wenn { $broker } Nachrichten verwirft, deren ID die Queue { $queue } schon kennt.
 assumes-phases = Hält nur, weil die Timer günstig liegen. In diesem Fall endet es als „{ $verdict }“: { $case }.
 assumes-unshifted = Die Timer von { $services } wurden nicht gegeneinander verschoben.
+assumes-client = { $rule ->
+    [wait] Nimmt an, dass ein Empfänger nach einer fehlgeschlagenen Nachricht bis zu 1 s wartet; ein einfacher Client holt sie sofort wieder und verbraucht ihre Versuche in einer Sekunde.
+    [prefetch] Nimmt an, dass der Client vorab geholte Nachrichten verwirft, wenn die Verbindung endet; der Java-Client von RabbitMQ verarbeitet sie noch und bekommt sie danach erneut.
+    [abandon] Nimmt an, dass eine fehlgeschlagene Nachricht bis zum Ende ihrer Sperre wartet; der Processor des Service-Bus-SDK gibt sie sofort zurück und verbraucht so ihre Zustellungen.
+    [lock-after-crash] Nimmt an, dass ein Absturz eine gesperrte Nachricht sofort freigibt; Service Bus kann sie bis zum Ende der Sperre zurückhalten, sodass spätere sie überholen.
+    [lock-in-cut] Nimmt an, dass die Datenbank die Sperren eines abgeschnittenen Clients sofort freigibt; PostgreSQL hält sie, bis die Verbindung zurückkommt oder ein Timeout die Session beendet.
+    [batch] Nimmt an, dass in einem SQL-Batch nur der fehlerhafte Eintrag scheitert; ein JDBC-Batch ist in PostgreSQL eine Transaktion und speichert dann keine seiner Zeilen.
+    [known-ids] Nimmt an, dass JetStream die Ids bestätigter Nachrichten nach einem Neustart noch kennt; ein Stream mit Work-Queue- oder Interest-Retention vergisst sie.
+    [redelivery-delay] Nimmt an, dass Artemis kein `redelivery-delay` hat; mit einem überholen spätere Nachrichten eine fehlgeschlagene, auch in einer Gruppe.
+    [closed-session] Nimmt an, dass jedes Beenden als Zustellung zählt; Service Bus zählt sie nicht, wenn eine Session geschlossen wird, und die Nachricht blockiert ihre Session weiter.
+   *[open-poll] Nimmt an, dass ein Abruf mit seinem Prozess endet; ein offener Long Poll von SQS kann noch eine Nachricht nehmen und verbraucht damit ihren einzigen Versuch.
+}
 assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.
 
 offer-weaker-promise = Alle Absturzstellen halten nur, weil das schwächere Versprechen einen Fehler zulässt.

@@ -44,6 +44,7 @@ doubt-if-close-items = the items come at the same time
 doubt-if-row-order = the select in line { $line }, which has no `order by`, returns its rows in another order
 doubt-if-message-order = one message overtakes another in a queue that promises no order
 doubt-if-partitions = the keys of `{ $queue }` fall into other partitions
+doubt-if-partition-order = a later message of `{ $queue }` overtakes one in another partition
 # Arguments: $broker, $product
 doubt-if-product = the broker `{ $broker }` behaves like the real product (`like { $product }`)
 doubt-if-without-faults = the faults of the text do not happen

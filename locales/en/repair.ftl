@@ -96,6 +96,18 @@ assumes-deduplication = Holds only if { $broker } drops a message whose id the q
 # Arguments: $case, $verdict
 assumes-phases = Holds only by luck of timing. It ends as “{ $verdict }” in this case: { $case }.
 assumes-unshifted = The timers of { $services } were not shifted against each other.
+assumes-client = { $rule ->
+    [wait] Assumes that a receiver waits up to 1 s after a failed message; a plain client takes it again at once, and uses up its attempts within a second.
+    [prefetch] Assumes that the client drops prefetched messages when its connection ends; RabbitMQ’s Java client still handles them, and gets them again.
+    [abandon] Assumes that a failed message waits for the end of its lock; the processor of the Service Bus SDK abandons it at once, which uses up its deliveries.
+    [lock-after-crash] Assumes that a crash frees a locked message at once; Service Bus may keep it locked until the lock ends, so that later messages pass it.
+    [lock-in-cut] Assumes that the database frees the locks of a client that is cut off at once; PostgreSQL keeps them until the cut heals or a timeout ends the session.
+    [batch] Assumes that only the failing entry of an SQL batch fails; a JDBC batch on PostgreSQL is one transaction, and stores none of its rows.
+    [known-ids] Assumes that JetStream still knows the ids of acknowledged messages after a restart; a work-queue or interest stream forgets them.
+    [redelivery-delay] Assumes that Artemis has no `redelivery-delay`; with one, later messages pass a failed one, also within a group.
+    [closed-session] Assumes that each exit counts as a delivery; Service Bus does not count it when a session is closed, so the message keeps blocking its session.
+   *[open-poll] Assumes that a receive ends with its process; an open long poll of SQS can still take a message, which uses up its only attempt.
+}
 assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.
 
 offer-weaker-promise = All crash points hold only because the weaker promise accepts a failure.

@@ -1,5 +1,6 @@
 //! *Healthy* is a claim with five conditions (`analysis/search/design_check.rs`): examples that once were falsely green, and properties.
 
+mod clients;
 mod cures;
 mod doubts;
 mod endless;

@@ -13,6 +13,7 @@
 //! `with_…` serve searches that try many designs; each variant is a sweep of its own.
 
 mod assumption;
+mod client_rules;
 mod doubting;
 mod parts;
 mod results;
@@ -35,6 +36,7 @@ use crate::base::limits;
 use crate::engine::simulation::trace::Ended;
 use crate::language::outline::Outline;
 use crate::model::program::{Fault, FaultLocation, Scenario};
+use client_rules::{ClientRule, RuleTest};
 use doubting::Doubting;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -105,6 +107,8 @@ pub struct DesignCheck {
     has_second_item: bool,
     /// `None` if doubts were not asked for.
     doubting: Option<Doubting>,
+    /// Names of the rules of clients that the result rests on.
+    client_rules: Vec<&'static str>,
     work: u64,
 }
 
@@ -123,6 +127,7 @@ impl DesignCheck {
         doubting.is_cut = check.sweep.comparison.is_none();
         check.subject.seeks_breach = true;
         check.doubting = Some(doubting);
+        check.variants.extend(ClientRule::of(scenario).map(Variant::Client));
         check.variants.push_back(Variant::Doubts);
         check
     }
@@ -155,6 +160,7 @@ impl DesignCheck {
             lacks_phases: false,
             has_second_item: false,
             doubting: None,
+            client_rules: Vec::new(),
         }
     }
 
@@ -292,6 +298,21 @@ impl DesignCheck {
                 timings.for_each(|timing| self.variants.push_front(timing));
                 return 2 * work;
             }
+            Variant::Client(ClientRule {
+                name,
+                test: RuleTest::Run(was_used),
+                ..
+            }) => {
+                let (scenario, text) = (
+                    &self.subject.scenario,
+                    self.doubting.as_ref().map_or("", |own| &own.text),
+                );
+                let faults = &Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
+                let trace = crate::engine::simulation::run(&scenario.program, faults, self.limits.events_max);
+                self.client_rules
+                    .extend(was_used(scenario, &Outline::new(text), &trace).then_some(*name));
+                return work;
+            }
             Variant::Doubts => return self.plan_doubts(),
             Variant::Usage(point) => return self.note_usage(point),
             _ => {}
@@ -309,6 +330,10 @@ impl DesignCheck {
         self.failures.extend(variant.failures(tally.as_ref()));
         if let Some(tally) = &tally {
             self.note_doubt(&variant, tally);
+            if let Variant::Client(rule) = variant {
+                self.client_rules
+                    .extend((tally.broken > self.tally().broken).then_some(rule.name));
+            }
         }
         self.tried.push((variant, tally));
     }

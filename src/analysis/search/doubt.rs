@@ -42,6 +42,8 @@ pub(super) enum Case {
     RowOrder(u32),
     MessageOrder,
     Partitions(Name),
+    /// No text can state this order, so its doubt has a line and no run.
+    PartitionOrder(Name),
     Product {
         broker: Name,
         product: &'static str,
@@ -102,7 +104,7 @@ impl Doubt {
             subject: harm.subject(scenario),
             line,
             fault: fault.cloned(),
-            text: Some(edit::with_only_crash(text, fault)),
+            text: (!matches!(case, Case::PartitionOrder(_))).then(|| edit::with_only_crash(text, fault)),
             sentence: Translated::new(sentence),
         }
     }
@@ -120,7 +122,7 @@ impl Case {
             Case::SecondItem | Case::CloseItems => "second-item",
             Case::LongRestart => "long-restart",
             Case::CrashDuringCall => "crash-during-call",
-            Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) => "order",
+            Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => "order",
             Case::Product { .. } => "product",
             Case::WithoutFaults => "without-faults",
         }
@@ -135,6 +137,7 @@ impl Case {
             Case::RowOrder(line) => texts::doubt_if_row_order(language, line),
             Case::MessageOrder => texts::doubt_if_message_order(language).to_owned(),
             Case::Partitions(queue) => texts::doubt_if_partitions(language, queue),
+            Case::PartitionOrder(queue) => texts::doubt_if_partition_order(language, queue),
             Case::Product { broker, product } => texts::doubt_if_product(language, broker, product),
             Case::WithoutFaults => texts::doubt_if_without_faults(language).to_owned(),
         })

@@ -1,6 +1,7 @@
 //! Partitioned queues: an append-only log per partition, read by consumer groups.
 //!
 //! - A message's key decides its partition.
+//! - Kafka's client hands out a backlog partition by partition, so there is no order across partitions.
 //! - Each group has one committed offset per partition. An acknowledgement commits the offset behind its message, and
 //!   so acknowledges all earlier messages of the partition.
 //! - A *rebalance* follows every join and leave: a new generation, with partitions assigned in the order of joining and
@@ -160,7 +161,7 @@ impl Partitions {
         self.groups.iter().position(|group| group.is_member(receiver))
     }
 
-    /// The oldest message that can be delivered to this receiver now. `pending`: the deliveries whose offsets open transactions hold.
+    /// The next message for this receiver: one that it has fetched, or else the oldest. `pending`: the deliveries whose offsets open transactions hold.
     fn next_for(&self, receiver: Receiver, pending: &[u32]) -> Option<(usize, LogPosition)> {
         let number = self.group_of(receiver)?;
         let group = &self.groups[number];
@@ -169,7 +170,13 @@ impl Partitions {
         let next = partitions.filter_map(|partition| {
             let offset = group.next[partition];
             let position = self.first_readable(LogPosition { partition, offset }, group.rules(receiver))?;
-            Some((self.message(position)?.number, position))
+            let number = self.message(position)?.number;
+            let rank = if group.rules(receiver).prefers_newest {
+                !number
+            } else {
+                number
+            };
+            Some(((position.offset >= group.fetched_to[partition], rank), position))
         });
         next.min().map(|(_, position)| (number, position))
     }
@@ -181,6 +188,10 @@ impl Partitions {
         let before = group.delivery_count(position);
         message.ready_by = group.ready_by(position).unwrap_or(message.ready_by);
         group.record_delivery(position);
+        let is_new = position.offset >= group.fetched_to[position.partition] && self.logs.len() > 1;
+        if is_new && group.rules(receiver).fetches_by_partition {
+            group.fetched_to[position.partition] = self.logs[position.partition].len() as u32;
+        }
         self.handles.push(PartitionHandle {
             group: number,
             generation: group.generation,

@@ -4,6 +4,7 @@ use super::context::Context;
 use super::{Broker, BrokerEvent, InFlight, Message, Receiver};
 use crate::base::fact::Stamp;
 use crate::model::program::QueueSchema;
+use crate::model::program::settings::OtherRule;
 
 impl Broker {
     /// The lease (visibility timeout) has ended: the message is ready again, or exhausted.
@@ -68,7 +69,8 @@ impl Broker {
         if context.schema(queue).rules.at_most_once {
             return self.drop_deliveries(queue, context.events, |held| held.delivery == delivery);
         }
-        let is_bound = |held: &InFlight| held.delivery == delivery && held.lease_ends.is_none();
+        let abandons = self.settings.other_rule == Some(OtherRule::Abandons);
+        let is_bound = |held: &InFlight| held.delivery == delivery && (abandons || held.lease_ends.is_none());
         self.return_deliveries(queue, context, is_bound);
     }
 

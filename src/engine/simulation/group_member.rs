@@ -6,7 +6,7 @@ use super::trace::{InstanceId, Party};
 use super::world::{TaskId, TaskState};
 use crate::engine::broker::{AutoCommit, BrokerEvent, MemberRules};
 use crate::engine::invariant::Asserted;
-use crate::model::program::settings::ClientSettings;
+use crate::model::program::settings::{ClientSettings, OtherRule};
 use crate::model::program::{Intake, Service, TriggerKind};
 
 impl Kernel<'_> {
@@ -69,6 +69,8 @@ impl Kernel<'_> {
             offset_goes_back: of_broker.offset_goes_back,
             poll_size: client.poll_size,
             polls_during_work: false,
+            fetches_by_partition: client.poll_size.is_some(),
+            prefers_newest: self.program.settings.other_rule == Some(OtherRule::NewestPartitionFirst),
         }
     }
 

@@ -30,6 +30,7 @@ pub(super) fn resolve(
     let clients = clients.collect();
     Settings {
         end_by_timers: None,
+        other_rule: None,
         queues,
         brokers: resolver.symbols.brokers.iter().map(of_broker).collect(),
         clients,

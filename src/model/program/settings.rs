@@ -30,6 +30,21 @@ pub struct Settings {
     pub(crate) defaults: Vec<UsedDefault>,
     /// Set if the end of the run is not from the text, but from these times.
     pub(crate) end_by_timers: Option<Timers>,
+    /// Set only by a check that asks whether a result rests on the usual rule.
+    pub(crate) other_rule: Option<OtherRule>,
+}
+
+/// What some real clients do in place of the rule of a run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum OtherRule {
+    /// A receiver takes the next message at once after a failed one.
+    NoWait,
+    /// A receiver works on its prefetched messages after its connection has ended.
+    KeepsPrefetched,
+    /// A failed pass returns a leased message at once.
+    Abandons,
+    /// Of several partitions with a backlog, the one with the newest message comes first.
+    NewestPartitionFirst,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]

@@ -114,7 +114,12 @@ impl DesignCheck {
         if self.doubting.is_none() || breach.is_none() && tally.differences.is_empty() {
             return;
         }
-        let Some(scenario) = parse_if_valid(text) else { return };
+        let Some(mut scenario) = parse_if_valid(text) else {
+            return;
+        };
+        if let Variant::Trial(trial) = variant {
+            scenario = trial.with_rule(scenario);
+        }
         let doubt = |fault: Option<&Fault>, harm: Harm<'_>| {
             let line = line.or_else(|| self.line_of(fault?)).or(match harm {
                 Harm::Breach(finding) => self.subject.scenario.promises.get(finding.promise).map(|own| own.line),

@@ -16,6 +16,8 @@ pub(crate) struct DesignResult {
     /// The first of the worst crash points, if any breaks a promise.
     pub worst: Option<Point>,
     pub assumptions: Vec<Assumption>,
+    /// Names of the rules of clients that it rests on.
+    client_rules: Vec<&'static str>,
     pub doubts: Vec<Doubt>,
     /// The faults of the text leave no run anything to promise.
     pub owes_nothing: bool,
@@ -33,6 +35,7 @@ impl DesignCheck {
             without: self.sweep.without,
             worst: self.worst_point().map(|swept| swept.point.clone()),
             assumptions: self.assumptions(),
+            client_rules: self.client_rules.clone(),
             doubts: self.doubts(),
             owes_nothing: self.owes_nothing(),
             is_incomplete: verdict.is_healthy() && is_cut,
@@ -72,6 +75,11 @@ impl DesignResult {
         ];
         let assumptions = assumptions.map(|own| own.sentence(language));
         assumptions
+            .chain(
+                self.client_rules
+                    .iter()
+                    .map(|rule| texts::assumes_client(language, rule).to_string()),
+            )
             .chain(remarks.into_iter().flatten().map(str::to_owned))
             .collect()
     }

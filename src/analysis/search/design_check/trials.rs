@@ -1,18 +1,21 @@
 //! The table of variants in which a design that holds is swept again. Each is an edited text, and is made only where it can matter.
 
+use super::client_rules::with_settings;
 use super::second_item::{self, SecondItems};
 use crate::analysis::search::doubt::{Case, LONG_RESTART};
 use crate::analysis::search::{FaultFilter, Horizon, Timing};
+use crate::base::fact::Fact;
 use crate::base::sorting::Inserting;
-use crate::base::value::Millis;
+use crate::base::value::{Millis, Value};
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::language::outline::{Block, Outline, Word, WordKind, Words};
 use crate::language::{edit, parse_if_valid};
+use crate::model::program::settings::OtherRule;
 use crate::model::program::value_flow::ValueFlow;
 use crate::model::program::{
-    Dedupe, FaultKind, FaultLocation, Instruction, Point, PromiseKind, RESTART_DEFAULT, Relation, Request, Scenario,
-    Service, Side, StepId, TriggerKind, product,
+    Dedupe, FaultKind, FaultLocation, Instruction, Point, PromiseKind, QueueSchema, RESTART_DEFAULT, Relation, Request,
+    Scenario, Service, Side, StepId, TriggerKind, product,
 };
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
@@ -20,6 +23,9 @@ use std::rc::Rc;
 
 /// Shortest call during which another instance can take over the work.
 const TAKEOVER: Millis = 100;
+
+/// A prime number of partitions at which few keys share one.
+const MANY_PARTITIONS: i64 = 61;
 
 /// A variant of a design.
 pub(super) struct Trial {
@@ -89,6 +95,16 @@ impl TrialSource<'_> {
 }
 
 impl Trial {
+    /// The scenario of its text, with the rule that no text can state.
+    pub fn with_rule(&self, scenario: Scenario) -> Scenario {
+        match self.case {
+            Case::PartitionOrder(_) => {
+                with_settings(&scenario, |own| own.other_rule = Some(OtherRule::NewestPartitionFirst))
+            }
+            _ => scenario,
+        }
+    }
+
     fn new(case: Case, text: String, line: Option<u32>) -> Trial {
         Trial {
             case,
@@ -207,33 +223,27 @@ fn message_order(source: &TrialSource<'_>) -> Vec<Trial> {
     filters.map(trial).collect()
 }
 
-/// For keys that may share a partition by chance. Another number of partitions spreads them as other keys would be spread.
+/// For keys that may share a partition by chance, and for partitions that come in the order of their messages by chance.
 fn other_partitions(source: &TrialSource<'_>) -> Vec<Trial> {
-    let queues = source.outline.members("broker", "queue").zip(0..);
-    let trials = |(queue, number): (&Block<'_>, u16)| {
-        let count = queue.words.behind("partitions")?.first()?;
+    let program = &source.scenario.program;
+    let trials = |(queue, number): (&QueueSchema, u16)| {
+        let mut members = source.outline.declared("broker").flat_map(|broker| &broker.children);
+        let block = members.find(|block| *block.name() == *queue.name)?;
+        let count = block.words.behind("partitions")?.first()?;
         let WordKind::Int(partitions @ 2..) = count.kind else {
             return None;
         };
-        let keys = source
-            .trace
-            .last
-            .facts(Relation::Queue(number))
-            .iter()
-            .map(|fact| fact.row.get("key"));
-        let trial = |more: i64| {
-            let text = source
-                .outline
-                .spliced(vec![(count.span(), (partitions + more).to_string())]);
-            Trial::new(Case::Partitions(queue.name().into()), text, Some(queue.line))
-        };
-        (keys.inserted::<BTreeSet<_>>().len() > 1).then(|| [1, 2].map(trial))
+        let messages = source.trace.last.facts(Relation::Queue(number));
+        let key = |fact: &Fact| fact.row.get("key").filter(|key| **key != Value::Null).cloned();
+        let keys = messages.iter().map(key).inserted::<BTreeSet<_>>();
+        let text = |partitions: i64| source.outline.spliced(vec![(count.span(), partitions.to_string())]);
+        let more = [1, 2].map(|more| (Case::Partitions(queue.name.clone()), text(partitions + more)));
+        let apart = [(Case::PartitionOrder(queue.name.clone()), text(MANY_PARTITIONS))];
+        let trials = more.into_iter().filter(|_| source.promises_order()).chain(apart);
+        let is_spread = keys.len() > 1 || keys.contains(&None) && messages.len() > 1;
+        is_spread.then(|| Vec::from_iter(trials.map(|(case, text)| Trial::new(case, text, Some(block.line)))))
     };
-    queues
-        .filter(|_| source.promises_order())
-        .filter_map(trials)
-        .flatten()
-        .collect()
+    program.queues.iter().zip(0..).filter_map(trials).flatten().collect()
 }
 
 /// For calls that are still under way when the work of their process is taken up again.

@@ -1,5 +1,6 @@
 //! The variants of a design that a check can sweep beside the design itself, and their failures.
 
+use super::client_rules::{ClientRule, RuleTest, with_settings};
 use super::trials::Trial;
 use super::{Assumption, second_item};
 use crate::analysis::search::crash_sweep::RunTally;
@@ -68,6 +69,7 @@ pub(super) enum Variant {
     /// The faults of the text, of which the first is at another place.
     Moved(Vec<Fault>),
     Without(Assumption),
+    Client(&'static ClientRule),
     /// Placeholder for the next two. They are planned only for a design that holds.
     Doubts,
     /// The run with the crash at this point, to see which promises it uses.
@@ -227,7 +229,7 @@ impl CheckedDesign {
                 (options.filters, options.among) = (vec![trial.filter.clone()], trial.among.clone());
                 options.restart = (trial.case == Case::LongRestart).then_some(LONG_RESTART);
                 options.compares = true;
-                (scenario, options)
+                (trial.with_rule(scenario), options)
             }
             Variant::Timing(_, text) => self.in_timing(text)?,
             Variant::SecondItem(text, gap) => (second_item::added(text, *gap)?, short()),
@@ -236,6 +238,10 @@ impl CheckedDesign {
                 (options.standing, options.faults_max) = (faults.clone(), 0);
                 ((*self.scenario).clone(), options)
             }
+            Variant::Client(rule) => match rule.test {
+                RuleTest::Sweep(change) => (with_settings(&self.scenario, change), short()),
+                RuleTest::Run(_) => return None,
+            },
             Variant::Without(feature) => (feature.removed(&self.scenario), short()),
             Variant::Fault { filter, alone } => {
                 let mut options = short();

@@ -103,6 +103,24 @@ impl Broker {
                 group.commit_by(handle.receiver, handle.position);
                 Ok(())
             }
+            // The thread that polls has joined the new generation, and a commit names no delivery. The group has read on meanwhile.
+            (
+                Err(_),
+                Some(PartitionHandle {
+                    group,
+                    position,
+                    receiver,
+                    ..
+                }),
+            ) if partitions.groups[group].rules(receiver).polls_during_work => {
+                let group = &mut partitions.groups[group];
+                (
+                    group.committed[position.partition],
+                    group.has_offset[position.partition],
+                ) = (position.offset + 1, true);
+                group.next[position.partition] = group.next[position.partition].max(position.offset + 1);
+                Ok(())
+            }
             // This broker does not check generations.
             (Err(_), Some(handle)) if !is_refused(stale) => {
                 if stale != StaleHandle::Ignored {
@@ -140,11 +158,14 @@ impl Broker {
             Err(failure) => return Err(failure),
         };
         let gone = self.queues[usize::from(queue)].with_partitions(|state, partitions| {
-            state.take_in_flight(delivery);
+            let is_open = state.take_in_flight(delivery).is_some();
             let group = &mut partitions.groups[handle.group];
             group.heartbeat(handle.receiver);
+            // The seek of a handler does not ask what the others have committed.
+            let seeks = is_open && group.rules(handle.receiver).polls_during_work;
             // An automatic commit says nothing about the work.
-            let acknowledged = group.committed[handle.position.partition] > handle.position.offset
+            let acknowledged = !seeks
+                && group.committed[handle.position.partition] > handle.position.offset
                 && group.rules(handle.receiver).auto_commit.is_none();
             if !acknowledged {
                 let offset = handle.position.offset.max(partitions.starts[handle.position.partition]);

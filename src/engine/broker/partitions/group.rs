@@ -28,6 +28,8 @@ pub(super) struct ConsumerGroup {
     pub is_held_up: bool,
     /// By partition: offset of the next delivery.
     pub next: Vec<u32>,
+    /// By partition: end of the records that its reader has fetched in one piece, and hands out before those of other partitions.
+    pub fetched_to: Vec<u32>,
     /// By partition: the member that the last rebalance gave it to. It can commit until the next one.
     pub readers: Vec<Option<Receiver>>,
     /// By partition: messages before this offset are redelivered because of that event.
@@ -69,6 +71,10 @@ pub(crate) struct MemberRules {
     pub poll_size: Option<u32>,
     /// Other threads do the work, so the poll timeout does not limit it.
     pub polls_during_work: bool,
+    /// A backlog comes partition by partition.
+    pub fetches_by_partition: bool,
+    /// It begins with the partition of the newest message, not with that of the oldest.
+    pub prefers_newest: bool,
 }
 
 /// The messages that an automatic commit covers.
@@ -93,6 +99,7 @@ impl ConsumerGroup {
             waits_since: None,
             is_held_up: false,
             next: vec![0; partitions],
+            fetched_to: vec![0; partitions],
             readers: vec![None; partitions],
             rewound: vec![(0, 0); partitions],
             deliveries: RedBlackTreeMap::new(),
@@ -135,6 +142,9 @@ impl ConsumerGroup {
         for (partition, next) in self.next.iter().enumerate() {
             print.number(self.committed[partition]);
             print.number(*next);
+            if self.fetched_to[partition] > *next {
+                print.number(self.fetched_to[partition]);
+            }
             print.number(self.rewound[partition].0);
         }
         print.count(self.deliveries.size());
@@ -241,6 +251,7 @@ impl ConsumerGroup {
         if let Some(member) = self.readers[position.partition].and_then(|reader| self.member_mut(reader)) {
             member.poll = None;
         }
+        self.fetched_to[position.partition] = 0;
         let next = &mut self.next[position.partition];
         if position.offset < *next {
             let rewound = &mut self.rewound[position.partition];

@@ -71,6 +71,7 @@ impl Broker {
     /// Clean stop: the receiver leaves its groups at once, even with deliveries in flight.
     pub fn leave(&mut self, receiver: Receiver, events: &mut Vec<BrokerEvent>) {
         for queue in 0..self.queues.len() {
+            self.queues[queue].with_partitions(|state, partitions| partitions.close_poll(state, receiver));
             self.auto_commit(queue as u16, receiver, events);
             self.remove_member(queue as u16, receiver, events);
         }

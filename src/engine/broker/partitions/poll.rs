@@ -1,10 +1,10 @@
 //! Polls: a client takes all waiting records at once, and hands them to its program one by one. The poll timeout covers them all.
 
 use super::group::Poll;
-use super::{LogPosition, PartitionHandle, Partitions};
+use super::{AutoCommit, LogPosition, PartitionHandle, Partitions};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
-use crate::engine::broker::{Broker, InFlight, Message, Receiver};
+use crate::engine::broker::{Broker, InFlight, Message, Queue, Receiver};
 use crate::model::program::QueueSchema;
 
 impl Partitions {
@@ -45,8 +45,8 @@ impl Partitions {
         })
     }
 
-    /// Removes a member. Its client learns of that only at its next poll, so its program still gets the rest of the last one.
-    pub(super) fn remove_member(&mut self, number: usize, receiver: Receiver) {
+    /// The records of a member's last poll that its program has not got yet.
+    fn rest_of_poll(&self, number: usize, receiver: Receiver) -> Vec<LogPosition> {
         let group = &self.groups[number];
         let left = group
             .member(receiver)
@@ -54,8 +54,40 @@ impl Partitions {
             .map_or(0, |poll| poll.left);
         let mut rest: Vec<LogPosition> = self.readable(number, receiver, left).collect();
         rest.sort_shared_by_key(|position| self.message(*position).map(|message| message.number));
+        rest.truncate(left as usize);
+        rest.sort_shared_by_key(|position| {
+            (
+                position.offset >= group.fetched_to[position.partition],
+                position.partition,
+            )
+        });
+        rest
+    }
+
+    /// The Java client closes: its position lies behind its whole last poll, and an automatic commit stores that.
+    pub(super) fn close_poll(&mut self, state: &mut Queue, receiver: Receiver) {
+        let commits = |number: &usize| self.groups[*number].rules(receiver).auto_commit == Some(AutoCommit::Finished);
+        let Some(number) = self.group_of(receiver).filter(commits) else {
+            return;
+        };
+        for position in self.rest_of_poll(number, receiver) {
+            let next = &mut self.groups[number].next[position.partition];
+            *next = (*next).max(position.offset + 1);
+        }
+        if let Some(member) = self.groups[number].member_mut(receiver) {
+            member.poll = None;
+        }
+        let own = state.in_flight.values().filter(|held| held.receiver == receiver);
+        for delivery in Vec::from_iter(own.map(|held| held.delivery)) {
+            state.take_in_flight(delivery);
+        }
+    }
+
+    /// Removes a member. Its client learns of that only at its next poll, so its program still gets the rest of the last one.
+    pub(super) fn remove_member(&mut self, number: usize, receiver: Receiver) {
+        let (rest, group) = (self.rest_of_poll(number, receiver), &self.groups[number]);
         let generation = group.generation;
-        let handles = rest.into_iter().take(left as usize).map(|position| PartitionHandle {
+        let handles = rest.into_iter().map(|position| PartitionHandle {
             group: number,
             generation,
             position,

@@ -263,7 +263,9 @@ impl Kernel<'_> {
         };
         if task.in_line || !task.fetched.is_empty() {
             task.in_line = false;
-            task.fetched = Fifo::new();
+            if self.program.settings.other_rule != Some(crate::model::program::settings::OtherRule::KeepsPrefetched) {
+                task.fetched = Fifo::new();
+            }
             self.cancel_deliveries(id);
             self.world.agenda.add(now + TRAVEL, AgendaEntry::Ask { task: id });
         }

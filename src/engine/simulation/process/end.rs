@@ -10,6 +10,7 @@ use super::PassEnd;
 use crate::base::fact::EventId;
 use crate::engine::invariant::Asserted;
 use crate::model::expression::{ErrorClass, Failure};
+use crate::model::program::settings::OtherRule;
 use crate::model::program::{Intake, TriggerKind};
 use std::rc::Rc;
 
@@ -143,7 +144,10 @@ impl Kernel<'_> {
         } else {
             0
         };
-        let wait = backoff(task.setbacks);
+        let wait = match self.program.settings.other_rule {
+            Some(OtherRule::NoWait) => TRAVEL,
+            _ => backoff(task.setbacks),
+        };
         if wait > TRAVEL {
             task.rests_until = now + wait;
         } else if !task.fetched.is_empty() && is_plain {

@@ -61,6 +61,11 @@ pub(crate) fn caveats(
             .filter(|(_, own)| reads(program, own, broker));
         let client = |service: u16| program.settings.client(service, broker);
         match clause {
+            // Only a run that outlasts a lease can have lost one.
+            Clause::Lease => {
+                queues.any(|(_, queue)| queue.rules.lease.is_some_and(|lease| lease < length))
+                    && readers.any(|(_, own)| !renews(own))
+            }
             _ if assumed.iter().any(|one| one.default.clause == clause) => true,
             Clause::AutoCommit => readers.any(|(number, _)| client(number).auto_commit.is_some()),
             Clause::StartsAt => {

@@ -1,0 +1,208 @@
+//! What client libraries do differently, or a setting of the server decides. A result that rests on the rule of a run names it.
+//!
+//! The design is swept again with the other rule where the engine has that. Otherwise its run shows whether the rule was used.
+
+use crate::engine::simulation::Trace;
+use crate::engine::simulation::trace::{Event, EventKind, Party, StepOutcome};
+use crate::language::outline::{Block, Outline, Words};
+use crate::model::program::settings::{OtherRule, Settings};
+use crate::model::program::{
+    Fault, FaultKind, Instruction, PromiseKind, QueueSchema, Request, Scenario, Service, TriggerKind,
+};
+use std::rc::Rc;
+
+pub(super) struct ClientRule {
+    /// Key of the message `assumes-client`.
+    pub name: &'static str,
+    /// False where it cannot matter.
+    applies: fn(&Scenario) -> bool,
+    pub test: RuleTest,
+}
+
+pub(super) enum RuleTest {
+    /// More runs break a promise with these settings.
+    Sweep(fn(&mut Settings)),
+    /// The run of the text has used the rule.
+    Run(fn(&Scenario, &Outline<'_>, &Trace) -> bool),
+}
+
+static RULES: [ClientRule; 10] = [
+    ClientRule {
+        name: "wait",
+        applies: |design| {
+            has_fault(design, &[FaultKind::Down, FaultKind::Cut])
+                && receives(design, "", |queue| queue.rules.attempts.is_some())
+        },
+        test: RuleTest::Sweep(|settings| settings.other_rule = Some(OtherRule::NoWait)),
+    },
+    ClientRule {
+        name: "prefetch",
+        applies: |design| {
+            let prefetches = triggers(design).any(|kind| matches!(kind, TriggerKind::Receive { prefetch: 2.., .. }));
+            prefetches
+                && receives(design, "rabbitmq", |_| true)
+                && design
+                    .faults
+                    .iter()
+                    .any(|line| !line.fault.kind().is_replaced_in_sweeps())
+        },
+        test: RuleTest::Sweep(|settings| settings.other_rule = Some(OtherRule::KeepsPrefetched)),
+    },
+    ClientRule {
+        name: "abandon",
+        applies: |design| receives(design, "servicebus", |_| true),
+        test: RuleTest::Sweep(|settings| settings.other_rule = Some(OtherRule::Abandons)),
+    },
+    ClientRule {
+        name: "lock-after-crash",
+        applies: |design| receives(design, "servicebus", |_| true),
+        test: RuleTest::Sweep(|settings| {
+            settings
+                .queues
+                .iter_mut()
+                .for_each(|queue| queue.lease_ends_with_connection = false)
+        }),
+    },
+    ClientRule {
+        name: "lock-in-cut",
+        applies: |design| has_fault(design, &[FaultKind::Cut]),
+        test: RuleTest::Run(frees_locks_in_cut),
+    },
+    ClientRule {
+        name: "batch",
+        applies: |design| {
+            let mut code = design.program.services.iter().flat_map(|service| &service.code);
+            code.any(|own| matches!(own, Instruction::ForStart { .. })) && !design.program.databases.is_empty()
+        },
+        test: RuleTest::Run(fails_in_batch),
+    },
+    ClientRule {
+        name: "known-ids",
+        applies: |design| receives(design, "jetstream", |_| true) && has_fault(design, &[FaultKind::Down]),
+        test: RuleTest::Run(|_, _, trace| {
+            let is_restart = |event: &Event| {
+                matches!(
+                    event.kind,
+                    EventKind::Up {
+                        party: Party::Broker(_)
+                    }
+                )
+            };
+            let mut later = trace.events.iter().skip_while(|event| !is_restart(event));
+            later.any(|event| matches!(event.kind, EventKind::Discarded { copy_of: Some(_), .. }))
+        }),
+    },
+    ClientRule {
+        name: "redelivery-delay",
+        applies: |design| {
+            receives(design, "artemis", |_| true)
+                && design
+                    .promises
+                    .iter()
+                    .any(|own| matches!(own.kind, PromiseKind::InOrder { .. }))
+        },
+        test: RuleTest::Run(|_, _, trace| {
+            has(trace, |kind| {
+                matches!(kind, EventKind::Delivery { deliveries: 2.., .. })
+            })
+        }),
+    },
+    ClientRule {
+        name: "closed-session",
+        applies: |design| receives(design, "servicebus", |queue| queue.rules.grouped),
+        test: RuleTest::Run(|_, _, trace| {
+            has(trace, |kind| matches!(kind, EventKind::Exit { .. }))
+                && has(trace, |kind| matches!(kind, EventKind::Exhausted { .. }))
+        }),
+    },
+    // A long poll of a process that has ended can still take a message. That costs one attempt, so only a queue with one loses it.
+    ClientRule {
+        name: "open-poll",
+        applies: |design| receives(design, "sqs", |queue| queue.rules.attempts == Some(1)),
+        test: RuleTest::Run(|_, _, trace| {
+            has(trace, |kind| {
+                matches!(kind, EventKind::Exit { .. } | EventKind::Crash { .. })
+            })
+        }),
+    },
+];
+
+impl ClientRule {
+    /// The rules that can matter for a design.
+    pub fn of(design: &Scenario) -> impl Iterator<Item = &'static ClientRule> {
+        RULES.iter().filter(|rule| (rule.applies)(design))
+    }
+}
+
+pub(super) fn with_settings(design: &Scenario, change: impl FnOnce(&mut Settings)) -> Scenario {
+    let mut design = design.clone();
+    change(Rc::make_mut(&mut Rc::make_mut(&mut design.program).settings));
+    design
+}
+
+fn has_fault(design: &Scenario, kinds: &[FaultKind]) -> bool {
+    design.faults.iter().any(|line| kinds.contains(&line.fault.kind()))
+}
+
+fn has(trace: &Trace, is_it: impl Fn(&EventKind) -> bool) -> bool {
+    trace.events.iter().any(|event| is_it(&event.kind))
+}
+
+fn triggers(design: &Scenario) -> impl Iterator<Item = &TriggerKind> {
+    design
+        .program
+        .services
+        .iter()
+        .flat_map(|service| &service.triggers)
+        .map(|trigger| &trigger.kind)
+}
+
+/// True if a service receives from such a queue of a product whose name begins so. An empty name stands for any broker.
+fn receives(design: &Scenario, product: &str, is_it: impl Fn(&QueueSchema) -> bool) -> bool {
+    triggers(design).any(|kind| {
+        let TriggerKind::Receive { queue, .. } = kind else {
+            return false;
+        };
+        let queue = &design.program.queues[usize::from(*queue)];
+        let own = design.program.brokers[usize::from(queue.broker)].product;
+        own.map_or("", |own| own.name).starts_with(product) && is_it(queue)
+    })
+}
+
+/// The SQL steps of a run, each with its service, line and outcome.
+fn statements(trace: &Trace) -> impl Iterator<Item = (&Service, u32, &StepOutcome)> {
+    trace.events.iter().filter_map(|event| {
+        let EventKind::Step {
+            step, line, outcome, ..
+        } = &event.kind
+        else {
+            return None;
+        };
+        let service = trace.program.service_of(event.instance?)?;
+        matches!(service.request(*step, *line)?, Request::Sql { .. }).then_some((service, *line, outcome))
+    })
+}
+
+/// A service that has transactions or locks loses a statement in a cut, and another process uses its database.
+fn frees_locks_in_cut(design: &Scenario, outline: &Outline<'_>, trace: &Trace) -> bool {
+    let mut lost = statements(trace)
+        .filter(|(.., outcome)| matches!(outcome, StepOutcome::RequestLost { .. } | StepOutcome::ReplyLost { .. }));
+    lost.any(|(service, ..)| {
+        let is_cut = |fault: &Fault| matches!(fault, Fault::Cut(one, other, ..) if *one == service.name || *other == service.name);
+        let blocks = outline.declared("service").filter(|block| *block.name() == *service.name).flat_map(Block::descendants);
+        let mut words = blocks.flat_map(|block| &block.words);
+        let shares = |other: &&Service| other.databases.iter().any(|database| service.databases.contains(database));
+        let users: u32 = design.program.services.iter().filter(shares).map(|other| u32::from(other.instances)).sum();
+        users > 1 && trace.faults().iter().any(is_cut) && words.any(|word| word.is("begin") || word.text.contains("advisory_lock"))
+    })
+}
+
+fn fails_in_batch(_: &Scenario, outline: &Outline<'_>, trace: &Trace) -> bool {
+    let blocks = outline.declared("service").flat_map(Block::descendants);
+    let batches = Vec::from_iter(
+        blocks
+            .filter(|block| block.words.has("for each"))
+            .map(|block| block.line),
+    );
+    statements(trace).any(|(_, line, outcome)| batches.contains(&line) && matches!(outcome, StepOutcome::Failed(_)))
+}

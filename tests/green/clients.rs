@@ -1,0 +1,105 @@
+//! Polls, partitions, and what a client library decides: a text has the result of the real system, or names the rule that it rests on.
+
+use super::{command, fixture, replaced, swept};
+use crate::support;
+
+fn text(name: &str) -> String {
+    fixture(&format!("../clients/{name}"))
+}
+
+#[test]
+fn a_poll_and_a_backlog_are_as_in_kafka() {
+    for (name, kinds) in [
+        ("auto-commit-deploy", &["lost", "lost"][..]),
+        ("key-is-event-id", &["out of order"]),
+        ("parallel-commit-after-rebalance", &["duplicate"]),
+        ("parallel-failed-handler", &[]),
+    ] {
+        assert_eq!(support::kinds(&text(name)), kinds, "{name}");
+    }
+}
+
+#[test]
+fn a_wrong_key_is_a_doubt_however_its_values_fall() {
+    let design = |key: &str, partitions: u32| {
+        let text = replaced(&text("key-is-event-id"), "times 5", "times 3");
+        replaced(&text, "key = seq", key).replace("partitions 2", &format!("partitions {partitions}"))
+    };
+    for partitions in 2..6 {
+        for key in ["key = seq", "key = 2 * seq", "key = 'event-' || seq", "body = 'no key'"] {
+            let sweep = swept(&design(key, partitions));
+            assert!(
+                !sweep.verdict().is_healthy() || !sweep.doubts().is_empty(),
+                "{key}, {partitions}"
+            );
+        }
+        let right = swept(&design("key = 7", partitions));
+        assert!(right.verdict().is_healthy() && right.doubts().is_empty());
+    }
+}
+
+#[test]
+fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
+    for (name, said, (harmful, harmless)) in [
+        (
+            "quorum-database-restart",
+            "a plain client takes it again at once",
+            ("down d at 1s for 10s", "down d at 20s for 10s"),
+        ),
+        (
+            "prefetch-after-connection-loss",
+            "still handles them",
+            ("down b during Mailer.rest.1", "down b during Mailer.rest.3"),
+        ),
+        (
+            "servicebus-handler-throws",
+            "abandons it at once",
+            ("down d at 1s", "down d at 9min"),
+        ),
+        (
+            "servicebus-crash-keeps-lock",
+            "may keep it locked",
+            ("set v = :m.id", "set v = greatest(v, :m.id)"),
+        ),
+        (
+            "cut-client-keeps-lock",
+            "PostgreSQL keeps them",
+            ("after WorkerA.select-jobs.1", "at 30s"),
+        ),
+        (
+            "jdbc-batch-one-duplicate",
+            "a JDBC batch",
+            ("values (:m.id) for", "values (:m.id) on conflict do nothing for"),
+        ),
+        (
+            "jetstream-dedupe-restart",
+            "forgets them",
+            ("down b at 10s", "down b at 5min"),
+        ),
+        (
+            "artemis-redelivery-delay",
+            "has no `redelivery-delay`",
+            ("refuse Books.insert-history.1", ""),
+        ),
+        (
+            "servicebus-session-closed",
+            "keeps blocking",
+            ("m.id = 1 exit", "m.id = 9 exit"),
+        ),
+        (
+            "sqs-poll-of-dead-process",
+            "open long poll",
+            ("attempts 1", "attempts 3"),
+        ),
+        (
+            "servicebus-long-work",
+            "does so by itself",
+            ("    call printer", "    keep m every 30s\n    call printer"),
+        ),
+    ] {
+        let (_, out) = command(&["run"], &text(name));
+        assert!(out.contains(said), "{name}: {out}");
+        let (_, out) = command(&["run"], &replaced(&text(name), harmful, harmless));
+        assert!(!out.contains(said), "{name}, harmless: {out}");
+    }
+}
