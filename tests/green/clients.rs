@@ -17,6 +17,8 @@ fn a_poll_and_a_backlog_are_as_in_kafka() {
     ] {
         assert_eq!(support::kinds(&text(name)), kinds, "{name}");
     }
+    let (_, out) = command(&["run"], &text("auto-commit-deploy"));
+    assert!(out.contains("behind its whole last poll"), "{out}");
 }
 
 #[test]

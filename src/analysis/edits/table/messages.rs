@@ -6,6 +6,9 @@ use crate::base::value::Value;
 use crate::language::outline::{Splice, Word, Words};
 use crate::model::program::Relation;
 
+/// Makes an id from the fields of a `publish` and its old id.
+type NewId<'f> = dyn Fn(&[Word<'_>], &[Word<'_>]) -> Option<String> + 'f;
+
 /// The fields of each `publish` to a queue, or to a topic that has it.
 fn publishes<'e>(editable: &'e Editable<'e>, queue: &str) -> Vec<&'e [Word<'e>]> {
     let mut topics = Vec::from_iter(editable.members("broker", "topic"));
@@ -71,7 +74,7 @@ pub fn own_id(editable: &Editable<'_>) -> Vec<String> {
         });
         let Some((one, other)) = shared else { continue };
         let sent = publishes(editable, &queue.name);
-        let with_id = |id: &dyn Fn(&[Word<'_>], &[Word<'_>]) -> Option<String>| -> Option<Vec<Splice>> {
+        let with_id = |id: &NewId<'_>| -> Option<Vec<Splice>> {
             let new = sent
                 .iter()
                 .map(|fields| field(fields, "id").and_then(|old| Some((old.span(), id(fields, old)?))));

@@ -108,6 +108,12 @@ impl LostItem<'_, '_> {
             let incident = trace.interruption(began).or_else(|| trace.failures(pass).next_back());
             incident.or(later.map(|end| trace.incident(end)))
         });
+        let at = trace.event(moved)?.at;
+        let mut same_time = (0..).zip(&trace.trace.events).filter(|(_, event)| event.at == at);
+        let exit = same_time.find(|(_, event)| matches!(event.kind, EventKind::Exit { .. }));
+        if let Some((exit, _)) = exit.filter(|_| !is_skipped && attempt.is_none()) {
+            return say!(trace, [exit, moved] => why_poll_closed(who(exit)));
+        }
         if !is_skipped {
             let end = end?;
             return say!(trace, [end.event, moved] => why_auto_committed(clause(end)));
