@@ -39,6 +39,7 @@ const FACTS: &[(&str, FactTest)] = &[
     ("WHO failed at", |s| {
         s.ends(|outcome| matches!(outcome, StepOutcome::Failed(_)))
     }),
+    ("WHO shut down", |s| s.has(|e| matches!(e.kind, EventKind::Exit { .. }))),
     ("WHO stopped waiting", |s| {
         s.has(|e| matches!(e.kind, EventKind::GaveUp { .. }))
     }),

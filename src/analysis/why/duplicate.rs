@@ -158,14 +158,9 @@ impl<'a, 's> Fork<'a, 's> {
                 say!(trace, [sent] => why_two_queues(place(queues[1]), place(queues[0]), who(sent)))
             }
             (Some(_), Some(_)) => self.redriven(second),
-            _ => self.each_change(first, second, other).or_else(|| {
-                self.found_again(TwoAttempts {
-                    first,
-                    second,
-                    one,
-                    other,
-                })
-            }),
+            _ => self
+                .each_change(first, second, other)
+                .or_else(|| self.found_again(self.attempts(one, other)?)),
         }
     }
 
@@ -222,12 +217,8 @@ impl<'a, 's> Fork<'a, 's> {
     fn taken_by_writer_and_reader(&self) -> Option<Reason> {
         let attempts = self.attempts(self.first, self.second)?;
         let (_, row) = self.trace.row_taken(attempts.other)?;
-        attempts
-            .first
-            .steps
-            .contains(&self.trace.inserter(row)?)
-            .then_some(())?;
-        self.found_again(attempts)
+        let is_writer = attempts.first.steps.contains(&self.trace.inserter(row)?);
+        self.found_again(attempts).filter(|_| is_writer)
     }
 
     /// Two steps without a common origin did the same work.

@@ -36,12 +36,8 @@ impl TraceQuery<'_> {
         let hops = earlier.flat_map(|id| self.journeys.hops_of(id));
         let mut rows = hops.filter(|hop| {
             let is_row = matches!(hop.entry.relation, Relation::Table { .. }) && hop.kind != HopKind::Refused;
-            is_row
-                && self
-                    .journeys
-                    .of_entry(hop.entry)
-                    .iter()
-                    .any(|item| items.contains(item))
+            let own = self.journeys.of_entry(hop.entry);
+            is_row && own.iter().any(|item| items.contains(item))
         });
         let is_foreign = |row: Entry| match self.versions(row).next() {
             Some(first) => first.stamp == INITIAL || self.history.pass_of(first.stamp.event) != pass,

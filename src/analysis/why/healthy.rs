@@ -221,11 +221,8 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
     };
     // The pass of another message has work of its own, and may only look at the row.
     let may_resume = |other: &&Pass| other.began_at() > at && (other.message.is_none() || pass.message.is_none());
-    if let Some(reason) = trace
-        .passes()
-        .filter(may_resume)
-        .find_map(|later| position_kept(trace, later, &touched))
-    {
+    let mut resuming = trace.passes().filter(may_resume);
+    if let Some(reason) = resuming.find_map(|later| position_kept(trace, later, &touched)) {
         return Some(reason);
     }
     let mut later = trace.passes().filter(may_resume).filter_map(takes);
@@ -246,15 +243,9 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
 /// A pass found one of these rows behind a position that its block keeps in another table.
 fn position_kept(trace: &TraceQuery<'_>, pass: &Pass, rows: &[Entry]) -> Option<Reason> {
     let (block, program) = (trace.block(pass)?, trace.program);
-    let written = Vec::from_iter(
-        block
-            .steps(program)
-            .flat_map(|(.., request)| program.written_by(request)),
-    );
-    let position = block
-        .inputs(program)
-        .into_iter()
-        .find(|table| written.contains(table))?;
+    let (steps, inputs) = (block.steps(program), block.inputs(program));
+    let written = Vec::from_iter(steps.flat_map(|(.., request)| program.written_by(request)));
+    let position = inputs.into_iter().find(|table| written.contains(table))?;
     let is_behind = |id, row: Entry| trace.statement(id).is_some_and(|own| reads_behind(own, row.relation));
     let is_read = |id, row: Entry| rows.contains(&row) && !written.contains(&row.relation) && is_behind(id, row);
     let look = pass.first_step(|id| trace.found(*id).any(|row| is_read(*id, row)))?;

@@ -13,12 +13,7 @@ pub(super) enum TableAccess {
 impl TableAccess {
     /// The table of a statement, and what it does there.
     pub fn of(request: &Request) -> Option<(Relation, TableAccess)> {
-        let Request::Sql {
-            database, statement, ..
-        } = request
-        else {
-            return None;
-        };
+        let (database, statement) = request.sql()?;
         let access = |statement: &Statement| match statement {
             Statement::Select(select) => Some((select.source_table()?, TableAccess::Reads)),
             Statement::Insert(insert) => Some((insert.table, TableAccess::Inserts)),
@@ -29,7 +24,6 @@ impl TableAccess {
         // A `with` is about the table that it changes, even if its last statement only selects.
         let steps = statement.steps();
         let (table, touch) = access(statement.main()).or_else(|| steps.into_iter().find_map(access))?;
-        let database = *database;
         Some((Relation::Table { database, table }, touch))
     }
 }

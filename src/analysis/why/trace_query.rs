@@ -117,10 +117,7 @@ impl<'a> TraceQuery<'a> {
     }
 
     pub fn statement(&self, id: EventId) -> Option<&'a Statement> {
-        match self.request(id)? {
-            Request::Sql { statement, .. } => Some(statement),
-            _ => None,
-        }
+        Some(self.request(id)?.sql()?.1)
     }
 
     /// The name of a step's event.

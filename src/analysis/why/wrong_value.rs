@@ -200,13 +200,8 @@ pub(super) fn old_value(case: &Case<'_, '_>) -> Option<Reason> {
             let (pass, mut asked) = (trace.pass_at(write)?, trace.pass(by).into_iter());
             let refused =
                 asked.find_map(|id| Some((id, trace.row_that_refused(id).filter(|job| trace.had_row(pass, *job))?)));
-            Some(
-                reason.and(
-                    refused.and_then(
-                        |(id, job)| say!(trace, [id] => why_key_exists(place(job.relation), step(id), who(id))),
-                    ),
-                ),
-            )
+            let Some((id, job)) = refused else { return Some(reason) };
+            Some(reason.and(say!(trace, [id] => why_key_exists(place(job.relation), step(id), who(id)))))
         })
     })
 }

@@ -244,6 +244,18 @@ pub enum Request {
     },
 }
 
+impl Request {
+    /// The database and the statement of an SQL request.
+    pub(crate) fn sql(&self) -> Option<(u16, &Statement)> {
+        match self {
+            Request::Sql {
+                database, statement, ..
+            } => Some((*database, statement)),
+            _ => None,
+        }
+    }
+}
+
 /// Command of a transaction on a broker. The last three have the identifier of the prepared transaction, a text.
 #[derive(Clone, Debug, PartialEq)]
 pub enum TransactionAction {

@@ -49,19 +49,11 @@ impl<'a> TraceQuery<'a> {
         if let Some(step) = lookup.event {
             return self.found(step).collect();
         }
-        let (
-            Some((
-                _,
-                Request::Sql {
-                    database, statement, ..
-                },
-            )),
-            Some(parameters),
-        ) = (self.step_at(lookup), self.history.parameters(lookup))
-        else {
+        let sql = self.step_at(lookup).and_then(|(_, request)| request.sql());
+        let Some(((database, statement), parameters)) = sql.zip(self.history.parameters(lookup)) else {
             return Vec::new();
         };
-        let (database, last) = (*database, &self.trace.last);
+        let last = &self.trace.last;
         let schema = &self.program.databases[usize::from(database)].tables;
         let rows = last.database(database);
         let rows = rows.found_rows(schema, !0, statement, parameters, last.now());
@@ -114,8 +106,7 @@ impl<'a> TraceQuery<'a> {
             let (cell, write) = (None, self.last_write(row, &[], before));
             return Some((Miss { row, cell, write }, false));
         }
-        let (Request::Sql { statement, .. }, Relation::Table { database, table }) =
-            (self.step_at(lookup)?.1, row.relation)
+        let ((_, statement), Relation::Table { database, table }) = (self.step_at(lookup)?.1.sql()?, row.relation)
         else {
             return None;
         };
@@ -169,14 +160,7 @@ impl<'a> TraceQuery<'a> {
 
     /// The last write of a value that a statement compares these columns with, such as the position of a reader.
     pub fn write_of_bound(&self, lookup: Lookup, table: Relation, columns: &[u16]) -> Option<DecidingWrite> {
-        let Request::Sql {
-            database,
-            ref statement,
-            ..
-        } = *self.step_at(lookup)?.1
-        else {
-            return None;
-        };
+        let (database, statement) = self.step_at(lookup)?.1.sql()?;
         let (reads, mut writes) = (self.trace.decisions().parameters(lookup), Vec::new());
         let mut add = |part: &Expr| match part {
             Expr::Parameter(slot) => {

@@ -11,15 +11,8 @@ use crate::model::sql::Statement;
 
 impl<'s> Fork<'_, 's> {
     pub(super) fn found_again(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
-        let (
-            trace,
-            TwoAttempts {
-                first,
-                second,
-                one,
-                other,
-            },
-        ) = (self.trace, attempts);
+        let (trace, first, second) = (self.trace, attempts.first, attempts.second);
+        let (one, other) = (attempts.one, attempts.other);
         let shared = self.shared_row(attempts);
         let is_same_change = trace.followed(first).is_some() && trace.followed(first) == trace.followed(second);
         let looked = shared
@@ -152,12 +145,7 @@ impl<'s> Fork<'_, 's> {
 
     /// A row that the first pass had written, such as a lock, and that the second one changed before its own effect.
     fn taken_over(&self, attempts: TwoAttempts<'s>) -> Option<(EventId, Entry)> {
-        let (
-            trace,
-            TwoAttempts {
-                first, second, other, ..
-            },
-        ) = (self.trace, attempts);
+        let (trace, first, second, other) = (self.trace, attempts.first, attempts.second, attempts.other);
         let steps = second.steps.iter().copied().filter(|id| *id < other);
         let mut taken = steps.flat_map(|id| trace.changed(id).map(move |row| (id, row)));
         let (at, row) = taken.find(|(at, row)| first.steps.iter().any(|id| id < at && trace.changes_row(*id, *row)))?;
@@ -176,15 +164,8 @@ impl<'s> Fork<'_, 's> {
 
     /// The event at which the second pass found a row that the first one had before its effect, and that row.
     pub(super) fn shared_row(&self, attempts: TwoAttempts<'s>) -> Option<(EventId, Entry)> {
-        let (
-            trace,
-            TwoAttempts {
-                first,
-                second,
-                one,
-                other,
-            },
-        ) = (self.trace, attempts);
+        let (trace, first, second) = (self.trace, attempts.first, attempts.second);
+        let (one, other) = (attempts.one, attempts.other);
         let before = |pass: &Pass, until: EventId| -> Vec<EventId> {
             let steps = pass.steps.iter().copied();
             steps

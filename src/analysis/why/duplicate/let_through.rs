@@ -150,12 +150,8 @@ impl<'s> Fork<'_, 's> {
             rows.map(|row| (row, *id))
         });
         let mut had: Vec<(Entry, EventId)> = had.collect();
-        had.sort_shared_by_key(|(row, _)| {
-            (
-                !trace.journeys.of_entry(*row).iter().any(|item| items.contains(item)),
-                *row,
-            )
-        });
+        let is_own = |row: Entry| trace.journeys.of_entry(row).iter().any(|item| items.contains(item));
+        had.sort_shared_by_key(|(row, _)| (!is_own(*row), *row));
         had.dedup_by_key(|(row, _)| *row);
         had.truncate(ROWS_MAX);
         let mut writes = Vec::new();

@@ -42,7 +42,6 @@ pub(in super::super) fn redelivered(
     let released = released.map(|(id, _)| id);
     let delivery = EndedDelivery {
         trace,
-        queue: message.0,
         message,
         one,
         again,
@@ -59,7 +58,6 @@ pub(in super::super) fn redelivered(
 
 struct EndedDelivery<'a, 's> {
     trace: &'a TraceQuery<'s>,
-    queue: u16,
     message: MessageRef,
     one: EventId,
     again: EventId,
@@ -72,7 +70,7 @@ struct EndedDelivery<'a, 's> {
 
 impl EndedDelivery<'_, '_> {
     fn copied(&self) -> Option<Reason> {
-        let (trace, queue) = (self.trace, Relation::Queue(self.queue));
+        let (trace, queue) = (self.trace, Relation::Queue(self.message.0));
         let copy = trace.event(self.again)?.cause?;
         matches!(trace.kind(copy)?, EventKind::Copied { .. }).then_some(())?;
         Some(say!(trace, [copy] => why_delivered_again(place(queue)))?.naming(copy))
@@ -85,11 +83,8 @@ impl EndedDelivery<'_, '_> {
         (pass.end == PassOutcome::Done && !pass.outlasts(self.until) && !pass.has_step(answers)).then_some(())?;
         let (branch, ack) = trace.branch_without(pass, &[], |_, request| matches!(request, Request::Ack(_)))?;
         // A counter in memory leaves the acknowledgement to a later pass.
-        (!branch
-            .reads
-            .iter()
-            .any(|read| matches!(read, BranchRead::Memory { .. })))
-        .then_some(())?;
+        let is_memory = |read: &BranchRead| matches!(read, BranchRead::Memory { .. });
+        (!branch.reads.iter().any(is_memory)).then_some(())?;
         let reason = say!(trace, pass.last_event() => why_not_acknowledged(who(pass.instance)))?;
         let failure = trace.state(trace.failures(pass).next_back());
         Some(reason.and(trace.skip(branch, ack, &[]).map(|skip| skip.reason).or(failure)))
@@ -140,7 +135,7 @@ impl EndedDelivery<'_, '_> {
     /// An outage of the broker ends connections, and so deliveries without a lease.
     fn party_down(&self) -> Option<Reason> {
         let trace = self.trace;
-        let broker = Party::Broker(trace.program.queues[usize::from(self.queue)].broker);
+        let broker = Party::Broker(trace.program.queues[usize::from(self.message.0)].broker);
         let down = trace.first_between(
             self.one,
             self.until + 1,
@@ -151,12 +146,12 @@ impl EndedDelivery<'_, '_> {
 
     /// A frozen process keeps its connection, its lease or its partitions only for a time.
     fn frozen(&self) -> Option<Reason> {
-        let (trace, queue) = (self.trace, Relation::Queue(self.queue));
+        let (trace, queue) = (self.trace, Relation::Queue(self.message.0));
         let pause = trace.pause_between(self.pass.instance, self.one, self.until)?;
         let ended_at = trace.event(self.until)?.at;
         let reason = match *trace.kind(pause)? {
             EventKind::Pause { until, .. } if until < ended_at => None,
-            _ if trace.is_partitioned(self.queue) => {
+            _ if trace.is_partitioned(self.message.0) => {
                 say!(trace, [pause] => why_partition_lost_in_pause(place(queue), who(pause)))
             }
             _ if self.closed().is_some() => say!(trace, [pause] => why_connection_closed_in_pause(who(pause))),
@@ -215,8 +210,8 @@ impl EndedDelivery<'_, '_> {
 
     /// Deliveries are counted per consumer group. If the second one also has the count 1, it went to another group.
     fn other_group(&self) -> Option<Reason> {
-        let (trace, again, queue) = (self.trace, self.again, Relation::Queue(self.queue));
-        trace.is_partitioned(self.queue).then_some(())?;
+        let (trace, again, queue) = (self.trace, self.again, Relation::Queue(self.message.0));
+        trace.is_partitioned(self.message.0).then_some(())?;
         if matches!(trace.kind(again)?, EventKind::Delivery { deliveries: 1, .. }) {
             return say!(trace, [again] => why_other_group(who(self.one), place(queue), who(again)));
         }

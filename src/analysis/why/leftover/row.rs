@@ -150,13 +150,8 @@ impl<'s> LeftRow<'_, 's> {
             .finders()
             .any(|(pass, _)| pass.has_step(|id| trace.changes_row(id, self.row)));
         let unchanged = || say!(trace, [look] => why_leaves_it(place(table), who(look))).filter(|_| !is_changed);
-        Some(
-            trace
-                .left_loop(look, self.row)
-                .or_else(skip)
-                .or_else(unchanged)?
-                .and_shows(look),
-        )
+        let reason = trace.left_loop(look, self.row).or_else(skip).or_else(unchanged);
+        Some(reason?.and_shows(look))
     }
 
     /// True if a later row matches a statement and was never found.

@@ -76,29 +76,22 @@ impl LostItem<'_, '_> {
             _ => None,
         };
         let leads_on = |group: u16| {
-            self.routes
-                .takers(queue)
-                .any(|block| group_of(block.kind(trace.program)) == Some(group))
+            let mut takers = self.routes.takers(queue);
+            takers.any(|block| group_of(block.kind(trace.program)) == Some(group))
         };
         let moves = trace.events_of(message).filter_map(|(id, kind)| match *kind {
-            EventKind::Record {
-                change: RecordChange::Skipped { group },
-                ..
-            } => Some((id, group, true)),
-            EventKind::Record {
-                change: RecordChange::AutoCommitted { group },
-                ..
-            } => Some((id, group, false)),
+            EventKind::Record { change, .. } => match change {
+                RecordChange::Skipped { group } => Some((id, group, true)),
+                RecordChange::AutoCommitted { group } => Some((id, group, false)),
+                _ => None,
+            },
             _ => None,
         });
         let (moved, group, is_skipped) = moves.filter(|(_, group, _)| leads_on(*group)).last()?;
         // A pass that was interrupted before its first step has no block.
         let attempt = trace.attempts(message).rfind(|pass| {
-            let mut triggers = trace
-                .service(pass.instance)
-                .into_iter()
-                .flat_map(|service| &service.triggers);
-            triggers.any(|trigger| group_of(&trigger.kind) == Some(group))
+            let triggers = trace.service(pass.instance).map_or(&[][..], |own| &own.triggers);
+            triggers.iter().any(|trigger| group_of(&trigger.kind) == Some(group))
         });
         let end = attempt.and_then(|pass| {
             let began = pass.began_by?;
