@@ -144,6 +144,10 @@ fn every_reason_is_reached() {
         known += &(deciding::explanation(&text, Language::En) + "\n");
     }
     known += &deciding::explanation(include_str!("../fixtures/doubts/state-after-call.crash"), Language::En);
+    known += &deciding::explanation(
+        include_str!("../fixtures/clients/auto-commit-deploy.crash"),
+        Language::En,
+    );
     let messages = [
         include_str!("../../locales/en/run.ftl"),
         include_str!("../../locales/en/explanations.ftl"),

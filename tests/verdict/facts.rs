@@ -181,6 +181,23 @@ impl Stated<'_> {
 
     /// The rows that a step found or changed.
     fn rows_of(&self, id: u32) -> Vec<(Relation, u64)> {
+        // The history does not say which row a select got after it had waited for a lock, so any row of the place counts.
+        let event = &self.trace.events[id as usize];
+        let has_rows = matches!(
+            event.kind,
+            EventKind::Step {
+                outcome: StepOutcome::Rows(1..),
+                ..
+            }
+        );
+        if let Some(place) = self.place.filter(|_| has_rows && event.at > event.sent_at + 1) {
+            let own = self.facts().map(|fact| (place, fact.identity));
+            return own.chain(self.recorded_rows(id)).collect();
+        }
+        self.recorded_rows(id)
+    }
+
+    fn recorded_rows(&self, id: u32) -> Vec<(Relation, u64)> {
         let step = self.trace.history().step(id).into_iter();
         step.flat_map(|step| {
             step.found
