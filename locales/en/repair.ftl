@@ -164,7 +164,7 @@ offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact borde
 offer-longer-faults = A longer pause or outage may bring the failure back.
 offer-call-in-transaction = The transaction stays open while { $party } works. It holds its connection and its locks that long, and no other process sees its rows or can take over.
 # Arguments: $holder, $time
-offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Whoever needs these rows waits that long.
+offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Other transactions that change these rows must wait.
 offer-borrowed-id = The message has no id, so the inbox takes { $field } for it. A later message with the same { $field } is skipped: give each message an id of its own.
 # Arguments: $holder, $time, $waiter
 offer-slow-lock-waiter = { $holder } now holds its row locks during its work, so { $waiter } waits up to { $time }.
