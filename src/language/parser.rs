@@ -23,12 +23,12 @@ use super::lines::SourceLine;
 use crate::base::limits;
 use crate::base::value::{Name, Value};
 use crate::model::program::{ExpectedFinding, FaultLine, FindingKind};
-pub use unread::Unread;
+pub(crate) use unread::Unread;
 
 #[derive(Default)]
 pub struct Parser {
     pub diagnostics: Vec<Diagnostic>,
-    pub unread: Unread,
+    pub(crate) unread: Unread,
     /// Blocks around the current statement.
     levels: usize,
 }

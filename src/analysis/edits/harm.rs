@@ -1,6 +1,6 @@
 //! Harm that no promise sees: an edit changes the outcome of a run that was right, or the conditions under which a statement runs.
 
-use super::reading::{action, does, ends_pass, exits, main_path, sends, writes};
+use super::reading::{action, all_borders, does, ends_pass, exits, sends, transaction_at, writes};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::trace::Ended;
@@ -79,13 +79,10 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
 /// Counts the branches that write within a transaction and then leave without its commit, such as a handler that notes a failure.
 fn uncommitted_branches(outline: &Outline<'_>) -> usize {
     let of_trigger = |trigger: &Block<'_>| {
-        let path = main_path(trigger);
+        let borders = all_borders(trigger);
         let is_uncommitted = |branch: &&Block<'_>| {
-            let mut borders = path
-                .iter()
-                .filter(|border| border.line < branch.line && does(border, &["begin", "commit"]));
             let has = |test: fn(&Block<'_>) -> bool| branch.children.iter().any(test);
-            borders.next_back().is_some_and(|border| does(border, &["begin"]))
+            transaction_at(&borders, branch.line).is_some()
                 && has(writes)
                 && has(exits)
                 && !has(|line| does(line, &["commit", "rollback"]))
@@ -127,8 +124,9 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
         let party = action(border).behind("on").unwrap_or_default();
         outline.declared("broker").any(|broker| party.begins(broker.name()))
     };
-    let mut borders = main_path(trigger);
-    borders.retain(|block| does(block, &["begin", "commit"]));
+    let (of_brokers, of_databases): (Vec<_>, Vec<_>) = all_borders(trigger)
+        .into_iter()
+        .partition(|border| is_of_broker(border));
     let line = |block: &Block<'_>| {
         let role = match () {
             () if ends_pass(block) => LineRole::Exit,
@@ -136,12 +134,11 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
             () if does(block, &["ack"]) => LineRole::Acknowledgement,
             () => return None,
         };
-        let mut own = borders.iter().filter(|border| is_of_broker(border) != writes(block));
-        let last = own.rfind(|border| border.line < block.line);
+        let borders = if writes(block) { &of_databases } else { &of_brokers };
         Some(Line {
             code: outline.code(&block.words),
             role,
-            is_in_transaction: last.is_some_and(|border| does(border, &["begin"])) && !does(block, &["call"]),
+            is_in_transaction: transaction_at(borders, block.line).is_some() && !does(block, &["call"]),
         })
     };
     trigger.descendants().into_iter().filter_map(line).collect()

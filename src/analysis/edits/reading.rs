@@ -138,10 +138,16 @@ pub fn main_path<'b>(owner: &'b Block<'b>) -> Vec<&'b Block<'b>> {
         .collect()
 }
 
+/// The `begin` and `commit` lines on the main path of a trigger.
+pub(super) fn all_borders<'b>(trigger: &'b Block<'b>) -> Vec<&'b Block<'b>> {
+    let is_border = |block: &&Block<'_>| does(block, &["begin", "commit"]);
+    main_path(trigger).into_iter().filter(is_border).collect()
+}
+
 /// The `begin` and `commit` lines of a database on the main path of a trigger.
 pub fn borders<'b>(trigger: &'b Block<'b>, database: &Block<'_>) -> Vec<&'b Block<'b>> {
-    let is_border = |block: &&Block<'_>| does(block, &["begin", "commit"]) && is_on(action(block), database);
-    main_path(trigger).into_iter().filter(is_border).collect()
+    let is_own = |block: &&Block<'_>| is_on(action(block), database);
+    all_borders(trigger).into_iter().filter(is_own).collect()
 }
 
 /// The `begin` of the transaction that is open at a line.

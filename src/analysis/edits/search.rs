@@ -127,9 +127,9 @@ impl OfferSearch {
                 return findings.end_exploration();
             };
             for name in proposal.names() {
-                findings
-                    .tried_edits
-                    .extend(Some(name).filter(|name| !findings.tried_edits.contains(name)));
+                if !findings.tried_edits.contains(&name) {
+                    findings.tried_edits.push(name);
+                }
             }
             let Some(candidate) = Candidate::of(proposal, &findings.original.candidate) else {
                 return;

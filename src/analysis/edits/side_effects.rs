@@ -114,19 +114,10 @@ impl SideEffects {
 
 /// The tables in which a statement locks the rows that it finds.
 fn locked_by(request: &Request, program: &Program) -> Vec<Relation> {
-    match request {
-        Request::Sql {
-            database,
-            statement: Statement::Select(select),
-            ..
-        } if select.lock.is_some() => {
+    match request.sql() {
+        Some((database, Statement::Select(select))) if select.lock.is_some() => {
             let tables = select.tables().into_iter();
-            tables
-                .map(|table| Relation::Table {
-                    database: *database,
-                    table,
-                })
-                .collect()
+            tables.map(|table| Relation::Table { database, table }).collect()
         }
         _ => program.written_by(request),
     }

@@ -11,7 +11,7 @@ struct FieldVersion {
     selection: Range<usize>,
 }
 
-/// What the last input did, if the next one can belong to the same step.
+/// The kind of a keystroke. Keystrokes of one kind in a row form one undo step, and so do a word and the spaces after it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Burst {
     Word,

@@ -108,7 +108,7 @@ pub enum Mistake {
     Routine(String),
 }
 
-/// What [`Mistake::NotPostgres`] wants for whole tables.
+/// The value of `wanted` that marks a [`Mistake::NotPostgres`] as an error about a whole script. The released enum cannot gain a variant.
 const IMPORT: &str = "crashpoint import";
 
 impl Mistake {

@@ -139,7 +139,7 @@ pub fn explain(text: &str, checked: CheckedText) -> Vec<Diagnostic> {
     if let Some(only) = headers::no_program(&source, &crate::language::sorted(checked.diagnostics.clone())) {
         return vec![only];
     }
-    without_consequences(text, crate::language::sorted(rounds::all_errors(text, checked)))
+    without_consequences(text, crate::language::sorted(rounds::all_errors(&source, checked)))
 }
 
 /// The errors of one version of a text in source order, without those that only follow from a part that was not read.

@@ -3,6 +3,7 @@
 //! Two lines are joined only if the first cannot end a statement, or the second cannot begin one.
 
 use super::flat::{FlatLine, is_among, takes_block};
+use crate::language::fault::FAULT_LINE_WORDS;
 use crate::language::lexer::Token;
 
 /// Beginnings of a line that continues any statement or promise.
@@ -27,11 +28,9 @@ const UNFINISHED: &str = "and or not where from set select into in is = <> != < 
 const BEGINNINGS: &str = "database broker outside service promise expect create alter table queue topic title about until memory client \
     every handle receive follow begin commit rollback insert update delete select publish ack nack call sleep if else for try repeat done";
 
-const FAULTS: &str = "crash stop pause lose refuse delay down cut deliver reorder";
-
 const ERROR_CLASSES: &str = "duplicate serialization deadlock aborted refused unreachable timeout error";
 
-/// What the lines of a statement have said so far.
+/// The state of a statement after the lines that have been read.
 #[derive(Default)]
 struct OpenStatement {
     indentation: usize,
@@ -43,8 +42,7 @@ struct OpenStatement {
     has_with: bool,
     /// An `insert` without its rows.
     lacks_rows: bool,
-    /// A `with` without its statement.
-    lacks_verb: bool,
+    /// It has a `select`, `insert`, `update` or `delete` outside parentheses.
     has_verb: bool,
     cases: i32,
     parentheses: i32,
@@ -72,7 +70,6 @@ impl OpenStatement {
                 self.is_sql = true;
                 self.has_verb |= self.parentheses == 0;
             }
-            self.lacks_verb = self.has_with && self.is_sql && !self.has_verb;
         }
     }
 
@@ -81,6 +78,7 @@ impl OpenStatement {
         let begins = |clauses: &str| clauses.split(',').any(|clause| is_clause(&next.tokens, clause));
         let is_sql = self.is_sql || self.is_definition;
         let is_handler = next.tokens.get(1).is_some_and(|class| is_among(class, ERROR_CLASSES));
+        let lacks_verb = self.has_with && self.is_sql && !self.has_verb;
         let is_ended = last.last().is_some_and(|token| token.is_symbol(";"));
         !is_ended
             && (begins(CONDITIONS)
@@ -91,7 +89,7 @@ impl OpenStatement {
                 || self.has_join && begins("on") && !is_handler
                 || self.cases > 0 && begins("when,then,else,end")
                 || self.lacks_rows && self.is_sql && next.begins("select with")
-                || self.lacks_verb && next.begins("select insert update delete")
+                || lacks_verb && next.begins("select insert update delete")
                 || self.is_unfinished(last, next))
     }
 
@@ -119,7 +117,8 @@ impl OpenStatement {
             || self.cases > 0 && is_among(end, "case when then else")
             || self.is_promise && end.is_word("matching");
         let is_assignment = next.tokens.get(1).is_some_and(|sign| sign.is_symbol("="));
-        let begins_anew = next.begins(BEGINNINGS) || next.indentation == 0 && next.begins(FAULTS);
+        let is_fault = next.indentation == 0 && FAULT_LINE_WORDS.iter().any(|word| next.begins(word));
+        let begins_anew = next.begins(BEGINNINGS) || is_fault;
         takes_select && next.begins("select insert update delete")
             || is_open
                 && !begins_anew

@@ -21,7 +21,7 @@ enum NamePlace {
 /// The declared names.
 #[derive(Default)]
 struct KnownNames<'t> {
-    parties: BTreeSet<&'t str>,
+    databases: BTreeSet<&'t str>,
     brokers: BTreeSet<&'t str>,
     queues: BTreeSet<&'t str>,
 }
@@ -31,7 +31,7 @@ pub(super) fn join<'t>(lines: &mut [FlatLine<'t>], texts: &[&'t str]) {
     let mut known = KnownNames::default();
     for line in lines.iter().filter(|line| line.tokens.len() > 1) {
         let name = spelling(&line.tokens[1..1 + run(&line.tokens[1..], "- .")], texts);
-        known.parties.extend(line.begins("database").then_some(name));
+        known.databases.extend(line.begins("database").then_some(name));
         known.brokers.extend(line.begins("broker").then_some(name));
         known.queues.extend(line.begins("queue topic").then_some(name));
     }
@@ -65,7 +65,7 @@ impl<'t> KnownNames<'t> {
                 .any(|word| is_among(word, "begin commit rollback savepoint prepare"))
         };
         let is_database = || {
-            self.parties
+            self.databases
                 .contains(spelling(&line.tokens[at..at + run(&line.tokens[at..], "-")], texts))
         };
         let is_count = matches!(line.tokens[at - 1].kind, TokenKind::Int(_));

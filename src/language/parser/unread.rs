@@ -5,7 +5,7 @@ use crate::language::lines::SourceLine;
 use std::collections::BTreeSet;
 
 #[derive(Default)]
-pub struct Unread {
+pub(crate) struct Unread {
     /// Their words, in lower case.
     words: BTreeSet<String>,
     /// The text is no scenario, or was not read to its end.

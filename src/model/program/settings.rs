@@ -34,7 +34,7 @@ pub struct Settings {
     pub(crate) other_rule: Option<OtherRule>,
 }
 
-/// What some real clients do in place of the rule of a run.
+/// A behaviour of some real clients that differs from the simulation's default.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum OtherRule {
     /// A receiver takes the next message at once after a failed one.

@@ -24,7 +24,7 @@ pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
                 .iter()
                 .any(|later| later.line > claim.line && (writes(later) || sends(later)))
         };
-        // What an error handler writes is a result, not a claim.
+        // An update in an error handler records a failure. It does not claim the row.
         let handlers = lines.iter().filter(|line| line.is("on"));
         let handled = Vec::from_iter(handlers.map(|handler| handler.line..=handler.last_line));
         let mut claims = lines.iter().filter(|line| {

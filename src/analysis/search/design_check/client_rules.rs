@@ -1,4 +1,4 @@
-//! What client libraries do differently, or a setting of the server decides. A result that rests on the rule of a run names it.
+//! Rules of the simulation that differ between client libraries or server settings. A result names each rule that it depends on.
 //!
 //! The design is swept again with the other rule where the engine has that. Otherwise its run shows whether the rule was used.
 

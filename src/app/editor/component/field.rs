@@ -78,12 +78,8 @@ impl Field {
         };
         let text = match aligned {
             Some(change) => {
-                let text = format!(
-                    "{}{}{}",
-                    &text[..change.range.start],
-                    change.text,
-                    &text[change.range.end..]
-                );
+                let mut text = text;
+                text.replace_range(change.range, &change.text);
                 browser::set_field(&self.area, &text, &change.selection);
                 text
             }

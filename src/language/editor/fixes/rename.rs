@@ -112,8 +112,7 @@ fn replaced(text: &str, mut ranges: Vec<Range<usize>>, new: &str) -> String {
 
 /// The edit from the first changed line to the last.
 fn edit(before: &str, after: &str, new: &str) -> Fix {
-    let pairs = || before.split_inclusive('\n').zip(after.split_inclusive('\n'));
-    let pairs = Vec::from_iter(pairs());
+    let pairs = Vec::from_iter(before.split_inclusive('\n').zip(after.split_inclusive('\n')));
     let length = |(same, _): &(&str, &str)| same.len();
     let start: usize = pairs.iter().take_while(|(old, new)| old == new).map(length).sum();
     let rest: usize = pairs.iter().rev().take_while(|(old, new)| old == new).map(length).sum();

@@ -12,18 +12,21 @@ use std::ops::Range;
 /// Bytes that are compiled to go on behind edits.
 const COPIES_MAX: usize = 256 * 1024;
 
-pub fn all_errors(text: &str, checked: CheckedText) -> Vec<Diagnostic> {
-    let original = LinedText::new(text);
-    let first_round = own_errors(&original, &checked);
+pub fn all_errors(original: &LinedText<'_>, checked: CheckedText) -> Vec<Diagnostic> {
+    let first_round = own_errors(original, &checked);
     let (trial, program) = (FixTrial::default(), checked.scenario.clone());
     let first_counts = (checked.syntax_errors, checked.diagnostics.len());
-    let (mut copy, mut checked) = (text.to_owned(), checked);
+    let (mut copy, mut checked) = (original.text.to_owned(), checked);
     let (mut reported, mut seen, mut copied) = (Vec::<Diagnostic>::new(), Vec::new(), 0);
     loop {
         let source = LinedText::new(&copy);
-        let origins = Origins::new(&original, &source);
+        let origins = Origins::new(original, &source);
         let mut edited = None;
-        for mut error in own_errors(&source, &checked) {
+        let errors = match copy == original.text {
+            true => first_round.clone(),
+            false => own_errors(&source, &checked),
+        };
+        for mut error in errors {
             let Some(mut shown) = origins.diagnostic(&error).filter(|own| !seen.contains(&own.span())) else {
                 continue;
             };
@@ -40,13 +43,13 @@ pub fn all_errors(text: &str, checked: CheckedText) -> Vec<Diagnostic> {
                     (_, Some(known)) => {
                         let mut known = known.clone();
                         trial.begin(first_counts);
-                        ErrorContext::explain_in(&original, &trial, program.as_ref(), &mut known);
+                        ErrorContext::explain_in(original, &trial, program.as_ref(), &mut known);
                         known
                     }
                     (mapped, None) => mapped.unwrap_or(shown),
                 };
             }
-            // What is left of a partly corrected line is often no error of its own.
+            // A second error in a corrected line often follows from the first. It is reported only if it is certain.
             let is_sure = known.is_some() || error.fix.is_some() || matches!(error.problem, Problem::Mistake(_));
             let is_emptied = known.is_none() && matches!(error.problem, Problem::Mistake(Mistake::NoBlock(_)));
             if !is_emptied && (is_sure || reported.iter().all(|own| own.line != shown.line)) {

@@ -27,7 +27,7 @@ fn spend(spent: &Cell<usize>, max: usize, text: &str) -> bool {
 }
 
 impl FixTrial {
-    /// Goes on with a text that has so many errors.
+    /// Sets the counts that an edit must lower: the syntax errors, and all errors.
     pub fn begin(&self, errors: (usize, usize)) {
         self.errors.set(errors);
     }
