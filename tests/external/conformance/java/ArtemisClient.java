@@ -55,6 +55,7 @@ final class ArtemisClient implements Client {
         factory.setConnectionTTL(Scale.real(factory.getConnectionTTL()));
         factory.setClientFailureCheckPeriod(Scale.real(factory.getClientFailureCheckPeriod()));
         factory.setCallTimeout(Scale.real(factory.getCallTimeout()));
+        factory.setRetryInterval(Scale.real(factory.getRetryInterval()));
         // `ack` is a step with an answer.
         factory.setBlockOnAcknowledge(true);
     }

@@ -1,6 +1,7 @@
 import java.util.HashMap;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.RoundRobinAssignor;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.common.config.ConfigDef;
 
@@ -34,6 +35,8 @@ final class KafkaSettings {
         Map<String, Object> config = defaults(ConsumerConfig.configDef(), options);
         Map<String, String> stated = options.stated();
         config.put("group.id", options.receives().group());
+        // The default deals out ranges. A fault names an instance, so that must get the partitions that the language gives it.
+        config.put("partition.assignment.strategy", RoundRobinAssignor.class.getName());
         if (options.acknowledges() || stated.containsKey("auto commit")) {
             config.put("enable.auto.commit", false);
         }

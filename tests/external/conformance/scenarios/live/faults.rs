@@ -4,7 +4,7 @@ use super::clock::real;
 use super::process::{BROKER, Process};
 use super::stage::Stage;
 use crashpoint::base::value::Millis;
-use crashpoint::model::program::{Fault, FaultKind, FaultTime, Party, Side, StepId};
+use crashpoint::model::program::{Fault, FaultKind, FaultLocation, FaultTime, Party, Side, StepId};
 use serde_json::Value as Json;
 use std::rc::Rc;
 use std::sync::Arc;
@@ -27,6 +27,7 @@ impl Process {
         for (index, fault) in stage.faults.iter().enumerate() {
             let (Fault::Crash(point, _)
             | Fault::Pause(point, _)
+            | Fault::Stop(_, FaultTime::Point(point), ..)
             | Fault::Down(_, FaultTime::Point(point), _)
             | Fault::Cut(_, _, FaultTime::Point(point), _)) = fault
             else {
@@ -44,7 +45,7 @@ impl Process {
                     std::future::pending().await
                 }
                 Fault::Pause(_, time) => self.pause(*time).await,
-                _ => stage.separate(fault).await,
+                _ => stage.begin(fault).await,
             }
         }
     }
@@ -64,9 +65,9 @@ impl Process {
 impl Stage {
     pub fn plan_timed_faults(self: &Rc<Self>) {
         for fault in &self.faults {
-            if let Fault::Down(_, FaultTime::At(at), _) | Fault::Cut(_, _, FaultTime::At(at), _) = fault {
+            if let FaultLocation::At(at) = fault.location() {
                 let (stage, fault) = (Rc::clone(self), fault.clone());
-                self.at(*at, async move { stage.separate(&fault).await });
+                self.at(at, async move { stage.begin(&fault).await });
             }
         }
     }
@@ -84,8 +85,8 @@ impl Stage {
         })
     }
 
-    /// Begins an outage or a cut, and plans its end.
-    async fn separate(self: &Rc<Self>, fault: &Fault) {
+    /// Begins an outage, a cut or a stop, and plans its end.
+    async fn begin(self: &Rc<Self>, fault: &Fault) {
         self.log(|| fault.to_string());
         let stage = Rc::clone(self);
         let _hold = self.run.clock.hold(RESTARTING, Duration::ZERO);
@@ -118,6 +119,7 @@ impl Stage {
                     stage.update_links();
                 });
             }
+            Fault::Stop(process, _, grace, restart) => return self.stop(process, *grace, *restart),
             _ => {}
         }
         tokio::time::sleep(NOTICING).await;

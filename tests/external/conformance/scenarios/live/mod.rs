@@ -16,6 +16,7 @@ mod process;
 mod requests;
 mod selection;
 mod servers;
+mod shutdown;
 mod stage;
 mod stated;
 mod support;

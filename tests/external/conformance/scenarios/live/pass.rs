@@ -8,7 +8,8 @@ use super::layout::buffers;
 use super::link::LinkState;
 use super::process::{BROKER, Client, Process, Session};
 use super::stage::{Stage, Work};
-use crashpoint::model::program::{Instruction, Party, Request, Side, StepId, TriggerKind};
+use crashpoint::model::expression::ErrorClass;
+use crashpoint::model::program::{Instruction, Party, ReplyTimeout, Request, Side, StepId, TriggerKind};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 use std::rc::Rc;
@@ -18,7 +19,7 @@ use std::time::Duration;
 pub const ANSWER: Duration = Duration::from_secs(3);
 
 /// Time after an answer in which its consequences arrive, such as a delivery.
-const SETTLING: Duration = Duration::from_millis(100);
+pub const SETTLING: Duration = Duration::from_millis(100);
 
 pub struct Pass {
     pub process: Rc<Process>,
@@ -42,6 +43,7 @@ impl Pass {
             process.code().triggers[usize::from(trigger)].kind,
             TriggerKind::Every(_)
         );
+        process.passes.send_modify(|passes| *passes += 1);
         Pass {
             process: Rc::clone(process),
             stage: Rc::clone(stage),
@@ -106,10 +108,9 @@ impl Pass {
             }
         }
         if let PassEnd::Exit { restart } = end {
-            let _hold = self.hold(BROKER);
-            process.close_clients().await;
-            process.crash(restart);
+            process.exit(restart).await;
         }
+        process.passes.send_modify(|passes| *passes -= 1);
         failed || self.gave_back
     }
 
@@ -136,7 +137,10 @@ impl Pass {
 
     async fn step(&mut self, pc: u32, payload: Payload) -> Answer {
         let process = Rc::clone(&self.process);
-        let Instruction::Step { step, request, .. } = &process.code().code[pc as usize] else {
+        let Instruction::Step {
+            step, request, within, ..
+        } = &process.code().code[pc as usize]
+        else {
             return process.or_fail(Err("the instruction is not a step")).await;
         };
         let (by_request, by_rows) = makes_live(request);
@@ -149,7 +153,18 @@ impl Pass {
             return Answer::Failed(class, detail);
         }
         let mut visit = counts.then(|| self.count_visit(*step));
-        let answer = self.paced(request, &payload, visit).await;
+        let stage = Rc::clone(&self.stage);
+        let limit = async {
+            match within {
+                Some(ReplyTimeout::After(time)) => stage.run.clock.sleep(*time).await,
+                _ => std::future::pending().await,
+            }
+        };
+        // As with `Future.get` and a timeout, Kafka's producer goes on when the program has stopped waiting.
+        let answer = tokio::select! {
+            answer = self.paced(request, &payload, visit) => answer,
+            () = limit => Answer::failed(ErrorClass::Timeout, "the program waits no longer"),
+        };
         process.log(|| format!("{}: {answer:?}", process.code().steps[usize::from(*step)]));
         if !counts && by_rows && answer.rows().is_some_and(|rows| rows > 0) {
             visit = Some(self.count_visit(*step));

@@ -15,6 +15,7 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 use std::sync::Arc;
 use std::time::Duration;
+use tokio::sync::watch;
 use tokio::task::AbortHandle;
 
 /// The scenarios of this part have at most one broker.
@@ -45,6 +46,9 @@ pub struct Process {
     pub service: usize,
     pub interpreter: RefCell<Interpreter>,
     pub has_ended: Cell<bool>,
+    pub is_stopping: Cell<bool>,
+    /// Number of the passes that run.
+    pub passes: watch::Sender<u32>,
     pub frozen_until: Cell<Millis>,
     /// Clients and sessions that no pass uses.
     pub idle_clients: RefCell<Vec<Rc<Client>>>,
@@ -72,6 +76,8 @@ impl Process {
             service,
             interpreter: RefCell::new(interpreter),
             has_ended: Cell::new(false),
+            is_stopping: Cell::new(false),
+            passes: watch::Sender::new(0),
             frozen_until: Cell::new(0),
             idle_clients: RefCell::default(),
             idle_sessions: RefCell::default(),
@@ -172,7 +178,6 @@ impl Process {
         client
     }
 
-    /// Closes the clients as an application does before it exits.
     pub async fn close_clients(&self) {
         for client in self.clients.take() {
             let closed = client.call("close", json!(true)).await;

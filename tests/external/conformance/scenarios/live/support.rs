@@ -47,12 +47,12 @@ pub fn check(text: &str, scenario: &Scenario, system: &str) -> Result<(), String
     ];
     let reason = reasons.into_iter().find_map(|(holds, reason)| holds.then_some(reason));
     let reason = reason.or_else(|| unsupported_trigger(program, system));
-    (reason.or_else(|| unsupported_code(program))).map_or(Ok(()), |reason| Err(reason.to_string()))
+    (reason.or_else(|| unsupported_code(program, system))).map_or(Ok(()), |reason| Err(reason.to_string()))
 }
 
 fn can_inject(program: &Program, fault: &Fault, system: &str) -> bool {
     match fault {
-        Fault::Crash(..) | Fault::Pause(..) | Fault::Cut(..) => true,
+        Fault::Crash(..) | Fault::Pause(..) | Fault::Cut(..) | Fault::Stop(..) => true,
         Fault::Down(name, ..) => !matches!(program.party(name), Some(Party::Service(_))),
         Fault::LoseRequest(visits) | Fault::LoseReply(visits) => !visits.and_all_later,
         Fault::Refuse(visits) if !visits.and_all_later => {
@@ -90,11 +90,15 @@ fn unsupported_trigger(program: &Program, system: &str) -> Option<&'static str> 
     None
 }
 
-fn unsupported_code(program: &Program) -> Option<&'static str> {
+fn unsupported_code(program: &Program, system: &str) -> Option<&'static str> {
     let mut code = program.services.iter().flat_map(|service| &service.code);
     code.find_map(|instruction| match instruction {
         Instruction::SendBatch { .. } => Some("requests with several entries are not supported"),
-        Instruction::Step { within: Some(_), .. } => Some("`within` is not supported"),
+        Instruction::Step {
+            request: Request::Publish { .. },
+            ..
+        } if system == "kafka" => None,
+        Instruction::Step { within: Some(_), .. } => Some("`within` is supported only for a publish to Kafka"),
         Instruction::Step {
             request: Request::CallService { .. } | Request::Redrive { .. },
             ..

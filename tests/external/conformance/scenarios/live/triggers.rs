@@ -29,7 +29,7 @@ struct Delivery {
 }
 
 impl Stage {
-    /// Plans the `at` triggers. One that finds its process down is lost.
+    /// Plans the `at` triggers. One that finds its process down or stopping is lost.
     pub fn plan_timed_passes(self: &Rc<Self>, instance: u16) {
         let triggers = self.program.service_of(instance).map_or(&[][..], |of| &of.triggers);
         for (index, trigger) in (0..).zip(triggers) {
@@ -39,7 +39,8 @@ impl Stage {
             for round in 0..i64::from(times) {
                 let stage = Rc::clone(self);
                 self.at(at + round * every, async move {
-                    if let Some(process) = stage.run.processes.borrow().get(&instance) {
+                    let processes = stage.run.processes.borrow();
+                    if let Some(process) = processes.get(&instance).filter(|process| !process.is_stopping.get()) {
                         let pass = Pass::new(process, index, None);
                         process.spawn(async move { _ = pass.run(Vec::new()).await });
                     }
@@ -62,7 +63,7 @@ impl Process {
             self.spawn(async move {
                 let clock = &process.stage.run.clock;
                 clock.reach(clock.now()).await;
-                loop {
+                while !process.is_stopping.get() {
                     Pass::new(&process, index, None).run(Vec::new()).await;
                     let Some(every) = every else { return };
                     clock.sleep(every.max(1)).await;
@@ -96,7 +97,9 @@ impl Process {
         let free = Arc::new(Semaphore::new(handlers as usize));
         let setbacks = Rc::new(Cell::new(0));
         while let Ok(handler) = Arc::clone(&free).acquire_owned().await {
-            let deliveries = self.next_deliveries(&client).await;
+            let Some(deliveries) = self.next_deliveries(&client).await else {
+                return;
+            };
             let mut messages = Vec::new();
             for delivery in &deliveries {
                 messages.push(self.or_fail(self.message(trigger, &client, delivery)).await);
@@ -119,15 +122,19 @@ impl Process {
         }
     }
 
-    /// Returns at least one delivery.
-    async fn next_deliveries(&self, client: &Client) -> Vec<Delivery> {
+    /// Returns at least one delivery; none after the process was asked to stop.
+    async fn next_deliveries(&self, client: &Client) -> Option<Vec<Delivery>> {
         loop {
             self.awake().await;
+            if self.is_stopping.get() {
+                return None;
+            }
             match client.call("receive", Json::Null).await {
+                _ if self.is_stopping.get() => {}
                 Ok(found) => {
                     let found: Vec<Delivery> = self.or_fail(serde_json::from_value(found)).await;
                     if !found.is_empty() {
-                        return found;
+                        return Some(found);
                     }
                 }
                 Err(thrown) if thrown.class == HARNESS => self.or_fail(Err(thrown.detail)).await,
