@@ -2,9 +2,10 @@
 
 use super::group::Poll;
 use super::{AutoCommit, LogPosition, PartitionHandle, Partitions};
+use crate::base::fact::Stamp;
 use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
-use crate::engine::broker::{Broker, InFlight, Message, Queue, Receiver};
+use crate::engine::broker::{Broker, BrokerEvent, InFlight, Message, Queue, Receiver};
 use crate::model::program::QueueSchema;
 
 impl Partitions {
@@ -124,6 +125,27 @@ impl Broker {
     pub(crate) fn is_within_poll(&self, queue: u16, receiver: Receiver) -> bool {
         let mut groups = self.queue(queue).partitions.iter().flat_map(|all| &all.groups);
         groups.any(|group| group.member(receiver).is_some_and(|member| member.poll.is_some()))
+    }
+
+    /// Delivers the next record of a receiver's last poll. Returns false if there is none; the receiver then does not wait for one.
+    pub(crate) fn receive_polled(
+        &mut self,
+        schemas: &[QueueSchema],
+        queue: u16,
+        receiver: Receiver,
+        stamp: Stamp,
+        events: &mut Vec<BrokerEvent>,
+    ) -> bool {
+        let is_removed = self
+            .queue(queue)
+            .partitions
+            .as_ref()
+            .is_some_and(|all| all.has_polled(receiver));
+        if !is_removed && !self.is_within_poll(queue, receiver) {
+            return false;
+        }
+        self.receive(schemas, queue, receiver, stamp, events);
+        !self.stop_receiving(queue, receiver)
     }
 
     /// The program will not ask for the rest of its poll: it reads again from a failed record, or has ended.

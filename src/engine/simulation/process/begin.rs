@@ -138,8 +138,7 @@ impl Kernel<'_> {
                 }
                 let broker = Party::Broker(self.program.queues[usize::from(queue)].broker);
                 if self.is_down(broker) || self.cut_between(instance, broker).is_some() {
-                    self.world.unreached.push_back_mut(id);
-                    return;
+                    return self.ask_without_broker(id, queue);
                 }
                 self.set_in_line(id, true);
                 let mut events = Vec::new();
@@ -156,6 +155,21 @@ impl Kernel<'_> {
             }
             _ => {}
         }
+    }
+
+    /// The rest of a poll is in the process already. For anything else the receiver waits until it reaches the broker again.
+    fn ask_without_broker(&mut self, id: TaskId, queue: u16) {
+        let (stamp, mut events) = (self.stamp(), Vec::new());
+        if self
+            .world
+            .broker
+            .receive_polled(&self.program.queues, queue, id, stamp, &mut events)
+        {
+            self.set_in_line(id, true);
+        } else {
+            self.world.unreached.push_back_mut(id);
+        }
+        self.process_broker_events(events, None);
     }
 
     /// True if the receivers of a queue only listen: at-most-once delivery.

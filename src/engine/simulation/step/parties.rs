@@ -170,9 +170,11 @@ impl Kernel<'_> {
     }
 
     /// Only a listener gets messages while it is cut off; the network delivers them when the connection is back.
+    /// The rest of a poll needs no network.
     fn arrival_of_delivery(&self, receiver: TaskId, queue: u16) -> Millis {
         let broker = Party::Broker(self.program.queues[usize::from(queue)].broker);
-        let instance = self.world.instance_of(receiver);
+        let is_polled = self.program.queues[usize::from(queue)].rules.partitions.is_some() && !self.listens(queue);
+        let instance = self.world.instance_of(receiver).filter(|_| !is_polled);
         let cut = instance.and_then(|instance| self.cut_off_until(instance, broker));
         cut.unwrap_or(self.world.now) + TRAVEL
     }
