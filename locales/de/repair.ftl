@@ -100,6 +100,9 @@ assumes-client = { $rule ->
     [known-ids] Nimmt an, dass JetStream die Ids bestätigter Nachrichten nach einem Neustart noch kennt; ein Stream mit Work-Queue- oder Interest-Retention vergisst sie.
     [redelivery-delay] Nimmt an, dass Artemis kein `redelivery-delay` hat; mit einem überholen spätere Nachrichten eine fehlgeschlagene, auch in einer Gruppe.
     [closed-session] Nimmt an, dass jedes Beenden als Zustellung zählt; Service Bus zählt sie nicht, wenn eine Session geschlossen wird, und die Nachricht blockiert ihre Session weiter.
+    [seek] Nimmt an, dass der Consumer zu einer fehlgeschlagenen Nachricht zurückspringt; eine einfache Poll-Schleife liest dahinter weiter, und Springs Standard-Error-Handler überspringt sie nach zehn Versuchen.
+    [single-ack] Nimmt an, dass ein `ack` nur für eine Nachricht gilt; mit `CLIENT_ACKNOWLEDGE` von JMS gilt es auch für alle früheren der Session.
+    [persistent] Nimmt persistente Nachrichten in einer dauerhaften Queue an; ein einfaches `basicPublish` ist nicht persistent und geht bei einem Neustart verloren (`volatile`).
    *[open-poll] Nimmt an, dass ein Abruf mit seinem Prozess endet; ein offener Long Poll von SQS kann noch eine Nachricht nehmen und verbraucht damit ihren einzigen Versuch.
 }
 assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.
@@ -120,7 +123,7 @@ offer-points-fail = { $points ->
     [blocked] zu einer Blockade
     [dead-lettered] zu einem Dead Letter
     [growth] zu überzähligen Einträgen
-    [nothing-promised] zu einer Wirkung, die kein Versprechen abdeckt
+    [nothing-promised] zu „Nichts versprochen“
    *[other] zu keinem bekannten Ergebnis
 }
 offer-cured-but = { $gone ->
@@ -134,7 +137,7 @@ offer-cured-but = { $gone ->
     [dead-lettered] Jetzt gibt es keine Dead Letters mehr
    *[other] Jetzt sammelt sich nichts mehr an
 }, aber { $failure }.
-offer-own-run-fails = Im Lauf des Texts selbst bleibt es bei „{ $verdict }“.
+offer-own-run-fails = Der Lauf des Texts selbst endet mit „{ $verdict }“.
 offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
 offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
 offer-no-second-item = Nur mit dem einen Vorgang dieses Textes geprüft. Ergänze einen zweiten, um zu sehen, ob sich beide stören.
@@ -144,6 +147,7 @@ offer-longer-faults = Eine längere Pause oder ein längerer Ausfall kann den Fe
 offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange hält sie ihre Verbindung und ihre Sperren, und kein anderer Prozess sieht ihre Zeilen oder kann übernehmen.
 offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }. Andere Transaktionen, die diese Zeilen ändern, müssen warten.
 offer-borrowed-id = Die Nachricht hat keine ID, also verwendet die Inbox { $field }. Eine spätere Nachricht mit demselben Wert in { $field } wird übersprungen. Jede Nachricht braucht daher eine eigene ID.
+offer-relayed-call = Die Arbeit wird jetzt committet, bevor { $party } aufgerufen wird. Lehnt { $party } dauerhaft ab, bleibt sie bestehen, und das Relay versucht es ohne Ende.
 offer-slow-lock-waiter = { $holder } hält seine Zeilensperren jetzt während der Arbeit, sodass { $waiter } bis zu { $time } wartet.
 offer-setting = „{ $label }“ wird auf { $value } gesetzt.
 offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.

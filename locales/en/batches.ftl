@@ -24,7 +24,7 @@ story-side-by-side = Its handler runs beside that of an earlier message.
 # Arguments: $cause, $count
 why-whole-batch-again = Another message failed the whole batch of { $count }, so the queue delivered this one again, too. { $cause }.
 # Arguments: $count, $lease
-why-leases-of-batch = The { $lease } had run for all { $count } messages of the batch at the same time.
+why-leases-of-batch = The { $lease } had run for the { $count } messages of the batch at the same time.
 # Arguments: $cause, $count, $number
 why-succeeded-in-part = A request succeeded only in part, and nothing sent entry { $number } of { $count } again. { $cause }.
 # Arguments: $cause, $who

@@ -66,7 +66,7 @@ why-mark-missed = { $who } changed 0 rows in { $step }, so the row in { $place }
 why-went-on-unchanged = { $who } went on although { $step } had changed 0 rows.
 # Arguments: $step, $who, $write
 why-did-again = { $write }, so { $who } repeated { $step }.
-why-still-at-work = The first attempt of { $who } was still in progress.
+why-still-at-work = The first attempt of { $who } was still in progress at that change.
 # Arguments: $item, $who, $write
 why-no-longer-found = { $write }, so { $who } does not find { $item } any more.
 why-written-too-late = { $write }, and nothing looked for such rows after that.
@@ -100,7 +100,7 @@ why-redelivered = { $cause }, so the queue delivered the unacknowledged message 
 why-ack-lost = The acknowledgement of { $who } was lost, so the queue delivered the message again.
 why-stopped-before-ack = { $who } stopped before it had acknowledged the message, so the queue delivered it again.
 why-returned = { $who } returned the message to the queue, which delivered it again.
-why-returned-after-failure = { $cause } and returned the message to the queue. The queue delivered it again.
+why-returned-after-failure = { $cause }, so the message was returned to the queue. The queue delivered it again.
 # Arguments: $party, $who
 why-broker-down = { $party } went down while { $who } was still working on the message. That ended the connection, so the message was delivered again.
 # Arguments: $cause
@@ -112,9 +112,9 @@ why-partition-lost-in-pause = { $who } was paused for so long that the broker ga
 # Arguments: $lease, $who
 why-lease-expired-at-work = The { $lease } of the message ended while { $who } was still working on it, so the queue delivered it again.
 # Arguments: $lease, $who
-why-lease-expired-prefetched = { $who } had fetched the message in advance, and its { $lease } ended before its turn came. So the queue delivered it again.
+why-lease-expired-prefetched = { $who } had already fetched the message, and its { $lease } ended before its turn came. So the queue delivered it again.
 # Arguments: $lease, $time, $who
-why-lease-expired-after-waiting = { $who } had fetched the message in advance, and its { $lease } ended during the work. The work began { $time } after the fetch, and the queue delivered the message again.
+why-lease-expired-after-waiting = { $who } had fetched the message { $time } before the work began, and its { $lease } ended during the work. So the queue delivered it again.
 # Arguments: $place, $who
 why-rebalanced = The partitions of { $place } were assigned anew before { $who } had committed its offset, so the message was delivered again.
 why-not-acknowledged = { $who } finished without acknowledging the message, so the queue delivered it again.
@@ -194,7 +194,11 @@ why-memory-lost = Only the memory of { $who } knew of the first attempt, and a r
 why-memory-of-other = Only the memory of { $other } knew of the first attempt, and { $who } has its own.
 why-memory-too-late = { $who } began the second attempt before it had noted the first one in its memory.
 # Something was never done.
-why-not-retried = { $cause }, and nothing ever tried again.
+# Arguments: $cause, $count
+why-not-retried = { $count ->
+    [one] { $cause }, and nothing ever tried again.
+   *[other] { $cause } { $count } times, and then nothing tried again.
+}
 # Arguments: $cause, $who
 why-retry-forgotten = Only the memory of { $who } knew that it had to try again, and a crash clears the memory. { $cause }.
 why-nobody-listened = Nobody was listening to { $place } when the message was sent, and { $place } does not store messages.
@@ -364,6 +368,8 @@ why-skipped-without-ack = { $who } does not acknowledge the message, which was d
     [one] once
    *[other] { $count } times
 }.
+# Arguments: $cause, $who
+why-fetched-behind = { $who } had fetched the message in advance, and was still busy with another one. { $cause }, and the return counted as a delivery.
 # Arguments: $head, $reason
 why-behind-other = The item waits behind { $head }, which does not get through. { $reason }
 why-blocks-others = { $reason } The rows behind it wait.
@@ -434,13 +440,13 @@ survived-given-up = { $place } gave the message up after its last attempt, which
 # Arguments: $place, $who
 survived-row-still-open = The row was still safe in { $place }, and { $who } processed it later.
 # Arguments: $place, $who
-survived-position-kept = The position in { $place } had not moved past the row, so { $who } read it again.
+survived-position-kept = The position in { $place } had not moved past the unfinished work, so { $who } read that again.
 survived-read-again = { $who } read the change again.
 # Arguments: $step, $who
 survived-tried-again = { $who } tried { $step } again.
 # Arguments: $step, $who
 survived-handled = { $who } caught the error and went on with { $step }.
-survived-not-needed = No request went to { $party } during the outage, so it changed nothing.
+survived-not-needed = The outage of { $party } interrupted no work that had begun.
 survived-idle-when-down = The outage of { $party } interrupted none of its work.
 survived-waited = { $place } kept the messages until a receiver was back.
 # Arguments: $other, $place, $who
@@ -448,13 +454,13 @@ survived-waited-for-lock = { $who } waited for the lock of { $other } on { $plac
 survived-rolled-back = The whole transaction was rolled back, so nothing was left half done.
 survived-finished = { $who } had already finished its work, so nothing was left half done.
 survived-not-begun = { $who } had not yet begun its work, so nothing was left half done.
-survived-no-request-lost = No request was lost.
+survived-no-request-lost = That interrupted no work that had begun.
 survived-lease-ended = The { $lease } of a message ended before its acknowledgement, and no promise broke by that.
 # Arguments: $who, $write
 survived-row-released = { $write }, so { $who } processed the row after all.
 # Arguments: $place, $who
 survived-condition-not-met = The row in { $place } no longer met the condition of { $who }, so it changed nothing.
-survived-finished-before-stop = { $who } finished its work before it stopped.
+survived-finished-before-stop = { $who } had no unfinished work when it stopped.
 # Arguments: $place, $step, $who
 survived-row-not-added = { $place } already had the row, so { $step } added no second one, and { $who } went on with its work.
 survived-copy-refused = The key of the copy was already in { $place }, so the work was skipped.

@@ -106,6 +106,9 @@ assumes-client = { $rule ->
     [known-ids] Assumes that JetStream still knows the ids of acknowledged messages after a restart; a work-queue or interest stream forgets them.
     [redelivery-delay] Assumes that Artemis has no `redelivery-delay`; with one, later messages pass a failed one, also within a group.
     [closed-session] Assumes that each exit counts as a delivery; Service Bus does not count it when a session is closed, so the message keeps blocking its session.
+    [seek] Assumes that the consumer seeks back to a failed message; a plain loop of polls goes on behind it, and Spring’s default error handler skips it after ten attempts.
+    [single-ack] Assumes that an `ack` covers one message; with `CLIENT_ACKNOWLEDGE` of JMS it covers all earlier ones of the session too.
+    [persistent] Assumes persistent messages in a durable queue; a plain `basicPublish` is not persistent, and a restart loses it (`volatile`).
    *[open-poll] Assumes that a receive ends with its process; an open long poll of SQS can still take a message, which uses up its only attempt.
 }
 assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.
@@ -125,7 +128,7 @@ offer-points-fail = { $points ->
         [blocked] leaves the item blocked
         [dead-lettered] ends in a dead letter
         [growth] leaves too many entries
-        [nothing-promised] has an effect that no promise covers
+        [nothing-promised] ends as “Nothing promised”
        *[other] has no known result
     }
    *[other] { $points } crash points { $verdict ->
@@ -139,7 +142,7 @@ offer-points-fail = { $points ->
         [blocked] leave the item blocked
         [dead-lettered] end in a dead letter
         [growth] leave too many entries
-        [nothing-promised] have an effect that no promise covers
+        [nothing-promised] end as “Nothing promised”
        *[other] have no known result
     }
 }
@@ -155,7 +158,7 @@ offer-cured-but = { $gone ->
     [dead-lettered] Nothing is dead-lettered now
    *[other] Nothing piles up now
 }, but { $failure }.
-offer-own-run-fails = In the run of the text itself, “{ $verdict }” remains.
+offer-own-run-fails = The run of the text itself ends as “{ $verdict }”.
 offer-other-timing = With other timing it can end as “{ $verdict }”.
 offer-second-item = With a second item it can end as “{ $verdict }”.
 offer-no-second-item = Checked only with the one item of this text; add a second one to see whether the two get in each other’s way.
@@ -166,6 +169,7 @@ offer-call-in-transaction = The transaction stays open while { $party } works. I
 # Arguments: $holder, $time
 offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Other transactions that change these rows must wait.
 offer-borrowed-id = The message has no id, so the inbox takes { $field } for it. A later message with the same { $field } is skipped: give each message an id of its own.
+offer-relayed-call = The work is now committed before { $party } is called. If { $party } refuses for good, the work stays, and the relay tries without a limit.
 # Arguments: $holder, $time, $waiter
 offer-slow-lock-waiter = { $holder } now holds its row locks during its work, so { $waiter } waits up to { $time }.
 # Arguments: $label, $value

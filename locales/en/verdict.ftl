@@ -58,9 +58,9 @@ duplicate-changes = The change for { $about } was made in { $place } { $count ->
    *[other] { $count } times
 }.
 # Arguments: $about, $count, $place
-duplicate-calls = { $place } carried out the call for { $about } { $count ->
-    [2] twice
-   *[other] { $count } times
+duplicate-calls = { $place } carried out { $count ->
+    [2] the call for { $about } twice
+   *[other] { $count } calls for { $about }
 }.
 # Arguments: $about, $place, $sequence
 out-of-order = { $about } arrived in { $place } after a later one. The sequence there is { $sequence }.
@@ -150,6 +150,7 @@ repeats-unacknowledged = No acknowledgement takes effect.
 # Arguments: $fault, $reason
 note-not-hit = `{ $fault }` did not happen. { $reason }
 note-never-there = The run never gets there.
+note-never-there-with-polls = The run never gets there; a poll that finds nothing does not count.
 note-nothing-left-to-hit = `{ $fault }` had nothing left to hit: another fault struck first.
 note-unmentioned = Nothing is promised about `{ $place }`.
 # Arguments: $calls, $party, $usual
@@ -204,14 +205,14 @@ sign-missing-with-then = { $place } had nothing with { $column } = { $value } at
 sign-missing-by-condition = nothing in { $place } that met the condition of the promise came before it
 sign-none-waits = nothing waits in { $places }
 # Arguments: $count, $key, $place
-sign-duplicate = { $place } has { $key } { $count ->
-    [2] twice
-   *[other] { $count } times
+sign-duplicate = { $place } has { $count ->
+    [2] { $key } twice
+   *[other] { $count } entries for { $key }
 }
 # Arguments: $count, $key, $keys, $origin, $place
 sign-duplicates = { $place } has { $count } entries ({ $keys }) for { $key } of { $origin }
 # Arguments: $key, $place, $since
-sign-waits-since = { $key } in { $place } since { $since }
+sign-waits-since = { $key } in { $place }, unchanged since { $since }
 # Arguments: $key, $place, $since
 sign-accepted-at = { $key } in { $place }, accepted at { $since }
 sign-deliveries = delivered { $count ->
@@ -228,19 +229,12 @@ sign-sequence = sequence { $sequence } in { $place }
 sign-value = the value from { $place } is { $found } instead of { $promised }
 # Arguments: $allowed, $found, $place
 sign-size = { $place } has { $found } entries, at most { $allowed } allowed
-# Arguments: $count, $key
-sign-redelivered = { $key } was delivered { $count ->
-    [2] twice
-   *[other] { $count } times
-} although its receiver was running
 # Arguments: $first, $place, $second
 sign-copies = { $first } and { $second } in { $place } differ only in their ids
 # Arguments: $at, $before, $key, $place
 sign-deleted = { $key } was deleted from { $place } at { $at }, { $before } before the second effect
 # Arguments: $at, $key
 sign-acknowledged = { $key } was acknowledged at { $at }, before any effect
-# Arguments: $at, $who
-sign-owner-stopped = { $who }, which changed it last, stopped at { $at }
 # Arguments: $count, $key
 sign-behind-head = { $key } is in front of it, delivered { $count } times
 sign-blocks = { $count ->

@@ -129,6 +129,10 @@ fn what_is_not_simulated_is_called_so_and_gets_no_edit() {
             "`like redis` is not simulated. Leave it out and write the rules",
         ),
         ("broker b like pubsub", "`like pubsub` is not simulated."),
+        (
+            "cut Shop#1 b at 1s for 1min",
+            "`#1` is not simulated here. The nearest is `pause before",
+        ),
         ("broker b like sns", "`like sns` is not simulated."),
         (
             "broker b\n  queue q consumer timeout 15min",

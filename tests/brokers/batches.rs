@@ -91,7 +91,7 @@ fn leases_run_together_and_keep_renews_those_that_are_left() {
     let slow = format!("{EACH}      sleep 12s\n      ack m");
     let text = waiting("\n  queue q lease 30s", &slow, ONCE);
     assert_eq!(kinds(&text), ["duplicate"]);
-    assert!(why(&text).contains("all 3 messages of the batch"), "{}", why(&text));
+    assert!(why(&text).contains("the 3 messages of the batch"), "{}", why(&text));
     let renewed = slow
         .replace("    for m", "    keep ms every 5s\n    for m")
         .replace("12s", "40s");

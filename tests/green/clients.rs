@@ -22,6 +22,15 @@ fn a_poll_and_a_backlog_are_as_in_kafka() {
 }
 
 #[test]
+fn the_rest_of_a_poll_is_handled_without_the_broker() {
+    for fault in ["cut Mailer b", "down b"] {
+        let text = replaced(&fixture("../brokers/kafka-poll-in-cut"), "cut Mailer b", fault);
+        let (_, out) = command(&["trace"], &text);
+        assert!(out.contains("16.011 s  Mailer: render (3rd time)"), "{out}");
+    }
+}
+
+#[test]
 fn a_wrong_key_is_a_doubt_however_its_values_fall() {
     let design = |key: &str, partitions: u32| {
         let text = replaced(&text("key-is-event-id"), "times 5", "times 3");
@@ -52,6 +61,21 @@ fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
             "prefetch-after-connection-loss",
             "still handles them",
             ("down b during Mailer.rest.1", "down b during Mailer.rest.3"),
+        ),
+        (
+            "kafka-failed-pass",
+            "seeks back to a failed message",
+            ("down d at 3s", "down d at 50s"),
+        ),
+        (
+            "artemis-open-message",
+            "CLIENT_ACKNOWLEDGE",
+            ("refuse Worker.call-api.1", "refuse Worker.call-api.2"),
+        ),
+        (
+            "rabbitmq-message-in-restart",
+            "is not persistent",
+            ("down bus at 10s", "down bus at 50s"),
         ),
         (
             "servicebus-handler-throws",
@@ -103,5 +127,27 @@ fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
         assert!(out.contains(said), "{name}: {out}");
         let (_, out) = command(&["run"], &replaced(&text(name), harmful, harmless));
         assert!(!out.contains(said), "{name}, harmless: {out}");
+    }
+}
+
+#[test]
+fn ordinary_deployments_have_the_verdict_of_the_real_servers() {
+    for (name, kinds) in [
+        ("kafka-rolling-deployment-commit-after-work", &[][..]),
+        ("kafka-transactional-enricher-crash-and-outage", &[]),
+        ("kafka-cut-outlasts-session-double-charge", &["duplicate"]),
+        ("kafka-backlog-exceeds-poll-interval", &["duplicate"]),
+        ("artemis-outbox-duplicate-id-crash-and-outage", &[]),
+        ("artemis-message-groups-rolling-deployment", &[]),
+        ("artemis-transacted-session-outage-after-db-commit", &["duplicate"]),
+        ("rabbitmq-quorum-inbox-backlog-crash-and-outage", &[]),
+        ("rabbitmq-publish-retry-shorter-than-outage", &["lost"]),
+        ("rabbitmq-rolling-deployment-grace-too-short", &["duplicate"]),
+    ] {
+        assert_eq!(
+            support::kinds(&fixture(&format!("../deployments/{name}"))),
+            kinds,
+            "{name}"
+        );
     }
 }

@@ -306,3 +306,131 @@ fn a_party_with_a_hyphen_keeps_its_name_in_a_cause() {
     let crashed = text("failure-noted-in-handler").replace("\npromise", "\ncrash before Worker.call-mail-api\npromise");
     assert!(cause(&crashed).contains("the call to mail-api"), "{}", cause(&crashed));
 }
+
+#[test]
+fn a_cause_tells_what_happened_and_no_more() {
+    for (name, said, not_said) in [
+        (
+            "refused-nack-after-pause",
+            "was paused when the visibility timeout",
+            "returned to the queue",
+        ),
+        (
+            "three-attempts-in-outage",
+            "(no connection) 3 times, and then nothing",
+            "nothing ever tried",
+        ),
+        ("cache-overwritten-later", "Api#1 crashed", "still safe"),
+        ("saga-loses-reply", "nothing does the rest", "went on"),
+        (
+            "task-sent-before-commit",
+            "before the row in the table “exports” was committed",
+            "crashed",
+        ),
+        ("claim-counts-attempts", "attempts", "status = 'queued'"),
+        ("two-pollers-without-claim", "before Cron#1 had marked it", "took over"),
+        ("call-refused-for-good", "failed at the call to psp", "still waits"),
+        (
+            "coupon-redeemed-twice",
+            "both looked in the table “coupons”",
+            "Nothing deletes",
+        ),
+        (
+            "prefetched-behind-poison",
+            "still busy with another one",
+            "does not acknowledge",
+        ),
+    ] {
+        let found = cause(&text(name));
+        assert!(found.contains(said) && !found.contains(not_said), "{name}: {found}");
+    }
+}
+
+#[test]
+fn no_offer_undoes_what_the_author_does_about_a_failure() {
+    for (name, harmful) in [
+        ("saga-without-transaction", &["one-transaction"][..]),
+        ("attempts-counted-first", &["one-transaction", "mark-after-sending"]),
+        ("own-error-handler", &["park-row"]),
+        ("claim-counts-attempts", &["one-transaction"]),
+        ("failure-noted-then-raised", &["one-transaction"]),
+    ] {
+        for offer in offers(&text(name)) {
+            assert!(!offer.edits.iter().any(|edit| harmful.contains(edit)), "{}", offer.text);
+        }
+    }
+}
+
+#[test]
+fn no_partial_fix_breaks_the_own_run_more_often() {
+    let original = text("receiver-stopped-past-expiry");
+    let (found, before) = (offers(&original), support::kinds(&original).len());
+    assert!(!found.is_empty());
+    for offer in found {
+        assert!(support::kinds(&offer.text).len() <= before, "{}", offer.text);
+    }
+}
+
+#[test]
+fn an_offer_has_the_doubts_that_compare_with_a_sound_run() {
+    let caveats = |name| first(&text(name)).caveats(Language::En).join(" ");
+    let gap = caveats("claim-with-unpromised-call");
+    assert!(gap.contains("renderer gets 2 calls instead of 1"), "{gap}");
+    let lossy = caveats("cursor-passes-late-commit");
+    assert!(
+        lossy.contains("ends as “Lost”") && !lossy.contains("instead of"),
+        "{lossy}"
+    );
+}
+
+#[test]
+fn a_suggested_promise_holds_without_the_faults_of_the_text() {
+    let (_, out) = command(&["run"], &first(&text("cursor-passes-late-commit")).text);
+    assert!(
+        out.contains("Healthy") && !out.contains("promise at most 1 hook"),
+        "{out}"
+    );
+}
+
+#[test]
+fn an_outbox_for_a_call_keeps_the_order_of_calls_and_names_its_price() {
+    let offer = first(&text("call-before-save"));
+    let caveats = offer.caveats(Language::En).join(" ");
+    assert!(caveats.contains("committed before psp is called"), "{caveats}");
+    for offer in offers(&text("two-calls-in-order")) {
+        let (_, out) = command(&["trace"], &replaced(&offer.text, "down crm at 0s for 2min", ""));
+        assert!(
+            out.find("call-mail").expect("a mail") < out.find("call-crm").expect("a call"),
+            "{}",
+            offer.text
+        );
+    }
+}
+
+#[test]
+fn a_line_at_the_end_of_a_block_is_not_shown_as_its_first() {
+    let old = "service S\n  receive q batch 2 as ms\n    for m in ms\n      sleep 1s\n";
+    let lines = crashpoint::analysis::edits::difference(old, &format!("{old}    ack ms\n"));
+    let lines = Vec::from_iter(lines.iter().map(|line| line.text.trim()));
+    assert_eq!(lines, ["service S", "receive q batch 2 as ms", "…", "ack ms"]);
+}
+
+#[test]
+fn no_finding_invents_a_row_a_wait_or_a_missing_acknowledgement() {
+    for (name, said, not_said) in [
+        (
+            "job-moved-between-tables",
+            "“finished_jobs” has nothing",
+            "“live_jobs” has 1",
+        ),
+        ("stale-count-written-back", "Sync 1 is still in", "does not acknowledge"),
+        (
+            "pages-by-offset",
+            "the offset of that statement skips it",
+            "waits behind",
+        ),
+    ] {
+        let (_, out) = command(&["run"], &text(name));
+        assert!(out.contains(said) && !out.contains(not_said), "{name}: {out}");
+    }
+}

@@ -59,6 +59,15 @@ const FACTS: &[(&str, FactTest)] = &[
         s.passes()
             .any(|pass| pass.message.is_some() && pass.end == PassOutcome::Done)
     }),
+    ("WHO does not acknowledge the message", |s| {
+        let is_ack = |id: &u32| {
+            s.steps().any(|(own, request, outcome)| {
+                own == *id && matches!(request, Request::Ack(_)) && *outcome == StepOutcome::Ok
+            })
+        };
+        s.passes()
+            .any(|pass| pass.message.is_some() && !pass.steps.iter().any(is_ack))
+    }),
     ("WHO still waits", |s| {
         s.passes().any(|pass| matches!(pass.end, PassOutcome::Running(_)))
     }),
@@ -111,6 +120,12 @@ const FACTS: &[(&str, FactTest)] = &[
     ("got as far as PLACE", |s| s.facts().next().is_some()),
     ("still safe in PLACE", is_found_later),
     ("position in PLACE had not moved", reads_a_row_twice),
+    ("and then nothing tried again", is_last_attempt),
+    ("the message was returned to the queue", |s| {
+        s.steps().any(|(_, request, outcome)| {
+            matches!(request, Request::Nack { .. }) && !matches!(outcome, StepOutcome::Failed(_))
+        })
+    }),
     ("stayed open, so", reads_a_row_twice),
     ("nothing ever tried again", is_last_attempt),
     ("rolled back, and nothing did it again", is_not_done_again),

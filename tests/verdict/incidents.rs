@@ -174,7 +174,7 @@ fn a_later_acknowledgement_moves_the_offset_past_a_message_that_failed() {
 fn an_outage_without_a_request_changes_nothing() {
     assert_cause(
         &parcels("", "down carrier at 1min for 10s"),
-        "No request went to carrier during the outage",
+        "The outage of carrier interrupted no work",
     );
 }
 

@@ -207,10 +207,7 @@ expect duplicate
         "The lease of the message ended while Payer#1 was still working on it, so the queue delivered it again. Payer#1 and \
          Payer#2 both looked in the table “paid” before either had written to it."
     );
-    assert_eq!(
-        found.signature,
-        "'m1' was delivered twice although its receiver was running; bank has 'm1' twice"
-    );
+    assert_eq!(found.signature, "bank has 'm1' twice");
 }
 
 /// A sender that retries, with this message id.
@@ -609,9 +606,9 @@ expect lost
          and before the insert into deeds."
     );
     assert!(
-        found
-            .signature
-            .starts_with("the table “box” has 'm1' with state = 'busy'; Worker, which changed it last, stopped at "),
+        found.signature.starts_with(
+            "the table “box” has 'm1' with state = 'busy'; 'm1' in the table “box”, unchanged since 5.003 s"
+        ),
         "{}",
         found.signature
     );

@@ -119,6 +119,7 @@ impl Candidate {
         let changes_outcome = || !harm::keeps_outcome((&original.run.scenario.program, &original.end), &trace);
         if trace.ended == Ended::Bound
             || harm::misplaces_statement(&original.proposal.text, &proposal.text)
+            || harm::swaps_calls((&original.run.scenario.program, &original.end), &trace)
             || original.undisturbed.is_healthy() && changes_outcome()
         {
             return None;

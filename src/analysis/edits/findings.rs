@@ -11,7 +11,7 @@ use crate::analysis::search::{Assumption, DesignCheck, DesignFailure};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
-use crate::model::program::Program;
+use crate::model::program::{Program, Request, Service};
 use std::rc::Rc;
 
 pub(super) struct Findings {
@@ -132,6 +132,7 @@ impl Findings {
             setting: offered.proposal.setting.clone(),
             slow_lock: None,
             borrowed_id: None,
+            relayed_call: None,
             doubts: Vec::new(),
         };
         match finalist {
@@ -222,8 +223,22 @@ impl Findings {
             .filter_map(|line| stored_field(&line.text))
             .find(|field| !is_message_id(field));
         offer.borrowed_id = borrowed.map(Name::from);
+        offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer
     }
+}
+
+fn called_by_new_service(original: &Program, edited: &Program) -> Option<Name> {
+    let added = edited
+        .services
+        .iter()
+        .filter(|own| original.instance(&own.name, 1).is_none());
+    added
+        .flat_map(Service::requests)
+        .find_map(|(.., request)| match request {
+            Request::CallOutside { outside, .. } => Some(edited.outsides[usize::from(*outside)].record.name.clone()),
+            _ => None,
+        })
 }
 
 fn holds(offered: &Candidate, check: &DesignCheck) -> bool {

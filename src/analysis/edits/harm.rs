@@ -1,13 +1,13 @@
 //! Harm that no promise sees: an edit changes the outcome of a run that was right, or the conditions under which a statement runs.
 
-use super::reading::{action, all_borders, does, ends_pass, exits, sends, transaction_at, writes};
+use super::reading::{action, all_borders, counted_columns, does, ends_pass, exits, sends, transaction_at, writes};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Trace, World};
 use crate::language::outline::{Block, Outline, Words};
 use crate::model::program::value_flow::{Holder, ValueFlow};
-use crate::model::program::{Program, Relation, Service};
+use crate::model::program::{Outside, Program, Relation, Service};
 
 /// True if the run of an edited text ends with the calls, messages and rows of the original. Bookkeeping may differ, columns and tables
 /// may be added, and so may entries where the edit has added a statement that makes them.
@@ -36,6 +36,26 @@ pub(super) fn keeps_outcome((program, end): (&Program, &World), edited: &Trace) 
         let may_grow = writers(&edited.program, same) > writers(program, relation);
         before == after || may_grow && before.iter().all(|entry| after.contains(entry)) || never_rests(edited, same)
     })
+}
+
+/// True if two outside parties get their first calls in another order. The later call may need the earlier one to have succeeded.
+pub(super) fn swaps_calls((program, end): (&Program, &World), edited: &Trace) -> bool {
+    let order = |program: &Program, world: &World| {
+        let first = |(outside, schema): (u16, &Outside)| {
+            Some((
+                world.facts(Relation::Outside(outside)).get(0)?.stamp.event,
+                schema.record.name.clone(),
+            ))
+        };
+        let mut calls = Vec::from_iter((0..).zip(&program.outsides).filter_map(first));
+        calls.sort_shared();
+        Vec::from_iter(calls.into_iter().map(|(_, name)| name))
+    };
+    let (before, after) = (order(program, end), order(&edited.program, &edited.last));
+    before
+        .iter()
+        .filter(|name| after.contains(name))
+        .ne(after.iter().filter(|name| before.contains(name)))
 }
 
 fn entries(world: &World, relation: Relation) -> Vec<Row> {
@@ -72,7 +92,9 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
     uncommitted_branches(&outlines[1]) > uncommitted_branches(&outlines[0])
         || before.iter().any(|(name, lines)| {
             let same = after.iter().find(|(other, _)| other == name);
-            same.is_some_and(|(_, others)| crosses_exit(lines, others) || leaves_transaction(lines, others))
+            same.is_some_and(|(_, others)| {
+                crosses_exit(lines, others) || leaves_transaction(lines, others) || undoes_attempt(lines, others)
+            })
         })
 }
 
@@ -84,7 +106,7 @@ fn uncommitted_branches(outline: &Outline<'_>) -> usize {
             let has = |test: fn(&Block<'_>) -> bool| branch.children.iter().any(test);
             transaction_at(&borders, branch.line).is_some()
                 && has(writes)
-                && has(exits)
+                && (has(exits) || has(|line| does(line, &["fail"])))
                 && !has(|line| does(line, &["commit", "rollback"]))
         };
         trigger.descendants().into_iter().filter(is_uncommitted).count()
@@ -106,6 +128,8 @@ struct Line {
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum LineRole {
     Effect,
+    /// An update that counts a column which its block compares with a limit.
+    Attempt,
     Acknowledgement,
     Exit,
 }
@@ -127,9 +151,20 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
     let (of_brokers, of_databases): (Vec<_>, Vec<_>) = all_borders(trigger)
         .into_iter()
         .partition(|border| is_of_broker(border));
+    let is_limited = |column: &str| {
+        let limits = |line: &&Block<'_>| {
+            ["<", "<="]
+                .iter()
+                .any(|sign| line.words.has(&format!("{column} {sign}")))
+        };
+        trigger.is("every") && trigger.descendants().iter().any(limits)
+    };
     let line = |block: &Block<'_>| {
         let role = match () {
             () if ends_pass(block) => LineRole::Exit,
+            () if writes(block) && counted_columns(&block.words).into_iter().flatten().any(is_limited) => {
+                LineRole::Attempt
+            }
             () if writes(block) || sends(block) => LineRole::Effect,
             () if does(block, &["ack"]) => LineRole::Acknowledgement,
             () => return None,
@@ -160,6 +195,17 @@ fn crosses_exit(before: &[Line], after: &[Line]) -> bool {
         effects
     };
     order(before, after) != order(after, before)
+}
+
+/// True if a count of attempts has got into a transaction. Each failure would roll it back, and its limit would never be reached.
+fn undoes_attempt(before: &[Line], after: &[Line]) -> bool {
+    let inside = |lines: &[Line]| {
+        lines
+            .iter()
+            .filter(|line| line.role == LineRole::Attempt && line.is_in_transaction)
+            .count()
+    };
+    inside(after) > inside(before)
 }
 
 fn leaves_transaction(before: &[Line], after: &[Line]) -> bool {

@@ -5,13 +5,14 @@
 //! - A *choice* does so under its weaker promise.
 //! - A *partial fix* removes the worst kind of failure, every failure that needs no crash, or every failure of one service, also in
 //!   these variations. It may bring duplicates in exchange for something worse or for items that stay behind, and no other new kind.
+//!   The run with the faults of the text must not get worse.
 //! - No offer loses or invents an item under a kind of fault where the original did neither. Only a partial fix may add a duplicate
 //!   under a kind of fault that the original survived. Waiting for a process that is gone for good does not count.
 
 use super::candidate::Swept;
 use super::offer::Caveat;
 use crate::analysis::search::{CheckState, Circumstance, DesignCheck, DesignFailure, FaultFilter};
-use crate::analysis::verdict::Verdict;
+use crate::analysis::verdict::{Finding, Verdict};
 use crate::base::sorting::Inserting;
 use crate::model::program::Fault;
 use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck};
@@ -39,11 +40,25 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
     };
     // Verdicts sort worst first, so the greater one is better.
     after.iter().all(is_allowed)
+        && !worsens_own_run(original, design, may_repeat)
         && unknown(design) <= unknown(original)
         && design.worst() != Verdict::Unknown
         && (design.worst() > original.worst()
             || cures_a_service(original, design)
             || original.fails_without_crash() && !design.fails_without_crash())
+}
+
+/// True if the run that the author sees has more findings, or fails in another way. An edit can move a crash or a pause, so runs
+/// with one cannot be compared.
+fn worsens_own_run(original: &Swept, design: &Swept, may_repeat: bool) -> bool {
+    let mut faults = original.scenario().faults.iter();
+    let [before, after] = [original, design].map(|own| &own.candidate.run.assessment.findings);
+    let count = |findings: &[Finding], kind| findings.iter().filter(|own| own.kind == kind).count();
+    let has_grown = |own: &Finding| count(after, own.kind) > count(before, own.kind);
+    !faults.any(|line| line.fault.kind().is_replaced_in_sweeps())
+        && after
+            .iter()
+            .any(|own| has_grown(own) && !(may_repeat && own.kind == Duplicate))
 }
 
 /// True if several services had failing crash points, and one of them has none now.

@@ -59,6 +59,8 @@ pub struct Offer {
     pub(super) slow_lock: Option<SlowLock>,
     /// The field that a new inbox takes for the id, if the message has none.
     pub(super) borrowed_id: Option<Name>,
+    /// The outside party whose call a new relay makes.
+    pub(super) relayed_call: Option<Name>,
     /// Those of the offered text.
     pub(super) doubts: Vec<Doubt>,
 }
@@ -100,6 +102,22 @@ pub enum Caveat {
 impl Offer {
     pub(super) fn holds(&self) -> bool {
         self.after.holding == self.after.points
+    }
+
+    /// True if it holds, or its promises leave a gap. Only its doubts then say what a crash changes.
+    pub(super) fn may_have_doubts(&self) -> bool {
+        let has_gap = |caveat: &Caveat| {
+            matches!(
+                caveat,
+                Caveat::CrashPoints {
+                    verdict: Verdict::NothingPromised,
+                    ..
+                }
+            )
+        };
+        // A doubt takes the run without a crash for the right one.
+        let fails_anyway = |caveat: &Caveat| matches!(caveat, Caveat::OwnFaults(Verdict::Broken(_)));
+        (self.holds() || self.remaining.iter().any(has_gap)) && !self.remaining.iter().any(fails_anyway)
     }
 
     /// "Repair", "Partial fix".
@@ -158,6 +176,11 @@ impl Offer {
                 self.borrowed_id
                     .iter()
                     .map(|field| texts::offer_borrowed_id(language, field)),
+            )
+            .chain(
+                self.relayed_call
+                    .iter()
+                    .map(|party| texts::offer_relayed_call(language, party)),
             )
             .chain(self.doubts.iter().map(|doubt| doubt.sentence(language).to_owned()))
             .collect()

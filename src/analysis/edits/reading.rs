@@ -250,3 +250,25 @@ pub fn is_promised(editable: &Editable<'_>, table: &str) -> bool {
         .iter()
         .any(|(effect, rest)| is_named(effect) || is_named(rest))
 }
+
+/// The words of `set` up to the next clause.
+pub(super) fn assignments<'w>(words: &'w [Word<'w>]) -> &'w [Word<'w>] {
+    let mut depth = 0;
+    let end = words.iter().position(|word| {
+        depth += i32::from(word.is("(")) - i32::from(word.is(")"));
+        depth < 0 || depth == 0 && ["where", "from", "returning", ";"].iter().any(|own| word.is(own))
+    });
+    &words[..end.unwrap_or(words.len())]
+}
+
+/// For each assignment of an update, its column if it counts up or down, as for stock or attempts.
+pub(super) fn counted_columns<'w>(write: &'w [Word<'w>]) -> Vec<Option<&'w str>> {
+    let counted = |item: &'w [Word<'w>]| match item {
+        [column, _, same, _, ..] if column.text == same.text => Some(column.text),
+        _ => None,
+    };
+    let changes = write
+        .behind("set")
+        .map_or_else(Vec::new, |changes| assignments(changes).items());
+    changes.into_iter().map(counted).collect()
+}

@@ -152,7 +152,7 @@ impl OfferSearch {
             (CheckSubject::Finalist(finalist, candidate), Some(findings)) => {
                 match findings.judge(&finalist, &candidate, check) {
                     Some(offer)
-                        if offer.holds()
+                        if offer.may_have_doubts()
                             && let Some(scenario) = super::read(&offer.text) =>
                     {
                         let options = CheckOptions::crashes(&super::faults(&scenario));

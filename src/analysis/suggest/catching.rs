@@ -25,6 +25,8 @@ const RELATIONS_MAX: usize = 3;
 struct Ends<'a> {
     text: &'a str,
     ends: Vec<(World, Vec<Difference>)>,
+    /// The end without the text's other faults, if it has some.
+    undisturbed: Option<World>,
 }
 
 /// Prefers the `guesses`. Returns `None` if no crash changes anything that the promises miss, or if that would take long to find out.
@@ -100,13 +102,21 @@ impl<'a> Ends<'a> {
             let differences = comparison.may_differ(&world).then(|| comparison.differences(&crash));
             ends.push((world, differences.unwrap_or_default()));
         }
-        Some(Ends { text, ends })
+        let undisturbed = (!standing.is_empty()).then(|| end_of(&scenario.program, &[], events_max).0);
+        Some(Ends {
+            text,
+            ends,
+            undisturbed,
+        })
     }
 
     /// True if all ends without a difference keep the promises of a scenario.
     fn keep(&self, promised: &Scenario) -> bool {
-        let mut sound = self.ends.iter().filter(|(_, differences)| differences.is_empty());
-        !sound.any(|(world, _)| fails(promised, world))
+        let sound = self.ends.iter().filter(|(_, differences)| differences.is_empty());
+        !sound
+            .map(|(world, _)| world)
+            .chain(&self.undisturbed)
+            .any(|world| fails(promised, world))
     }
 
     /// The scenario with one more promise, if that can be read.

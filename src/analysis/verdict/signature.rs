@@ -107,7 +107,11 @@ impl SignatureWriter<'_> {
             Some((column, value)) => texts::sign_missing_with(self.language, &column, place, &quoted(&value)),
             None => texts::sign_missing(self.language, place),
         };
-        [seen, missing].into_iter().chain(self.none_waits(waiting)).collect()
+        let seen = Some(seen).filter(|_| is_visible(cause));
+        seen.into_iter()
+            .chain([missing])
+            .chain(self.none_waits(waiting))
+            .collect()
     }
 
     fn phantom(&self, effect: &Subject) -> Vec<String> {
@@ -127,11 +131,12 @@ impl SignatureWriter<'_> {
             (None, _) => texts::sign_missing_then(language, place),
         };
         let home = self.relation(effect.relation);
-        vec![texts::sign_has(language, &quoted(&effect.shown_key()), &home), missing]
+        let seen = is_visible(effect).then(|| texts::sign_has(language, &quoted(&effect.shown_key()), &home));
+        seen.into_iter().chain([missing]).collect()
     }
 
     fn duplicate(&self, cause: &Subject, effects: &[Subject]) -> Option<String> {
-        let first = effects.first()?;
+        let first = effects.first().filter(|first| is_visible(first))?;
         let (place, count) = (&self.relation(first.relation), &effects.len());
         if effects.iter().all(|effect| effect.shown_key() == first.shown_key()) {
             return Some(texts::sign_duplicate(
@@ -185,6 +190,11 @@ impl SignatureWriter<'_> {
     fn relation(&self, relation: Relation) -> String {
         crate::analysis::describe::relation(self.program, relation, self.language)
     }
+}
+
+/// False for an entry of `.changes`: the table shows no past change, and may no longer have the row.
+fn is_visible(subject: &Subject) -> bool {
+    !matches!(subject.relation, Relation::Changes { .. })
 }
 
 /// A column of the missing row and the value that the condition requires there, given the row in `known`. None where the

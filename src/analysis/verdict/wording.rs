@@ -10,7 +10,7 @@ use crate::base::texts::{self, Language};
 use crate::base::value::{Duration, Name};
 use crate::language::nearest;
 use crate::model::program::{
-    Fault, FaultKind, FindingKind, MissingSite, Program, PromiseKind, Relation, Scenario, StepName,
+    Fault, FaultKind, FindingKind, MissingSite, Program, PromiseKind, Relation, Scenario, StepName, TriggerKind,
 };
 
 impl Verdict {
@@ -304,6 +304,7 @@ pub fn nearest_site(missing: &MissingSite, program: &Program) -> Option<Name> {
 
 /// "There is no service `Shopp`, did you mean `Shop`?"
 fn missing_sentence(missing: &MissingSite, program: &Program, language: Language) -> String {
+    let mut triggers = program.services.iter().flat_map(|service| &service.triggers);
     match (missing, nearest_site(missing, program)) {
         (MissingSite::NoService(name), Some(near)) => texts::missing_service_near(language, name, &near),
         (MissingSite::NoService(name), None) => texts::missing_service(language, name),
@@ -321,6 +322,9 @@ fn missing_sentence(missing: &MissingSite, program: &Program, language: Language
         }
         (MissingSite::NoParty(name), Some(near)) => texts::missing_party_near(language, name, &near),
         (MissingSite::NoParty(name), None) => texts::missing_party(language, name),
+        (MissingSite::NotReached, _) if triggers.any(|own| matches!(own.kind, TriggerKind::Every(_))) => {
+            texts::note_never_there_with_polls(language).to_owned()
+        }
         (MissingSite::NotReached, _) => texts::note_never_there(language).to_owned(),
     }
 }

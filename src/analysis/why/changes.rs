@@ -1,5 +1,6 @@
 //! Queries on the rows of a run: their versions, the steps that found and changed them, and the outcome of their transactions.
 
+use super::deciding::condition_columns;
 use super::incident::Incident;
 use super::reason::Reason;
 use super::trace_query::{TableAccess, TraceQuery};
@@ -214,10 +215,20 @@ impl<'a> TraceQuery<'a> {
         row: Entry,
         statements: impl IntoIterator<Item = &'u UsedStatement<'u>>,
     ) -> Option<(Name, Value)> {
-        let last = &self.versions(row).last()?.row;
-        let columns = statements.into_iter().flat_map(unmet_columns);
-        let cells = columns.filter_map(|column| last.fields().nth(usize::from(column)));
-        let (name, value) = cells.min_by_key(|(_, value)| rank_of_value(value))?;
+        let (Fact { row: last, stamp, .. }, statements) = (self.versions(row).last()?, Vec::from_iter(statements));
+        // A value that a statement has asked for since then is not what keeps the row from all.
+        let is_asked_for = |column: u16| {
+            let tests = |used: &&&UsedStatement<'_>| condition_columns(used.statement, row.relation).contains(&column);
+            let accepts = |used: &&UsedStatement<'_>| unmet_columns(used).all(|own| own != column);
+            statements
+                .iter()
+                .filter(tests)
+                .any(|own| own.at > stamp.at && accepts(own))
+        };
+        let columns = statements.iter().flat_map(|used| unmet_columns(used));
+        let cells = columns.filter_map(|column| Some((column, last.fields().nth(usize::from(column))?)));
+        let (_, (name, value)) =
+            cells.min_by_key(|(column, (_, value))| (is_asked_for(*column), rank_of_value(value)))?;
         Some((name.clone(), value.clone()))
     }
 

@@ -220,7 +220,14 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
         Some((look, row, other.first_step(|id| *id > look)))
     };
     // The pass of another message has work of its own, and may only look at the row.
-    let may_resume = |other: &&Pass| other.began_at() > at && (other.message.is_none() || pass.message.is_none());
+    // So has the same code for another input.
+    let is_other_input = |other: &Pass| {
+        let polls = trace.block(other).is_some_and(|own| own.polls(trace.program));
+        !polls && pass.has_step(|own| trace.is_same_step(own, other.began_at()))
+    };
+    let may_resume = |other: &&Pass| {
+        other.began_at() > at && (other.message.is_none() || pass.message.is_none()) && !is_other_input(other)
+    };
     let mut resuming = trace.passes().filter(may_resume);
     if let Some(reason) = resuming.find_map(|later| position_kept(trace, later, &touched)) {
         return Some(reason);

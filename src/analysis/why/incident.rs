@@ -129,6 +129,16 @@ impl TraceQuery<'_> {
         say!(self, [incident.event] => why_incident(clause(incident)))
     }
 
+    /// How often the step of a failure has failed for its items.
+    pub fn times_failed(&self, failure: EventId) -> usize {
+        let items = self.journeys.of_event(failure);
+        let is_like = |id: &EventId| {
+            let carried = self.journeys.of_event(*id);
+            self.is_same_step(*id, failure) && self.failure(*id).is_some() && (carried == items || carried.is_empty())
+        };
+        self.ids_from(0).filter(is_like).count()
+    }
+
     /// The failure of a step, also if only its reply was lost or its caller stopped waiting.
     pub fn failure(&self, id: EventId) -> Option<Incident> {
         let has_failed = match &self.event(id)?.kind {

@@ -99,7 +99,9 @@ impl<'a, 's> LostItem<'a, 's> {
         let failure = failure.filter(|own| !self.is_tried_again(own.event))?;
         match trace.is_in_transaction(failure.event) {
             true => say!(trace, [failure.event] => why_failed_and_rolled_back(clause(failure))),
-            false => say!(trace, [failure.event] => why_not_retried(clause(failure))),
+            false => {
+                say!(trace, [failure.event] => why_not_retried(clause(failure), plain(trace.times_failed(failure.event))))
+            }
         }
     }
 
@@ -208,7 +210,10 @@ pub(super) fn taken_for_failed(case: &Case<'_, '_>) -> Option<Reason> {
         let is_own = |id: EventId| trace.step_of(id) == trace.step_of(made);
         let mut failures = trace.failures(pass);
         let failure = failures.find(|failure| is_own(failure.event) && trace.is_unanswered(failure.event))?;
-        let went_on = pass.steps.iter().any(|id| *id > failure.event && !is_own(*id));
+        let went_on = pass
+            .steps
+            .iter()
+            .any(|id| *id > failure.event && !is_own(*id) && trace.request(*id).is_some());
         let is_repeated = pass
             .steps
             .iter()

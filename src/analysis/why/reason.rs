@@ -42,17 +42,12 @@ pub(super) struct Reason {
 /// A part of a reason that symptoms and other reasons build on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Sign {
-    /// A message was delivered again although its receiver was running.
-    Redelivered,
     RecordDeleted {
         by: EventId,
         row: Entry,
     },
     AcknowledgedBeforeWork {
         ack: EventId,
-    },
-    OwnerStopped {
-        at: EventId,
     },
     /// A step fails each time.
     Fails,

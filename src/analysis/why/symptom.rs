@@ -1,5 +1,5 @@
 //! Symptoms that an operator sees afterwards in tables, queues and logs, beyond the rows that the promise is about: a row marked as done,
-//! a redelivery although the receiver was running, two messages that differ only in their ids.
+//! an acknowledgement before any effect, two messages that differ only in their ids.
 
 use super::case::Case;
 use super::duplicate::{equal_but_for_id, first_two};
@@ -11,22 +11,18 @@ use crate::analysis::verdict::{Finding, FindingDetails, Leftover, QueuedMessage,
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::texts::{self, Language, duration, instant};
 use crate::base::value::{Millis, Name, Row, Value};
-use crate::model::program::{InstanceId, Program, Relation};
+use crate::model::program::{Program, Relation};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) enum Symptom {
     /// A row about the cause, and those of its columns that changed during the run.
     Row(Relation, Value, Vec<(Name, Value)>),
-    /// Deliveries of a message although its receiver was running.
-    Redelivered(Value, usize),
     /// Messages of a queue that differ only in their ids.
     Copies(Relation, Value, Value),
     /// The row that identifies a duplicate: when it was deleted, and how long before the second effect.
     Deleted(Relation, Value, Millis, Millis),
     /// Acknowledged at this time, without an effect.
     Acknowledged(Value, Millis),
-    /// The owner of a row and when its work ended.
-    OwnerStopped(InstanceId, Millis),
     /// An earlier message of the queue that is redelivered, and its deliveries so far.
     BehindHead(Value, u32),
     /// Number of messages behind the first one that were never delivered; the key they share with it.
@@ -45,7 +41,6 @@ impl Symptom {
                 let columns: Vec<String> = changed.iter().map(column).collect();
                 texts::sign_has_with(language, &columns.join(", "), &quoted(key), &place(relation))
             }
-            Symptom::Redelivered(key, count) => texts::sign_redelivered(language, count, &quoted(key)),
             Symptom::Copies(relation, first, second) => {
                 texts::sign_copies(language, &quoted(first), &place(relation), &quoted(second))
             }
@@ -54,9 +49,6 @@ impl Symptom {
                 texts::sign_deleted(language, &at, &before, &quoted(key), &place(relation))
             }
             Symptom::Acknowledged(key, at) => texts::sign_acknowledged(language, &instant(*at, language), &quoted(key)),
-            Symptom::OwnerStopped(who, at) => {
-                texts::sign_owner_stopped(language, &instant(*at, language), &program.instance_name(*who))
-            }
             Symptom::BehindHead(key, count) => texts::sign_behind_head(language, count, &quoted(key)),
             Symptom::Blocks(count, None) => texts::sign_blocks(language, count),
             Symptom::Blocks(count, Some(key)) => texts::sign_blocks_key(language, count, &quoted(key)),
@@ -81,17 +73,6 @@ pub(super) fn symptoms(case: &Case<'_, '_>, signs: &[Sign]) -> Vec<Symptom> {
 fn of_sign(trace: &TraceQuery<'_>, finding: &Finding, sign: Sign) -> Option<Symptom> {
     let time = |id: EventId| Some(trace.event(id)?.at);
     match sign {
-        Sign::Redelivered => {
-            let (first, second) = first_two(finding)?;
-            let (delivered, message) = trace.delivery(second.made?)?;
-            // A receiver that was paused finishes after the one that got the message later.
-            let last = trace.delivery(first.made?);
-            let last = last.map_or(delivered, |(first, _)| first.max(delivered));
-            Some(Symptom::Redelivered(
-                message_id(trace, message)?,
-                trace.deliveries(message, last),
-            ))
-        }
         Sign::RecordDeleted { by, row } => {
             let key = subject::shown_key(trace.program, row.relation, &trace.versions(row).last()?.row);
             let again = time(first_two(finding)?.1.made?)?;
@@ -101,7 +82,6 @@ fn of_sign(trace: &TraceQuery<'_>, finding: &Finding, sign: Sign) -> Option<Symp
             message_id(trace, trace.handled(ack)?)?,
             time(ack)?,
         )),
-        Sign::OwnerStopped { at } => Some(Symptom::OwnerStopped(trace.who(at)?, time(at)?)),
         Sign::Fails | Sign::Leads => None,
     }
 }

@@ -258,12 +258,9 @@ impl<'a> TraceQuery<'a> {
         Some((delivery, self.handled(delivery)?))
     }
 
-    /// The number of deliveries of a message up to and including an event.
-    pub fn deliveries(&self, message: MessageRef, until: EventId) -> usize {
-        let events = self.events_of(message).take_while(|(id, _)| *id <= until);
-        events
-            .filter(|(_, kind)| matches!(kind, EventKind::Delivery { .. }))
-            .count()
+    pub fn was_delivered(&self, message: MessageRef, until: EventId) -> bool {
+        let mut events = self.events_of(message);
+        events.any(|(id, kind)| id <= until && matches!(kind, EventKind::Delivery { .. }))
     }
 
     /// The event that published a message, none for initial ones; and its fields.

@@ -126,12 +126,15 @@ pub(super) fn repeated_change(case: &Case<'_, '_>) -> Option<Reason> {
     fork.reason()
 }
 
-/// The step by which the pass of the second write read the table before the first write was committed.
+/// The step by which the pass of the second write read the table, or a row that the first pass changed, before the first commit.
 fn read_before(trace: &TraceQuery<'_>, first: CommittedChange<'_>, second: CommittedChange<'_>) -> Option<EventId> {
-    let commit = first.fact.stamp.event;
+    let (commit, steps) = (first.fact.stamp.event, trace.pass(first.step));
+    let is_changed =
+        |id, row: Entry| trace.reads(id, row.relation) && steps.iter().any(|own| trace.changes_row(*own, row));
+    let reads_changed_row = |id| trace.found(id).any(|row| is_changed(id, row));
     let mut reads = trace
         .up_to(second.step)
-        .filter(|id| trace.reads(*id, second.row.relation));
+        .filter(|id| trace.reads(*id, second.row.relation) || reads_changed_row(*id));
     reads
         .next_back()
         .filter(|read| *read < commit && !trace.is_same_pass(commit, second.step))
@@ -143,7 +146,7 @@ fn race(
     second: CommittedChange<'_>,
     read: EventId,
 ) -> Option<Reason> {
-    let table = first.row.relation;
+    let (table, _) = trace.touches(read)?;
     let events = [read, first.fact.stamp.event, second.fact.stamp.event];
     // "Both" needs a read of the first pass, too.
     trace.up_to(first.step).find(|id| trace.reads(*id, table))?;

@@ -29,7 +29,9 @@ pub fn difference(old: &str, new: &str) -> Vec<DiffLine> {
     for index in shown(&lines) {
         let (change, text) = lines[index];
         let level = depth(text);
-        if last.is_some_and(|last| last + 1 < index && level > 0 && depth(lines[last].1) >= level) {
+        // Directly below its head, a changed line would seem to be the first of its block.
+        let has_gap = |last: usize| last + 1 < index && (depth(lines[last].1) >= level || change != LineChange::Kept);
+        if level > 0 && last.is_some_and(has_gap) {
             result.push((LineChange::Kept, format!("{}…", &text[..level])));
         }
         result.push((change, text.to_owned()));

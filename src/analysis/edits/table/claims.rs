@@ -1,7 +1,7 @@
 //! The edit that takes back the claim of a worker which has not finished its row.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{action, does, name, sends, writes};
+use crate::analysis::edits::reading::{action, assignments, does, name, sends, writes};
 use crate::base::value::Millis;
 use crate::language::outline::{Block, Splice, Word, WordKind, Words};
 
@@ -94,16 +94,6 @@ fn with_sweeper(
         ));
     }
     Some(splices)
-}
-
-/// The words of `set` up to the next clause.
-fn assignments<'w>(words: &'w [Word<'w>]) -> &'w [Word<'w>] {
-    let mut depth = 0;
-    let end = words.iter().position(|word| {
-        depth += i32::from(word.is("(")) - i32::from(word.is(")"));
-        depth < 0 || depth == 0 && ["where", "from", "returning", ";"].iter().any(|own| word.is(own))
-    });
-    &words[..end.unwrap_or(words.len())]
 }
 
 /// The value of a column that a poller looks for, if its claim sets another one.

@@ -3,7 +3,7 @@
 use super::editable::{Editable, free};
 use super::inbox::{identity, inbox_insert, inbox_table};
 use crate::analysis::edits::reading::{action, database_of_work, does, is_about, lines_of, sends, table, writes};
-use crate::language::outline::{Body, Splice, Statement, StatementKind, Word, Words};
+use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
 
 /// Failures after which a row is parked. The message `edit-clause` and docs/change-a-design.md repeat the number.
 const FAILURES_MAX: u32 = 5;
@@ -117,6 +117,12 @@ fn going_on(editable: &Editable<'_>, statements: &[Statement<'_>], last: &str, i
         own.block.is("if") && own.handlers.is_empty() && lines_of(own).last().is_some_and(|line| does(line, &["fail"]))
     };
     let Some(at) = statements.iter().position(fails) else {
+        // A new handler would take the error away from the author's own.
+        let line = statements.first()?.block.line;
+        let is_around = |block: &Block<'_>| block.is("try") && (block.line..=block.last_line).contains(&line);
+        if editable.service_blocks().any(is_around) {
+            return None;
+        }
         let lines = format!(
             "try\n{}{last}\non refused\n  {instead}",
             indented(editable, statements)?

@@ -1,6 +1,7 @@
 //! Edits that move a statement within its block.
 
 use super::editable::Editable;
+use crate::analysis::edits::reading::counted_columns;
 use crate::language::outline::{Body, Statement, StatementKind, Words};
 use std::ops::Range;
 
@@ -73,7 +74,8 @@ fn near_writes<'s>(statements: impl Iterator<Item = &'s Statement<'s>>) -> impl 
     near.filter(|statement| statement.kind == StatementKind::Write)
 }
 
-/// True for a change of an existing row. An insert is the work itself, not its mark.
+/// True for a change of an existing row. An insert is the work itself, not its mark, and so is a count.
 fn is_mark(write: &Statement<'_>) -> bool {
-    !write.request().begins("insert")
+    let counted = counted_columns(write.request());
+    !write.request().begins("insert") && (counted.is_empty() || counted.contains(&None))
 }

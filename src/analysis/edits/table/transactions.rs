@@ -1,6 +1,7 @@
 //! Edits that widen a transaction.
 
 use super::editable::Editable;
+use crate::analysis::edits::reading::{does, lines_of};
 use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
 
 /// Merges separately committed statements into one transaction.
@@ -24,12 +25,22 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
                 changes.push(editable.moved(&begin.lines, first.lines.start));
             }
         }
-        if body.statements.iter().filter(|statement| has_sql(statement)).count() > 1 {
+        if body.statements.iter().filter(|statement| has_sql(statement)).count() > 1 && !records_call(&body) {
             changes.extend(enclosed(editable, &body).map(Vec::from));
         }
         changes.extend(claim_with_work(editable, &body));
     }
     editable.texts(changes)
+}
+
+/// True if a write comes before a call, in a block that nothing runs again. A rollback would erase the only record of the call.
+fn records_call(body: &Body<'_>) -> bool {
+    let is_retried = ["every", "receive", "follow"].iter().any(|word| body.trigger.is(word));
+    let later = body
+        .statements
+        .iter()
+        .skip_while(|own| own.kind != StatementKind::Write);
+    !is_retried && later.flat_map(lines_of).any(|line| does(line, &["call"]))
 }
 
 /// A row that is first deleted or marked, and then processed, is committed only after that work.

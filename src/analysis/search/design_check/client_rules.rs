@@ -2,12 +2,14 @@
 //!
 //! The design is swept again with the other rule where the engine has that. Otherwise its run shows whether the rule was used.
 
-use crate::engine::simulation::Trace;
+use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{Event, EventKind, Party, StepOutcome};
+use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::language::outline::{Block, Outline, Words};
 use crate::model::program::settings::{OtherRule, Settings};
 use crate::model::program::{
-    Fault, FaultKind, Instruction, PromiseKind, QueueSchema, Request, Scenario, Service, TriggerKind,
+    BrokerSchema, Fault, FaultKind, Instruction, PromiseKind, QueueSchema, Relation, Request, Scenario, Service,
+    TriggerKind,
 };
 use std::rc::Rc;
 
@@ -26,7 +28,7 @@ pub(super) enum RuleTest {
     Run(fn(&Scenario, &Outline<'_>, &Trace) -> bool),
 }
 
-static RULES: [ClientRule; 10] = [
+static RULES: [ClientRule; 13] = [
     ClientRule {
         name: "wait",
         applies: |design| {
@@ -115,6 +117,29 @@ static RULES: [ClientRule; 10] = [
                 && has(trace, |kind| matches!(kind, EventKind::Exhausted { .. }))
         }),
     },
+    ClientRule {
+        name: "seek",
+        applies: |design| receives(design, "kafka", |_| true),
+        test: RuleTest::Run(|_, _, trace| {
+            let mut passes = trace.history().passes.iter();
+            passes.any(|pass| pass.message.is_some() && matches!(pass.end, PassOutcome::Failed(_)))
+        }),
+    },
+    ClientRule {
+        name: "single-ack",
+        applies: |design| receives(design, "artemis", |_| true),
+        test: RuleTest::Run(|_, _, trace| acknowledges_behind_open_message(trace)),
+    },
+    ClientRule {
+        name: "persistent",
+        applies: |design| {
+            receives(design, "rabbitmq", |queue| !queue.rules.volatile) && has_fault(design, &[FaultKind::Down])
+        },
+        test: RuleTest::Run(|design, _, trace| {
+            let is_classic = |own: &BrokerSchema| own.product.is_some_and(|product| product.name == "rabbitmq");
+            design.program.brokers.iter().any(is_classic) && outlasts_restart(trace)
+        }),
+    },
     // A long poll of a process that has ended can still take a message. That costs one attempt, so only a queue with one loses it.
     ClientRule {
         name: "open-poll",
@@ -180,6 +205,54 @@ fn statements(trace: &Trace) -> impl Iterator<Item = (&Service, u32, &StepOutcom
         };
         let service = trace.program.service_of(event.instance?)?;
         matches!(service.request(*step, *line)?, Request::Sql { .. }).then_some((service, *line, outcome))
+    })
+}
+
+/// A process has left a message without an answer, and acknowledges a later one.
+fn acknowledges_behind_open_message(trace: &Trace) -> bool {
+    let has =
+        |pass: &Pass, is_it: fn(&Request) -> bool| pass.steps.iter().filter_map(|id| request(trace, *id)).any(is_it);
+    let passes = &trace.history().passes;
+    passes.iter().enumerate().any(|(at, pass)| {
+        let is_answered = has(pass, |own| matches!(own, Request::Ack(_) | Request::Nack { .. }));
+        let mut later = passes[at..]
+            .iter()
+            .filter(|later| later.instance == pass.instance && later.message != pass.message);
+        pass.message.is_some()
+            && pass.end == PassOutcome::Done
+            && !is_answered
+            && later.any(|later| has(later, |own| matches!(own, Request::Ack(_))))
+    })
+}
+
+fn request(trace: &Trace, id: EventId) -> Option<&Request> {
+    let event = trace.events.get(id as usize)?;
+    let EventKind::Step { step, line, .. } = event.kind else {
+        return None;
+    };
+    trace.program.service_of(event.instance?)?.request(step, line)
+}
+
+/// A message from before an outage of its broker is delivered after it.
+fn outlasts_restart(trace: &Trace) -> bool {
+    let is_outage = |event: &Event| {
+        matches!(
+            event.kind,
+            EventKind::Down {
+                party: Party::Broker(_),
+                ..
+            }
+        )
+    };
+    let Some(outage) = trace.events.iter().position(is_outage) else {
+        return false;
+    };
+    trace.events[outage..].iter().any(|event| {
+        let EventKind::Delivery { queue, message, .. } = event.kind else {
+            return false;
+        };
+        let mut facts = trace.last.facts(Relation::Queue(queue)).iter();
+        facts.any(|fact| fact.identity == u64::from(message) && (fact.stamp.event as usize) < outage)
     })
 }
 

@@ -148,7 +148,14 @@ impl<'s> Fork<'_, 's> {
         let (trace, first, second, other) = (self.trace, attempts.first, attempts.second, attempts.other);
         let steps = second.steps.iter().copied().filter(|id| *id < other);
         let mut taken = steps.flat_map(|id| trace.changed(id).map(move |row| (id, row)));
-        let (at, row) = taken.find(|(at, row)| first.steps.iter().any(|id| id < at && trace.changes_row(*id, *row)))?;
+        // A claim comes before all work. A later write marks another item as done.
+        let claims = || {
+            first
+                .steps
+                .iter()
+                .take_while(|id| !trace.is_same_step(**id, attempts.one))
+        };
+        let (at, row) = taken.find(|(at, row)| claims().any(|id| id < at && trace.changes_row(*id, *row)))?;
         (*first.steps.last()? > at).then_some((at, row))
     }
 

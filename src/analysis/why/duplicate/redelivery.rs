@@ -1,6 +1,6 @@
 //! Reasons for a redelivery: how the previous delivery ended.
 
-use super::super::reason::{Reason, Sign};
+use super::super::reason::Reason;
 use super::super::trace_query::{MessageRef, TraceQuery};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
@@ -123,9 +123,9 @@ impl EndedDelivery<'_, '_> {
     /// `nack`, and the failure before it.
     fn returned(&self) -> Option<Reason> {
         let trace = self.trace;
-        let nack = self
-            .pass
-            .first_step(|id| trace.is_nack(*id) && trace.concerns(*id, self.message))?;
+        let nack = self.pass.first_step(|id| {
+            trace.is_nack(*id) && trace.concerns(*id, self.message) && trace.error_class(*id).is_none()
+        })?;
         match trace.failures(self.pass).rfind(|failure| failure.event < nack) {
             Some(failure) => say!(trace, [failure.event] => why_returned_after_failure(clause(failure))),
             None => say!(trace, [nack] => why_returned(who(nack))),
@@ -157,7 +157,7 @@ impl EndedDelivery<'_, '_> {
             _ if self.closed().is_some() => say!(trace, [pause] => why_connection_closed_in_pause(who(pause))),
             _ => say!(trace, [pause] => why_lease_expired_in_pause(lease(), who(pause))),
         };
-        Some(reason?.naming(pause).showing(Sign::Redelivered))
+        Some(reason?.naming(pause))
     }
 
     /// The event at which the broker closed the connection of the receiver.
@@ -169,7 +169,7 @@ impl EndedDelivery<'_, '_> {
 
     fn disconnected(&self) -> Option<Reason> {
         let id = self.closed()?;
-        Some(say!(self.trace, [id] => why_disconnected(who(id)))?.showing(Sign::Redelivered))
+        say!(self.trace, [id] => why_disconnected(who(id)))
     }
 
     /// A request without an answer ends its connection, and so the deliveries without a lease.
@@ -205,7 +205,7 @@ impl EndedDelivery<'_, '_> {
             }
             _ => say!(trace, [expired] => why_lease_expired_at_work(lease(), who(who))),
         };
-        Some(reason?.and(trace.leases_of_batch(self.pass)).showing(Sign::Redelivered))
+        Some(reason?.and(trace.leases_of_batch(self.pass)))
     }
 
     /// Deliveries are counted per consumer group. If the second one also has the count 1, it went to another group.

@@ -3,7 +3,7 @@
 use super::super::changes::entry_of;
 use super::super::deciding::{DecidingWrite, is_by_key};
 use super::super::incident::Incident;
-use super::super::reason::{Reason, Sign};
+use super::super::reason::Reason;
 use super::obstacle::row_reason;
 use super::row::LeftRow;
 use crate::analysis::journey::Entry;
@@ -85,11 +85,7 @@ impl LeftRow<'_, '_> {
             return Some(reason.after(trace.state(trace.failures(trace.pass_at(by)?).next_back())));
         };
         let reason = say!(trace, [end.event, by] => why_nobody_asks_since(write(write)))?;
-        Some(
-            reason
-                .and(trace.state(Some(end)))
-                .showing(Sign::OwnerStopped { at: end.event }),
-        )
+        Some(reason.and(trace.state(Some(end))))
     }
 
     /// The row meets the condition of a statement, which is not executed any more or skips it.

@@ -14,15 +14,22 @@ use crate::model::sql::{Isolation, Statement};
 /// `times` is the number of passes that have tried it.
 pub(super) fn obstacle<'s>(trace: &TraceQuery<'s>, pass: &'s Pass, times: usize) -> Option<Reason> {
     let obstacle = old_snapshot(trace, pass).or_else(|| failing_step(trace, pass));
+    let obstacle = obstacle.or_else(|| fetched_behind(trace, pass));
     obstacle.or_else(|| match pass.end {
         PassOutcome::Failed(at) => gave_up(trace, pass, at, times),
-        PassOutcome::Done
-            if pass.message.is_some() && !pass.steps.is_empty() || pass.message.is_some() && times > 1 =>
-        {
-            left_alone(trace, pass, times)
-        }
+        PassOutcome::Done if !pass.steps.is_empty() || times > 1 => left_alone(trace, pass),
         _ => None,
     })
+}
+
+/// The process ended in its work on an earlier message, before it began this one.
+fn fetched_behind(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
+    let fetched = pass.began_by.filter(|_| pass.steps.is_empty())?;
+    let (returned, _) = trace.events_of(pass.message?).find(|(id, _)| *id > fetched)?;
+    let end = trace.process_end(pass.instance, fetched, returned)?;
+    let busy = trace.pass_at(trace.event(end)?.cause?)?;
+    let is_earlier = busy.message.is_some() && busy.instance == pass.instance && busy.began_by < pass.began_by;
+    say!(trace, [end, fetched] => why_fetched_behind(clause(trace.incident(end)), who(end))).filter(|_| is_earlier)
 }
 
 fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
@@ -38,16 +45,7 @@ fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
             say!(trace, [first.event, last] => why_fails_after_error(clause(first), noun(last)))
         }
         _ if trace.is_ack(last) => None,
-        _ => {
-            let items = trace.journeys.of_event(last);
-            let is_like = |id: &EventId| {
-                let carried = trace.journeys.of_event(*id);
-                trace.is_same_step(*id, last)
-                    && trace.failure(*id).is_some()
-                    && (carried == items || carried.is_empty())
-            };
-            fails(trace, last, (0..trace.events.len() as EventId).filter(is_like).count())
-        }
+        _ => fails(trace, last, trace.times_failed(last)),
     }
 }
 
@@ -74,7 +72,10 @@ fn gave_up(trace: &TraceQuery<'_>, pass: &Pass, at: EventId, times: usize) -> Op
 }
 
 /// The handler ended without an acknowledgement.
-fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass, times: usize) -> Option<Reason> {
+fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
+    let is_ack = |id, message| trace.is_ack(id) && trace.failure(id).is_none() && trace.concerns(id, message);
+    let message = pass.message.filter(|own| !pass.has_step(|id| is_ack(id, *own)))?;
+    let times = trace.attempts(message).count();
     let look = last_look(trace, pass).filter(|look| trace.changed(*look).next().is_none());
     if let Some((look, row)) = look.and_then(|look| Some((look, trace.found(look).next()?))) {
         return row_in_the_way(trace, look, row);
@@ -83,7 +84,7 @@ fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass, times: usize) -> Optio
     if let Some(look) = look.filter(|look| trace.rows(*look) == Some(0) && nack.is_some()) {
         return say!(trace, [look] => why_finds_nothing(plain(times), noun(look), who(look)));
     }
-    let mut steps = trace.attempts(pass.message?).flat_map(|other| &other.steps).copied();
+    let mut steps = trace.attempts(message).flat_map(|other| &other.steps).copied();
     let lost = steps.find(|id| trace.is_ack(*id) && trace.failure(*id).is_some());
     let reason = say!(trace, lost.or(pass.began_by) => why_skipped_without_ack(plain(times), who(pass.instance)))?;
     let branch = trace.branch_without(pass, &[], |_, request| matches!(request, Request::Ack(_)));

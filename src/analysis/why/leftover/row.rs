@@ -11,7 +11,7 @@ use crate::base::value::{Row, Value};
 use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Relation, Request};
-use crate::model::sql::Default as ColumnDefault;
+use crate::model::sql::{Default as ColumnDefault, Statement};
 
 /// A poll that began less than this before the end of the run may not have had its answer.
 const POLL_TIME: i64 = 100;
@@ -81,7 +81,14 @@ impl<'s> LeftRow<'_, 's> {
     /// A service finds the row and cannot finish its work.
     fn found(&self) -> Option<Reason> {
         let (trace, table) = (self.trace, self.row.relation);
-        let (pass, look) = self.finders().next()?;
+        // A pass that the end of the run has just cut off does not hang.
+        let is_whole = |(pass, look): &(&Pass, EventId)| {
+            let is_young = trace
+                .event(*look)
+                .is_some_and(|event| event.at + POLL_TIME > trace.trace.ended_at);
+            !is_young || !matches!(pass.end, PassOutcome::Running(_))
+        };
+        let (pass, look) = self.finders().find(is_whole).or_else(|| self.finders().next())?;
         // The row must still match the statement that found it.
         let is_own = |used: &&UsedStatement<'_>| {
             trace.is_same_service(used.instance, pass.instance) && trace.step_of(look) == Some(used.step)
@@ -193,7 +200,9 @@ impl<'s> LeftRow<'_, 's> {
     /// A statement with a limit finds another row first, each time.
     fn behind(&self) -> Option<Reason> {
         let (trace, table) = (self.trace, self.row.relation);
-        let used = self.statements.iter().find(|used| used.unmet.is_empty())?;
+        let pages = |used: &UsedStatement<'_>| matches!(used.statement, Statement::Select(own) if own.offset.is_some());
+        let mut asking = self.statements.iter().filter(|used| used.unmet.is_empty());
+        let used = asking.find(|used| !pages(used))?;
         let mut passes = trace.passes().rev().filter(|pass| pass.instance == used.instance);
         let (pass, look) = passes.find_map(|pass| {
             let look = pass.first_step(|id| trace.step_of(*id) == Some(used.step))?;

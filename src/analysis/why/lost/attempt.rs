@@ -31,11 +31,8 @@ impl LostItem<'_, '_> {
     }
 
     fn is_unroutable(&self, step: EventId) -> bool {
-        let request = self
-            .trace
-            .request(step)
-            .filter(|request| matches!(request, Request::Publish { .. }));
-        request.is_some_and(|request| self.trace.program.written_by(request).is_empty())
+        let has_no_queue = |request| self.trace.program.written_by(request).is_empty();
+        matches!(self.trace.request(step), Some(request @ Request::Publish { .. }) if has_no_queue(request))
     }
 
     /// The message or call of a step. That of an asynchronous publish is noted when it is buffered.
@@ -129,7 +126,8 @@ impl LostItem<'_, '_> {
             Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end) => {
                 say!(trace, [end, step] => why_forgotten(clause(crash)))
             }
-            _ => say!(trace, [step] => why_not_retried(clause(failure))).filter(|_| !self.is_tried_again(step)),
+            _ => say!(trace, [step] => why_not_retried(clause(failure), plain(trace.times_failed(step))))
+                .filter(|_| !self.is_tried_again(step)),
         }
     }
 
@@ -144,11 +142,8 @@ impl LostItem<'_, '_> {
     /// True if the service can retry a step without a restart: the step is in a loop, or the service has variables in memory.
     fn is_retried(&self, step: EventId) -> bool {
         let trace = self.trace;
-        let Some((service, detail)) = trace
-            .who(step)
-            .and_then(|who| trace.service(who))
-            .zip(trace.history.step(step))
-        else {
+        let service = trace.who(step).and_then(|who| trace.service(who));
+        let Some((service, detail)) = service.zip(trace.history.step(step)) else {
             return false;
         };
         // A `for` goes on with the next item.
@@ -177,7 +172,7 @@ impl LostItem<'_, '_> {
         trace.program.queues[usize::from(queue)].rules.dedupe?;
         // Discarding a second copy of the item's message is not a loss.
         let accepted = trace.message((queue, u64::from(first)))?.0?;
-        (!self.journey.events.contains(&accepted) || trace.deliveries((queue, u64::from(first)), id) > 0)
+        (!self.journey.events.contains(&accepted) || trace.was_delivered((queue, u64::from(first)), id))
             .then_some(())?;
         if self.sent(step)?.get("id") == Some(&Value::Null) {
             return say!(trace, [step, id] => why_same_content(place(Relation::Queue(queue)), who(step)));

@@ -56,7 +56,7 @@ impl LostItem<'_, '_> {
         };
         let last_end = || trace.interruption(trace.attempts(message).next_back()?.began_by?);
         match kind {
-            EventKind::Expired { .. } if trace.deliveries(message, gone) == 0 => {
+            EventKind::Expired { .. } if !trace.was_delivered(message, gone) => {
                 say!(trace, [gone] => why_expired_unread(place(queue)))
             }
             EventKind::Expired { .. } => say!(trace, [gone] => why_expired(place(queue))),
@@ -145,6 +145,8 @@ impl LostItem<'_, '_> {
             .filter(|end| self.had_work_left(ack, end.event))
         {
             let reason = say!(trace, [end.event, ack] => why_acked_before(clause(end), who(ack)))?;
+            let has_given_up = matches!(trace.kind(end.event), Some(EventKind::PassFailed { .. }));
+            let reason = reason.led_by(self.read_too_early().filter(|_| has_given_up));
             return Some(reason.showing(Sign::AcknowledgedBeforeWork { ack }));
         }
         let (queue, block) = (Relation::Queue(message.0), trace.block(trace.pass_at(ack)?)?);

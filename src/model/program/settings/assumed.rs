@@ -4,7 +4,7 @@ use super::{Holder, UsedDefault};
 use crate::base::value::{Millis, Name};
 use crate::model::program::product::{Clause, DocumentedRule, ProductDefault};
 use crate::model::program::{
-    Destination, FaultKind, Instruction, Program, PromiseKind, Request, Scenario, Service, TriggerKind,
+    Destination, Fault, FaultKind, Instruction, Program, PromiseKind, Request, Scenario, Service, TriggerKind,
 };
 
 /// A default of a broker's product that matters for a text.
@@ -61,10 +61,10 @@ pub(crate) fn caveats(
             .filter(|(_, own)| reads(program, own, broker));
         let client = |service: u16| program.settings.client(service, broker);
         match clause {
-            // Only a run that outlasts a lease can have lost one.
+            // Only a run that outlasts a lease can have lost one, and only in slow work.
             Clause::Lease => {
                 queues.any(|(_, queue)| queue.rules.lease.is_some_and(|lease| lease < length))
-                    && readers.any(|(_, own)| !renews(own))
+                    && readers.any(|(_, own)| !renews(own) && may_be_slow(scenario, own))
             }
             _ if assumed.iter().any(|one| one.default.clause == clause) => true,
             Clause::AutoCommit => readers.any(|(number, _)| client(number).auto_commit.is_some()),
@@ -99,6 +99,18 @@ fn fetches_singly(program: &Program, service: &Service, broker: u16) -> bool {
         }
         _ => false,
     })
+}
+
+fn may_be_slow(scenario: &Scenario, service: &Service) -> bool {
+    let is_slow = |request: &Request| match request {
+        Request::CallOutside { outside, .. } => scenario.program.outsides[usize::from(*outside)].takes > 0,
+        _ => matches!(request, Request::Sleep(_) | Request::CallService { .. }),
+    };
+    requests(service).any(is_slow)
+        || scenario
+            .faults
+            .iter()
+            .any(|line| matches!(line.fault, Fault::Delay(..)))
 }
 
 fn renews(service: &Service) -> bool {
