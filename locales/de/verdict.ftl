@@ -11,12 +11,14 @@ lost-message = { $cause }, aber die Nachricht dazu kommt nie in { $place } an.
 lost-row = { $cause }, aber die Zeile dazu wird nie in { $place } geschrieben.
 lost-change = { $cause }, aber die Änderung dazu in { $place } bleibt aus.
 lost-call = { $cause }, aber { $place } wird dafür nie aufgerufen.
+lost-match = { $cause }, aber in { $place } kommt nie an, was das Versprechen dafür verlangt.
 held-dead = { $cause }, aber die Zustellung wurde aufgegeben: Die Nachricht liegt in { $place }.
 held-blocked = { $cause }, aber die Arbeit dazu wartet in { $place } und kommt nicht weiter.
 held-stuck = { $cause }, aber die Arbeit dazu wartet in { $place }, und nichts erledigt sie.
 left-dead = { $about } wurde aufgegeben und ist in { $place }.
 left-blocked = { $about } ist noch in { $place } und kommt nicht weiter.
 left-stuck = { $about } ist noch in { $place }, und nichts verarbeitet es.
+left-change = { $about } hatte in { $place } eine Änderung, die das Versprechen verbietet.
 phantom-call = { $place } wurde für { $key } aufgerufen, aber nichts in { $origin } hat das ausgelöst.
 phantom-call-early = { $place } wurde aufgerufen, bevor { $cause } in { $origin } festgeschrieben war.
 phantom-call-before-condition = { $place } wurde aufgerufen, bevor { $cause } in { $origin } das `where` des Versprechens erfüllte.
@@ -39,13 +41,17 @@ duplicate-calls = { $place } führte den Aufruf zu { $about } { $count ->
     [2] zweimal
    *[other] { $count }-mal
 } aus.
-out-of-order = { $about } kam nach einem späteren in { $place } an. Die Reihenfolge dort ist { $sequence }.
+duplicate-matches = Das Versprechen zählt in { $place } { $count } Einträge für { $about }.
+out-of-order = { $about } kam nach einem späteren in { $place } an. Die Reihenfolge der ersten Ankünfte ist { $sequence }.
 wrong-value = Am Ende ist der Wert aus { $place } { $found } statt { $promised }.
 disagree-values = Am Ende steht in { $copy } { $found }, in { $source } aber { $original }.
 breach-differs = weicht ab
 disagree-row = { $key } mit { $columns }
 disagree-missing = Am Ende steht { $key } in { $place }, aber in { $other } fehlt der Eintrag dazu.
+disagree-missing-sent = { $key } ging an { $place }, aber am Ende fehlt in { $other } der Eintrag dazu.
 growth = Am Ende hat { $place } { $found } Einträge; versprochen waren höchstens { $allowed }.
+growth-changes = Das Versprechen zählt { $found } Änderungen in { $place } und erlaubt höchstens { $allowed }.
+growth-matching = Am Ende erfüllen { $found } Einträge in { $place } die Bedingung des Versprechens; erlaubt sind höchstens { $allowed }.
 
 ## Zahlen hinter einem Urteil: "1 order → 1 event"
 
@@ -136,13 +142,15 @@ sign-has = { $place } hat { $key }
 sign-has-with = { $place } hat { $key } mit { $columns }
 sign-gone = { $key } fehlt in { $place }
 sign-missing = { $place } hat nichts dazu
+sign-missing-match = { $place } hat nichts, was das Versprechen dafür erfüllt
 sign-missing-with = { $place } hat nichts mit { $column } = { $value }
 sign-missing-then = { $place } hatte zu der Zeit nichts dazu
 sign-missing-with-then = { $place } hatte zu der Zeit nichts mit { $column } = { $value }
 sign-missing-by-condition = in { $place } ging ihm nichts voraus, was die Bedingung des Versprechens erfüllt
 sign-none-waits = nichts wartet in { $places }
-sign-duplicate = { $place } hat { $count } Einträge für { $key }
-sign-duplicates = { $place } hat { $count } Einträge ({ $keys }) für { $key } aus { $origin }
+sign-duplicate = { $place } bekam { $count } Einträge für { $key }
+sign-changes = { $place } wurde für { $key } { $count }-mal geändert
+sign-duplicates = { $place } bekam { $count } Einträge ({ $keys }) für { $key } aus { $origin }
 sign-waits-since = { $key } in { $place }, unverändert seit { $since }
 sign-accepted-at = { $key } in { $place }, angenommen bei { $since }
 sign-deliveries = { $count }-mal zugestellt

@@ -290,7 +290,7 @@ why-left-out-for-value = { $who } left out { $step }, because its memory had { $
 # Arguments: $name, $step, $value, $who
 why-left-out-for-member = { $who } left out { $step }, because { $name } in its memory already had { $value }.
 # Arguments: $place, $who
-why-began-behind = { $who } began to follow { $place } at a position behind this row, so it never read it.
+why-began-behind = { $who } began to follow { $place } at a position past this row, so it never read it.
 # Arguments: $place, $step, $who
 why-read-before = { $who } ran { $step } for the last time before the row in { $place } was committed, and never looked again.
 # Arguments: $column, $place, $value, $who

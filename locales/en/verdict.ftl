@@ -19,6 +19,8 @@ lost-change = { $cause }, but its change in { $place } never happens.
 # Arguments: $cause, $place
 lost-call = { $cause }, but { $place } is never called for it.
 # Arguments: $cause, $place
+lost-match = { $cause }, but { $place } never gets what the promise asks for it.
+# Arguments: $cause, $place
 held-dead = { $cause }, but it was given up and is in { $place }.
 # Arguments: $cause, $place
 held-blocked = { $cause }, but it still waits in { $place } and makes no progress.
@@ -30,6 +32,8 @@ left-dead = { $about } was given up and is in { $place }.
 left-blocked = { $about } is still in { $place } and makes no progress.
 # Arguments: $about, $place
 left-stuck = { $about } is still in { $place }, and nothing will process it.
+# Arguments: $about, $place
+left-change = { $about } had a change in { $place } that the promise forbids.
 # Arguments: $key, $origin, $place
 phantom-call = { $place } was called for { $key }, but nothing in { $origin } caused it.
 # Arguments: $cause, $origin, $place
@@ -62,8 +66,10 @@ duplicate-calls = { $place } carried out { $count ->
     [2] the call for { $about } twice
    *[other] { $count } calls for { $about }
 }.
+# Arguments: $about, $count, $place
+duplicate-matches = The promise counts { $count } entries in { $place } for { $about }.
 # Arguments: $about, $place, $sequence
-out-of-order = { $about } arrived in { $place } after a later one. The sequence there is { $sequence }.
+out-of-order = { $about } arrived in { $place } after a later one. The sequence of first arrivals is { $sequence }.
 # Arguments: $found, $place, $promised
 wrong-value = At the end, the value from { $place } is { $found } instead of { $promised }.
 # Arguments: $copy, $found, $original, $source
@@ -73,8 +79,14 @@ breach-differs = differs
 disagree-row = { $key } with { $columns }
 # Arguments: $key, $other, $place
 disagree-missing = At the end, { $place } has { $key }, but { $other } has nothing for it.
+# Arguments: $key, $other, $place
+disagree-missing-sent = { $place } got { $key }, but at the end { $other } has nothing for it.
 # Arguments: $allowed, $found, $place
 growth = At the end, { $place } has { $found } entries; at most { $allowed } were promised.
+# Arguments: $allowed, $found, $place
+growth-changes = The promise counts { $found } changes in { $place }, and allows at most { $allowed }.
+# Arguments: $allowed, $found, $place
+growth-matching = At the end, { $found } entries in { $place } meet the condition of the promise; at most { $allowed } may.
 
 ## Numbers behind a verdict: "1 order → 1 event"
 
@@ -197,6 +209,7 @@ sign-has-with = { $place } has { $key } with { $columns }
 # Arguments: $key, $place
 sign-gone = { $key } is gone from { $place }
 sign-missing = { $place } has nothing for it
+sign-missing-match = { $place } has nothing that meets the promise for it
 # Arguments: $column, $place, $value
 sign-missing-with = { $place } has nothing with { $column } = { $value }
 sign-missing-then = { $place } had nothing for it at that time
@@ -205,12 +218,14 @@ sign-missing-with-then = { $place } had nothing with { $column } = { $value } at
 sign-missing-by-condition = nothing in { $place } that met the condition of the promise came before it
 sign-none-waits = nothing waits in { $places }
 # Arguments: $count, $key, $place
-sign-duplicate = { $place } has { $count ->
+sign-duplicate = { $place } got { $count ->
     [2] { $key } twice
    *[other] { $count } entries for { $key }
 }
+# Arguments: $count, $key, $place
+sign-changes = { $place } was changed { $count } times for { $key }
 # Arguments: $count, $key, $keys, $origin, $place
-sign-duplicates = { $place } has { $count } entries ({ $keys }) for { $key } of { $origin }
+sign-duplicates = { $place } got { $count } entries ({ $keys }) for { $key } of { $origin }
 # Arguments: $key, $place, $since
 sign-waits-since = { $key } in { $place }, unchanged since { $since }
 # Arguments: $key, $place, $since

@@ -78,8 +78,8 @@ impl Explanation {
             .symptoms
             .iter()
             .map(|symptom| symptom.text(&scenario.program, language));
-        let of_finding = signature(finding, scenario, language);
-        symptoms.chain([of_finding]).collect::<Vec<String>>().join("; ")
+        let of_finding = Some(signature(finding, scenario, language)).filter(|own| !own.is_empty());
+        symptoms.chain(of_finding).collect::<Vec<String>>().join("; ")
     }
 }
 

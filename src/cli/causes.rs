@@ -39,7 +39,9 @@ pub(super) fn print(
         }
         writeln!(out, "  why: {}", cause.why.conclusion(&scenario.program, LANGUAGE))?;
         let signature = cause.why.signature(cause.findings[0], scenario, LANGUAGE);
-        writeln!(out, "  what an operator would find: {signature}")?;
+        if !signature.is_empty() {
+            writeln!(out, "  what an operator would find: {signature}")?;
+        }
         explaining(out, scenario, trace, &cause.why.events)?;
     }
     if assessment.verdict.is_healthy() {

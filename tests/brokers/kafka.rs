@@ -73,7 +73,7 @@ fn each_failure_is_explained_by_its_rule() {
         assert_explained(&fixture(name), kind, words);
     }
     assert_explained(preset("K3"), "lost", "was committed automatically");
-    assert_explained(preset("K4"), "lost", "at a position behind this row");
+    assert_explained(preset("K4"), "lost", "at a position past this row");
 }
 
 #[test]

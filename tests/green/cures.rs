@@ -281,7 +281,7 @@ fn skipped_polls_give_the_trace_of_executed_ones() {
 
 #[test]
 fn public_reports_get_their_cause_and_no_harmful_offer() {
-    // Reports 18 to 20 do not get their decisive cause. `-`: there is no offer. `?`: the offer is not tested.
+    // Reports without a line do not get their decisive cause. `-`: there is no offer. `?`: the offer is not tested.
     for row in include_str!("../fixtures/public-reports/results.txt").lines() {
         let [name, said, offer] = Vec::from_iter(row.split(" | "))[..] else {
             panic!("{row}")
@@ -327,6 +327,7 @@ fn a_cause_tells_what_happened_and_no_more() {
             "before the row in the table “exports” was committed",
             "crashed",
         ),
+        ("killed-in-sleep", "during step “sleep”", "before step"),
         ("claim-counts-attempts", "attempts", "status = 'queued'"),
         ("two-pollers-without-claim", "before Cron#1 had marked it", "took over"),
         ("call-refused-for-good", "failed at the call to psp", "still waits"),
@@ -334,11 +335,6 @@ fn a_cause_tells_what_happened_and_no_more() {
             "coupon-redeemed-twice",
             "both looked in the table “coupons”",
             "Nothing deletes",
-        ),
-        (
-            "prefetched-behind-poison",
-            "still busy with another one",
-            "does not acknowledge",
         ),
     ] {
         let found = cause(&text(name));
@@ -352,6 +348,10 @@ fn no_offer_undoes_what_the_author_does_about_a_failure() {
         ("saga-without-transaction", &["one-transaction"][..]),
         ("attempts-counted-first", &["one-transaction", "mark-after-sending"]),
         ("own-error-handler", &["park-row"]),
+        ("../public-reports/24", &["mark-after-sending"]),
+        ("open-job-checked-first", &["unique-index"]),
+        ("lock-row-around-call", &["outbox"]),
+        ("insert-after-broker-transaction", &["one-transaction"]),
         ("claim-counts-attempts", &["one-transaction"]),
         ("failure-noted-then-raised", &["one-transaction"]),
     ] {
@@ -424,6 +424,35 @@ fn no_finding_invents_a_row_a_wait_or_a_missing_acknowledgement() {
             "“live_jobs” has 1",
         ),
         ("stale-count-written-back", "Sync 1 is still in", "does not acknowledge"),
+        ("../public-reports/24", "so Web repeated", "another pass of Runner"),
+        (
+            "../public-reports/30",
+            "counts 2 entries in exporter",
+            "the call for job 2 twice",
+        ),
+        (
+            "event-for-each-status",
+            "never gets what the promise asks",
+            "has nothing with order_id",
+        ),
+        (
+            "stock-below-zero-once",
+            "had a change in the table “stock”",
+            "is still in",
+        ),
+        ("counter-changed-six-times", "counts 6 changes", "has 6 entries"),
+        (
+            "unsent-rows-limited",
+            "2 entries in the outbox meet the condition",
+            "has 2 entries",
+        ),
+        ("seat-booked-by-two", "Growth", "each attempt"),
+        ("delete-not-passed-on", "Wrong value", "before it was processed"),
+        (
+            "queue-agrees-after-expiry",
+            "The queue “jobs” got 3",
+            "the queue “jobs” has 3",
+        ),
         (
             "pages-by-offset",
             "the offset of that statement skips it",

@@ -28,7 +28,7 @@ fn a_late_row_is_named_by_its_ordered_value_not_by_a_serial_key() {
     let text = entries(columns, rows, "id");
     assert_eq!(
         headline(&text, Language::En),
-        "Out of order. Entry 10 arrived in the table “entries” after a later one. The sequence there is 20 10."
+        "Out of order. Entry 10 arrived in the table “entries” after a later one. The sequence of first arrivals is 20 10."
     );
     assert!(assessed(&text).1.findings[0].is_about(&Value::Int(10)));
     let said = headline(&entries(columns, rows, "id per account"), Language::En);

@@ -207,7 +207,7 @@ expect duplicate
         "The lease of the message ended while Payer#1 was still working on it, so the queue delivered it again. Payer#1 and \
          Payer#2 both looked in the table “paid” before either had written to it."
     );
-    assert_eq!(found.signature, "bank has 'm1' twice");
+    assert_eq!(found.signature, "bank got 'm1' twice");
 }
 
 /// A sender that retries, with this message id.
@@ -410,7 +410,7 @@ expect duplicate
     assert_eq!(found.conclusion, "Doer ran the insert into deeds twice in one pass.");
     assert_eq!(
         found.signature,
-        "the table “deeds” has 2 entries (1, 2) for 7 of the table “things”"
+        "the table “deeds” got 2 entries (1, 2) for 7 of the table “things”"
     );
 }
 

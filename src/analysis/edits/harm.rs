@@ -1,6 +1,8 @@
 //! Harm that no promise sees: an edit changes the outcome of a run that was right, or the conditions under which a statement runs.
 
-use super::reading::{action, all_borders, counted_columns, does, ends_pass, exits, sends, transaction_at, writes};
+use super::reading::{
+    action, all_borders, counted_columns, does, ends_pass, exits, sends, table, transaction_at, writes,
+};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::trace::Ended;
@@ -90,6 +92,7 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
     let outlines = [original, edited].map(Outline::new);
     let [before, after] = outlines.each_ref().map(triggers);
     uncommitted_branches(&outlines[1]) > uncommitted_branches(&outlines[0])
+        || unseen_locks(&outlines[1]) > unseen_locks(&outlines[0])
         || before.iter().any(|(name, lines)| {
             let same = after.iter().find(|(other, _)| other == name);
             same.is_some_and(|(_, others)| {
@@ -116,6 +119,24 @@ fn uncommitted_branches(outline: &Outline<'_>) -> usize {
         .flat_map(|service| &service.children)
         .map(of_trigger)
         .sum()
+}
+
+/// Counts the rows that one transaction inserts and deletes again. As locks they keep nobody out: a rival only waits for the commit.
+fn unseen_locks(outline: &Outline<'_>) -> usize {
+    let of_trigger = |trigger: &Block<'_>| {
+        let (borders, lines) = (all_borders(trigger), trigger.descendants());
+        let inside = |verb| {
+            let own = lines
+                .iter()
+                .filter(|line| does(line, &[verb]) && transaction_at(&borders, line.line).is_some());
+            Vec::from_iter(own.filter_map(|line| Some((table(action(line))?, line.line))))
+        };
+        let deletes = inside("delete");
+        let is_deleted = |(name, line): &(&str, u32)| deletes.iter().any(|(own, later)| own == name && later > line);
+        inside("insert").into_iter().filter(is_deleted).count()
+    };
+    let services = outline.declared("service");
+    services.flat_map(|service| &service.children).map(of_trigger).sum()
 }
 
 /// A line that an edit may move or pass.

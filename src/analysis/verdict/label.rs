@@ -98,7 +98,7 @@ pub fn number_of_effects(
     }
 }
 
-fn number_in(program: &Program, count: usize, relation: Relation, language: Language) -> String {
+pub(super) fn number_in(program: &Program, count: usize, relation: Relation, language: Language) -> String {
     let name = program.short_relation_name(relation);
     match relation {
         Relation::Changes { .. } => texts::count_changes(language, &count, &name),

@@ -1,13 +1,14 @@
 //! A finding in one or two sentences: the custom sentence of the scenario for this kind of finding, or else general ones.
 
+use super::join::flatten;
 use super::label::{quoted, subject_name};
 use super::promise_rows::PromiseRows;
-use super::signature::{columns_of, first_late, sequence};
+use super::signature::{columns_of, first_late, is_narrow, sequence};
 use super::{Finding, FindingDetails, Leftover, Subject, Verdict};
 use crate::analysis::describe;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Name, Row, Value};
-use crate::model::expression::{Expr, evaluate};
+use crate::model::expression::{Expr, Operator, evaluate};
 use crate::model::program::{FindingKind, Program, Promise, PromiseKind, Relation, Scenario, SentencePart};
 
 /// A finding without its kind: "Order 1001 is saved and paid; nothing will ever be shipped."
@@ -133,7 +134,15 @@ impl SentenceWriter<'_> {
             FindingDetails::Values { found, promised } => {
                 texts::wrong_value(language, &quoted(found), place, &quoted(promised))
             }
-            FindingDetails::Size { found, allowed } => texts::growth(language, allowed, found, place),
+            FindingDetails::Size { found, allowed } => match self.promise {
+                _ if matches!(finding.subject.relation, Relation::Changes { .. }) => {
+                    texts::growth_changes(language, allowed, found, place)
+                }
+                Some(PromiseKind::AtMost(_, set)) if set.filter.is_some() => {
+                    texts::growth_matching(language, allowed, found, place)
+                }
+                _ => texts::growth(language, allowed, found, place),
+            },
             FindingDetails::Disagreement {
                 cause,
                 effect,
@@ -177,6 +186,10 @@ impl SentenceWriter<'_> {
             [] => key(row),
             _ => texts::disagree_row(language, &columns_of(row, columns), &key(row)),
         };
+        let missing = |row: &Subject, other: &String, place: &String| match row.relation {
+            Relation::Queue(_) => texts::disagree_missing_sent(language, &key(row), other, place),
+            _ => texts::disagree_missing(language, &key(row), other, place),
+        };
         match (effect, cause) {
             (Some(effect), Some(cause)) => texts::disagree_values(
                 language,
@@ -185,8 +198,8 @@ impl SentenceWriter<'_> {
                 &shown(cause, &compared[1]),
                 source,
             ),
-            (Some(effect), None) => texts::disagree_missing(language, &key(effect), source, copy),
-            (None, Some(cause)) => texts::disagree_missing(language, &key(cause), copy, source),
+            (Some(effect), None) => missing(effect, source, copy),
+            (None, Some(cause)) => missing(cause, copy, source),
             (None, None) => String::new(), // a finding has one of them
         }
     }
@@ -230,7 +243,18 @@ impl SentenceWriter<'_> {
             return String::new();
         };
         let (language, count, place) = (self.language, &effects.len(), &self.relation(first.relation));
+        let compares = |part: &&Expr| {
+            matches!(
+                part,
+                Expr::Binary(
+                    Operator::Less | Operator::LessOrEqual | Operator::Greater | Operator::GreaterOrEqual,
+                    ..
+                )
+            )
+        };
+        let pairs_by_range = matches!(self.promise, Some(PromiseKind::Each { matching, .. }) if flatten(matching, Operator::And).iter().all(compares));
         match first.relation {
+            _ if pairs_by_range => texts::duplicate_matches(language, &about, count, place),
             Relation::Queue(_) | Relation::Dead(_) => texts::duplicate_messages(language, &about, count, place),
             Relation::Outside(_) => texts::duplicate_calls(language, &about, count, place),
             Relation::Changes { .. } => texts::duplicate_changes(language, &about, count, place),
@@ -242,6 +266,9 @@ impl SentenceWriter<'_> {
     fn left(&self, kind: FindingKind, held: &Leftover) -> String {
         let (about, place) = (&self.subject(&held.subject), &self.relation(held.subject.relation));
         match kind {
+            _ if matches!(held.subject.relation, Relation::Changes { .. }) => {
+                texts::left_change(self.language, about, place)
+            }
             FindingKind::DeadLettered => texts::left_dead(self.language, about, place),
             FindingKind::Blocked => texts::left_blocked(self.language, about, place),
             _ => texts::left_stuck(self.language, about, place),
@@ -260,14 +287,15 @@ impl SentenceWriter<'_> {
 
     /// "Order 1001 is saved, but its message never reaches the queue “events”."
     fn no_effect(&self, cause: &str) -> String {
-        let Some(PromiseKind::Each { effect, .. }) = self.promise else {
+        let Some(PromiseKind::Each { effect, matching, .. }) = self.promise else {
             return String::new(); // only such promises speak of effects
         };
         let place = &self.relation(effect.relation);
         match effect.relation {
+            Relation::Changes { .. } => texts::lost_change(self.language, &cause, place),
+            _ if is_narrow(effect, matching) => texts::lost_match(self.language, &cause, place),
             Relation::Queue(_) | Relation::Dead(_) => texts::lost_message(self.language, &cause, place),
             Relation::Outside(_) => texts::lost_call(self.language, &cause, place),
-            Relation::Changes { .. } => texts::lost_change(self.language, &cause, place),
             Relation::Table { .. } => texts::lost_row(self.language, &cause, place),
         }
     }

@@ -43,7 +43,9 @@ impl SignatureWriter<'_> {
                 (kind, Some(held)) => vec![self.held(kind, held)],
                 (_, None) => self.lost(&finding.subject, *cause_left),
             },
-            FindingDetails::Left(held) => vec![self.held(finding.kind, held)],
+            FindingDetails::Left(held) => {
+                Vec::from_iter(is_visible(&held.subject).then(|| self.held(finding.kind, held)))
+            }
             FindingDetails::Sequence { per, items, .. } => {
                 let of = per.as_ref().map(|per| format!("{}: ", quoted(per))).unwrap_or_default();
                 vec![of + &texts::sign_sequence(language, place, &sequence(items))]
@@ -51,7 +53,12 @@ impl SignatureWriter<'_> {
             FindingDetails::Values { found, promised } => {
                 vec![texts::sign_value(language, &quoted(found), place, &quoted(promised))]
             }
-            FindingDetails::Size { found, allowed } => vec![texts::sign_size(language, allowed, found, place)],
+            FindingDetails::Size { found, allowed } => match self.promise {
+                Some(PromiseKind::AtMost(_, set)) if set.filter.is_some() || !is_visible(&finding.subject) => {
+                    Vec::new()
+                }
+                _ => vec![texts::sign_size(language, allowed, found, place)],
+            },
             FindingDetails::Disagreement {
                 cause,
                 effect,
@@ -70,9 +77,13 @@ impl SignatureWriter<'_> {
                 if effect.is_none() {
                     sides.reverse();
                 }
+                // A queue may have delivered its message since.
+                let sides = sides
+                    .into_iter()
+                    .filter(|(row, set, _)| row.is_none() || !matches!(set.relation, Relation::Queue(_)));
                 sides
                     .map(|(row, set, columns)| self.side(row.as_ref(), set.relation, columns))
-                    .into()
+                    .collect()
             }
         }
     }
@@ -104,6 +115,7 @@ impl SignatureWriter<'_> {
         };
         let place = &self.relation(effect.relation);
         let missing = match cause.row.as_ref().and_then(|row| wanted(matching, CAUSE, row, EFFECT)) {
+            _ if is_narrow(effect, matching) => texts::sign_missing_match(self.language, place),
             Some((column, value)) => texts::sign_missing_with(self.language, &column, place, &quoted(&value)),
             None => texts::sign_missing(self.language, place),
         };
@@ -136,8 +148,16 @@ impl SignatureWriter<'_> {
     }
 
     fn duplicate(&self, cause: &Subject, effects: &[Subject]) -> Option<String> {
-        let first = effects.first().filter(|first| is_visible(first))?;
+        let first = effects.first()?;
         let (place, count) = (&self.relation(first.relation), &effects.len());
+        if !is_visible(first) {
+            return Some(texts::sign_changes(
+                self.language,
+                count,
+                &quoted(&cause.shown_key()),
+                place,
+            ));
+        }
         if effects.iter().all(|effect| effect.shown_key() == first.shown_key()) {
             return Some(texts::sign_duplicate(
                 self.language,
@@ -190,6 +210,11 @@ impl SignatureWriter<'_> {
     fn relation(&self, relation: Relation) -> String {
         crate::analysis::describe::relation(self.program, relation, self.language)
     }
+}
+
+/// True if a promise asks for more than an entry with the key of its cause. The place may then have one that does not count.
+pub(super) fn is_narrow(effect: &RowSet, matching: &Expr) -> bool {
+    effect.filter.is_some() || flatten(matching, Operator::And).len() > 1
 }
 
 /// False for an entry of `.changes`: the table shows no past change, and may no longer have the row.

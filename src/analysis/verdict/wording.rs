@@ -1,6 +1,6 @@
 //! Verdicts, notes and numbers in words.
 
-use super::label::{number_of, number_of_effects, quoted, subject_name, the_entry};
+use super::label::{number_in, number_of, number_of_effects, quoted, subject_name, the_entry};
 use super::repetition;
 use super::{Assessment, Note, OutdatedRow, PromiseCount, Verdict, healthy, sentence};
 use crate::analysis::describe;
@@ -137,6 +137,13 @@ impl Assessment {
         };
         let program = &scenario.program;
         let text = match (*count, scenario.promises.get(promise).map(|promise| &promise.kind)) {
+            (
+                PromiseCount::Left {
+                    rows,
+                    relation: relation @ Relation::Changes { .. },
+                },
+                _,
+            ) => number_in(program, rows, relation, language),
             (PromiseCount::Left { rows, relation }, Some(PromiseKind::No(set) | PromiseKind::AtMost(_, set)))
                 if set.filter.is_some() =>
             {

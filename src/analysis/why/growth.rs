@@ -7,7 +7,7 @@ use super::reason::Reason;
 use super::wrong_value::repeated_inserts;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::Change;
-use crate::model::program::{Relation, Request};
+use crate::model::program::{PromiseKind, Relation, Request};
 use crate::model::sql::Statement;
 
 /// Explains growth by duplicates, if the number of entries is within the limit without them.
@@ -16,9 +16,11 @@ pub(super) fn repeated(case: &Case<'_, '_>) -> Option<Reason> {
         return None;
     };
     let forks = repeated_inserts(case);
-    let fork = forks.first();
-    let fork = fork.filter(|_| found.saturating_sub(forks.len()) as i64 <= allowed)?;
-    fork.reason()
+    // A `where` picks rows that are alike, so only the trace can prove a repetition among them.
+    let picks = matches!(case.promise, Some(PromiseKind::AtMost(_, set)) if set.filter.is_some());
+    let fork = forks.iter().find(|fork| !picks || fork.is_repetition());
+    fork.filter(|_| found.saturating_sub(forks.len()) as i64 <= allowed)?
+        .reason()
 }
 
 pub(super) fn not_received(case: &Case<'_, '_>) -> Option<Reason> {

@@ -186,11 +186,8 @@ impl TraceQuery<'_> {
         let last = pass.steps.iter().rfind(|step| **step < event);
         let failure = last.filter(|_| pass.end == PassOutcome::Failed(event));
         let (ended, pass) = (pass, Some(id));
-        Some(
-            failure
-                .and_then(|last| self.failure_of_request(ended, *last))
-                .unwrap_or(Incident { event, pass }),
-        )
+        let failure = failure.and_then(|last| self.failure_of_request(ended, *last));
+        Some(failure.unwrap_or(Incident { event, pass }))
     }
 
     /// As [`TraceQuery::interruption`], if it came after the event.
@@ -230,15 +227,16 @@ impl TraceQuery<'_> {
         }
         // A request that was on its way took effect after the crash.
         let in_flight = pass.iter().copied().find(|id| *id > end);
-        let under_way = in_flight.and_then(|id| self.step_of(id));
+        let pause = self.who(end).and_then(|who| self.pause_between(who, last?, end));
+        let is_killed = pause.is_none() && self.kind(end).is_some_and(|kind| self.is_kill(kind));
         let before = match last {
-            _ if under_way.is_some() => under_way,
+            _ if let Some(step) = in_flight.and_then(|id| self.step_of(id)) => Some(step),
             Some(last) => self.trace.next_step(last),
             None => self.first_step_prevented(end),
         };
         SurroundingSteps {
             after,
-            during: under_way.filter(|_| in_flight.as_ref().is_some_and(awaited)),
+            during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_killed),
             // In a loop, the next item has the same step.
             before: before.filter(|before| Some(*before) != after),
         }

@@ -18,6 +18,15 @@ use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::program::{InstanceId, Relation, Request, TriggerKind};
 use crate::model::sql::Statement;
 
+/// A pass that began less than this before the end of the run may not have had its answer.
+const POLL_TIME: i64 = 100;
+
+/// True for a pass that the end of the run has just interrupted. It does not hang.
+fn is_cut_off(trace: &TraceQuery<'_>, pass: &Pass) -> bool {
+    let began = trace.event(pass.began_at()).map_or(0, |event| event.at);
+    began + POLL_TIME > trace.trace.ended_at && matches!(pass.end, PassOutcome::Running(_))
+}
+
 /// The row or message that is left.
 fn held<'a>(case: &Case<'a, '_>) -> Option<&'a Subject> {
     match &case.finding.details {
@@ -87,9 +96,9 @@ pub(super) fn dead_letter(case: &Case<'_, '_>) -> Option<Reason> {
 }
 
 pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
-    let last = trace.attempts(message).next_back();
+    let whole = trace.attempts(message).rfind(|pass| !is_cut_off(trace, pass));
     let is_given_up = trace.is_given_up(message);
-    let Some(last) = last else {
+    let Some(last) = whole.or_else(|| trace.attempts(message).next_back()) else {
         return receivers_gone(trace, message).or_else(|| behind_other(trace, message));
     };
     let began = last.began_by?;

@@ -10,7 +10,7 @@ use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::EventKind;
-use crate::model::program::{Relation, Request};
+use crate::model::program::{Fault, Relation, Request};
 use crate::model::sql::{LockWait, Select, Statement};
 
 /// A request that takes longer than this was delayed.
@@ -149,8 +149,10 @@ impl Crossing<'_, '_> {
 
     fn arrived_later(&self) -> Option<Reason> {
         let (trace, late) = (self.trace, self.late);
-        let time = self.duration(late);
-        (time > SLOW && trace.delay_of(late).is_some()).then_some(())?;
+        let fault = trace.delay_of(late).filter(|_| self.duration(late) > SLOW)?;
+        let Fault::Delay(_, time) = trace.trace.faults()[fault] else {
+            return None;
+        };
         Some(say!(trace, [late, self.early] => why_arrived_later(duration(time), who(late)))?.naming(late))
     }
 

@@ -63,6 +63,10 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
     let columns = request.inside()?.items();
     let key: Vec<&str> = columns.iter().map(|column| column[0].text).filter(is_key).collect();
     key.first()?;
+    // The author lets a key come again, such as after its job has ended. An index on the key alone would refuse that.
+    if looked_up.is_some_and(|own| own.has("or") || own.iter().filter(|word| word.is("and")).count() >= key.len()) {
+        return None;
+    }
     let mut splices = vec![editable.appended(table.words.inside()?, &format!(", unique ({})", key.join(", ")))];
     if !is_handled {
         let has_transaction = blocks

@@ -1,7 +1,7 @@
 //! Edits that move a statement within its block.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::counted_columns;
+use crate::analysis::edits::reading::{counted_columns, table};
 use crate::language::outline::{Body, Statement, StatementKind, Words};
 use std::ops::Range;
 
@@ -38,7 +38,12 @@ pub fn send_after_ack(editable: &Editable<'_>) -> Vec<String> {
 /// Marks a row as done after the message is sent, or sends before the transaction that marks it.
 pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Send, |body, at, send| {
-        let marks = near_writes(body.statements[..at].iter().rev()).filter(|write| is_mark(write));
+        // A write that another one of its table follows after the request is a claim. It keeps rivals out, and must stay first.
+        let is_claim = |write: &Statement<'_>| {
+            let mut later = near_writes(body.statements[at..].iter());
+            later.any(|own| table(own.request()) == table(write.request()))
+        };
+        let marks = near_writes(body.statements[..at].iter().rev()).filter(|write| is_mark(write) && !is_claim(write));
         let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
         let begin = body.of_kind(StatementKind::Begin).rfind(|(begin, _)| *begin < at);
         let is_marked = near_writes(body.statements.iter().skip(begin.map_or(at, |(index, _)| index + 1))).any(is_mark);

@@ -9,6 +9,11 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for body in editable.bodies() {
         let is_sql = |statement: &&Statement<'_>| matches!(statement.kind, StatementKind::Read | StatementKind::Write);
+        // The transaction of a broker does not cover SQL.
+        let covers_sql = |border: &Statement<'_>| {
+            let party = border.request().behind("on").unwrap_or_default();
+            !editable.declared("broker").any(|broker| party.begins(broker.name()))
+        };
         for (at, commit) in body.of_kind(StatementKind::Commit) {
             if let Some(begin) = body.next(StatementKind::Begin, at) {
                 changes.push(
@@ -16,11 +21,16 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
                         .map(|border| (border.lines.clone(), String::new()))
                         .into(),
                 );
-            } else if let Some(last) = body.statements[at + 1..].iter().take_while(is_sql).last() {
+            } else if let Some(last) = body.statements[at + 1..].iter().take_while(is_sql).last()
+                && covers_sql(commit)
+            {
                 changes.push(editable.moved(&commit.lines, last.lines.end));
             }
         }
-        for (at, begin) in body.of_kind(StatementKind::Begin) {
+        for (at, begin) in body
+            .of_kind(StatementKind::Begin)
+            .filter(|(_, begin)| covers_sql(begin))
+        {
             if let Some(first) = body.statements[..at].iter().rev().take_while(is_sql).last() {
                 changes.push(editable.moved(&begin.lines, first.lines.start));
             }

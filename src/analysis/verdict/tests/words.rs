@@ -92,7 +92,7 @@ fn a_duplicate_has_the_number_of_effects() {
         sentence,
         "The message for order 1003 was sent to the queue “events” twice."
     );
-    assert_eq!(signature, "the queue “events” has 'evt-1003' twice");
+    assert_eq!(signature, "the queue “events” got 'evt-1003' twice");
 }
 
 #[test]

@@ -69,11 +69,8 @@ impl<'a> TraceQuery<'a> {
     pub fn work_left_out(&self, branch: &Branch) -> Option<Pc> {
         let mut steps = self.block_of_branch(branch)?.steps(self.program);
         let is_work = |request| !self.program.written_by(request).is_empty();
-        Some(
-            steps
-                .find(|(pc, _, request)| is_work(request) && self.leaves_out(branch, *pc))?
-                .0,
-        )
+        let (pc, ..) = steps.find(|(pc, _, request)| is_work(request) && self.leaves_out(branch, *pc))?;
+        Some(pc)
     }
 
     /// As [`TraceQuery::skip_alone`], with the item and the end of the pass that made the write.

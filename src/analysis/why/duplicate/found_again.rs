@@ -18,8 +18,11 @@ impl<'s> Fork<'_, 's> {
         let looked = shared
             .map(|(looked, _)| looked)
             .or(second.began_by.filter(|_| is_same_change))?;
-        let last = first.steps.last().copied().unwrap_or(one);
-        let is_at_work = last > looked || matches!(first.end, PassOutcome::Running(_));
+        // A request that the pass has stopped waiting for can take effect after the pass has ended.
+        let is_late = |id, end| trace.event(id).map(|own| own.sent_at) < trace.event(end).map(|own| own.at);
+        let is_abandoned = |id| first.has_step(|own| own < id && trace.has_given_up(own) && is_late(id, own));
+        let is_at_work =
+            first.has_step(|id| id > looked && !is_abandoned(id)) || matches!(first.end, PassOutcome::Running(_));
         if let Some((_, row)) = shared.filter(|_| is_at_work) {
             let both = say!(trace, [] => why_both_steps(noun(other), noun(one)));
             let both = both.filter(|_| trace.step_name(one) != trace.step_name(other));

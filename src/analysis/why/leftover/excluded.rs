@@ -55,11 +55,8 @@ impl LeftRow<'_, '_> {
         if let Some(write) = trace.excluding_write(self.row, asking.iter().copied()) {
             // No statement has chosen the id: a sub-select keeps the row out.
             if trace.excluding_cell(self.row, asking.iter().copied())?.0 == "id".into() {
-                return Some(
-                    trace
-                        .condition_misses(asking.first()?, self.row)?
-                        .after(trace.state(end)),
-                );
+                let reason = trace.condition_misses(asking.first()?, self.row)?;
+                return Some(reason.after(trace.state(end)));
             }
             return self.not_asked_for(&write);
         }

@@ -129,9 +129,8 @@ pub(super) fn row_reason(trace: &TraceQuery<'_>, step: (InstanceId, u16), row: E
         return say!(trace, [] => why_row_in_the_way(place(table), who(who)));
     };
     if trace.who(insert) == Some(who) && matches!(trace.outcome(insert), Some(StepOutcome::ReplyLost { .. })) {
-        return Some(
-            say!(trace, [insert] => why_own_row_in_the_way(place(table), noun(insert), who(who)))?.naming(insert),
-        );
+        let reason = say!(trace, [insert] => why_own_row_in_the_way(place(table), noun(insert), who(who)))?;
+        return Some(reason.naming(insert));
     }
     let end = trace.interruption_after(change);
     let is_like = |id: &&EventId| trace.who(**id) == trace.who(change) && trace.is_same_step(**id, change);

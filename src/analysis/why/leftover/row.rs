@@ -4,6 +4,7 @@ use super::super::changes::entry_of;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use super::obstacle::obstacle;
+use super::{POLL_TIME, is_cut_off};
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::subject;
 use crate::base::fact::EventId;
@@ -12,9 +13,6 @@ use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Relation, Request};
 use crate::model::sql::{Default as ColumnDefault, Statement};
-
-/// A poll that began less than this before the end of the run may not have had its answer.
-const POLL_TIME: i64 = 100;
 
 type LeftoverRule = fn(&LeftRow<'_, '_>) -> Option<Reason>;
 
@@ -81,14 +79,8 @@ impl<'s> LeftRow<'_, 's> {
     /// A service finds the row and cannot finish its work.
     fn found(&self) -> Option<Reason> {
         let (trace, table) = (self.trace, self.row.relation);
-        // A pass that the end of the run has just cut off does not hang.
-        let is_whole = |(pass, look): &(&Pass, EventId)| {
-            let is_young = trace
-                .event(*look)
-                .is_some_and(|event| event.at + POLL_TIME > trace.trace.ended_at);
-            !is_young || !matches!(pass.end, PassOutcome::Running(_))
-        };
-        let (pass, look) = self.finders().find(is_whole).or_else(|| self.finders().next())?;
+        let whole = self.finders().find(|(pass, _)| !is_cut_off(trace, pass));
+        let (pass, look) = whole.or_else(|| self.finders().next())?;
         // The row must still match the statement that found it.
         let is_own = |used: &&UsedStatement<'_>| {
             trace.is_same_service(used.instance, pass.instance) && trace.step_of(look) == Some(used.step)

@@ -178,10 +178,8 @@ impl LostItem<'_, '_> {
         let mut later = trace.attempts(message).filter_map(|pass| pass.began_by);
         let again = later.find(|began| (delivered + 1..ack).contains(began))?;
         let end = trace.interruption(again)?;
-        Some(
-            say!(trace, [ack, again] => why_stale_ack(lease(), rival(again, ack), who(ack)))?
-                .and(trace.state(Some(end))),
-        )
+        let reason = say!(trace, [ack, again] => why_stale_ack(lease(), rival(again, ack), who(ack)))?;
+        Some(reason.and(trace.state(Some(end))))
     }
 
     /// A statement found a row from which its handler concluded that the message was a duplicate.

@@ -45,9 +45,12 @@ impl LostItem<'_, '_> {
                 return say!(trace, [by, claim] => why_nobody_asks_since(write(&write)));
             }
         }
+        let is_work = |id| trace.request(id).is_some_and(|own| self.routes.reaches(own)) && trace.failure(id).is_none();
+        let has_worked = |pass| trace.had_row(pass, row) && pass.has_step(is_work);
+        let is_unsent = self.promised.is_some() && !trace.passes().any(has_worked);
         match self.read_before_insert(by, row) {
             Some(read) => say!(trace, [by, read] => why_closed_unread(place(table), who(by))),
-            None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by))),
+            None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by))).filter(|_| is_unsent),
             // Leave this to `error_not_retried`, which is more specific.
             None if self.error_not_retried().is_some() => None,
             None if is_taker => {

@@ -105,6 +105,7 @@ impl<'c, 't> UnsupportedStatement<'c, 't> {
         for (at, token) in self.tokens.iter().enumerate().skip(start) {
             let text = match token.kind {
                 TokenKind::Int(_) => "#".to_owned(),
+                _ if token.text == "#" => "hash".to_owned(),
                 _ => plain(token.text),
             };
             rest = rest.strip_prefix(&text).filter(|_| at > start || !text.is_empty())?;
