@@ -343,6 +343,7 @@ fn a_cause_tells_what_happened_and_no_more() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn no_offer_undoes_what_the_author_does_about_a_failure() {
     for (name, harmful) in [
         ("saga-without-transaction", &["one-transaction"][..]),
@@ -416,6 +417,7 @@ fn a_line_at_the_end_of_a_block_is_not_shown_as_its_first() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn no_finding_invents_a_row_a_wait_or_a_missing_acknowledgement() {
     for (name, said, not_said) in [
         (
