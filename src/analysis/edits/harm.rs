@@ -1,7 +1,7 @@
 //! Harm that no promise sees: an edit changes the outcome of a run that was right, or the conditions under which a statement runs.
 
 use super::reading::{
-    action, all_borders, counted_columns, does, ends_pass, exits, sends, table, transaction_at, writes,
+    action, all_borders, counted_columns, does, ends_pass, exits, is_of_broker, sends, table, transaction_at, writes,
 };
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
@@ -165,13 +165,9 @@ fn triggers<'o>(outline: &'o Outline<'_>) -> Vec<((&'o str, usize), Vec<Line>)> 
 }
 
 fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
-    let is_of_broker = |border: &Block<'_>| {
-        let party = action(border).behind("on").unwrap_or_default();
-        outline.declared("broker").any(|broker| party.begins(broker.name()))
-    };
     let (of_brokers, of_databases): (Vec<_>, Vec<_>) = all_borders(trigger)
         .into_iter()
-        .partition(|border| is_of_broker(border));
+        .partition(|border| is_of_broker(outline, border));
     let is_limited = |column: &str| {
         let limits = |line: &&Block<'_>| {
             ["<", "<="]

@@ -1,7 +1,7 @@
 //! Questions about the statements of a service.
 
 use super::table::editable::{Editable, is_on};
-use crate::language::outline::{Block, Body, Statement, Word, Words};
+use crate::language::outline::{Block, Body, Outline, Statement, Word, Words};
 use crate::model::program::{Request, Service};
 
 /// Words that begin a line with a block, or with one statement in its place.
@@ -271,4 +271,10 @@ pub(super) fn counted_columns<'w>(write: &'w [Word<'w>]) -> Vec<Option<&'w str>>
         .behind("set")
         .map_or_else(Vec::new, |changes| assignments(changes).items());
     changes.into_iter().map(counted).collect()
+}
+
+/// True for the `begin` or `commit` of a broker's transaction, which does not cover SQL.
+pub(super) fn is_of_broker(outline: &Outline<'_>, border: &Block<'_>) -> bool {
+    let party = action(border).behind("on").unwrap_or_default();
+    outline.declared("broker").any(|broker| party.begins(broker.name()))
 }

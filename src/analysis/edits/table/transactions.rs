@@ -1,7 +1,7 @@
 //! Edits that widen a transaction.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{does, lines_of};
+use crate::analysis::edits::reading::{does, is_of_broker, lines_of};
 use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
 
 /// Merges separately committed statements into one transaction.
@@ -9,11 +9,7 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for body in editable.bodies() {
         let is_sql = |statement: &&Statement<'_>| matches!(statement.kind, StatementKind::Read | StatementKind::Write);
-        // The transaction of a broker does not cover SQL.
-        let covers_sql = |border: &Statement<'_>| {
-            let party = border.request().behind("on").unwrap_or_default();
-            !editable.declared("broker").any(|broker| party.begins(broker.name()))
-        };
+        let covers_sql = |border: &Statement<'_>| !is_of_broker(editable, border.block);
         for (at, commit) in body.of_kind(StatementKind::Commit) {
             if let Some(begin) = body.next(StatementKind::Begin, at) {
                 changes.push(

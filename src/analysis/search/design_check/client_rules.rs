@@ -2,7 +2,6 @@
 //!
 //! The design is swept again with the other rule where the engine has that. Otherwise its run shows whether the rule was used.
 
-use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{Event, EventKind, Party, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::language::outline::{Block, Outline, Words};
@@ -211,7 +210,7 @@ fn statements(trace: &Trace) -> impl Iterator<Item = (&Service, u32, &StepOutcom
 /// A process has left a message without an answer, and acknowledges a later one.
 fn acknowledges_behind_open_message(trace: &Trace) -> bool {
     let has =
-        |pass: &Pass, is_it: fn(&Request) -> bool| pass.steps.iter().filter_map(|id| request(trace, *id)).any(is_it);
+        |pass: &Pass, is_it: fn(&Request) -> bool| pass.steps.iter().filter_map(|id| trace.request(*id)).any(is_it);
     let passes = &trace.history().passes;
     passes.iter().enumerate().any(|(at, pass)| {
         let is_answered = has(pass, |own| matches!(own, Request::Ack(_) | Request::Nack { .. }));
@@ -223,14 +222,6 @@ fn acknowledges_behind_open_message(trace: &Trace) -> bool {
             && !is_answered
             && later.any(|later| has(later, |own| matches!(own, Request::Ack(_))))
     })
-}
-
-fn request(trace: &Trace, id: EventId) -> Option<&Request> {
-    let event = trace.events.get(id as usize)?;
-    let EventKind::Step { step, line, .. } = event.kind else {
-        return None;
-    };
-    trace.program.service_of(event.instance?)?.request(step, line)
 }
 
 /// A message from before an outage of its broker is delivered after it.

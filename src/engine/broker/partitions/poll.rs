@@ -127,7 +127,7 @@ impl Broker {
         groups.any(|group| group.member(receiver).is_some_and(|member| member.poll.is_some()))
     }
 
-    /// Delivers the next record of a receiver's last poll. Returns false if there is none; the receiver then does not wait for one.
+    /// Delivers the next buffered record of a consumer's last poll. Returns false if the buffer is empty, and starts no new poll.
     pub(crate) fn receive_polled(
         &mut self,
         schemas: &[QueueSchema],
