@@ -363,7 +363,7 @@ fn no_offer_deletes_the_evidence() {
     for text in [DEAD_WAKER, preset("O14")] {
         let (offers, remark) = searched(text);
         assert_eq!(names(&offers), [""; 0]);
-        assert!(remark.starts_with("No known change"), "{remark}");
+        assert!(remark.starts_with("The search found no change"), "{remark}");
     }
 }
 

@@ -54,7 +54,7 @@ edit-clause = { $edit ->
     [unlimited-attempts] die Queue stellt ohne Obergrenze erneut zu
     [delete-processed] eine verarbeitete Zeile wird gelöscht statt markiert
     [stable-key] eine Wiederholung hat denselben Schlüssel wie der erste Versuch
-    [idempotency-key] die ID des Aufrufs dient als Idempotenzschlüssel
+    [idempotency-key] der Aufruf bekommt einen Idempotenzschlüssel
     [deduplication] die Queue verwirft Nachrichten mit bekannter ID
     [unique-index] ein Unique-Index lehnt die zweite Zeile ab
     [more-attempts] die Queue gibt eine Nachricht erst nach 10 Zustellungen auf
@@ -77,6 +77,25 @@ edit-clause = { $edit ->
     [perhaps-twice] das Versprechen lautet dann „mindestens einmal“
     [perhaps-never] das Versprechen lautet dann „höchstens einmal“
    *[other] Nachricht oder Aufruf wird in der Transaktion der Arbeit gespeichert und von einem Relay gesendet
+}
+edit-cost = { $edit ->
+    [resend-failed] Ein dauerhaft abgelehnter Eintrag hält alle spätere Arbeit auf; wenn das vorkommen kann, braucht die Schleife ein Limit.
+    [unlimited-attempts] Eine Nachricht, die immer fehlschlägt, kommt endlos wieder.
+    [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen.
+    [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
+    [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen.
+    [acknowledge-last] Nach einem Absturz kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt.
+    [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler.
+    [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
+    [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
+    [reclaim] Auch ein Worker, der nur langsam ist, verliert seine Reservierung, und seine Arbeit kann doppelt geschehen.
+    [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
+    [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf.
+    [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.
+    [renew-lease] Ein hängender Consumer behält seine Nachricht für immer.
+    [delete-processed] Die Tabelle zeigt nicht mehr, was verarbeitet wurde.
+    [start-at-beginning] Eine neue Gruppe verarbeitet alle alten Nachrichten des Topics.
+   *[other] { "" }
 }
 
 offer-repair = Abhilfe
@@ -108,7 +127,7 @@ assumes-client = { $rule ->
 assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.
 
 offer-weaker-promise = Alle Absturzstellen halten nur, weil das schwächere Versprechen einen Fehler zulässt.
-offer-holds-without-crash = Ohne Absturz hält der Entwurf jetzt.
+offer-holds-without-crash = Ohne Absturz wird jetzt kein Versprechen gebrochen.
 offer-points-fail = { $points ->
     [one] 1 Absturzstelle führt
    *[other] { $points } Absturzstellen führen
@@ -145,22 +164,24 @@ offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Prod
 offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
 offer-longer-faults = Eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
 offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange hält sie ihre Verbindung und ihre Sperren, und kein anderer Prozess sieht ihre Zeilen oder kann übernehmen.
+offer-shared-transaction = Ein Fehler bei einer Zeile rollt auch die Zeilen davor zurück, deren Nachrichten und Aufrufe sich dann wiederholen.
+offer-allowed-repeats = Nach einem Absturz oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
 offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }. Andere Transaktionen, die diese Zeilen ändern, müssen warten.
 offer-borrowed-id = Die Nachricht hat keine ID, also verwendet die Inbox { $field }. Eine spätere Nachricht mit demselben Wert in { $field } wird übersprungen. Jede Nachricht braucht daher eine eigene ID.
-offer-relayed-call = Die Arbeit wird jetzt committet, bevor { $party } aufgerufen wird. Lehnt { $party } dauerhaft ab, bleibt sie bestehen, und das Relay versucht es ohne Ende.
-offer-slow-lock-waiter = { $holder } hält seine Zeilensperren jetzt während der Arbeit, sodass { $waiter } bis zu { $time } wartet.
+offer-relayed-call = Die Arbeit wird jetzt vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt. Ein Aufruf, der immer fehlschlägt, kann die späteren aufhalten.
+offer-slow-lock-waiter = { $holder } hält seine Zeilensperren jetzt während der Arbeit, sodass { $waiter } bis zu { $time } warten kann.
 offer-setting = „{ $label }“ wird auf { $value } gesetzt.
 offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.
-offer-new-dead-letters = Diese Störungen können jetzt einen Dead Letter hinterlassen: { $faults }.
+offer-new-dead-letters = Diese Störungen können einen Dead Letter hinterlassen: { $faults }.
 offer-repeats-in-queue = { $points ->
     [0] Die Queue kann eine Nachricht weiterhin doppelt erhalten.
     [one] An 1 Absturzstelle erhält die Queue eine Nachricht weiterhin doppelt.
    *[other] An { $points } Absturzstellen erhält die Queue eine Nachricht weiterhin doppelt.
 } Das Versprechen zählt jetzt stattdessen die Arbeit des Empfängers.
 
-offer-nothing = Keine bekannte Änderung behebt den Fehler oder verbessert den Entwurf ohne neues Risiko. Versucht: { $tried }.
+offer-nothing = Die Suche fand keine Änderung, die den Fehler behebt oder sicher mildert. Versucht: { $tried }.
 offer-nothing-fits = Keine bekannte Änderung passt auf diesen Entwurf, daher wurde keine versucht.
-offer-no-repair = Keine bekannte Änderung behebt den Fehler vollständig.
+offer-no-repair = Die Suche fand keine Änderung, die den Fehler vollständig behebt.
 offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen.
 offer-never-once = „Genau einmal“ ist bei { $party } ohne Idempotenzschlüssel unmöglich, und Nachrichten an Menschen haben meist keinen. Es bleibt die Wahl: vielleicht doppelt oder vielleicht nie.
 offer-once-needs-key = „Genau einmal“ geht nur, wenn { $party } Wiederholungen am Schlüssel erkennt. Sonst bleibt die Wahl: vielleicht doppelt oder vielleicht nie.

@@ -56,19 +56,21 @@ why-written-later = { $write } only after that.
 why-last-written = { $write }, { $time } before that.
 why-written-for = That was for { $item }.
 # Arguments: $step, $who, $write
-why-never-reset = { $write }, and nothing undid that. So { $who } leaves out { $step } in each pass.
+why-never-reset = { $write }, and nothing undid that. So { $who } leaves out { $step } in later passes.
 # Arguments: $column, $value
 why-missed = The condition misses the row, which has { $column } = { $value }.
 why-missed-since = Earlier, { $write }, so the condition missed the row.
 # Arguments: $place, $step, $who
 why-mark-missed = { $who } changed 0 rows in { $step }, so the row in { $place } stayed open.
 # Arguments: $step, $who
-why-went-on-unchanged = { $who } went on although { $step } had changed 0 rows.
+why-went-on-unchanged = { $who } went on although { $step } had changed no row.
 # Arguments: $step, $who, $write
 why-did-again = { $write }, so { $who } repeated { $step }.
 why-still-at-work = The first attempt of { $who } was still in progress at that change.
 # Arguments: $item, $who, $write
 why-no-longer-found = { $write }, so { $who } does not find { $item } any more.
+# Arguments: $item, $who, $write
+why-behind-position = { $who } reads from a position that has moved past { $item }. Last, { $write }.
 why-written-too-late = { $write }, and nothing looked for such rows after that.
 # Arguments: $step, $who
 why-last-looked = { $who } had run { $step } for the last time before that.
@@ -90,10 +92,7 @@ why-others-play-no-part = { $count ->
 why-also-enough = This alone is enough, too: { $faults }
 why-too-long-to-compare = The run is too long to find out which faults this needs.
 # No reason fits.
-why-unknown = The run does not show the cause.
-why-got-as-far-as = It got as far as { $place }.
-# Arguments: $step, $who
-why-last-step = The last step for it was { $step } by { $who }.
+why-unknown = No known cause fits this run.
 why-journey-cut = The run is too long to follow it to the end.
 # The message was delivered again.
 why-redelivered = { $cause }, so the queue delivered the unacknowledged message again.
@@ -128,15 +127,13 @@ why-repeated = { $cause }, so { $who } repeated { $step }.
 # Arguments: $cause, $step
 why-repeated-itself = { $cause }, so it repeated { $step }.
 # Arguments: $cause, $mark, $step, $who
-why-mark-rolled-back = { $cause }, so { $mark } was rolled back. { $who } had already run { $step } before, and did it again.
+why-mark-rolled-back = { $cause }, so { $mark } was rolled back. Before that, { $step } had taken effect, and { $who } did it again.
 # Arguments: $cause, $place, $step, $who
-why-position-not-stored = { $cause }, and the position in { $place } was still the old one. So { $who } repeated { $step }.
-# Arguments: $place, $step, $who
-why-position-too-old = { $who } crashed before it had stored its latest position in { $place }, so it repeated { $step }.
+why-position-not-stored = { $cause }, before the latest position was stored in { $place }. So { $who } repeated { $step }.
 # Arguments: $step, $who
-why-executed-twice = { $who } ran { $step } twice.
+why-executed-twice = { $who } ran { $step } more than once.
 # Arguments: $step, $who
-why-twice-in-pass = { $who } ran { $step } twice in one pass.
+why-twice-in-pass = { $who } ran { $step } more than once in one pass.
 # Arguments: $again, $step, $who
 why-both-in-pass = { $who } ran both { $step } and { $again } in one pass.
 # Arguments: $other, $step, $who
@@ -149,8 +146,6 @@ why-taken-over = { $who } took over the row in { $place } while { $other } was s
 why-found-before-mark = { $who } read the row in { $place } before { $other } had marked it.
 # Arguments: $other, $place, $who
 why-found-at-work = { $who } read the row in { $place } while { $other } was still working on it.
-# Arguments: $again, $step
-why-both-steps = Both did the work, one with { $step } and one with { $again }.
 # Arguments: $place, $step, $who
 why-never-marked = Nothing marks the row in { $place } as done, so { $who } repeats { $step }.
 # Arguments: $place, $step, $who
@@ -164,7 +159,8 @@ why-each-change = { $who } follows every change of { $place }, not only inserts.
 # Arguments: $other, $place, $who
 why-two-queues = The message of { $who } went to { $place } and to { $other }, and each copy led to the effect.
 # The second attempt was not recognised as one.
-why-new-key = Each attempt had a new { $key }, so nothing recognised the repetition.
+# Arguments: $key, $place
+why-new-key = The second entry in { $place } has a new { $key }, so no check of that key catches it.
 why-id-forgotten = { $place } remembers the id of a message only for a time, and that was over when the copy came.
 # Arguments: $other, $place, $who
 why-other-group = { $who } is in another consumer group than { $other }, and each group reads all of { $place } from the start.
@@ -178,12 +174,12 @@ why-closed-after-change = { $write }, although the row had changed since its rea
 # Arguments: $cause, $place, $step
 why-closed-after-failure = { $cause }, and { $step } closed the row in { $place } anyway.
 # Arguments: $place, $who
-why-checked-too-early = { $who } checked { $place } before the first attempt had written to it.
+why-checked-too-early = { $who } checked { $place } before the first attempt had committed its change there.
 why-checked-once = Both came after one check of { $place }.
 # Arguments: $other, $place, $who
-why-race = { $who } and { $other } both looked in { $place } before either had written to it.
+why-race = { $who } and { $other } both looked in { $place } before either had committed its change.
 # Arguments: $place, $who
-why-record-missing = { $who } had not yet written to { $place }, so the second attempt found nothing there.
+why-record-missing = { $who } had not recorded the first attempt in { $place }, so the second one could not see it there.
 # Arguments: $place, $who
 why-record-missed = { $who } did not find the row of the first attempt in { $place }.
 # Arguments: $place, $who
@@ -206,8 +202,6 @@ why-nobody-listened = Nobody was listening to { $place } when the message was se
 why-only-copy-lost = { $place } does not store messages, so the receiver had the only copy. { $cause }.
 # Arguments: $cause, $done, $step, $who
 why-not-awaited = { $who } ran { $done } before the broker had confirmed { $step }. { $cause }.
-# Arguments: $cause, $step, $who
-why-not-awaited-ack = { $who } acknowledged its message before the broker had confirmed { $step }. { $cause }.
 # Arguments: $cause, $step
 why-rolled-back = { $cause }, so { $step } was rolled back, and nothing did it again.
 why-failed-and-rolled-back = { $cause }, so the transaction was rolled back, and nothing did it again.
@@ -233,23 +227,19 @@ why-acked-into-memory = { $who } acknowledged the message and kept its work only
 # Arguments: $step, $who
 why-never-committed = { $who } ran { $step } in a transaction and ended without a commit, so it was rolled back.
 # Arguments: $place, $step, $who
-why-read-too-early = { $who } ran { $step } before the row in { $place } was committed. It found nothing, and never looked again.
+why-read-too-early = { $who } ran { $step } before the row in { $place } was committed. That statement found nothing, and never ran for this row again.
 why-left-in-memory = { $who } kept the rest of the work only in its memory, and a crash clears the memory.
-# Arguments: $step, $who
-why-still-waits = { $who } still waits in { $step }. Only its memory knows what else is to do.
-# Arguments: $cause, $step, $who
-why-still-waits-after = { $cause }, and { $who } still waits in { $step }. Only its memory knows what else is to do.
+why-only-in-memory = Only its memory knows what else is to do.
 # Arguments: $cause, $write
 why-closed-before = { $write } before the work was done. { $cause }, and nothing makes up for it.
-# Arguments: $place, $who
-why-closed-without-effect = { $who } marked the row in { $place } as done without doing the work.
+why-closed-without-effect = { $write } without having done the work.
 # Arguments: $other, $place, $who
 why-deleted-at-work = { $who } deleted the row in { $place } while { $other } was still working on it.
 # Arguments: $place, $who
 why-deleted-unsent = { $who } deleted the row in { $place } before it was processed.
 # Arguments: $cause, $who
 why-acked-before = { $who } acknowledged the message before its work was done. { $cause }, and the queue does not deliver it again.
-why-acked-after-failure = { $cause } and acknowledged the message all the same.
+why-acked-after-failure = { $cause }, and the message was acknowledged all the same.
 # Arguments: $lease, $other, $who
 why-stale-ack = { $who } acknowledged the message after its { $lease } had ended, and the queue accepted that. So the message was deleted while { $other } was still working on it.
 # Arguments: $other, $who
@@ -292,7 +282,7 @@ why-left-out-for-member = { $who } left out { $step }, because { $name } in its 
 # Arguments: $place, $who
 why-began-behind = { $who } began to follow { $place } at a position past this row, so it never read it.
 # Arguments: $place, $step, $who
-why-read-before = { $who } ran { $step } for the last time before the row in { $place } was committed, and never looked again.
+why-read-before = { $who } ran { $step } for the last time before the row in { $place } was committed, and never ran that statement again.
 # Arguments: $column, $place, $value, $who
 why-condition-misses = The condition of { $who } misses the row in { $place }, which has { $column } = { $value }.
 why-exhausted = The last delivery attempt was used up, and { $place } has no dead-letter queue.
@@ -348,7 +338,9 @@ why-placed-by-send = { $who } sent the later item first, in a transaction. The s
 # Arguments: $other, $place, $who
 why-other-queue = The earlier item still waited in { $place } while { $who } processed the later one from { $other }.
 # Arguments: $other, $place, $who
-why-old-value = { $who } had read { $place } before { $other } changed it, and wrote the old value afterwards.
+why-old-value = { $who } had read { $place } before { $other } committed a change there, and wrote a value from that old read.
+# Arguments: $other, $place, $step, $who
+why-outdated-read = { $who } read { $place } before { $other } had committed a change there, and went on with { $step }.
 # Arguments: $place, $step, $who
 why-changed-too-early = { $who } ran { $step } before the row in { $place } was committed, so it changed nothing.
 # Arguments: $other, $place, $step, $who
@@ -356,6 +348,7 @@ why-changed-before-state = { $who } ran { $step } before { $other } had prepared
 # Left over.
 # Arguments: $cause, $count
 why-fails-often = { $cause } { $count } times.
+why-keeps-failing = { $cause }, again and again.
 # Arguments: $cause, $step
 why-fails-after-error = { $cause }, and that aborted the transaction. After that, { $step } fails each time.
 # Arguments: $count, $step, $who
@@ -371,21 +364,17 @@ why-skipped-without-ack = { $who } does not acknowledge the message, which was d
 # Arguments: $cause, $who
 why-fetched-behind = { $who } had fetched the message in advance, and was still busy with another one. { $cause }, and the return counted as a delivery.
 # Arguments: $head, $reason
-why-behind-other = The item waits behind { $head }, which does not get through. { $reason }
+why-behind-other = The item waits behind { $head }. { $reason }
 why-blocks-others = { $reason } The rows behind it wait.
 # Arguments: $place, $who
 why-row-in-the-way = A row in { $place } is in the way of { $who }, and nothing deletes it.
 # Arguments: $cause, $place, $who
 why-found-own-attempt = { $who } finds the row in { $place } that its first attempt wrote, and does not acknowledge the message. { $cause }.
-# Arguments: $place, $step, $who
-why-own-row-in-the-way = { $who } finds its own row in { $place } and takes it for that of another process. The reply to { $who } was lost at { $step }.
-# Arguments: $place, $who
-why-renewed-row-in-the-way = { $who } renews a row in { $place } again and again, so that row stays in the way.
 # Arguments: $column, $place, $value
 why-nobody-asks = The row in { $place } has { $column } = { $value }, and no service looks for such rows.
 why-nobody-asks-since = { $write }, and no service looks for such rows.
 # Arguments: $place, $who
-why-not-due = { $who } takes such rows in { $place } only by their time, and this row was not due when the run ended.
+why-not-due = The time in this row of { $place } does not meet the condition of { $who } when the run ends.
 # Arguments: $cause, $column, $place, $value, $who
 why-retried-in-vain = The row in { $place } still has { $column } = { $value }, so { $who } gives up each new attempt. { $cause }.
 # Arguments: $cause, $place
@@ -396,14 +385,20 @@ why-no-service = No service looks for the row in { $place }.
 why-needs-row = { $who } takes the row only if { $place } has a matching one, and it has none.
 # Arguments: $place, $step, $who
 why-old-snapshot = { $who } reads from the snapshot of { $step }, taken before the row in { $place } was committed. So it never sees that row.
-# Arguments: $number, $other, $place, $who
-why-waits-for-gap = { $who } waits for number { $number } in { $place }, but the transaction of { $other } with that number was rolled back.
+# Arguments: $number, $who
+why-behind-gap = Number { $number } is missing before it, because the transaction of { $who } was rolled back.
 # Arguments: $place, $who
 why-leaves-it = { $who } reads the row in { $place } and leaves it as it is.
 # Arguments: $place, $who
+why-leaves-head = { $who } reads that row of { $place } first, and leaves it as it is.
+# Arguments: $place, $who
+why-renewed-row-in-the-way = { $who } renews a row in { $place } again and again, so that row stays in the way.
+# Arguments: $place, $who
 why-offset-skips = The row in { $place } meets the condition of { $who }, but the offset of that statement skips it.
 # Arguments: $step, $who
-why-waits = { $who } still waits for { $step } and does not finish.
+why-waits = { $who } still waits for { $step } when the run ends.
+# Arguments: $step, $who
+why-loops = { $who } runs { $step } again and again, and does not leave that loop.
 # Arguments: $lease, $step, $who
 why-waits-and-renews = { $who } still waits for { $step } and renews its { $lease }, so no other receiver gets the message.
 why-held-by-dead = The queue still counts the message as being processed, so no other receiver gets it. { $cause }.
@@ -447,7 +442,6 @@ survived-tried-again = { $who } tried { $step } again.
 # Arguments: $step, $who
 survived-handled = { $who } caught the error and went on with { $step }.
 survived-not-needed = The outage of { $party } interrupted no work that had begun.
-survived-idle-when-down = The outage of { $party } interrupted none of its work.
 survived-waited = { $place } kept the messages until a receiver was back.
 # Arguments: $other, $place, $who
 survived-waited-for-lock = { $who } waited for the lock of { $other } on { $place }.

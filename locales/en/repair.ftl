@@ -56,7 +56,7 @@ edit-clause = { $edit ->
     [unlimited-attempts] the queue redelivers without a limit
     [delete-processed] a processed row is deleted instead of marked
     [stable-key] a retry has the same key as the first attempt
-    [idempotency-key] the call's id serves as an idempotency key
+    [idempotency-key] the call gets an idempotency key
     [deduplication] the queue drops a message with a known id
     [unique-index] a unique index refuses the second row
     [more-attempts] the queue gives a message up only after 10 deliveries
@@ -79,6 +79,25 @@ edit-clause = { $edit ->
     [perhaps-twice] the promise becomes “at least one”
     [perhaps-never] the promise becomes “at most one”
    *[other] the message or call is stored in the transaction of the work, and a relay sends it
+}
+edit-cost = { $edit ->
+    [resend-failed] An entry that is refused for good holds up all later work; give the loop a limit if that can happen.
+    [unlimited-attempts] A message that always fails comes back for ever.
+    [idempotency-key] Another call with the same key is dropped, too.
+    [perhaps-never] A call that fails can be lost without a crash, too.
+    [inbox] Another message with the same id is skipped, too.
+    [acknowledge-last] After a crash the message comes again, and unguarded work is done twice.
+    [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again.
+    [deduplication] Another message with the same id is dropped, too.
+    [no-deduplication] A message that is sent again now arrives twice.
+    [reclaim] A worker that is only slow loses its claim, too, and its work can be done twice.
+    [park-row] A parked row waits until somebody resets its count.
+    [stop-batch] A message that always fails holds up the later ones.
+    [group-by-key] A message that always fails holds up the later ones of its key.
+    [renew-lease] A consumer that hangs keeps its message for ever.
+    [delete-processed] The table no longer shows what was processed.
+    [start-at-beginning] A new group processes all old messages of the topic.
+   *[other] { "" }
 }
 
 offer-repair = Repair
@@ -114,7 +133,7 @@ assumes-client = { $rule ->
 assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.
 
 offer-weaker-promise = All crash points hold only because the weaker promise accepts a failure.
-offer-holds-without-crash = Without a crash it holds now.
+offer-holds-without-crash = Without a crash no promise is broken now.
 # Arguments: $points, $verdict
 offer-points-fail = { $points ->
     [one] 1 crash point { $verdict ->
@@ -166,26 +185,28 @@ offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
 offer-longer-faults = A longer pause or outage may bring the failure back.
 offer-call-in-transaction = The transaction stays open while { $party } works. It holds its connection and its locks that long, and no other process sees its rows or can take over.
+offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
+offer-allowed-repeats = A message or call can be repeated after a crash or a failure, which “at least one” allows.
 # Arguments: $holder, $time
 offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Other transactions that change these rows must wait.
 offer-borrowed-id = The message has no id, so the inbox takes { $field } for it. A later message with the same { $field } is skipped: give each message an id of its own.
-offer-relayed-call = The work is now committed before { $party } is called. If { $party } refuses for good, the work stays, and the relay tries without a limit.
+offer-relayed-call = The work is now committed before { $party } is called, and stays if { $party } refuses. A call that always fails can hold up the later ones.
 # Arguments: $holder, $time, $waiter
-offer-slow-lock-waiter = { $holder } now holds its row locks during its work, so { $waiter } waits up to { $time }.
+offer-slow-lock-waiter = { $holder } now holds its row locks during its work, so { $waiter } can wait up to { $time }.
 # Arguments: $label, $value
 offer-setting = “{ $label }” is set to { $value }.
 # Arguments: $faults, $kind
 offer-other-faults = It can end as “{ $kind }” under other faults: { $faults }.
-offer-new-dead-letters = These faults can now leave a dead letter: { $faults }.
+offer-new-dead-letters = These faults can leave a dead letter: { $faults }.
 offer-repeats-in-queue = { $points ->
     [0] The queue can still get a message twice.
     [one] At 1 crash point the queue still gets a message twice.
    *[other] At { $points } crash points the queue still gets a message twice.
 } The promise now counts the receiver's work instead.
 
-offer-nothing = No known change repairs this design or improves it safely. Tried: { $tried }.
+offer-nothing = The search found no change that repairs this design or improves it safely. Tried: { $tried }.
 offer-nothing-fits = No known change fits this design, so none was tried.
-offer-no-repair = No known change repairs this design completely.
+offer-no-repair = The search found no change that repairs this design completely.
 offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes.
 offer-never-once = Nothing can give exactly once at { $party } if it takes no idempotency key, as is usual for messages to people. The choice is: perhaps twice, or perhaps never.
 offer-once-needs-key = Nothing can give exactly once unless { $party } drops repeats by key. Without that, the choice is: perhaps twice, or perhaps never.

@@ -188,7 +188,7 @@ event-returned = Message { $message } of { $queue } returns to the queue, it was
 # Arguments: $message, $queue
 event-exhausted = Message { $message } of { $queue } has no delivery attempt left
 # Arguments: $dead, $message, $queue
-event-exhausted-dead = Message { $message } of { $queue } has no delivery attempt left and moves to { $dead }
+event-exhausted-dead = Message { $message } of { $queue } is given up and moves to { $dead }
 # Arguments: $message, $queue
 event-expired = Message { $message } of { $queue } has expired and is dropped
 # Arguments: $dead, $message, $queue

@@ -17,7 +17,7 @@ lost-row = { $cause }, but its row in { $place } is never written.
 # Arguments: $cause, $place
 lost-change = { $cause }, but its change in { $place } never happens.
 # Arguments: $cause, $place
-lost-call = { $cause }, but { $place } is never called for it.
+lost-call = { $cause }, but { $place } never carries out a call for it.
 # Arguments: $cause, $place
 lost-match = { $cause }, but { $place } never gets what the promise asks for it.
 # Arguments: $cause, $place
@@ -26,6 +26,8 @@ held-dead = { $cause }, but it was given up and is in { $place }.
 held-blocked = { $cause }, but it still waits in { $place } and makes no progress.
 # Arguments: $cause, $place
 held-stuck = { $cause }, but it still waits in { $place }, and nothing will process it.
+# Arguments: $cause, $place
+held-idle = { $cause }, but it still waits in { $place }, and nothing takes it when the run ends.
 # Arguments: $about, $place
 left-dead = { $about } was given up and is in { $place }.
 # Arguments: $about, $place
@@ -33,9 +35,17 @@ left-blocked = { $about } is still in { $place } and makes no progress.
 # Arguments: $about, $place
 left-stuck = { $about } is still in { $place }, and nothing will process it.
 # Arguments: $about, $place
+left-idle = { $about } is still in { $place }, and nothing takes it when the run ends.
+# Arguments: $about, $place
 left-change = { $about } had a change in { $place } that the promise forbids.
+# Arguments: $about, $place
+left-result = { $about } is in { $place } at the end, and the promise forbids that.
+# Arguments: $key, $place
+left-call = { $place } was called for { $key }, and the promise forbids that.
 # Arguments: $key, $origin, $place
 phantom-call = { $place } was called for { $key }, but nothing in { $origin } caused it.
+# Arguments: $key, $origin, $place
+phantom-call-unmet = { $place } was called for { $key }, but nothing in { $origin } meets the promise for it.
 # Arguments: $cause, $origin, $place
 phantom-call-early = { $place } was called before { $cause } was committed in { $origin }.
 # Arguments: $cause, $origin, $place
@@ -46,6 +56,8 @@ phantom-before-condition = { $about } was in { $place } before { $cause } in { $
 phantom-early = { $about } was in { $place } before { $cause } was committed in { $origin }.
 # Arguments: $about, $origin, $place
 phantom-without-cause = { $about } is in { $place }, but nothing in { $origin } caused it.
+# Arguments: $about, $origin, $place
+phantom-unmet = { $about } is in { $place }, but nothing in { $origin } meets the promise for it.
 # Arguments: $about, $count, $place
 duplicate-messages = The message for { $about } was sent to { $place } { $count ->
     [2] twice
@@ -79,6 +91,8 @@ breach-differs = differs
 disagree-row = { $key } with { $columns }
 # Arguments: $key, $other, $place
 disagree-missing = At the end, { $place } has { $key }, but { $other } has nothing for it.
+# Arguments: $key, $other, $place
+disagree-missing-match = { $place } got { $key }, but at the end nothing in { $other } meets the promise for it.
 # Arguments: $key, $other, $place
 disagree-missing-sent = { $place } got { $key }, but at the end { $other } has nothing for it.
 # Arguments: $allowed, $found, $place
@@ -158,11 +172,11 @@ repeats-failure = { $service } fails again { $how }.
 repeats-step = { $service } runs line { $line } again { $how }.
 # Arguments: $error, $line
 repeats-error = Each attempt fails in line { $line } ({ $error }).
-repeats-unacknowledged = No acknowledgement takes effect.
+repeats-unacknowledged = The message stays unacknowledged.
 # Arguments: $fault, $reason
 note-not-hit = `{ $fault }` did not happen. { $reason }
 note-never-there = The run never gets there.
-note-never-there-with-polls = The run never gets there; a poll that finds nothing does not count.
+note-never-there-with-polls = Either the run never gets there, or that place is in a poll before it has found a row, where no fault strikes.
 note-nothing-left-to-hit = `{ $fault }` had nothing left to hit: another fault struck first.
 note-unmentioned = Nothing is promised about `{ $place }`.
 # Arguments: $calls, $party, $usual
@@ -208,6 +222,8 @@ sign-has = { $place } has { $key }
 sign-has-with = { $place } has { $key } with { $columns }
 # Arguments: $key, $place
 sign-gone = { $key } is gone from { $place }
+# Arguments: $key, $place
+sign-left-queue = { $key } no longer waits in { $place }
 sign-missing = { $place } has nothing for it
 sign-missing-match = { $place } has nothing that meets the promise for it
 # Arguments: $column, $place, $value
@@ -216,7 +232,7 @@ sign-missing-then = { $place } had nothing for it at that time
 # Arguments: $column, $place, $value
 sign-missing-with-then = { $place } had nothing with { $column } = { $value } at that time
 sign-missing-by-condition = nothing in { $place } that met the condition of the promise came before it
-sign-none-waits = nothing waits in { $places }
+sign-none-waits = it does not wait in { $places }
 # Arguments: $count, $key, $place
 sign-duplicate = { $place } got { $count ->
     [2] { $key } twice

@@ -8,7 +8,7 @@
 //! 1. each fault that it names is in a smallest set of faults that gives this finding (`counterfactual`);
 //! 2. each service that it names is on the journey, should by the program have taken the item next, or made the deciding write.
 //!
-//! If none passes, the explanation says how far the item got. Reasons must not depend on a scenario's names.
+//! If none passes, the explanation says so and shows the last step of the item. Reasons must not depend on a scenario's names.
 
 #[macro_use]
 mod reason;
@@ -48,7 +48,6 @@ use counterfactual::{Blame, Counterfactuals};
 use reason::{Reason, Sentences};
 use std::borrow::Cow;
 use std::cell::OnceCell;
-use symptom::Symptom;
 use trace_query::TraceQuery;
 
 /// The explanation of a finding.
@@ -57,12 +56,12 @@ pub struct Explanation {
     /// The decisive event, then ascending: the others that show the cause, the facts of the finding, and the journey of its item.
     pub events: Vec<EventId>,
     sentences: Sentences,
-    symptoms: Vec<Symptom>,
+    symptoms: Vec<Sentences>,
     names_interrupted_step: bool,
 }
 
 impl Explanation {
-    /// The cause in a few sentences. If the runs show none, they say so, and how far the item got.
+    /// The cause in a few sentences. If the runs show none, they say so.
     pub fn conclusion(&self, _program: &Program, language: Language) -> String {
         self.sentences[language as usize].clone()
     }
@@ -74,10 +73,7 @@ impl Explanation {
 
     /// The notes by which an operator recognises the finding: symptoms in the trace and other tables, then its own signature.
     pub fn signature(&self, finding: &Finding, scenario: &Scenario, language: Language) -> String {
-        let symptoms = self
-            .symptoms
-            .iter()
-            .map(|symptom| symptom.text(&scenario.program, language));
+        let symptoms = self.symptoms.iter().map(|symptom| symptom[language as usize].clone());
         let of_finding = Some(signature(finding, scenario, language)).filter(|own| !own.is_empty());
         symptoms.chain(of_finding).collect::<Vec<String>>().join("; ")
     }

@@ -14,7 +14,7 @@ use crate::analysis::suggest::Suggestion;
 use crate::analysis::verdict::{self, Assessment, Verdict};
 use crate::base::limits::RUN_REPAIR_WORK;
 use crate::base::texts::Language;
-use crate::engine::simulation::run;
+use crate::engine::simulation::{Trace, run};
 use crate::export::json::{AssumedSettingReport, RunReport};
 use crate::model::program::Scenario;
 use clap::Args;
@@ -43,14 +43,24 @@ impl RunCommand {
         self.scenario.for_each(out, |part, scenario, out| {
             // The explanations take time, too.
             let mut printed = Vec::new();
-            let status = progress::during("Running", |_| self.report(&part.text, &Rc::new(scenario), &mut printed))?;
+            let scenario = Rc::new(scenario);
+            let (status, verdict, trace) =
+                progress::during("Running", |_| self.report(&part.text, &scenario, &mut printed))?;
             out.write_all(&printed)?;
+            if !self.json {
+                // The result does not wait for the search.
+                out.flush()?;
+                if let Verdict::Broken(_) = verdict {
+                    print_best_offer(out, &part.text, &scenario)?;
+                }
+                output::run_length(out, &trace)?;
+            }
             Ok(status)
         })
     }
 
-    /// Returns the exit status.
-    fn report(&self, text: &str, scenario: &Rc<Scenario>, out: &mut impl Write) -> io::Result<u8> {
+    /// Returns the exit status, the verdict and the run.
+    fn report(&self, text: &str, scenario: &Rc<Scenario>, out: &mut impl Write) -> io::Result<(u8, Verdict, Trace)> {
         let faults = faults(scenario);
         let trace = run(&scenario.program, &faults, self.limit.or_default());
         let assessment = verdict::assess(scenario, &faults, &trace.last, trace.ended);
@@ -86,22 +96,19 @@ impl RunCommand {
             output::notes(out, &spellings)?;
             output::notes(out, assumptions)?;
             output::assumed_settings(out, scenario, trace.ended_at)?;
-            if let Verdict::Broken(_) = assessment.verdict {
-                print_best_offer(out, text, scenario)?;
-            }
-            output::run_length(out, &trace)?;
         }
         // Without an answer the expectation is neither met nor unmet.
-        Ok(match (status(assessment.verdict), report.expectation) {
+        let status = match (status(assessment.verdict), report.expectation) {
             (0, Some(_)) => 1,
             (status, _) => status,
-        })
+        };
+        Ok((status, assessment.verdict, trace))
     }
 }
 
 fn print_best_offer(out: &mut impl Write, text: &str, scenario: &Scenario) -> io::Result<()> {
     let mut search = OfferSearch::new(text, scenario);
-    if !search.advance(RUN_REPAIR_WORK) {
+    if !progress::during("Searching for repairs", |_| search.advance(RUN_REPAIR_WORK)) {
         return writeln!(
             out,
             "  `crashpoint repair` searches for changes that make this design hold."

@@ -4,6 +4,7 @@
 
 pub use crate::former_names::program::*;
 
+pub(crate) mod conditions;
 mod design;
 mod fault;
 mod finding;

@@ -195,7 +195,7 @@ fn an_inbox_stores_the_id_of_the_message_and_says_when_it_has_none() {
 fn a_lock_during_slow_work_names_who_waits() {
     let caveats = first(&text("job-not-added-again")).caveats(Language::En);
     assert!(
-        caveats.iter().any(|own| own.ends_with("so Api waits up to 10 min.")),
+        caveats.iter().any(|own| own.ends_with("so Api can wait up to 10 min.")),
         "{caveats:?}"
     );
 }

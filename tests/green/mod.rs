@@ -7,6 +7,7 @@ mod endless;
 mod mutations;
 mod offers;
 mod properties;
+mod retold;
 mod runs;
 mod timings;
 

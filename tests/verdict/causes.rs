@@ -143,7 +143,15 @@ fn every_reason_is_reached() {
     for (_, text) in deciding::texts() {
         known += &(deciding::explanation(&text, Language::En) + "\n");
     }
-    known += &deciding::explanation(include_str!("../fixtures/doubts/state-after-call.crash"), Language::En);
+    for text in [
+        include_str!("../fixtures/doubts/state-after-call.crash"),
+        include_str!("../fixtures/offers/save-from-old-read.crash"),
+        include_str!("../fixtures/offers/inclusive-cursor-fills-page.crash"),
+        include_str!("../fixtures/offers/cursor-ties-at-limit.crash"),
+        include_str!("../fixtures/public-reports/27.crash"),
+    ] {
+        known += &(deciding::explanation(text, Language::En) + "\n");
+    }
     known += &deciding::explanation(
         include_str!("../fixtures/clients/auto-commit-deploy.crash"),
         Language::En,

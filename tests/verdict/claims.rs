@@ -15,7 +15,7 @@ use crashpoint::model::program::{
 use std::collections::BTreeSet;
 
 /// Runs that are longer have a loop without an end.
-const EVENTS_MAX: u32 = 600;
+pub const EVENTS_MAX: u32 = 600;
 
 /// A service that shares nothing with the others, but is at work all the time.
 const BYSTANDER: &str = "

@@ -1,329 +1,126 @@
 //! The facts that a cause states, each with its test on the events and rows of the run. No test here uses the code that explains.
+//!
+//! A phrase has gaps: `WHO` and `OTHER` for processes, `PLACE` for a table, queue or outside party, `NUMBER`, and `…` for other words of
+//! the same sentence. A test knows these names, but not the item that the cause is about.
 
-use crashpoint::base::fact::{Change, Fact, INITIAL};
-use crashpoint::base::value::Value;
-use crashpoint::engine::simulation::trace::{Event, EventKind, StepOutcome};
-use crashpoint::engine::simulation::{Pass, PassOutcome, Trace};
-use crashpoint::model::expression::ErrorClass;
-use crashpoint::model::program::{Relation, Request};
-use crashpoint::model::sql::Statement;
+mod messages;
+mod processes;
+mod rows;
+mod stated;
 
-/// A run, and what the gaps of a phrase stand for in its sentence.
-struct Stated<'a> {
-    trace: &'a Trace,
-    /// The events that the cause shows.
-    shown: &'a [u32],
-    who: Option<u16>,
-    place: Option<Relation>,
-    /// The words behind the phrase.
-    rest: &'a str,
-}
+use super::claims::EVENTS_MAX;
+use crate::support;
+use crashpoint::analysis::verdict::{Explainer, judge};
+use crashpoint::base::texts::Language;
+use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
+use crashpoint::engine::simulation::{Trace, run};
+use crashpoint::language;
+use crashpoint::model::program::{Program, Relation};
+use stated::Stated;
+use std::path::Path;
 
 type FactTest = fn(&Stated<'_>) -> bool;
 
-/// `WHO` is a process, `PLACE` a table, queue or outside party.
-const FACTS: &[(&str, FactTest)] = &[
-    ("WHO crashed", |s| s.has(|e| matches!(e.kind, EventKind::Crash { .. }))),
-    ("WHO was killed", |s| {
-        s.has(|e| matches!(e.kind, EventKind::Crash { .. }))
-    }),
-    ("WHO was paused", |s| {
-        s.has(|e| matches!(e.kind, EventKind::Pause { .. }))
-    }),
-    ("WHO was asked to stop", |s| {
-        s.has(|e| matches!(e.kind, EventKind::StopRequested { .. }))
-    }),
-    ("WHO gave up with", |s| {
-        s.has(|e| matches!(e.kind, EventKind::PassFailed { .. }))
-    }),
-    ("WHO failed at", |s| {
-        s.ends(|outcome| matches!(outcome, StepOutcome::Failed(_)))
-    }),
-    ("WHO shut down", |s| s.has(|e| matches!(e.kind, EventKind::Exit { .. }))),
-    ("WHO stopped waiting", |s| {
-        s.has(|e| matches!(e.kind, EventKind::GaveUp { .. }))
-    }),
-    ("reply to WHO was lost", |s| {
-        s.ends(|outcome| matches!(outcome, StepOutcome::ReplyLost { .. }))
-    }),
-    ("request of WHO was lost", |s| {
-        s.ends(|outcome| matches!(outcome, StepOutcome::RequestLost { .. }))
-    }),
-    ("WHO acknowledged", |s| {
-        s.steps().any(|(_, request, _)| matches!(request, Request::Ack(_)))
-    }),
-    ("WHO returned the message", |s| {
-        s.steps().any(|(_, request, _)| matches!(request, Request::Nack { .. }))
-    }),
-    ("WHO finished without acknowledging", |s| {
-        s.passes()
-            .any(|pass| pass.message.is_some() && pass.end == PassOutcome::Done)
-    }),
-    ("WHO does not acknowledge the message", |s| {
-        let is_ack = |id: &u32| {
-            s.steps().any(|(own, request, outcome)| {
-                own == *id && matches!(request, Request::Ack(_)) && *outcome == StepOutcome::Ok
-            })
-        };
-        s.passes()
-            .any(|pass| pass.message.is_some() && !pass.steps.iter().any(is_ack))
-    }),
-    ("WHO still waits", |s| {
-        s.passes().any(|pass| matches!(pass.end, PassOutcome::Running(_)))
-    }),
-    ("WHO repeated", repeats_a_step),
-    ("does not restart", stays_down),
-    ("did not restart", stays_down),
-    ("was down for", |s| s.has(|e| matches!(e.kind, EventKind::Down { .. }))),
-    ("could not reach each other", |s| {
-        s.has(|e| matches!(e.kind, EventKind::Cut { .. }))
-    }),
-    ("delivered it again", is_redelivered),
-    ("delivered the message again", is_redelivered),
-    ("delivered the unacknowledged message again", is_redelivered),
-    ("was delivered again", is_redelivered),
-    ("so it came again", is_redelivered),
-    ("of the message ended", |s| {
-        s.has(|e| matches!(e.kind, EventKind::LeaseEnded { .. }))
-    }),
-    ("gave the message up", |s| {
-        s.has(|e| matches!(e.kind, EventKind::Exhausted { .. }))
-    }),
-    ("PLACE discarded the message", |s| {
-        s.has(|e| matches!(e.kind, EventKind::Discarded { .. }))
-    }),
-    ("discarded the copy", |s| {
-        s.has(|e| matches!(e.kind, EventKind::Discarded { .. }))
-    }),
-    ("0 rows", |s| {
-        s.steps().any(|(.., outcome)| *outcome == StepOutcome::Rows(0))
-    }),
-    ("PLACE already had the row", is_refused_by_row),
-    ("PLACE already had a row with the same key", is_refused_by_row),
-    ("key of the copy was already in PLACE", is_refused_by_row),
-    ("had stored the same key in PLACE", |s| s.facts().next().is_some()),
-    ("WHO deleted the row in PLACE", |s| {
-        s.written().any(|fact| fact.change == Change::Delete)
-    }),
-    ("WHO marked the row in PLACE", |s| s.written().next().is_some()),
-    ("WHO wrote the row in PLACE", |s| s.written().next().is_some()),
-    ("row in PLACE had ", |s| s.facts().any(|fact| s.is_cell_of(fact))),
-    ("row in PLACE has ", |s| s.facts().any(|fact| s.is_cell_of(fact))),
-    ("row in PLACE still has ", |s| s.facts().any(|fact| s.is_cell_of(fact))),
-    ("Nothing deletes rows from PLACE", |s| {
-        s.facts().all(|fact| fact.change != Change::Delete)
-    }),
-    ("No service writes to PLACE", |s| {
-        s.facts().all(|fact| fact.stamp == INITIAL)
-    }),
-    ("Nothing changed PLACE", |s| s.facts().all(|fact| fact.stamp == INITIAL)),
-    ("got as far as PLACE", |s| s.facts().next().is_some()),
-    ("still safe in PLACE", is_found_later),
-    ("position in PLACE had not moved", reads_a_row_twice),
-    ("and then nothing tried again", is_last_attempt),
-    ("the message was returned to the queue", |s| {
-        s.steps().any(|(_, request, outcome)| {
-            matches!(request, Request::Nack { .. }) && !matches!(outcome, StepOutcome::Failed(_))
-        })
-    }),
-    ("stayed open, so", reads_a_row_twice),
-    ("nothing ever tried again", is_last_attempt),
-    ("rolled back, and nothing did it again", is_not_done_again),
-    ("Nothing failed in this run", |s| {
-        !s.ends(|outcome| matches!(outcome, StepOutcome::Failed(_)))
-    }),
-];
+const GAPS: [&str; 5] = ["WHO", "OTHER", "PLACE", "NUMBER", "…"];
 
-impl Stated<'_> {
-    fn is_own(&self, event: &Event) -> bool {
-        self.who.is_none() || event.instance == self.who
-    }
+/// Messages that only join, date or count the sentences of others, that say what is unknown, or that compare runs, which `claims` checks.
+const WITHOUT_PHRASE: &str = "other-pass written-earlier written-later last-written written-for incident not-without also-without-faults \
+    without-faults with-fewer-faults others-play-no-part also-enough too-long-to-compare unknown journey-cut fails-often";
 
-    fn has(&self, is_it: impl Fn(&Event) -> bool) -> bool {
-        self.trace.events.iter().any(|event| self.is_own(event) && is_it(event))
-    }
-
-    fn ends(&self, is_it: impl Fn(&StepOutcome) -> bool) -> bool {
-        self.has(|event| matches!(&event.kind, EventKind::Step { outcome, .. } if is_it(outcome)))
-    }
-
-    fn steps(&self) -> impl Iterator<Item = (u32, &Request, &StepOutcome)> {
-        let own = (0..).zip(&self.trace.events).filter(|(_, event)| self.is_own(event));
-        own.filter_map(|(id, event)| {
-            let EventKind::Step {
-                step, line, outcome, ..
-            } = &event.kind
-            else {
-                return None;
-            };
-            Some((
-                id,
-                self.trace.program.service_of(event.instance?)?.request(*step, *line)?,
-                outcome,
-            ))
-        })
-    }
-
-    fn passes(&self) -> impl Iterator<Item = &Pass> {
-        self.trace
-            .history()
-            .passes
-            .iter()
-            .filter(|pass| self.who.is_none_or(|who| who == pass.instance))
-    }
-
-    fn facts(&self) -> impl Iterator<Item = &Fact> {
-        self.place
-            .into_iter()
-            .flat_map(|place| self.trace.last.facts(place).iter())
-    }
-
-    /// The facts of the place that the process has committed.
-    fn written(&self) -> impl Iterator<Item = &Fact> {
-        self.facts()
-            .filter(|fact| fact.stamp != INITIAL && self.is_own(&self.trace.events[fact.stamp.event as usize]))
-    }
-
-    /// True if the words behind the phrase name no value, or one of this fact. Times have a wording of their own.
-    fn is_cell_of(&self, fact: &Fact) -> bool {
-        let words = Vec::from_iter(self.rest.split(' ').take(3));
-        let [column, "=", value] = words[..] else { return true };
-        let stated = value.trim_end_matches(['.', ',', ';']).trim_matches('\'');
-        fact.row
-            .get(column)
-            .is_some_and(|own| matches!(own, Value::Time(_)) || own.to_string().contains(stated))
-    }
-
-    /// The rows that a step found or changed.
-    fn rows_of(&self, id: u32) -> Vec<(Relation, u64)> {
-        // The history does not say which row a select got after it had waited for a lock, so any row of the place counts.
-        let event = &self.trace.events[id as usize];
-        let has_rows = matches!(
-            event.kind,
-            EventKind::Step {
-                outcome: StepOutcome::Rows(1..),
-                ..
-            }
-        );
-        if let Some(place) = self.place.filter(|_| has_rows && event.at > event.sent_at + 1) {
-            let own = self.facts().map(|fact| (place, fact.identity));
-            return own.chain(self.recorded_rows(id)).collect();
-        }
-        self.recorded_rows(id)
-    }
-
-    fn recorded_rows(&self, id: u32) -> Vec<(Relation, u64)> {
-        let step = self.trace.history().step(id).into_iter();
-        step.flat_map(|step| {
-            step.found
-                .iter()
-                .copied()
-                .chain(step.changed.iter().map(|row| (row.relation, row.identity)))
-        })
-        .collect()
-    }
-
-    /// The passes of the failed steps that the cause shows.
-    fn failed_passes(&self) -> impl Iterator<Item = &Pass> {
-        let has_failed = |id: &u32| match &self.trace.events[*id as usize].kind {
-            EventKind::Step { outcome, .. } => {
-                !matches!(outcome, StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held)
-            }
-            kind => matches!(kind, EventKind::GaveUp { .. }),
-        };
-        self.passes().filter(move |pass| {
-            self.shown
-                .first()
-                .is_some_and(|id| has_failed(id) && pass.steps.contains(id))
-        })
-    }
+fn all() -> impl Iterator<Item = &'static (&'static str, FactTest)> {
+    [processes::FACTS, messages::FACTS, rows::FACTS].into_iter().flatten()
 }
 
-fn repeats_a_step(stated: &Stated<'_>) -> bool {
-    let all = Stated { who: None, ..*stated };
-    stated
-        .steps()
-        .any(|(id, request, _)| all.steps().any(|(other, same, _)| other != id && same == request))
-}
-
-fn stays_down(stated: &Stated<'_>) -> bool {
-    stated.trace.last.instances().any(|instance| !instance.up)
-}
-
-fn is_redelivered(stated: &Stated<'_>) -> bool {
-    let deliveries = stated.trace.events.iter().filter_map(|event| match event.kind {
-        EventKind::Delivery { queue, message, .. } => Some((queue, message)),
-        _ => None,
-    });
-    deliveries.clone().count() > std::collections::BTreeSet::from_iter(deliveries).len()
-}
-
-/// An insert added nothing, when the table had a row.
-fn is_refused_by_row(stated: &Stated<'_>) -> bool {
-    stated.steps().any(|(id, request, outcome)| {
-        let Request::Sql { database, statement, .. } = request else { return false };
-        let is_into = |step: &Statement| matches!(step, Statement::Insert(insert) if stated.place == Some(Relation::Table { database: *database, table: insert.table }));
-        let is_refused = *outcome == StepOutcome::Rows(0) || matches!(outcome, StepOutcome::Failed(failure) if failure.class == ErrorClass::Duplicate);
-        let has_row = stated.facts().any(|fact| fact.stamp == INITIAL || fact.stamp.event < id) || !stated.rows_of(id).is_empty();
-        statement.steps().into_iter().any(is_into) && is_refused && has_row
+/// The words of a phrase before its first gap, that gap, and the rest.
+fn split(phrase: &str) -> (&str, &str, &str) {
+    let first = GAPS.iter().filter_map(|gap| Some((phrase.find(gap)?, *gap))).min();
+    first.map_or((phrase, "", ""), |(at, gap)| {
+        (&phrase[..at], gap, &phrase[at + gap.len()..])
     })
 }
 
-fn has_shared_row(stated: &Stated<'_>, is_it: impl Fn(Relation) -> bool) -> bool {
-    let rows = |pass: &Pass| {
-        Vec::from_iter(
-            pass.steps
-                .iter()
-                .flat_map(|id| stated.rows_of(*id))
-                .filter(|row| is_it(row.0)),
-        )
-    };
-    let all = Vec::from_iter(stated.passes().map(rows));
-    (1..all.len()).any(|later| all[..later].iter().flatten().any(|row| all[later].contains(row)))
+/// The words for the processes and places of a program.
+struct Names {
+    processes: Vec<(u16, String)>,
+    places: Vec<(Relation, String)>,
 }
 
-fn is_found_later(stated: &Stated<'_>) -> bool {
-    has_shared_row(stated, |table| Some(table) == stated.place)
-}
+impl Names {
+    fn of(program: &Program) -> Names {
+        let process = |who| {
+            let name = program.instance_name(who);
+            [format!("another pass of {name}"), name].map(|words| (who, words))
+        };
+        let place = |place| {
+            let (name, whole) = (program.short_relation_name(place), program.relation_name(place));
+            let words = match place {
+                Relation::Table { .. } => vec![
+                    format!("the table “{name}”"),
+                    format!("the table “{whole}”"),
+                    format!("the {name}"),
+                ],
+                Relation::Queue(_) => vec![format!("the queue “{name}”"), format!("the queue “{whole}”")],
+                _ => vec![name.to_owned()],
+            };
+            words.into_iter().map(move |words| (place, words))
+        };
+        Names {
+            processes: (0..program.instance_count()).flat_map(process).collect(),
+            places: program.relations().flat_map(place).collect(),
+        }
+    }
 
-fn reads_a_row_twice(stated: &Stated<'_>) -> bool {
-    has_shared_row(stated, |table| Some(table) != stated.place)
-}
-
-/// The service did not get the message of the failed pass again.
-fn is_last_attempt(stated: &Stated<'_>) -> bool {
-    let service = |pass: &Pass| stated.trace.program.process(pass.instance).map(|(service, ..)| service);
-    stated
-        .failed_passes()
-        .filter(|pass| pass.message.is_some())
-        .all(|pass| {
-            !stated.passes().any(|later| {
-                later.began_by > pass.began_by && later.message == pass.message && service(later) == service(pass)
-            })
-        })
-}
-
-/// No later delivery of the message of the failed pass has committed anything.
-fn is_not_done_again(stated: &Stated<'_>) -> bool {
-    let commits = |id: &u32| {
-        stated.trace.program.relations().any(|own| {
-            stated
-                .trace
-                .last
-                .facts(own)
-                .iter()
-                .any(|fact| fact.stamp != INITIAL && fact.stamp.event == *id)
-        })
-    };
-    stated
-        .failed_passes()
-        .filter(|pass| pass.message.is_some())
-        .all(|pass| {
-            let mut later = stated
-                .passes()
-                .filter(|later| later.began_by > pass.began_by && later.message == pass.message);
-            !later.any(|later| later.steps.iter().any(commits))
-        })
+    /// Each way in which a text begins with a phrase.
+    fn readings<'a>(&self, phrase: &str, text: &'a str, known: Stated<'a>) -> Vec<Stated<'a>> {
+        let (fixed, gap, phrase) = split(phrase);
+        let Some(text) = text.strip_prefix(fixed) else {
+            return Vec::new();
+        };
+        let behind = |name: &str| {
+            text.strip_prefix(name)
+                .filter(|rest| !rest.starts_with(|next: char| next.is_alphanumeric() || "#_".contains(next)))
+        };
+        let processes = self
+            .processes
+            .iter()
+            .filter_map(|(who, name)| Some((Some(*who), behind(name)?)));
+        let places = self
+            .places
+            .iter()
+            .filter_map(|(place, name)| Some((Some(*place), behind(name)?)));
+        let filled: Vec<(Stated<'a>, &'a str)> = match gap {
+            "" => return vec![Stated { rest: text, ..known }],
+            "WHO" => processes.map(|(who, rest)| (Stated { who, ..known }, rest)).collect(),
+            "OTHER" => processes
+                .map(|(other, rest)| (Stated { other, ..known }, rest))
+                .collect(),
+            "PLACE" => places.map(|(place, rest)| (Stated { place, ..known }, rest)).collect(),
+            "NUMBER" => {
+                let (digits, rest) = text.split_at(text.find(|own: char| !own.is_ascii_digit()).unwrap_or(0));
+                Vec::from_iter(digits.parse().ok().map(|number| {
+                    (
+                        Stated {
+                            number: Some(number),
+                            ..known
+                        },
+                        rest,
+                    )
+                }))
+            }
+            _ => {
+                let sentence = text
+                    .split(". ")
+                    .next()
+                    .and_then(|own| own.split("; ").next())
+                    .unwrap_or(text);
+                sentence.char_indices().map(|(at, _)| (known, &text[at..])).collect()
+            }
+        };
+        filled
+            .into_iter()
+            .flat_map(|(known, rest)| self.readings(phrase, rest, known))
+            .collect()
+    }
 }
 
 /// Returns the first phrase of an English cause that the run contradicts.
@@ -332,58 +129,136 @@ pub fn false_fact(said: &str, shown: &[u32], trace: &Trace) -> Option<&'static s
     if said.contains("This is how it happens") {
         return None;
     }
-    let (program, said) = (&trace.program, format!(" {}", said.replace("The ", "the ")));
-    let processes = Vec::from_iter(
-        (0..program.instance_count()).map(|who| (Some(who), format!(" {}", program.instance_name(who)))),
-    );
-    let spellings = |place: Relation| {
-        let name = program.short_relation_name(place);
-        [
-            format!("the table “{name}”"),
-            format!("the queue “{name}”"),
-            format!("the {name}"),
-        ]
-        .map(|words| (Some(place), words))
+    let (names, said) = (Names::of(&trace.program), lowered(said));
+    let known = Stated {
+        trace,
+        shown,
+        who: None,
+        other: None,
+        place: None,
+        number: None,
+        rest: "",
     };
-    let places = Vec::from_iter(program.relations().flat_map(spellings));
-    let (nobody, nowhere) = ([(None, String::new())], [(None, String::new())]);
+    let starts = Vec::from_iter(said.char_indices().map(|(at, _)| at).filter(|at| {
+        !said[..*at].ends_with(|own: char| own.is_alphanumeric() || own == '_')
+            || !said[*at..].starts_with(char::is_alphanumeric)
+    }));
     let is_false = |(phrase, holds): &&(&str, FactTest)| {
-        let processes = if phrase.contains("WHO") {
-            &processes[..]
-        } else {
-            &nobody
-        };
-        let places = if phrase.contains("PLACE") {
-            &places[..]
-        } else {
-            &nowhere
-        };
-        let fixed = phrase
-            .split("WHO")
-            .flat_map(|part| part.split("PLACE"))
-            .all(|part| said.contains(part));
-        fixed
-            && processes.iter().any(|(who, name)| {
-                // Two databases can have tables of one name.
-                let results = places.iter().filter_map(|(place, words)| {
-                    let (_, rest) = said.split_once(
-                        &phrase
-                            .replace(" WHO", "WHO")
-                            .replace("WHO", name)
-                            .replace("PLACE", words),
-                    )?;
-                    Some(holds(&Stated {
-                        trace,
-                        shown,
-                        who: *who,
-                        place: *place,
-                        rest,
-                    }))
-                });
-                results.max() == Some(false)
-            })
+        let phrase = lowered(phrase);
+        // A phrase can have several readings, as when two databases have tables of one name.
+        let fails_at = |at: &usize| names.readings(&phrase, &said[*at..], known).iter().map(holds).max() == Some(false);
+        said.contains(split(&phrase).0) && starts.iter().any(fails_at)
     };
-    FACTS.iter().find(is_false).map(|(phrase, _)| *phrase)
+    all().find(is_false).map(|(phrase, _)| *phrase)
+}
+
+/// A sentence loses its capital when it is joined to another one.
+fn lowered(text: &str) -> String {
+    let words = [
+        "The ", "No ", "Nothing ", "Nobody ", "Only ", "Each ", "Both ", "Another ",
+    ];
+    words
+        .iter()
+        .fold(text.to_owned(), |text, word| text.replace(word, &word.to_lowercase()))
+}
+
+#[test]
+fn every_reason_has_a_checked_fact() {
+    let files = [
+        include_str!("../../locales/en/explanations.ftl"),
+        include_str!("../../locales/en/batches.ftl"),
+        include_str!("../../locales/en/clients.ftl"),
+        include_str!("../../locales/en/queues.ftl"),
+    ];
+    let has_phrase = |message: &str| {
+        all().any(|(phrase, _)| {
+            let (phrase, message) = (lowered(phrase), lowered(message));
+            let (mut rest, mut text) = (&*phrase, Some(&*message));
+            while !rest.is_empty() {
+                let (fixed, _, behind) = split(rest);
+                (rest, text) = (behind, text.and_then(|text| Some(text.split_once(fixed)?.1)));
+            }
+            text.is_some()
+        })
+    };
+    let joined = files.concat().replace("\n ", " ");
+    let messages = joined.lines().filter_map(|line| line.split_once(" = "));
+    let reasons = messages.filter(|(id, _)| id.starts_with("why-") || id.starts_with("survived-"));
+    let unchecked = Vec::from_iter(reasons.filter(|(_, message)| !has_phrase(message)).map(|(id, _)| id));
+    assert_eq!(
+        unchecked,
+        Vec::from_iter(WITHOUT_PHRASE.split(' ').map(|id| format!("why-{id}")))
+    );
+}
+
+/// Each test is false for one of a few small runs.
+#[test]
+fn every_test_can_fail() {
+    let idle = "scenario T\ndatabase d\n  table t (id int)\nservice A on d\n  handle never() delete from t";
+    let busy = include_str!("../fixtures/offers/refused-publish-after-delete.crash");
+    let stopped = format!("{idle}\n  at 0s\n    delete from t\n    sleep 9s\n    delete from t\nstop A at 1s grace 1s");
+    let redone = "scenario T\ndatabase d\n  table t (id int)\nbroker b\n  queue q\nservice A on d\n  at 0s publish q (id = 1)\n  \
+        receive q as m\n    insert into t (id) values (1)\n    ack m\nrefuse A.insert-t.1";
+    let traces = [idle, busy, &stopped, redone].map(|text| super::judged(text).1);
+    let fails = |holds: &FactTest, trace: &Trace| {
+        let places = trace.program.relations().map(Some);
+        let shown = Vec::from_iter(
+            (0..)
+                .zip(&trace.events)
+                .filter(|(_, own)| {
+                    matches!(
+                        &own.kind,
+                        EventKind::Step {
+                            outcome: StepOutcome::Failed(_),
+                            ..
+                        }
+                    )
+                })
+                .map(|(id, _)| id),
+        );
+        places.zip([Some(0), None].into_iter().cycle()).any(|(place, who)| {
+            !holds(&Stated {
+                trace,
+                shown: &shown,
+                who,
+                other: who,
+                place,
+                number: Some(2),
+                rest: "id = 0",
+            })
+        })
+    };
+    let always = all().filter(|(_, holds)| !traces.iter().any(|trace| fails(holds, trace)));
+    assert_eq!(Vec::from_iter(always.map(|(phrase, _)| *phrase)), [""; 0]);
+}
+
+/// Texts as users write them, with their own faults.
+#[test]
+fn no_cause_of_a_fixture_states_a_false_fact() {
+    let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
+    let folders = ["causes", "offers", "public-reports", "reports"].map(|name| std::fs::read_dir(fixtures.join(name)));
+    let files = folders
+        .into_iter()
+        .flat_map(|folder| folder.expect("the folder exists"));
+    let (mut count, mut claims) = (0, Vec::new());
+    for path in files.map(|file| file.expect("a file").path()) {
+        let Ok(scenario) = language::parse(&std::fs::read_to_string(&path).expect("a text")) else {
+            continue;
+        };
+        let trace = run(&scenario.program, &support::faults(&scenario), EVENTS_MAX);
+        if trace.events.len() < EVENTS_MAX as usize {
+            let (explainer, findings) = (Explainer::new(&scenario, &trace), judge(&scenario, &trace.last));
+            let why = findings
+                .first()
+                .map_or_else(|| explainer.why_healthy(), |worst| explainer.why(worst));
+            let said = why.conclusion(&scenario.program, Language::En);
+            claims.extend(
+                false_fact(&said, &why.events, &trace).map(|phrase| format!("{} `{phrase}`: {said}", path.display())),
+            );
+            count += 1;
+        }
+    }
+    assert!(claims.is_empty() && count > 200, "{count} texts\n{}", claims.join("\n"));
 }
 
 #[test]

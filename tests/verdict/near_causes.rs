@@ -115,7 +115,7 @@ service Shop on shop
     insert into parcels (order_id) values (1), (1)
 promise one shop.parcels for each shop.orders matching effect.order_id = cause.id
 ";
-    assert_says(text, "does not show the cause");
+    assert_says(text, "No known cause fits");
 }
 
 #[test]

@@ -88,7 +88,7 @@ fn an_inbox_row_committed_without_its_effect_loses_the_message() {
     );
     assert_eq!(
         found.signature,
-        "the table “seen” has 'm1'; 'm1' is gone from the queue “q”; the table “deeds” has nothing with thing = 7"
+        "the table “seen” has 'm1'; 'm1' no longer waits in the queue “q”; the table “deeds” has nothing with thing = 7"
     );
     assert!(found.finding.is_about(&Value::text("m1")));
 }
@@ -205,7 +205,7 @@ expect duplicate
     assert_eq!(
         found.conclusion,
         "The lease of the message ended while Payer#1 was still working on it, so the queue delivered it again. Payer#1 and \
-         Payer#2 both looked in the table “paid” before either had written to it."
+         Payer#2 both looked in the table “paid” before either had committed its change."
     );
     assert_eq!(found.signature, "bank got 'm1' twice");
 }
@@ -254,7 +254,7 @@ fn a_retry_with_a_new_message_id_defeats_deduplication() {
     let found = explained(&sender("'m-' || n"));
     assert_eq!(
         found.conclusion,
-        "Each attempt had a new id, so nothing recognised the repetition. The reply to Source was lost at the publish, so \
+        "The second entry in the queue “q” has a new id, so no check of that key catches it. The reply to Source was lost at the publish, so \
          Source repeated the publish."
     );
     assert!(
@@ -268,7 +268,7 @@ fn a_retry_with_a_new_message_id_defeats_deduplication() {
     assert!(
         found
             .conclusion
-            .starts_with("Each attempt had a new id, so nothing recognised the repetition."),
+            .starts_with("The second entry in the queue “q” has a new id, so no check of that key catches it."),
         "{}",
         found.conclusion
     );
@@ -299,7 +299,7 @@ expect duplicate
 ";
     assert_eq!(
         explained(text).conclusion,
-        "Source ran the publish twice; Reader#1 and Reader#2 both looked in the table “seen” before either had written to it."
+        "Source ran the publish more than once; Reader#1 and Reader#2 both looked in the table “seen” before either had committed its change."
     );
 }
 
@@ -407,7 +407,10 @@ promise one d.deeds for each d.things matching effect.thing = cause.id
 expect duplicate
 ";
     let found = explained(text);
-    assert_eq!(found.conclusion, "Doer ran the insert into deeds twice in one pass.");
+    assert_eq!(
+        found.conclusion,
+        "Doer ran the insert into deeds more than once in one pass."
+    );
     assert_eq!(
         found.signature,
         "the table “deeds” got 2 entries (1, 2) for 7 of the table “things”"
@@ -629,7 +632,7 @@ expect wrong value
 ";
     let conclusion = explained(text).conclusion;
     assert!(
-        conclusion.starts_with("Adder#1 and Adder#2 both looked in the table “counter” before either had written"),
+        conclusion.starts_with("Adder#1 and Adder#2 both looked in the table “counter” before either had committed"),
         "{conclusion}"
     );
 }

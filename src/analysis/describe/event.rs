@@ -8,7 +8,7 @@ use crate::engine::simulation::trace::{
     ClientChange, DisconnectReason, Event, EventKind, Party, RecordChange, StepOutcome,
 };
 use crate::model::expression::{ErrorClass, Failure};
-use crate::model::program::{Destination, Fault, Program, Relation};
+use crate::model::program::{Destination, Fault, Program, Relation, Request};
 
 /// One event without its time: "Relay crashes after publish-events, restarts 5 s later". Messages have their numbers, as in a
 /// written trace.
@@ -113,21 +113,26 @@ fn sentence(
     };
     match &event.kind {
         EventKind::Step {
-            step,
+            step: index,
             visit,
             outcome,
             message,
             orphan,
-            ..
+            line,
         } => {
             // The message tells a repetition from the next item.
             let step = match message.filter(|_| *visit > 1) {
                 Some((queue, number)) => {
-                    texts::event_for_message(language, &named(&queue, &number), &step_of(*step, *visit))
+                    texts::event_for_message(language, &named(&queue, &number), &step_of(*index, *visit))
                 }
-                None => step_of(*step, *visit),
+                None => step_of(*index, *visit),
             };
-            let text = with_outcome(step, outcome, language);
+            let service = event.instance.and_then(|instance| program.service_of(instance));
+            let text = match (outcome, service.and_then(|service| service.request(*index, *line))) {
+                // The number that a handler returns is no count of rows.
+                (StepOutcome::Rows(_), Some(Request::CallService { .. })) => step,
+                _ => with_outcome(step, outcome, language),
+            };
             match orphan {
                 true => texts::event_orphan(language, &text),
                 false => text,

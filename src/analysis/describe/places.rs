@@ -1,7 +1,7 @@
 //! Tables, queues and parties as sentences name them: "the outbox", "the queue “events”", "the broker".
 
 use crate::base::texts::{self, Language};
-use crate::model::program::{Party, Program, Relation};
+use crate::model::program::{Exhausted, Party, Program, Relation};
 use std::mem::discriminant;
 
 /// A name has its database or broker only if another one has the same.
@@ -20,8 +20,10 @@ pub(crate) fn relation(program: &Program, relation: Relation, language: Language
     };
     match relation {
         Relation::Table { .. } | Relation::Changes { .. } => texts::named_table(language, &name),
-        Relation::Queue(_) => texts::named_queue(language, &name),
-        Relation::Dead(_) => texts::named_dead_letters(language, &name),
+        Relation::Dead(queue) if program.queues[usize::from(queue)].exhausted != Exhausted::Keep => {
+            texts::named_dead_letters(language, &name)
+        }
+        Relation::Queue(_) | Relation::Dead(_) => texts::named_queue(language, &name),
         Relation::Outside(_) => name,
     }
 }

@@ -23,6 +23,10 @@ pub(super) const LIMITS: CheckLimits = CheckLimits {
     work_max: REPAIR_CHECK_WORK,
 };
 
+/// An edit after which the run has more events than these limits allow has started a loop. Its sweep would take long, and fail.
+const GROWTH_MAX: u32 = 5;
+const EVENTS_ADDED_MAX: u32 = 200;
+
 /// An edited version of the original text.
 #[derive(Clone)]
 pub(super) struct Proposal {
@@ -125,6 +129,9 @@ impl Candidate {
             return None;
         }
         let run = OwnRun::of(proposal.text.clone(), scenario).with_faults_placed(&trace)?;
+        if run.events > EVENTS_ADDED_MAX + original.run.events * GROWTH_MAX {
+            return None;
+        }
         let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace);
         let (before, now) = (&original.side_effects, &candidate.side_effects);
         if now.drops_changes && !before.drops_changes {

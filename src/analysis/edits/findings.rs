@@ -5,14 +5,25 @@ use super::exploration::Exploration;
 use super::finalists::{self, Finalist, OfferSlot};
 use super::offer::{Caveat, Offer, OfferKind};
 use super::table::inbox::{is_message_id, stored_field};
-use super::table::{ALL_EDITS, EditRole, takes_no_key};
-use super::{LineChange, difference, judgement};
+use super::table::{ALL_EDITS, EditRole, Weaker, takes_no_key};
+use super::{LineChange, difference, harm, judgement};
 use crate::analysis::search::{Assumption, DesignCheck, DesignFailure};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
-use crate::model::program::{Program, Request, Service};
+use crate::model::program::{EffectCount, Program, Promise, PromiseKind, Request, Service};
 use std::rc::Rc;
+
+/// Edits after which a crash or a failure can repeat a message or a call.
+const REPEATING: [&str; 7] = [
+    "reclaim",
+    "one-transaction",
+    "unlimited-attempts",
+    "more-attempts",
+    "outbox",
+    "mark-after-sending",
+    "commit-after-work",
+];
 
 pub(super) struct Findings {
     pub original: Rc<Swept>,
@@ -133,6 +144,8 @@ impl Findings {
             slow_lock: None,
             borrowed_id: None,
             relayed_call: None,
+            shares_transaction: false,
+            may_repeat: false,
             doubts: Vec::new(),
         };
         match finalist {
@@ -171,7 +184,10 @@ impl Findings {
         let is_number = design.proposal().setting.is_some();
         // A queue may get a message twice only if nothing can prevent it.
         let is_at_queue = matches!(place, OfferSlot::Choice(_)) && finalists::party_of_choice(design).is_none();
+        // Only the choice "perhaps never" accepts work that the record of a message can outlive.
+        let may_skip = place == OfferSlot::Choice(Weaker::AtMostOne);
         is_good
+            && (may_skip || !harm::skips_work(&self.original.proposal().text, &design.proposal().text))
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
@@ -223,6 +239,18 @@ impl Findings {
             .filter_map(|line| stored_field(&line.text))
             .find(|field| !is_message_id(field));
         offer.borrowed_id = borrowed.map(Name::from);
+        let allows_repeats = |own: &Promise| {
+            matches!(
+                own.kind,
+                PromiseKind::Each {
+                    count: EffectCount::AtLeastOne,
+                    ..
+                }
+            )
+        };
+        offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
+            && offer.edits.iter().any(|edit| REPEATING.contains(edit));
+        offer.shares_transaction = harm::shares_transaction(&self.original.proposal().text, &offer.text);
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer
     }

@@ -5,17 +5,19 @@
 //! - A *choice* does so under its weaker promise.
 //! - A *partial fix* removes the worst kind of failure, every failure that needs no crash, or every failure of one service, also in
 //!   these variations. It may bring duplicates in exchange for something worse or for items that stay behind, and no other new kind.
-//!   The run with the faults of the text must not get worse.
-//! - No offer loses or invents an item under a kind of fault where the original did neither. Only a partial fix may add a duplicate
+//!   The run with the faults of the text must not get worse, nor keep its failure.
+//! - No offer loses or invents an item under a kind of fault where the original did neither, or leaves one stuck or wrong where it held.
+//!   Only a partial fix may add a duplicate
 //!   under a kind of fault that the original survived. Waiting for a process that is gone for good does not count.
 
 use super::candidate::Swept;
 use super::offer::Caveat;
+use super::table::ALL_EDITS;
 use crate::analysis::search::{CheckState, Circumstance, DesignCheck, DesignFailure, FaultFilter};
 use crate::analysis::verdict::{Finding, Verdict};
 use crate::base::sorting::Inserting;
 use crate::model::program::Fault;
-use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck};
+use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck, WrongValue};
 use std::collections::BTreeSet;
 
 /// True if the design qualifies as a partial fix, judged without the variations.
@@ -41,6 +43,7 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
     // Verdicts sort worst first, so the greater one is better.
     after.iter().all(is_allowed)
         && !worsens_own_run(original, design, may_repeat)
+        && answers_own_failure(original, design)
         && unknown(design) <= unknown(original)
         && design.worst() != Verdict::Unknown
         && (design.worst() > original.worst()
@@ -59,6 +62,15 @@ fn worsens_own_run(original: &Swept, design: &Swept, may_repeat: bool) -> bool {
         && after
             .iter()
             .any(|own| has_grown(own) && !(may_repeat && own.kind == Duplicate))
+}
+
+/// True if an edit is a known cure for the failure that the author sees, and the run then holds or only repeats something.
+fn answers_own_failure(original: &Swept, design: &Swept) -> bool {
+    let [before, after] = [original, design].map(|own| own.candidate.run.assessment.verdict.kind());
+    let proposal = design.proposal();
+    let cures =
+        |kind| proposal.setting.is_some() || proposal.edits.iter().any(|edit| ALL_EDITS[*edit].cures.contains(&kind));
+    before.is_none_or(|kind| cures(kind) && after.is_none_or(|own| own == Duplicate && own != kind))
 }
 
 /// True if several services had failing crash points, and one of them has none now.
@@ -90,6 +102,7 @@ pub(super) fn adds_harm(before: &[DesignFailure], check: &DesignCheck, may_repea
         match failure.verdict.kind() {
             Some(Phantom | Lost) => !had(&[Phantom, Lost]),
             Some(Duplicate) => !may_repeat && !had(&[Phantom, Lost, Duplicate]),
+            Some(Stuck | WrongValue) => !had(&[Phantom, Lost, Duplicate, Stuck, Blocked, WrongValue]),
             _ => false,
         }
     })

@@ -61,6 +61,10 @@ pub struct Offer {
     pub(super) borrowed_id: Option<Name>,
     /// The outside party whose call a new relay makes.
     pub(super) relayed_call: Option<Name>,
+    /// An edit trades losses for repetitions, and a promise hides them.
+    pub(super) may_repeat: bool,
+    /// A new transaction spans a loop that sends.
+    pub(super) shares_transaction: bool,
     /// Those of the offered text.
     pub(super) doubts: Vec<Doubt>,
 }
@@ -166,11 +170,24 @@ impl Offer {
         format!("{} → {}", count(self.before), count(self.after))
     }
 
-    /// The assumptions, everything that still fails, and the doubts; one sentence each. They belong to the offer wherever it is shown.
+    /// The assumptions, everything that still fails, the known costs of its edits, and the doubts; one sentence each. They belong to the offer wherever it is shown.
     pub fn caveats(&self, language: Language) -> Vec<String> {
         let assumptions = self.assumptions.iter().map(|assumption| assumption.sentence(language));
+        let costs = self
+            .edits
+            .iter()
+            .map(|edit| texts::edit_cost(language, edit).to_string());
         assumptions
             .chain(self.remaining.iter().map(|caveat| caveat.sentence(language)))
+            .chain(costs.filter(|cost| !cost.is_empty()))
+            .chain(
+                self.shares_transaction
+                    .then(|| texts::offer_shared_transaction(language).to_owned()),
+            )
+            .chain(
+                self.may_repeat
+                    .then(|| texts::offer_allowed_repeats(language).to_owned()),
+            )
             .chain(self.slow_lock.iter().map(|lock| lock.sentence(language)))
             .chain(
                 self.borrowed_id

@@ -25,9 +25,10 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
     // The user cannot configure how long work takes.
     let is_set = |kind| !matches!(kind, NumberKind::Takes | NumberKind::Sleep | NumberKind::Circumstance);
     for number in numbers.iter().filter(|number| is_set(number.kind)).take(NUMBERS_MAX) {
-        // Rarer polls and fewer attempts only make a failure less likely.
+        // Rarer polls and fewer attempts only make a failure less likely, and a shorter lease can end during any work.
         let may_cure = |value: &i64| match number.kind {
             NumberKind::Every => Some(*value) < number.value,
+            NumberKind::Lease => number.value.is_some_and(|own| *value > own),
             kind => !kind.is_count() || Some(*value) > number.value,
         };
         changes.extend(number.other_values(&numbers).into_iter().filter(may_cure).map(|value| {

@@ -4,6 +4,7 @@ use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Name};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
+use crate::model::program::conditions::is_by_key;
 use crate::model::program::{Instruction, Party, Pc, Program, Relation, Request, Service};
 use crate::model::sql::Statement;
 
@@ -14,7 +15,7 @@ const SLOW: Millis = 1_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SlowLock {
     holder: Name,
-    /// Another service that writes to a table of these locks.
+    /// Another service that writes to a table of these locks by key.
     waiter: Option<Name>,
     pub time: Millis,
 }
@@ -100,8 +101,19 @@ impl SideEffects {
             return;
         }
         let waits = |other: &&Service| {
-            let mut written = other.requests().flat_map(|(.., request)| program.written_by(request));
-            other.name != holder.name && written.any(|table| locked.contains(&table))
+            // A search by state does not wait for a row whose new state it cannot see, and a new row does not wait at all.
+            let meets = |request: &Request, table: Relation| match request.sql() {
+                Some((_, Statement::Insert(own))) => own.on_conflict.is_some(),
+                statement => statement.is_some_and(|(_, own)| is_by_key(program, table, own)),
+            };
+            let mut requests = other.requests().map(|(.., request)| request);
+            let waits_in = |request| {
+                program
+                    .written_by(request)
+                    .iter()
+                    .any(|table| locked.contains(table) && meets(request, *table))
+            };
+            other.name != holder.name && requests.any(waits_in)
         };
         let waiter = program.services.iter().find(waits).map(|other| other.name.clone());
         self.slow_lock = Some(SlowLock {

@@ -129,7 +129,7 @@ const MORE_EDITS: [Edit; 5] = [
     plain("reclaim", &[Lost, Stuck], claims::reclaim),
     plain(
         "acknowledge-each",
-        &[Duplicate, WrongValue, Blocked, DeadLettered],
+        &[Lost, Duplicate, WrongValue, Blocked, DeadLettered],
         loops::acknowledge_each,
     ),
     plain("park-row", &[Blocked], loops::park_row),

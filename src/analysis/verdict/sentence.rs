@@ -3,13 +3,14 @@
 use super::join::flatten;
 use super::label::{quoted, subject_name};
 use super::promise_rows::PromiseRows;
-use super::signature::{columns_of, first_late, is_narrow, sequence};
+use super::signature::{columns_of, first_late, is_final_result, is_narrow, sequence};
 use super::{Finding, FindingDetails, Leftover, Subject, Verdict};
 use crate::analysis::describe;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Name, Row, Value};
 use crate::model::expression::{Expr, Operator, evaluate};
-use crate::model::program::{FindingKind, Program, Promise, PromiseKind, Relation, Scenario, SentencePart};
+use crate::model::program::conditions::compares_time;
+use crate::model::program::{FindingKind, Program, Promise, PromiseKind, Relation, Scenario, SentencePart, Service};
 
 /// A finding without its kind: "Order 1001 is saved and paid; nothing will ever be shipped."
 pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> String {
@@ -117,10 +118,15 @@ impl SentenceWriter<'_> {
                     match kind {
                         FindingKind::DeadLettered => texts::held_dead(language, &cause, &place),
                         FindingKind::Blocked => texts::held_blocked(language, &cause, &place),
+                        _ if self.may_become_due(held) => texts::held_idle(language, &cause, &place),
                         _ => texts::held_stuck(language, &cause, &place),
                     }
                 }
                 (_, None) => self.no_effect(&self.cause(&finding.subject)),
+            },
+            FindingDetails::Left(held) if is_final_result(finding, self.program) => match held.subject.relation {
+                Relation::Outside(_) => texts::left_call(language, &quoted(&held.subject.shown_key()), place),
+                _ => texts::left_result(language, about, place),
             },
             FindingDetails::Left(held) => self.left(finding.kind, held),
             FindingDetails::Sequence { per, items, late, .. } => {
@@ -176,6 +182,7 @@ impl SentenceWriter<'_> {
         else {
             return String::new(); // only such promises compare
         };
+        let has_condition = if effect.is_some() { source } else { copy }.filter.is_some();
         let (language, copy, source) = (
             self.language,
             &self.relation(copy.relation),
@@ -187,6 +194,7 @@ impl SentenceWriter<'_> {
             _ => texts::disagree_row(language, &columns_of(row, columns), &key(row)),
         };
         let missing = |row: &Subject, other: &String, place: &String| match row.relation {
+            _ if has_condition => texts::disagree_missing_match(language, &key(row), other, place),
             Relation::Queue(_) => texts::disagree_missing_sent(language, &key(row), other, place),
             _ => texts::disagree_missing(language, &key(row), other, place),
         };
@@ -223,6 +231,13 @@ impl SentenceWriter<'_> {
                     }
                     true => texts::phantom_call_early(self.language, &cause, &origin, &place),
                     false => texts::phantom_early(self.language, &about, &cause, &origin, &place),
+                }
+            }
+            (None, Some(PromiseKind::Each { cause, matching, .. })) if is_narrow(cause, matching) => {
+                let (key, origin) = (quoted(&effect.shown_key()), self.relation(cause.relation));
+                match is_call {
+                    true => texts::phantom_call_unmet(self.language, &key, &origin, &place),
+                    false => texts::phantom_unmet(self.language, &about, &origin, &place),
                 }
             }
             (None, Some(PromiseKind::Each { cause, .. })) if is_call => texts::phantom_call(
@@ -271,8 +286,19 @@ impl SentenceWriter<'_> {
             }
             FindingKind::DeadLettered => texts::left_dead(self.language, about, place),
             FindingKind::Blocked => texts::left_blocked(self.language, about, place),
+            _ if self.may_become_due(held) => texts::left_idle(self.language, about, place),
             _ => texts::left_stuck(self.language, about, place),
         }
+    }
+
+    /// True if a statement compares the rows of this table with the clock, so that it may take the row after the end of the run.
+    fn may_become_due(&self, held: &Leftover) -> bool {
+        let mut requests = self.program.services.iter().flat_map(Service::requests);
+        requests.any(|(.., request)| {
+            request
+                .sql()
+                .is_some_and(|(_, own)| compares_time(own, held.subject.relation))
+        })
     }
 
     /// "Order 1001 is saved", without a full stop.

@@ -9,6 +9,7 @@ use super::{Finding, FindingDetails, Leftover, Subject};
 use crate::base::texts::{self, Language, instant};
 use crate::base::value::{Name, Row, Value};
 use crate::model::expression::{Expr, Operator, Slot, evaluate};
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{CAUSE, EFFECT, FindingKind, Program, PromiseKind, Relation, RowSet, Scenario};
 
 /// The signature of a finding: "shop.orders has 1001; rabbit.events has nothing with id = 'evt-1001'".
@@ -43,6 +44,10 @@ impl SignatureWriter<'_> {
                 (kind, Some(held)) => vec![self.held(kind, held)],
                 (_, None) => self.lost(&finding.subject, *cause_left),
             },
+            FindingDetails::Left(held) if is_final_result(finding, self.program) => {
+                let (key, since) = (quoted(&held.subject.shown_key()), instant(held.since, language));
+                vec![texts::sign_waits_since(language, &key, place, &since)]
+            }
             FindingDetails::Left(held) => {
                 Vec::from_iter(is_visible(&held.subject).then(|| self.held(finding.kind, held)))
             }
@@ -82,16 +87,17 @@ impl SignatureWriter<'_> {
                     .into_iter()
                     .filter(|(row, set, _)| row.is_none() || !matches!(set.relation, Relation::Queue(_)));
                 sides
-                    .map(|(row, set, columns)| self.side(row.as_ref(), set.relation, columns))
+                    .map(|(row, set, columns)| self.side(row.as_ref(), set, columns))
                     .collect()
             }
         }
     }
 
     /// One of two sets that do not agree.
-    fn side(&self, row: Option<&Subject>, relation: Relation, columns: &[Name]) -> String {
-        let (language, place) = (self.language, &self.relation(relation));
+    fn side(&self, row: Option<&Subject>, set: &RowSet, columns: &[Name]) -> String {
+        let (language, place) = (self.language, &self.relation(set.relation));
         match row {
+            None if set.filter.is_some() => texts::sign_missing_match(language, place),
             None => texts::sign_missing(language, place),
             Some(row) if columns.is_empty() => texts::sign_has(language, &quoted(&row.shown_key()), place),
             Some(row) => texts::sign_has_with(language, &columns_of(row, columns), &quoted(&row.shown_key()), place),
@@ -111,6 +117,8 @@ impl SignatureWriter<'_> {
         let (place, key) = (&self.relation(cause.relation), &quoted(&cause.shown_key()));
         let seen = match left {
             true => texts::sign_has(self.language, key, place),
+            // A log keeps the messages that have been read.
+            false if matches!(cause.relation, Relation::Queue(_)) => texts::sign_left_queue(self.language, key, place),
             false => texts::sign_gone(self.language, key, place),
         };
         let place = &self.relation(effect.relation);
@@ -201,7 +209,7 @@ impl SignatureWriter<'_> {
         notes.join(", ")
     }
 
-    /// "nothing waits in shop.outbox, rabbit.events".
+    /// "it does not wait in the outbox".
     fn none_waits(&self, waiting: &[RowSet]) -> Option<String> {
         let places: Vec<String> = waiting.iter().map(|set| self.relation(set.relation)).collect();
         (!places.is_empty()).then(|| texts::sign_none_waits(self.language, &places.join(", ")))
@@ -215,6 +223,15 @@ impl SignatureWriter<'_> {
 /// True if a promise asks for more than an entry with the key of its cause. The place may then have one that does not count.
 pub(super) fn is_narrow(effect: &RowSet, matching: &Expr) -> bool {
     effect.filter.is_some() || flatten(matching, Operator::And).len() > 1
+}
+
+/// True if a `promise no` forbids a result of work, and not work that waits: a call, or a row of a table that no service polls.
+pub(crate) fn is_final_result(finding: &Finding, program: &Program) -> bool {
+    let relation = finding.subject.relation;
+    let polls = |block: TriggerBlock| block.polls(program) && block.inputs(program).contains(&relation);
+    let is_polled = finding.kind == FindingKind::Blocked || TriggerBlock::all(program).any(polls);
+    matches!(finding.details, FindingDetails::Left(_))
+        && matches!(relation, Relation::Outside(_) | Relation::Table { .. } if !is_polled)
 }
 
 /// False for an entry of `.changes`: the table shows no past change, and may no longer have the row.

@@ -71,7 +71,7 @@ impl<'a, 's> Case<'a, 's> {
         }
     }
 
-    /// Says how far the item got and what happened last. It names no cause.
+    /// Shows what happened last to the item. It names no cause.
     pub fn how_far(&self) -> Reason {
         let (trace, whole) = (self.trace, self.finding.subject.relation);
         if self.finding.subject.row.is_none() {
@@ -81,18 +81,13 @@ impl<'a, 's> Case<'a, 's> {
             let never = say!(trace, [] => why_never_changed(place(whole))).filter(|_| last.is_none());
             return reason.or(never).unwrap_or_default();
         }
-        let mut stored = self.journey.entries.iter().filter(|entry| trace.is_stored(**entry));
-        let reached = stored.next_back().map_or(whole, |entry| entry.relation);
-        let step = self
-            .journey
+        let mut reason = say!(trace, [] => why_journey_cut())
+            .filter(|_| trace.journeys.is_cut())
+            .unwrap_or_default();
+        reason
             .events
-            .iter()
-            .copied()
-            .rfind(|id| trace.request(*id).is_some());
-        let last = step.and_then(|step| say!(trace, [step] => why_last_step(noun(step), who(step))));
-        let cut = say!(trace, [] => why_journey_cut()).filter(|_| trace.journeys.is_cut());
-        let got = say!(trace, [] => why_got_as_far_as(place(reached)));
-        got.unwrap_or_default().and(last).and(cut)
+            .extend(self.journey.events.iter().rfind(|id| trace.request(**id).is_some()));
+        reason
     }
 }
 

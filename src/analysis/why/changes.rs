@@ -1,6 +1,5 @@
 //! Queries on the rows of a run: their versions, the steps that found and changed them, and the outcome of their transactions.
 
-use super::deciding::condition_columns;
 use super::incident::Incident;
 use super::reason::Reason;
 use super::trace_query::{TableAccess, TraceQuery};
@@ -10,6 +9,7 @@ use crate::base::fact::{Change, EventId, Fact, INITIAL};
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::{Pass, PassOutcome, UnmetCondition, UsedStatement};
 use crate::model::expression::{ErrorClass, Expr, is_true};
+use crate::model::program::conditions::condition_columns;
 use crate::model::program::{CAUSE, EFFECT, FollowStart, Relation, Request, TransactionAction, TriggerKind};
 use crate::model::sql::Statement;
 
@@ -113,6 +113,12 @@ impl<'a> TraceQuery<'a> {
         is_true(matching, &scope.with(CAUSE, cause).with(EFFECT, effect)) == Ok(true)
     }
 
+    /// The columns of a row that the conditions of a step read.
+    pub fn columns_of_condition(&self, step: EventId, row: Entry) -> Vec<u16> {
+        let statement = self.statement(step);
+        statement.map_or_else(Vec::new, |statement| condition_columns(statement, row.relation))
+    }
+
     pub fn changes_row(&self, id: EventId, row: Entry) -> bool {
         self.changed(id).any(|changed| changed == row)
     }
@@ -174,18 +180,15 @@ impl<'a> TraceQuery<'a> {
         say!(self, [step] => why_never_committed(step(step), who(step))).filter(|_| is_open)
     }
 
-    pub fn is_begin(&self, id: EventId) -> bool {
-        matches!(self.statement(id), Some(Statement::Begin(_)))
-    }
-
     /// True if the pass of a step has an open transaction after it.
     pub fn is_in_transaction(&self, id: EventId) -> bool {
+        let is_begin = |id| matches!(self.statement(id), Some(Statement::Begin(_)));
         let is_boundary = |step: &EventId| {
             let ends = matches!(self.statement(*step), Some(Statement::Commit | Statement::Rollback));
-            self.is_begin(*step) || ends && (*step < id || self.failure(id).is_none())
+            is_begin(*step) || ends && (*step < id || self.failure(id).is_none())
         };
         let boundary = self.up_to(id).rfind(is_boundary);
-        boundary.is_some_and(|boundary| self.is_begin(boundary) && self.failure(boundary).is_none())
+        boundary.is_some_and(|boundary| is_begin(boundary) && self.failure(boundary).is_none())
     }
 
     /// The table in which a follower stores its position.
@@ -232,10 +235,12 @@ impl<'a> TraceQuery<'a> {
         Some((name.clone(), value.clone()))
     }
 
-    /// Explains an update or delete that changed no row because its row was committed later. `row` limits the search to one row.
+    /// Explains a statement that missed its row because that was committed later. `row` limits the search; a select needs it.
     pub fn changed_too_early(&self, id: EventId, table: Relation, row: Option<u64>) -> Option<Reason> {
         let table = table.source();
-        (self.touches(id) == Some((table, TableAccess::Changes)) && self.rows(id) == Some(0)).then_some(())?;
+        let is_read = row.is_some() && self.reads(id, table);
+        ((is_read || self.touches(id) == Some((table, TableAccess::Changes))) && self.rows(id) == Some(0))
+            .then_some(())?;
         let writer = self.who(id).zip(self.step_of(id))?;
         let mut later = self.written(table).filter(|fact| {
             fact.stamp.event > id && fact.change != Change::Delete && row.is_none_or(|row| row == fact.identity)
@@ -253,7 +258,12 @@ impl<'a> TraceQuery<'a> {
             asked.any(|used| used.unmet.is_empty() && used.at < fact.stamp.at)
         })?;
         let (events, by) = ([id, wanted.stamp.event], self.last_change(entry_of(table, wanted))?);
+        let is_other_block = self.block(self.pass_at(id)?) != self.block(self.pass_at(by)?);
         match wanted.change {
+            Change::Insert if is_read && is_other_block => {
+                say!(self, events => why_read_too_early(place(table), step(id), who(id)))
+            }
+            _ if is_read => None,
             Change::Insert => say!(self, events => why_changed_too_early(place(table), step(id), who(id))),
             _ => {
                 say!(self, events => why_changed_before_state(rival(by, id), place(table), step(id), who(id)))

@@ -4,10 +4,8 @@
 //! sentences about it are the same for all of them.
 
 mod branches;
-mod conditions;
 mod misses;
 mod writes;
 
 pub(super) use branches::Skip;
-pub(super) use conditions::{condition_columns, is_by_key, reads_behind};
 pub(super) use writes::{DecidingWrite, Written};

@@ -149,10 +149,10 @@ impl<'a, 's> Fork<'a, 's> {
         let message_of = |step| trace.received(step).map(|(_, message)| message);
         match (message_of(one), message_of(other)) {
             _ if one == other => None,
-            _ if std::ptr::eq(first, second) => self.retried(first, one.min(other), one.max(other)),
-            (Some(message), Some(again)) if message == again => {
+            (Some(message), Some(again)) if message == again && trace.received(one) != trace.received(other) => {
                 redelivered(trace, message, trace.received(one)?.0, trace.received(other)?.0)
             }
+            _ if std::ptr::eq(first, second) => self.retried(first, one.min(other), one.max(other)),
             (Some(message), Some(again)) if message.0 != again.0 && trace.handed_by(one) == trace.handed_by(other) => {
                 let (sent, queues) = (trace.handed_by(one)?, [message.0, again.0].map(Relation::Queue));
                 say!(trace, [sent] => why_two_queues(place(queues[1]), place(queues[0]), who(sent)))
@@ -242,7 +242,7 @@ impl<'a, 's> Fork<'a, 's> {
 
 impl TraceQuery<'_> {
     /// The event at which the sender of a request stopped waiting. What the request did later belongs to no pass of the sender.
-    fn gave_up_on(&self, id: EventId) -> Option<EventId> {
+    pub fn gave_up_on(&self, id: EventId) -> Option<EventId> {
         let EventKind::Step { step, visit, .. } = *self.kind(id)? else {
             return None;
         };

@@ -50,7 +50,9 @@ pub(super) fn not_deleted(case: &Case<'_, '_>) -> Option<Reason> {
         matches!(request, Request::Sql { database: other, statement, .. } if *other == database && statement.steps().into_iter().any(is_delete))
     });
     if !is_deleted {
-        return say!(trace, insert => why_never_deleted(place(relation)));
+        // With a `where`, the promise does not ask for a clean-up.
+        let is_whole = matches!(case.promise, Some(PromiseKind::AtMost(_, set)) if set.filter.is_none());
+        return say!(trace, insert => why_never_deleted(place(relation))).filter(|_| is_whole);
     }
     let (identity, _) = *trace.evidence.rows(database, table).first()?;
     let row = entry_of(relation, trace.facts(relation).find(|fact| fact.identity == identity)?);

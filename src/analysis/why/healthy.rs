@@ -4,7 +4,6 @@ mod absorbed;
 
 use super::Explanation;
 use super::counterfactual::{run_without, struck};
-use super::deciding::reads_behind;
 use super::incident::Incident;
 use super::reason::{Reason, Sign};
 use super::trace_query::{TableAccess, TraceQuery};
@@ -14,6 +13,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{BranchRead, Lookup, Pass, PassOutcome};
+use crate::model::program::conditions::reads_behind;
 use crate::model::program::{FaultKind, Party, Relation, Request, TriggerKind};
 use std::cmp::Reverse;
 
@@ -132,7 +132,9 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
 fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
     let (id, event) = (strike.event, trace.event(strike.event)?);
     match event.kind {
-        EventKind::Crash { .. } => say!(trace, [id] => survived_not_begun(who(id))),
+        EventKind::Crash { .. } if trace.first_step_prevented(id).is_some() => {
+            say!(trace, [id] => survived_not_begun(who(id)))
+        }
         EventKind::StopRequested { .. } => say!(trace, [id] => survived_finished_before_stop(who(id))),
         EventKind::Down {
             party: party @ Party::Service(service),
@@ -151,7 +153,7 @@ fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
             let sent = delivery.and_then(|delivery| trace.event(trace.message(trace.handled(delivery)?)?.0?));
             match queue.filter(|_| sent.is_some_and(|sent| sent.at < until)) {
                 Some(queue) => say!(trace, delivery => survived_waited(place(Relation::Queue(queue)))),
-                None => say!(trace, [id] => survived_idle_when_down(party(party))),
+                None => say!(trace, [id] => survived_not_needed(party(party))),
             }
         }
         EventKind::Down { party, .. } => say!(trace, [id] => survived_not_needed(party(party))),
@@ -163,9 +165,11 @@ fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
 fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reason> {
     let (at, pass) = (incident.event, trace.pass_at(incident.pass?)?);
     let row_of = |step| trace.row_taken(step).map(|(_, row)| row);
+    // A request that its caller gave up on has a second event when it arrives.
+    let is_later = |id| id > at && trace.gave_up_on(id) != Some(at);
     let is_again = |id: &EventId| {
         let is_same_item = row_of(*id) == row_of(at);
-        *id > at && trace.is_same_step(*id, at) && is_same_item && trace.failure(*id).is_none()
+        is_later(*id) && trace.is_same_step(*id, at) && is_same_item && trace.failure(*id).is_none()
     };
     if let Some(again) = pass.first_step(is_again) {
         return say!(trace, [again] => survived_tried_again(step(again), who(again)));

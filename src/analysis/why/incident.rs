@@ -108,8 +108,8 @@ fn step_clause(words: &ReasonWords<'_, '_>, id: EventId, outcome: &StepOutcome) 
         StepOutcome::RequestLost { .. } => texts::why_request_lost(language, &step, &who),
         StepOutcome::ReplyLost { .. } => texts::why_reply_lost(language, &step, &who),
         StepOutcome::Failed(failure) => {
-            let crash = trace.crash_of_callee(id);
-            let error = crash.map_or_else(|| describe::failure(failure, language), |crash| words.clause(crash));
+            let end = trace.end_of_callee(id);
+            let error = end.map_or_else(|| describe::failure(failure, language), |end| words.aside(end));
             texts::why_step_failed(language, &error, &step, &who)
         }
         StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held => return None,
@@ -129,14 +129,28 @@ impl TraceQuery<'_> {
         say!(self, [incident.event] => why_incident(clause(incident)))
     }
 
-    /// How often the step of a failure has failed for its items.
-    pub fn times_failed(&self, failure: EventId) -> usize {
-        let items = self.journeys.of_event(failure);
-        let is_like = |id: &EventId| {
-            let carried = self.journeys.of_event(*id);
-            self.is_same_step(*id, failure) && self.failure(*id).is_some() && (carried == items || carried.is_empty())
+    /// How often a service has failed, or found no row, in the same way for the items of a failure. `None` if the run is too long to follow them.
+    pub fn times_failed(&self, failure: EventId) -> Option<usize> {
+        let manner = |id| match self.kind(id)? {
+            EventKind::PassFailed { line, .. } => Some((*line, None, None)),
+            _ if self.rows(id) == Some(0) => Some((1, self.step_of(id), None)),
+            _ => self.failure(id).map(|_| (0, self.step_of(id), self.error_class(id))),
         };
-        self.ids_from(0).filter(is_like).count()
+        let work = |id| {
+            (
+                self.journeys.of_event(id),
+                self.received(id).map(|(_, message)| message),
+            )
+        };
+        let is_own = |id| {
+            self.who(id)
+                .zip(self.who(failure))
+                .is_some_and(|(a, b)| self.is_same_service(a, b))
+        };
+        let mut like = Vec::from_iter(self.since(0).map(|(id, _)| id));
+        like.retain(|id| is_own(*id) && manner(*id).is_some() && manner(*id) == manner(failure));
+        let is_followed = like.last().is_none_or(|last| !self.ids_from(*last).is_empty());
+        is_followed.then(|| like.into_iter().filter(|id| work(*id) == work(failure)).count())
     }
 
     /// The failure of a step, also if only its reply was lost or its caller stopped waiting.
@@ -167,13 +181,13 @@ impl TraceQuery<'_> {
         self.has_given_up(id) || matches!(self.outcome(id), Some(StepOutcome::ReplyLost { .. }))
     }
 
-    /// The crash that ended the work on a call, in the called service or in one that it called.
-    fn crash_of_callee(&self, call: EventId) -> Option<Incident> {
+    /// The crash or the failed step that ended the work on a call, in the called service or in one that it called.
+    fn end_of_callee(&self, call: EventId) -> Option<Incident> {
         let callee = self.passes().rfind(|pass| pass.call == Some(call))?;
         let end = self.interruption(*callee.steps.last()?)?;
         match self.kind(end.event)? {
             EventKind::Crash { .. } => Some(end),
-            _ => self.crash_of_callee(end.event),
+            _ => self.end_of_callee(end.event).or_else(|| self.failure(end.event)),
         }
     }
 
@@ -229,14 +243,17 @@ impl TraceQuery<'_> {
         let in_flight = pass.iter().copied().find(|id| *id > end);
         let pause = self.who(end).and_then(|who| self.pause_between(who, last?, end));
         let is_killed = pause.is_none() && self.kind(end).is_some_and(|kind| self.is_kill(kind));
+        // A sleep has no event before its end.
+        let struck = self.struck_step(end, Side::During);
         let before = match last {
+            _ if struck.is_some() => struck,
             _ if let Some(step) = in_flight.and_then(|id| self.step_of(id)) => Some(step),
             Some(last) => self.trace.next_step(last),
             None => self.first_step_prevented(end),
         };
         SurroundingSteps {
             after,
-            during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_killed),
+            during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_killed || struck.is_some()),
             // In a loop, the next item has the same step.
             before: before.filter(|before| Some(*before) != after),
         }
@@ -244,11 +261,15 @@ impl TraceQuery<'_> {
 
     /// The step that a `crash before` prevented. If it is the first step of its pass, the trace does not contain that pass.
     pub fn first_step_prevented(&self, crash: EventId) -> Option<u16> {
+        self.struck_step(crash, Side::Before)
+    }
+
+    fn struck_step(&self, crash: EventId, side: Side) -> Option<u16> {
         let EventKind::Crash { fault, .. } = self.kind(crash)? else {
             return None;
         };
         match self.trace.faults().get(usize::from((*fault)?))? {
-            Fault::Crash(point, _) if point.side == Side::Before => Some(self.program.step_id(&point.step)?.step),
+            Fault::Crash(point, _) if point.side == side => Some(self.program.step_id(&point.step)?.step),
             _ => None,
         }
     }

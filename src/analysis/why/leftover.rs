@@ -126,12 +126,13 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
     }
 }
 
-fn waits(trace: &TraceQuery<'_>, pass: &Pass, step: Option<u16>) -> Option<Reason> {
+pub(super) fn waits(trace: &TraceQuery<'_>, pass: &Pass, step: Option<u16>) -> Option<Reason> {
     let (who, at) = (pass.instance, pass.last_event()?);
     let step = (who, step.or_else(|| trace.step_of(at))?);
-    let events = trace.events_of(pass.message?);
-    let mut events = events.filter(|(id, _)| Some(*id) > pass.began_by);
-    match events.any(|(id, _)| trace.outcome(id).is_some() && trace.request(id).is_none()) {
+    let mut events = pass.message.into_iter().flat_map(|message| trace.events_of(message));
+    let is_renewal = |id| Some(id) > pass.began_by && trace.outcome(id).is_some() && trace.request(id).is_none();
+    match events.any(|(id, _)| is_renewal(id)) {
+        _ if trace.is_in_loop(at) => say!(trace, [at] => why_loops(step(step), who(who))),
         true => say!(trace, [at] => why_waits_and_renews(lease(), noun(step), who(who))),
         false => say!(trace, [at] => why_waits(noun(step), who(who))),
     }
@@ -142,9 +143,8 @@ pub(super) fn attempts_in_vain(trace: &TraceQuery<'_>, message: MessageRef) -> O
     if let Some(reason) = outlasts_lease(trace, message) {
         return Some(reason);
     }
-    let times = trace.attempts(message).count();
     let mut passes = trace.attempts(message).rev();
-    passes.find_map(|pass| obstacle::obstacle(trace, pass, times))
+    passes.find_map(|pass| obstacle::obstacle(trace, pass))
 }
 
 /// The last lease that ended did so while its receiver was at work, and nothing had failed until then.

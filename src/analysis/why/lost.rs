@@ -9,13 +9,15 @@ mod row;
 
 use super::case::Case;
 use super::finding_journey::FindingJourney;
+use super::incident::Incident;
+use super::leftover::{fails, waits};
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::analysis::verdict::Subject;
 use crate::base::fact::EventId;
 use crate::base::value::Row;
 use crate::engine::simulation::PassOutcome;
-use crate::model::expression::Expr;
+use crate::model::expression::{ErrorClass, Expr};
 use crate::model::program::routes::Routes;
 use crate::model::program::{PromiseKind, Relation, Request, Service};
 
@@ -79,7 +81,7 @@ impl<'a, 's> LostItem<'a, 's> {
         let pass = self.journey.passes.iter().rfind(|pass| pass.message.is_some())?;
         let ack = pass.first_step(|id| trace.is_ack(*id))?;
         let end = trace.process_end(pass.instance, ack, EventId::MAX)?;
-        self.was_in_memory(end).then_some(())?;
+        (self.was_in_memory(end) && trace.writes_memory(pass)).then_some(())?;
         Some(say!(trace, [end, ack] => why_acked_into_memory(who(ack)))?.naming(end))
     }
 
@@ -95,14 +97,33 @@ impl<'a, 's> LostItem<'a, 's> {
     pub fn error_not_retried(&self) -> Option<Reason> {
         let trace = self.trace;
         let mut failures = self.journey.steps_backwards().filter_map(|(_, id)| trace.failure(id));
-        let failure = failures.find(|own| !self.succeeded_on_retry(own.event) && !trace.is_ack(own.event));
-        let failure = failure.filter(|own| !self.is_tried_again(own.event))?;
-        match trace.is_in_transaction(failure.event) {
-            true => say!(trace, [failure.event] => why_failed_and_rolled_back(clause(failure))),
-            false => {
-                say!(trace, [failure.event] => why_not_retried(clause(failure), plain(trace.times_failed(failure.event))))
-            }
+        // A duplicate that the pass has handled is no failure of its work.
+        let is_handled = |id| trace.error_class(id) == Some(ErrorClass::Duplicate) && trace.interruption(id).is_none();
+        let is_open = |id| !self.succeeded_on_retry(id) && !trace.is_ack(id) && !is_handled(id);
+        let failure = failures.find(|own| is_open(own.event))?;
+        let (id, reason) = (failure.event, self.not_retried(failure)?);
+        let is_last = self.keeps_failing(failure).is_none();
+        // A failed call or publish leaves the transaction intact.
+        let commits = |later: &EventId| *later > id && !trace.facts_of(*later).is_empty();
+        match is_last && trace.is_in_transaction(id) && !trace.pass(id).iter().any(commits) {
+            true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),
+            false => Some(reason),
         }
+    }
+
+    fn not_retried(&self, failure: Incident) -> Option<Reason> {
+        let times = self.trace.times_failed(failure.event)?;
+        let reason = self.keeps_failing(failure);
+        let reason =
+            reason.or_else(|| say!(self.trace, [failure.event] => why_not_retried(clause(failure), plain(times))));
+        reason.filter(|_| !self.is_tried_again(failure.event))
+    }
+
+    /// A poller that has failed several times may go on trying after the end of the run.
+    fn keeps_failing(&self, failure: Incident) -> Option<Reason> {
+        let (trace, id) = (self.trace, failure.event);
+        let is_repeated = trace.block(trace.pass_at(id)?)?.polls(trace.program) && trace.times_failed(id) != Some(1);
+        fails(trace, id).filter(|_| is_repeated)
     }
 
     /// True if the block of an event ran again for the item. The later pass then explains the loss.
@@ -125,18 +146,13 @@ impl<'a, 's> LostItem<'a, 's> {
         reason.or_else(|| self.handed_to_memory())
     }
 
-    /// The last pass was that of a called handler, which answered and left the item in the memory of its process.
+    /// The last pass called a handler, which answered and left the item in the memory of its process.
     fn handed_to_memory(&self) -> Option<Reason> {
-        let (trace, pass) = (self.trace, self.journey.passes.last()?);
-        let call = pass
-            .steps
-            .last()
-            .copied()
-            .filter(|call| trace.failure(*call).is_none())?;
-        let Request::CallService { service, .. } = *trace.request(call)? else {
+        let (trace, call) = (self.trace, *self.journey.passes.last()?.steps.last()?);
+        let (None, Request::CallService { service, .. }) = (trace.failure(call), trace.request(call)?) else {
             return None;
         };
-        let (.., mut instances) = trace.program.processes().nth(usize::from(service))?;
+        let (.., mut instances) = trace.program.processes().nth(usize::from(*service))?;
         let end = instances.find_map(|who| trace.process_end(who, call, EventId::MAX))?;
         say!(trace, [end, call] => why_forgotten(clause(trace.incident(end)))).filter(|_| self.was_in_memory(end))
     }
@@ -170,28 +186,23 @@ impl<'a, 's> LostItem<'a, 's> {
     fn left_in_memory(&self) -> Option<Reason> {
         let (trace, made) = (self.trace, self.made()?);
         let who = trace.who(made)?;
-        if let PassOutcome::Running(step) = trace.pass_at(made)?.end {
-            let step = (who, step.or_else(|| trace.step_of(made))?);
-            return say!(trace, [made] => why_still_waits(noun(step), who(who)));
+        let pass = trace.pass_at(made)?;
+        if let PassOutcome::Running(step) = pass.end {
+            return waits(trace, pass, step);
         }
-        if trace.service(who)?.memory.is_empty() || self.journey.passes.iter().any(|pass| pass.instance != who) {
+        if !trace.writes_memory(pass) || self.journey.passes.iter().any(|pass| pass.instance != who) {
             return None;
         }
         if let Some(end) = trace.process_end(who, made, EventId::MAX) {
             return Some(say!(trace, [end] => why_left_in_memory(who(who)))?.naming(end));
         }
-        let mut passes = trace.passes().filter(|pass| pass.instance == who);
-        let (pass, step) = passes.find_map(|pass| match pass.end {
-            PassOutcome::Running(step) => Some((pass, step)),
+        trace.passes().find_map(|pass| match pass.end {
+            PassOutcome::Running(step) if pass.instance == who => {
+                let reason = waits(trace, pass, step)?.and(say!(trace, [] => why_only_in_memory()));
+                Some(reason.after(trace.state(trace.failures(pass).next_back())))
+            }
             _ => None,
-        })?;
-        let failure = trace.failures(pass).next_back();
-        let event = failure.map(|failure| failure.event).or(pass.steps.last().copied())?;
-        let step = (who, step.or_else(|| trace.step_of(event))?);
-        match failure {
-            Some(failure) => say!(trace, [event] => why_still_waits_after(clause(failure), noun(step), who(who))),
-            None => say!(trace, [event] => why_still_waits(noun(step), who(who))),
-        }
+        })
     }
 
     pub fn no_service_makes_effect(&self) -> Option<Reason> {

@@ -172,7 +172,8 @@ impl Crossing<'_, '_> {
         };
         let (look, lock) = (self.fast.first_step(skips)?, self.slow.first_step(skips)?);
         let (table, _) = trace.touches(look)?;
-        (lock < look && self.slow.outlasts(look) && trace.touches(lock)?.0 == table).then_some(())?;
+        let is_other_row = trace.found(lock).all(|row| !trace.finds(look, row));
+        (is_other_row && lock < look && self.slow.outlasts(look) && trace.touches(lock)?.0 == table).then_some(())?;
         say!(trace, [look, self.late] => why_skipped_locked(who(lock), place(table), who(look)))
     }
 

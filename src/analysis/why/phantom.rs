@@ -120,6 +120,7 @@ impl<'a, 's> Phantom<'a, 's> {
                 .and_then(|id| trace.failure(id))
                 .filter(|failure| !trace.is_unanswered(failure.event));
             match (failure.or_else(|| trace.interruption(sent)), attempt) {
+                (Some(end), _) if let Some(reason) = self.not_a_cause() => Some(reason.and(trace.state(Some(end)))),
                 (Some(end), _) if end.event < sent => {
                     say!(trace, [end.event, sent] =>
                         why_effect_after_failure(clause(end), place(table), step(sent), who(sent)))

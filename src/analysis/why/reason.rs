@@ -2,6 +2,7 @@
 //!
 //! All names enter a sentence through [`ReasonWords`], which records them. So the checks see exactly the names that the reader sees.
 
+use super::incident::Incident;
 use super::trace_query::TraceQuery;
 use crate::analysis::describe::{self, StepWords};
 use crate::analysis::journey::{Entry, ItemId};
@@ -153,7 +154,7 @@ impl Reason {
 /// Joins two sentences by a semicolon. A name keeps its capital.
 fn joined(first: &str, second: &str) -> String {
     const WORDS: &str =
-        "The No Nothing Nobody Only Each Both Earlier, Der Die Das Eine Kein Keine Nichts Nur Jeder Beide Zuvor:";
+        "A The No Nothing Nobody Only Each Both Earlier, Der Die Das Eine Kein Keine Nichts Nur Jeder Beide Zuvor:";
     let (word, rest) = second.split_once(' ').unwrap_or((second, ""));
     let word = match WORDS.split(' ').any(|own| own == word) {
         true => word.to_lowercase(),
@@ -246,6 +247,14 @@ impl ReasonWords<'_, '_> {
             let service = self.trace.service(instance)?;
             Some(word(StepWords::in_service(self.trace.program, service, step)?))
         }))
+    }
+
+    /// An incident of a called service. That service may be outside the journey, so it is exempt from that check.
+    pub fn aside(&self, incident: Incident) -> String {
+        let count = self.named.borrow().instances.len();
+        let clause = self.clause(incident);
+        self.named.borrow_mut().instances.truncate(count);
+        clause
     }
 
     pub fn note_incident(&self, incident: EventId) {

@@ -9,7 +9,7 @@ use super::lost::LostItem;
 use super::phantom::Phantom;
 use super::reason::Reason;
 use super::{batches, client, growth, leftover, lost, order, wrong_value};
-use crate::analysis::verdict::FindingDetails;
+use crate::analysis::verdict::{FindingDetails, is_final_result};
 use crate::model::program::FindingKind;
 
 /// The shape of a journey that breaks a promise.
@@ -54,6 +54,8 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     // In the order of the journey: a marked or deleted row, then a message that is gone, then an unfinished pass.
     (JourneyShape::Ends, |case| LostItem::of(case).row_marked_or_deleted()),
     (JourneyShape::Ends, |case| LostItem::of(case).message_gone()),
+    // A copy that got an old value last looks complete to every later pass.
+    (JourneyShape::Ends, wrong_value::outdated_copy),
     // An interruption loses the item only if no message or row is left for a retry.
     (JourneyShape::Ends, |case| LostItem::of(case).never_sent()),
     (JourneyShape::Ends, |case| LostItem::of(case).error_not_retried()),
@@ -65,6 +67,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).wrote_nothing()),
     (JourneyShape::Ends, |case| LostItem::of(case).left_out()),
     (JourneyShape::Ends, |case| LostItem::of(case).not_taken()),
+    (JourneyShape::Ends, wrong_value::outdated_read),
     (JourneyShape::Ends, |case| LostItem::of(case).no_route()),
     // Without the write or the ignored result, the second attempt would have done no harm.
     (JourneyShape::Forks, |case| Fork::of(case)?.let_through()),
@@ -75,8 +78,12 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     // A prepared transaction holds everything else up.
     (JourneyShape::Rests, leftover::in_doubt),
     (JourneyShape::Rests, leftover::dead_letter),
+    (JourneyShape::Rests, |case| {
+        is_final_result(case.finding, case.trace.program).then(|| wrong_value::outdated_read(case))?
+    }),
     (JourneyShape::Rests, leftover::row),
     (JourneyShape::Rests, leftover::message),
+    (JourneyShape::Rests, |case| LostItem::of(case).read_too_early()),
     // Ordered by how far the cause got: committed late, rolled back, attempted, never written.
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.committed_late()),
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.rolled_back()),
@@ -101,6 +108,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     // A correct design also skips items and keeps values in memory, so these rules rank last.
     (JourneyShape::WrongSum, wrong_value::item_skipped),
     (JourneyShape::WrongSum, wrong_value::from_memory),
+    (JourneyShape::WrongSum, wrong_value::outdated_read),
     (JourneyShape::WrongSum, |case| {
         LostItem::of(case).no_service_makes_effect()
     }),
@@ -108,6 +116,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::TooMany, wrong_value::write_skew),
     (JourneyShape::TooMany, growth::repeated),
     (JourneyShape::TooMany, growth::not_received),
+    (JourneyShape::TooMany, wrong_value::outdated_read),
     (JourneyShape::TooMany, growth::not_deleted),
 ];
 

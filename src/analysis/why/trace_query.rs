@@ -73,12 +73,6 @@ impl<'a> TraceQuery<'a> {
         self.service(one).map(std::ptr::from_ref) == self.service(other).map(std::ptr::from_ref)
     }
 
-    /// The name that an event's step has in its service.
-    pub fn step_name(&self, id: EventId) -> Option<&str> {
-        let steps = &self.service(self.who(id)?)?.steps;
-        steps.get(usize::from(self.step_of(id)?)).map(|name| &**name)
-    }
-
     /// True if two events are the same step of one service.
     pub fn is_same_step(&self, one: EventId, other: EventId) -> bool {
         let instances = self.who(one).zip(self.who(other));
@@ -234,6 +228,16 @@ impl<'a> TraceQuery<'a> {
     pub fn block(&self, pass: &Pass) -> Option<TriggerBlock> {
         let step = pass.steps.iter().find_map(|id| self.history.step(*id))?;
         TriggerBlock::at(self.program, self.program.process(pass.instance)?.0, step.pc)
+    }
+
+    pub fn writes_memory(&self, pass: &Pass) -> bool {
+        self.block(pass).is_some_and(|block| block.writes_memory(self.program))
+    }
+
+    pub fn is_in_loop(&self, step: EventId) -> bool {
+        let block = self.pass_at(step).and_then(|pass| self.block(pass));
+        let place = block.zip(self.history.step(step));
+        place.is_some_and(|(block, step)| block.repeats(self.program, step.pc))
     }
 
     /// The passes that got a message, in their order.

@@ -1,13 +1,15 @@
 //! Reasons why an existing row is not read: a branch skips the reading statement, or the reader's position has moved past it.
 
 use super::changes::unmet_columns;
-use super::deciding::{DecidingWrite, condition_columns, is_by_key};
+use super::deciding::DecidingWrite;
 use super::reason::Reason;
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::subject;
 use crate::base::fact::{Change, EventId};
+use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Branch, BranchRead, Lookup, UsedStatement};
+use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, reads_behind};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Pc, Request};
 
@@ -15,7 +17,7 @@ impl<'a> TraceQuery<'a> {
     /// The statements that search for rows like this one. Lookups by key are excluded: their pass already has the row.
     pub fn asking(&self, row: Entry) -> Vec<UsedStatement<'a>> {
         let mut asking = self.statements_on(row);
-        asking.retain(|used| !is_by_key(self, row.relation, used.statement));
+        asking.retain(|used| !is_by_key(self.program, row.relation, used.statement));
         asking
     }
 
@@ -24,7 +26,7 @@ impl<'a> TraceQuery<'a> {
         let is_asking = |request: &Request| {
             let is_on_table = matches!(TableAccess::of(request), Some((table, access)) if table == row.relation && access != TableAccess::Inserts);
             is_on_table
-                && matches!(request, Request::Sql { statement, .. } if !is_by_key(self, row.relation, statement))
+                && matches!(request, Request::Sql { statement, .. } if !is_by_key(self.program, row.relation, statement))
         };
         let (pc, step, _) = block.steps(self.program).find(|(.., request)| is_asking(request))?;
         let last = self.versions(row).last().filter(|last| last.change != Change::Delete)?;
@@ -79,12 +81,17 @@ impl<'a> TraceQuery<'a> {
     pub fn behind_reader_position(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let columns: Vec<u16> = unmet_columns(used).collect();
         let last_write = self.last_write(row, &columns, EventId::MAX);
-        (!columns.is_empty() && last_write.is_none_or(|write| write.is(Change::Insert))).then_some(())?;
+        let is_mark =
+            |write: DecidingWrite| write.is(Change::Update) && self.is_same_service(write.instance, used.instance);
+        (!columns.is_empty() && !last_write.is_some_and(is_mark)).then_some(())?;
         let bound = self.write_of_bound(self.lookup_of(used)?, row.relation, &columns)?;
-        Some(
-            self.no_longer_found(&bound, used, row)?
-                .and(self.condition_misses(used, row)),
-        )
+        let key = subject::shown_key(self.program, row.relation, &self.versions(row).last()?.row);
+        let (table, who) = (row.relation, used.instance);
+        let reason = match reads_behind(used.statement, table) {
+            true => say!(self, bound.event => why_behind_position(entry(table, &key), who(who), write(&bound)))?,
+            false => self.no_longer_found(&bound, used, row)?,
+        };
+        Some(reason.and(self.condition_misses(used, row)))
     }
 
     /// The last write of the value that keeps a row from these statements.
@@ -103,6 +110,28 @@ impl<'a> TraceQuery<'a> {
         self.last_write(row, &[column as u16], EventId::MAX)
     }
 
+    /// Says that a row has a value which keeps it from every statement that searches its table, and who wrote that value.
+    pub fn unwanted_state(&self, row: Entry) -> Option<(Reason, Option<DecidingWrite>)> {
+        let (asking, table) = (self.asking(row), row.relation);
+        let ((column, value), write) = (&self.excluding_cell(row, &asking)?, self.excluding_write(row, &asking));
+        let names = &self.program.table_schema(table)?.names;
+        let is_excluded = |used| unmet_columns(used).any(|own| names[usize::from(own)] == *column);
+        // A statement can ask for that value in a branch that the run does not reach. The writer's own look-ups by key do not count.
+        let writer = write.as_ref().and_then(|write| self.block(self.pass_at(write.event?)?));
+        let asks =
+            |block, own| asks_for(own, table, value) && (writer != Some(block) || !is_by_key(self.program, table, own));
+        let is_named = TriggerBlock::all(self.program).any(|block| {
+            let mut statements = block.steps(self.program).filter_map(|(.., request)| request.sql());
+            statements.any(|(_, own)| asks(block, own))
+        });
+        let reason = match &write {
+            _ if is_named || &**column == "id" || !asking.iter().all(is_excluded) => None,
+            Some(write) => say!(self, write.event => why_nobody_asks_since(write(write))),
+            None => say!(self, [] => why_nobody_asks(plain(column), place(table), value(value))),
+        };
+        Some((reason?, write))
+    }
+
     pub fn no_longer_found(&self, write: &DecidingWrite, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let key = subject::shown_key(self.program, row.relation, &self.versions(row).last()?.row);
         say!(self, write.event => why_no_longer_found(entry(row.relation, &key), who(used.instance), write(write)))
@@ -117,7 +146,10 @@ impl<'a> TraceQuery<'a> {
     /// The row began to meet the condition of a statement only after the statement last ran.
     pub fn written_too_late(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let (step, first) = ((used.instance, used.step), self.commits(row).next());
-        let is_late = |event: EventId| self.event(event).is_some_and(|event| used.at < event.at);
+        // A poller that the end of the run has cut off would look again.
+        let block = TriggerBlock::at(self.program, self.program.process(step.0)?.0, self.lookup_of(used)?.pc)?;
+        let is_over = self.trace.ended == Ended::Rest || !block.polls(self.program);
+        let is_late = |event: EventId| is_over && self.event(event).is_some_and(|event| used.at < event.at);
         if self.inserter(row).is_some() && first.is_some_and(is_late) {
             return say!(self, self.last_change(row) => why_read_before(place(row.relation), step(step), who(step.0)));
         }

@@ -1,8 +1,10 @@
 //! Reasons for wrong values: repeated or unfinished work, races, stale reads and concurrent changes.
 
 mod missing;
+mod races;
 
 pub(super) use missing::{item_lost, item_skipped, unfinished, update_missed};
+pub(super) use races::{lost_update, old_value, outdated_read, write_skew};
 
 use super::case::Case;
 use super::changes::entry_of;
@@ -10,7 +12,6 @@ use super::deciding::DecidingWrite;
 use super::duplicate::Fork;
 use super::order::out_of_order;
 use super::reason::Reason;
-use super::trace_query::TraceQuery;
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId, Fact};
@@ -126,87 +127,9 @@ pub(super) fn repeated_change(case: &Case<'_, '_>) -> Option<Reason> {
     fork.reason()
 }
 
-/// The step by which the pass of the second write read the table, or a row that the first pass changed, before the first commit.
-fn read_before(trace: &TraceQuery<'_>, first: CommittedChange<'_>, second: CommittedChange<'_>) -> Option<EventId> {
-    let (commit, steps) = (first.fact.stamp.event, trace.pass(first.step));
-    let is_changed =
-        |id, row: Entry| trace.reads(id, row.relation) && steps.iter().any(|own| trace.changes_row(*own, row));
-    let reads_changed_row = |id| trace.found(id).any(|row| is_changed(id, row));
-    let mut reads = trace
-        .up_to(second.step)
-        .filter(|id| trace.reads(*id, second.row.relation) || reads_changed_row(*id));
-    reads
-        .next_back()
-        .filter(|read| *read < commit && !trace.is_same_pass(commit, second.step))
-}
-
-fn race(
-    trace: &TraceQuery<'_>,
-    first: CommittedChange<'_>,
-    second: CommittedChange<'_>,
-    read: EventId,
-) -> Option<Reason> {
-    let (table, _) = trace.touches(read)?;
-    let events = [read, first.fact.stamp.event, second.fact.stamp.event];
-    // "Both" needs a read of the first pass, too.
-    trace.up_to(first.step).find(|id| trace.reads(*id, table))?;
-    say!(trace, events => why_race(rival(second.step, first.step), place(table), who(first.step)))
-}
-
-/// Two passes read a row before either had changed it.
-pub(super) fn lost_update(case: &Case<'_, '_>) -> Option<Reason> {
-    let trace = case.trace;
-    pairs(case).into_iter().find_map(|(first, second)| {
-        (second.fact.change == Change::Update && first.row == second.row).then_some(())?;
-        let read = read_before(trace, first, second)?;
-        race(trace, first, second, read).filter(|_| trace.finds(read, first.row))
-    })
-}
-
-/// Two passes looked at the table before either had written its own row: a double booking, or write skew.
-pub(super) fn write_skew(case: &Case<'_, '_>) -> Option<Reason> {
-    let trace = case.trace;
-    pairs(case).into_iter().find_map(|(first, second)| {
-        (first.row != second.row && first.fact.change == second.fact.change).then_some(())?;
-        let read = read_before(trace, first, second)?;
-        let reader = trace.who(read).zip(trace.step_of(read))?;
-        let asked = trace.statements_on(first.row);
-        let mut statements = asked
-            .iter()
-            .filter(|used| (used.instance, used.step) == reader)
-            .peekable();
-        // For an aggregate, no conditions are available to test.
-        let would_find = statements.peek().is_none() || statements.any(|used| used.unmet.is_empty());
-        race(trace, first, second, read).filter(|_| would_find || trace.finds(read, first.row))
-    })
-}
-
-/// A stale read: a pass read a row, another pass changed it, and the first pass then wrote the old value.
-pub(super) fn old_value(case: &Case<'_, '_>) -> Option<Reason> {
-    let trace = case.trace;
-    let mut written = writes(case)
-        .into_iter()
-        .rev()
-        .filter(|write| write.fact.change != Change::Delete);
-    written.find_map(|CommittedChange { step: write, .. }| {
-        let reads = trace.before(write).filter(|id| trace.changed(*id).next().is_none());
-        let mut rows = reads.flat_map(|read| trace.found(read).map(move |row| (read, row)));
-        rows.find_map(|(read, row)| {
-            trace.journeys.sources_of(write).contains(&row).then_some(())?;
-            let commit = trace
-                .commits(row)
-                .find(|at| (read..write).contains(at) && !trace.is_same_pass(*at, write))?;
-            let by = trace.changer(commit, row)?;
-            let reason =
-                say!(trace, [write, read, by] => why_old_value(rival(by, write), place(row.relation), who(write)))?;
-            // The other pass has asked for the work again, in vain.
-            let (pass, mut asked) = (trace.pass_at(write)?, trace.pass(by).into_iter());
-            let refused =
-                asked.find_map(|id| Some((id, trace.row_that_refused(id).filter(|job| trace.had_row(pass, *job))?)));
-            let Some((id, job)) = refused else { return Some(reason) };
-            Some(reason.and(say!(trace, [id] => why_key_exists(place(job.relation), step(id), who(id)))))
-        })
-    })
+pub(super) fn outdated_copy(case: &Case<'_, '_>) -> Option<Reason> {
+    case.change_not_copied()?;
+    old_value(case).or_else(|| overtaken(case))
 }
 
 /// An update that came before its row was ready.
@@ -236,9 +159,14 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
         let origin = trace.upstream(write.step).last()?;
         Some((trace.pass_at(origin)?.began_at(), origin))
     };
+    // Two changes of one source row have the same origin, so their last hand-overs count, too.
+    let sent = |write: &CommittedChange<'_>| trace.handed_by(write.step);
+    let is_older = |one: &_, other: &_| {
+        sent(one).is_some() == sent(other).is_some() && (began(one) < began(other) || sent(one) < sent(other))
+    };
     let mut crossed = pairs(case)
         .into_iter()
-        .filter(|(first, second)| first.row == second.row && is_last(second) && began(second) < began(first));
+        .filter(|(first, second)| first.row == second.row && is_last(second) && is_older(second, first));
     crossed.find_map(|(first, second)| out_of_order(trace, second.step, first.step))
 }
 

@@ -35,7 +35,7 @@ impl FoundChanges {
         }
     }
 
-    /// "No known change makes this design hold."; may be empty.
+    /// "The search found no change that repairs this design completely."; may be empty.
     pub fn remark(&self, language: Language) -> &str {
         let remark = self.remarks.iter().find(|(own, _)| *own == language);
         remark.map_or("", |(_, remark)| remark)

@@ -1,6 +1,6 @@
 //! The routes of a program to one relation: the blocks and relations from which an item can get there.
 
-use super::{Instruction, Pc, Program, Relation, Request, Service, TriggerKind};
+use super::{AssignTarget, Instruction, Pc, Program, Relation, Request, Service, TriggerKind};
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -56,6 +56,28 @@ impl TriggerBlock {
         self.range(program).filter_map(|pc| match &code[pc as usize] {
             Instruction::Step { step, request, .. } => Some((pc, *step, request)),
             _ => None,
+        })
+    }
+
+    /// True if it writes a variable that outlives its passes.
+    pub(crate) fn writes_memory(self, program: &Program) -> bool {
+        let code = &self.service(program).code;
+        self.range(program).any(|pc| match &code[pc as usize] {
+            Instruction::Set { place, .. } | Instruction::Append { place, .. } => {
+                matches!(place, AssignTarget::Memory(_))
+            }
+            _ => false,
+        })
+    }
+
+    /// True if a loop repeats an instruction. A `for` does not: it goes on with the next item.
+    pub(crate) fn repeats(self, program: &Program, pc: Pc) -> bool {
+        let code = &self.service(program).code;
+        self.range(program).any(|end| match code[end as usize] {
+            Instruction::Jump(start) => {
+                (start..end).contains(&pc) && !matches!(code[start as usize], Instruction::ForNext { .. })
+            }
+            _ => false,
         })
     }
 

@@ -94,7 +94,12 @@ fn last(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
         let end = broker_commit(editable, body).unwrap_or(body.lines().end);
         splices.push(editable.new_lines(end, body.lines().start, &ack_line(editable, place)?));
     }
-    splices.extend(removed(editable, place, &is_early));
+    let removed = removed(editable, place, &is_early);
+    // A branch that only acknowledged would now leave the pass before the new `ack`.
+    if removed.iter().any(|(_, rest)| !rest.is_empty()) {
+        return None;
+    }
+    splices.extend(removed);
     Some(editable.spliced(splices))
 }
 

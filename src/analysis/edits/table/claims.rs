@@ -1,7 +1,7 @@
 //! The edit that takes back the claim of a worker which has not finished its row.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{action, assignments, does, name, sends, writes};
+use crate::analysis::edits::reading::{action, assignments, does, is_about, name};
 use crate::base::value::Millis;
 use crate::language::outline::{Block, Splice, Word, WordKind, Words};
 
@@ -20,9 +20,10 @@ pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
     {
         let lines = body.trigger.descendants();
         let is_followed = |claim: &Block<'_>| {
-            lines
-                .iter()
-                .any(|later| later.line > claim.line && (writes(later) || sends(later)))
+            // Without a later change of its table, the update is the final state of the row.
+            let own = action(claim).behind("update").and_then(name).unwrap_or_default();
+            let ends = |later: &Block<'_>| does(later, &["update", "delete"]) && is_about(action(later), own);
+            lines.iter().any(|later| later.line > claim.line && ends(later))
         };
         // An update in an error handler records a failure. It does not claim the row.
         let handlers = lines.iter().filter(|line| line.is("on"));

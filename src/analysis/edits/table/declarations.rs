@@ -1,5 +1,6 @@
 //! Edits that change a few words of a declaration or of a request.
 
+use super::super::reading::{does, exits};
 use super::editable::Editable;
 use super::promises::takes_no_key;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
@@ -32,8 +33,29 @@ pub fn no_deduplication(editable: &Editable<'_>) -> Vec<String> {
 
 /// The queue stores its messages, also while its receivers or the broker are down.
 pub fn durable_queue(editable: &Editable<'_>) -> Vec<String> {
-    let without = |(block, _)| ["volatile", "at most once"].map(|rule| without_rule(editable, block, rule, 0));
-    editable.each(editable.queues().flat_map(without).flatten())
+    let mut changes = Vec::new();
+    for (block, _) in editable.queues() {
+        changes.extend(without_rule(editable, block, "volatile", 0).map(|rule| vec![rule]));
+        let stored = without_rule(editable, block, "at most once", 0);
+        changes.extend(stored.and_then(|rule| Some([vec![rule], missing_acks(editable, block.name())?].concat())));
+    }
+    editable.texts(changes)
+}
+
+/// An `ack` at the end of each receiver of a queue that has none. `None` if such a receiver can end earlier.
+fn missing_acks(editable: &Editable<'_>, queue: &str) -> Option<Vec<Splice>> {
+    let mut splices = Vec::new();
+    for body in editable.bodies().iter().filter(|body| body.is_outermost()) {
+        let lines = body.trigger.descendants();
+        let message = body.message().filter(|(own, _)| *own == queue);
+        if let Some((_, message)) = message.filter(|_| !lines.iter().any(|line| does(line, &["ack"]))) {
+            if lines.iter().any(|line| exits(line)) {
+                return None;
+            }
+            splices.push(editable.new_lines(body.lines().end, body.lines().start, &format!("ack {message}")));
+        }
+    }
+    Some(splices)
 }
 
 /// The queue redelivers a message until it is processed. A dead-letter queue stays in use: a promise may watch it.

@@ -1,5 +1,6 @@
 //! Edits that make a consumer detect a repeated message.
 
+use super::super::reading::does;
 use super::editable::{Editable, name_before_columns, tables};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
 use crate::model::program::{Destination, Program, Request, Service};
@@ -21,10 +22,10 @@ pub fn inbox_insert(table: &str, consumer: &str, key: &str) -> String {
     format!("insert into {table} (consumer, message_id) values ('{consumer}', :{key}::text)")
 }
 
-/// The field of a message that the insert of [`inbox_insert`] in this line stores.
+/// The field of a message, or the argument of a handler, that the insert of [`inbox_insert`] in this line stores.
 pub fn stored_field(line: &str) -> Option<&str> {
     let (_, values) = line.split_once("(consumer, message_id) values")?;
-    Some(values.split_once("::text")?.0.rsplit_once('.')?.1)
+    values.split_once("::text")?.0.rsplit(['.', ':']).next()
 }
 
 /// The handler that ends the pass for a repeated message.
@@ -94,6 +95,12 @@ fn keyed_by_consumer(editable: &Editable<'_>, name: &str, table: &Block<'_>) -> 
         );
     }
     inserts.get(1)?;
+    // A row that its writer deletes again is a lock, which the services must share.
+    let mut triggers = editable.declared("service").flat_map(|service| &service.children);
+    let has = |trigger: &Block<'_>, words: &str| trigger.descendants().iter().any(|line| line.words.has(words));
+    if triggers.any(|own| has(own, &start) && has(own, &format!("delete from {name}"))) {
+        return None;
+    }
     let columns = table.words.inside()?.items();
     let before = |words: &[Word<'_>], text: String| (words.span().start..words.span().start, text);
     if columns.iter().any(|column| column.begins("consumer")) {
@@ -111,6 +118,17 @@ fn keyed_by_consumer(editable: &Editable<'_>, name: &str, table: &Block<'_>) -> 
         editable.removed(&column[key]),
         editable.appended(columns.last()?, &format!(", unique (consumer, {})", column[0].text)),
     ];
+    for service in editable
+        .declared("service")
+        .filter(|own| inserts.iter().any(|(name, _)| *name == own.name()))
+    {
+        let looks = service
+            .descendants()
+            .into_iter()
+            .filter(|line| does(line, &["select"]) && !line.words.has("or"));
+        let conditions = looks.filter_map(|line| line.words.behind(&format!("from {name} where")));
+        splices.extend(conditions.map(|own| before(own, format!("consumer = '{}' and ", service.name()))));
+    }
     for (consumer, insert) in inserts {
         splices.push(before(insert.inside()?, "consumer, ".to_owned()));
         splices.push(before(insert.behind("values (")?, format!("'{consumer}', ")));

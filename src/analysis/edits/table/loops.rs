@@ -91,7 +91,12 @@ pub fn acknowledge_each(editable: &Editable<'_>) -> Vec<String> {
         let commits_later = lines
             .iter()
             .any(|line| line.line > body.owner.last_line && does(line, &["commit"]));
-        let Some(ack) = ack.filter(|_| !commits_later) else {
+        // A loop that notes failures goes on after them, and the failed message would be acknowledged, too.
+        let notes_failures = lines.iter().any(|line| match line.line > body.owner.last_line {
+            true => does(line, &["fail", "nack"]) && !line.is("on"),
+            false => line.line > body.owner.line && line.is("on") && !line.words.begins("on duplicate"),
+        });
+        let Some(ack) = ack.filter(|_| !commits_later && !notes_failures) else {
             continue;
         };
         let removed = (editable.lines(ack), String::new());

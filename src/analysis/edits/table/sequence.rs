@@ -67,7 +67,12 @@ pub fn write_before_sending(editable: &Editable<'_>) -> Vec<String> {
 /// Sends a message after the commit.
 pub fn send_after_commit(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Send, |body, at, send| {
-        let commit = body.next(StatementKind::Commit, at).into_iter();
+        // The transaction behind a call records its result, and the handlers around it decide by that result.
+        let is_recorded = body.next(StatementKind::Begin, at).is_some() || body.owner.is("try");
+        let commit = body.next(StatementKind::Commit, at);
+        let commit = commit
+            .filter(|_| !is_recorded || send.request().begins("publish"))
+            .into_iter();
         commit.map(|commit| (send.lines.clone(), commit.lines.end)).collect()
     })
 }

@@ -1,5 +1,6 @@
 //! Edits that widen a transaction.
 
+use super::super::harm::guards_call;
 use super::editable::Editable;
 use crate::analysis::edits::reading::{does, is_of_broker, lines_of};
 use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
@@ -7,7 +8,14 @@ use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
 /// Merges separately committed statements into one transaction.
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
-    for body in editable.bodies() {
+    // A poller commits its claim first so that others see it, and so that a failure does not undo it.
+    let is_claimed = |body: &Body<'_>| {
+        body.trigger.is("every")
+            && ["update", "delete"]
+                .iter()
+                .any(|end| guards_call(body.trigger, "update", end))
+    };
+    for body in editable.bodies().into_iter().filter(|body| !is_claimed(body)) {
         let is_sql = |statement: &&Statement<'_>| matches!(statement.kind, StatementKind::Read | StatementKind::Write);
         let covers_sql = |border: &Statement<'_>| !is_of_broker(editable, border.block);
         for (at, commit) in body.of_kind(StatementKind::Commit) {

@@ -31,7 +31,7 @@ fn lost_names_the_missing_effect_and_the_empty_outbox() {
     );
     assert_eq!(
         signature,
-        "the table “orders” has 1001; the queue “events” has nothing with id = 'evt-1001'; nothing waits in the outbox"
+        "the table “orders” has 1001; the queue “events” has nothing with id = 'evt-1001'; it does not wait in the outbox"
     );
     let (sentence, signature) = texts(&stage, each(), De);
     assert_eq!(
@@ -40,7 +40,7 @@ fn lost_names_the_missing_effect_and_the_empty_outbox() {
     );
     assert_eq!(
         signature,
-        "Tabelle orders hat 1001; Queue events hat nichts mit id = 'evt-1001'; nichts wartet in Tabelle outbox"
+        "Tabelle orders hat 1001; Queue events hat nichts mit id = 'evt-1001'; es wartet nicht in Tabelle outbox"
     );
     stage.delete(ORDERS, 2, 1, order(1001));
     assert!(

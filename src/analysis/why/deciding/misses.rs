@@ -3,13 +3,13 @@
 use super::super::changes::{entry_of, rank_of_value};
 use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
-use super::conditions::visit_conditions;
 use super::writes::DecidingWrite;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Value};
 use crate::engine::simulation::{BranchRead, Lookup, Pass, UnmetCondition, World};
 use crate::model::expression::Expr;
+use crate::model::program::conditions::visit_conditions;
 use crate::model::program::{Instruction, Relation, Request};
 use std::borrow::Cow;
 

@@ -24,9 +24,7 @@ impl<'s> Fork<'_, 's> {
         let is_at_work =
             first.has_step(|id| id > looked && !is_abandoned(id)) || matches!(first.end, PassOutcome::Running(_));
         if let Some((_, row)) = shared.filter(|_| is_at_work) {
-            let both = say!(trace, [] => why_both_steps(noun(other), noun(one)));
-            let both = both.filter(|_| trace.step_name(one) != trace.step_name(other));
-            return Some(self.found_at_work(attempts, row, looked)?.and(both));
+            return self.found_at_work(attempts, row, looked);
         }
         if let Some(end) = trace.interruption(one) {
             let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
@@ -49,12 +47,16 @@ impl<'s> Fork<'_, 's> {
         let end = trace.process_end(first.instance, one, other);
         match (end, trace.position_of(second), shared) {
             (Some(end), Some(position), _) => {
-                Some(say!(trace, [end] => why_position_too_old(place(position), step(other), who(other)))?.naming(end))
+                say!(trace, [end] =>
+                    why_position_not_stored(clause(trace.incident(end)), place(position), step(other), who(other)))
             }
-            (Some(end), None, _) if !trace.service(first.instance)?.memory.is_empty() || is_same_change => {
+            (Some(end), None, _) if trace.writes_memory(first) || is_same_change => {
                 say!(trace, [end] => why_position_forgotten(clause(trace.incident(end)), step(other), who(other)))
             }
-            (.., Some((_, row))) => self.still_open(first, row, looked, other),
+            // An update that the work does not depend on is no search for work.
+            (.., Some((_, row))) if trace.reads(looked, row.relation) || trace.row_taken(other).is_some() => {
+                self.still_open(first, row, looked, other)
+            }
             _ => None,
         }
     }
@@ -63,20 +65,31 @@ impl<'s> Fork<'_, 's> {
     fn still_open(&self, first: &'s Pass, row: Entry, looked: EventId, again: EventId) -> Option<Reason> {
         let (trace, table) = (self.trace, row.relation);
         // The work may have gone on in another pass, to which the first one had handed it.
-        let working = trace.pass_at(self.first).filter(|pass| pass.outlasts(looked));
+        let working = trace
+            .pass_at(self.first)
+            .filter(|pass| pass.began_at() < looked && pass.outlasts(looked));
         if working.is_some_and(|pass| trace.had_row(pass, row)) {
             return say!(trace, [looked, self.first] => why_found_at_work(rival(self.first, again), place(table), who(again)));
         }
         let is_own = |id: &EventId| first.steps.contains(id) || trace.is_same_pass(*id, self.first);
         let asked = trace.columns_of_condition(looked, row);
-        let reopening = trace.last_write(row, &asked, looked).and_then(|write| write.event);
+        let reopening = trace
+            .last_write(row, &asked, looked)
+            .filter(|write| write.is(Change::Update));
         let updates = trace
             .writes_of(row, &[], looked)
             .filter(|write| write.is(Change::Update));
+        let is_same_poll = trace.block(first) == trace.block(trace.pass_at(again)?);
         match updates.filter_map(|write| write.event).find(is_own) {
-            Some(mark) if reopening > Some(mark) => None,
-            Some(mark) => say!(trace, [looked, mark] =>
-                why_found_despite_mark(place(table), step(again), who(again))),
+            Some(mark)
+                if is_same_poll
+                    && reopening.as_ref().is_none_or(|own| own.after <= mark)
+                    && first.steps.contains(&mark) =>
+            {
+                say!(trace, [looked, mark] => why_found_despite_mark(place(table), step(again), who(again)))
+            }
+            Some(_) if is_same_poll => None,
+            Some(_) => Some(self.started_twice()?.and(trace.state_write(reopening))),
             None => self.not_marked(first, row, looked, again),
         }
     }

@@ -1,7 +1,7 @@
 //! Reasons why the checks of the second attempt passed: a write of the first attempt changed no row, a process ignored such a result, or
 //! another pass changed the first attempt's record.
 
-use super::super::deciding::{DecidingWrite, Written, is_by_key};
+use super::super::deciding::{DecidingWrite, Written};
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::TableAccess;
 use super::{Fork, TwoAttempts};
@@ -11,6 +11,7 @@ use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{BranchRead, Pass};
 use crate::model::expression::ErrorClass;
 use crate::model::program::Relation;
+use crate::model::program::conditions::is_by_key;
 
 /// Limits: rows of the first attempt whose writes are examined, and writes that are tested by a run without them.
 const ROWS_MAX: usize = 8;
@@ -70,7 +71,7 @@ impl<'s> Fork<'_, 's> {
                 trace.finds(id, row)
                     && trace
                         .statement(id)
-                        .is_some_and(|statement| !is_by_key(trace, row.relation, statement))
+                        .is_some_and(|statement| !is_by_key(trace.program, row.relation, statement))
             };
             (!trace.before(work).any(|id| id > claim && chooses(id))).then_some(())?;
             let cause = match trace.touches(claim)?.1 {

@@ -141,7 +141,13 @@ impl EndedDelivery<'_, '_> {
             self.until + 1,
             |event| matches!(event.kind, EventKind::Down { party, .. } if party == broker),
         )?;
+        // A lease that runs to its end has outlasted the outage.
+        self.released.filter(|id| !self.is_lease_end(*id))?;
         Some(say!(trace, [down] => why_broker_down(party(broker), who(self.one)))?.naming(down))
+    }
+
+    fn is_lease_end(&self, id: EventId) -> bool {
+        matches!(self.trace.kind(id), Some(EventKind::LeaseEnded { .. }))
     }
 
     /// A frozen process keeps its connection, its lease or its partitions only for a time.
@@ -197,6 +203,7 @@ impl EndedDelivery<'_, '_> {
         let begun = begun.map(|event| event.sent_at);
         let reason = match begun {
             _ if !self.pass.outlasts(expired) => return say!(trace, [expired] => why_not_acknowledged(who(who))),
+            _ if !self.is_lease_end(expired) => None,
             Some(begun) if begun > ended_at => {
                 say!(trace, [expired] => why_lease_expired_prefetched(lease(), who(who)))
             }

@@ -16,8 +16,12 @@ impl Fork<'_, '_> {
     /// Why nothing recognised the second attempt as a duplicate of the first.
     pub(super) fn unrecognised(&self) -> Option<Reason> {
         let trace = self.trace;
-        if let Some(column) = &self.different_key() {
-            return Some(say!(trace, [self.second] => why_new_key(plain(column)))?.showing(Sign::Leads));
+        // The rounds of a loop are no attempts, unless one follows a failure.
+        let (one, other) = self.top();
+        let is_loop =
+            trace.is_same_pass(one, other) && trace.before(other.max(one)).all(|id| trace.failure(id).is_none());
+        if let Some((column, place)) = &self.different_key().filter(|_| !is_loop) {
+            return Some(say!(trace, [self.second] => why_new_key(plain(column), place(*place)))?.showing(Sign::Leads));
         }
         if let Some(queue) = self.forgetful_filter() {
             return Some(say!(trace, [self.second] => why_id_forgotten(place(queue)))?.showing(Sign::Leads));
@@ -25,26 +29,18 @@ impl Fork<'_, '_> {
         // Only handlers are expected to detect duplicates. For a sender or poller, the repetition is the whole reason.
         let handles = |id| trace.is_in_handler(id);
         (handles(self.first) && handles(self.second)).then_some(())?;
-        match self.checked()[..] {
+        let (checked, is_one_pass) = (self.checked(), trace.is_same_pass(self.first, self.second));
+        match checked[..] {
             // One check cannot tell two effects of its own pass apart.
-            [(table, check), ..] if trace.is_same_pass(self.first, self.second) && !self.is_checked_between() => {
+            [(table, check), ..] if is_one_pass && checked.iter().all(|(_, own)| *own <= self.first) => {
                 say!(trace, [check] => why_checked_once(place(table)))
             }
-            [] if trace.is_same_pass(self.first, self.second) && !self.is_batch() => None,
+            [] if is_one_pass && trace.received(self.first) == trace.received(self.second) => None,
             [] => self
                 .not_remembered()
                 .or_else(|| say!(trace, [self.first] => why_no_record(who(self.second)))),
             ref checked => self.record_not_found(checked),
         }
-    }
-
-    fn is_checked_between(&self) -> bool {
-        self.checked().iter().any(|(_, check)| *check > self.first)
-    }
-
-    /// True if the two effects are those of two deliveries.
-    fn is_batch(&self) -> bool {
-        self.trace.received(self.first) != self.trace.received(self.second)
     }
 
     fn record_not_found(&self, checked: &[(Relation, EventId)]) -> Option<Reason> {
@@ -131,7 +127,7 @@ impl Fork<'_, '_> {
 
     /// The key that could identify a repetition but differs between the two attempts: a unique key of the effects, or the id of the
     /// messages that led to them.
-    fn different_key(&self) -> Option<Name> {
+    fn different_key(&self) -> Option<(Name, Relation)> {
         let trace = self.trace;
         let rows = self.rows.zip(trace.program.table_schema(self.relation));
         let of_effects = rows.and_then(|((one, other), schema)| {
@@ -140,10 +136,12 @@ impl Fork<'_, '_> {
             let name = keys
                 .flat_map(|unique| &unique.columns)
                 .find_map(|column| schema.names.get(usize::from(*column)))?;
-            equal_but_for(one, other, name).then(|| name.clone())
+            equal_but_for(one, other, name).then(|| (name.clone(), self.relation))
         });
         let message = |id| Some(trace.message(trace.delivery(id)?.1)?.1);
-        of_effects.or_else(|| equal_but_for_id(message(self.first)?, message(self.second)?).then(|| "id".into()))
+        let queue = || Some(Relation::Queue(trace.delivery(self.second)?.1.0));
+        let are_twins = || Some(equal_but_for_id(message(self.first)?, message(self.second)?));
+        of_effects.or_else(|| are_twins()?.then_some(("id".into(), queue()?)))
     }
 
     /// The queue that accepted a second message with the same id, although it discards duplicates for a time.

@@ -166,14 +166,15 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
             say!(trace, [id] => survived_copy_found(place(table), who(id))).filter(|_| !goes_on_working)
         }
         TableAccess::Changes if is_empty => {
-            let mut earlier = trace.up_to(id).flat_map(|step| trace.changed(step));
+            let miss = trace.miss(trace.lookup(id)?, None)?;
+            let write = miss.write.filter(|write| !trace.is_same_pass(write.after, id))?;
             // Without the other run, a guard that worked looks the same as a poll that found no work.
             let is_guard = is_compared && trace.handed_by(id).is_some();
-            let reason = match earlier.any(|claim| claim.relation == table) {
+            let reason = match trace.before(id).any(|claim| trace.changes_row(claim, miss.row)) {
                 true => say!(trace, [id] => survived_claim_outdated(place(table), who(id))),
                 false => say!(trace, [id] => survived_condition_not_met(place(table), who(id))).filter(|_| is_guard),
             };
-            Some(reason?.and(trace.state_write(trace.miss(trace.lookup(id)?, None).and_then(|miss| miss.write))))
+            Some(reason?.and(trace.state_write(Some(write))))
         }
         TableAccess::Changes if is_compared && writes_same_values(trace, id) => {
             say!(trace, [id] => survived_same_values(place(table), who(id)))
@@ -201,7 +202,7 @@ fn failing_for_good(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
     let attempts: Vec<EventId> = trace.ids_from(id).filter(is_like).collect();
     let is_failure = |event: &EventId| trace.error_class(*event) == trace.error_class(id);
     (attempts.len() > 1 && attempts.iter().all(is_failure)).then_some(())?;
-    fails(trace, id, attempts.len())
+    fails(trace, id)
 }
 
 /// True for an update in a redelivery that set a row to the values which the same step had given it before.

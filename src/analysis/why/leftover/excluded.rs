@@ -1,7 +1,6 @@
 //! Rows that no statement finds: other rows exclude them, no service selects their values, or the selecting service has ended.
 
-use super::super::changes::entry_of;
-use super::super::deciding::{DecidingWrite, is_by_key};
+use super::super::changes::{entry_of, rank_of_value};
 use super::super::incident::Incident;
 use super::super::reason::Reason;
 use super::obstacle::row_reason;
@@ -13,6 +12,7 @@ use crate::base::value::Value;
 use crate::engine::simulation::{UnmetCondition, UsedStatement};
 use crate::model::expression::Function;
 use crate::model::program::Relation;
+use crate::model::program::conditions::is_by_key;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::sql::Statement;
 
@@ -20,7 +20,7 @@ impl LeftRow<'_, '_> {
     pub fn excluded(&self) -> Option<Reason> {
         let (trace, table, change) = (self.trace, self.row.relation, self.trace.last_change(self.row));
         let mut asking: Vec<&UsedStatement<'_>> = self.statements.iter().collect();
-        asking.retain(|used| !is_by_key(trace, table, used.statement));
+        asking.retain(|used| !is_by_key(trace.program, table, used.statement));
         asking.sort_shared_by_key(|used| (!trace.trace.last.instance(used.instance).up, used.unmet.len()));
         if let Some(found) = asking.iter().find_map(|used| self.excluded_by_rows(used, change)) {
             return Some(found);
@@ -52,18 +52,34 @@ impl LeftRow<'_, '_> {
             let reason = say!(trace, change => why_not_due(place(table), who(used.instance)))?;
             return Some(reason.and(trace.state(end)));
         }
-        if let Some(write) = trace.excluding_write(self.row, asking.iter().copied()) {
-            // No statement has chosen the id: a sub-select keeps the row out.
-            if trace.excluding_cell(self.row, asking.iter().copied())?.0 == "id".into() {
-                let reason = trace.condition_misses(asking.first()?, self.row)?;
-                return Some(reason.after(trace.state(end)));
-            }
-            return self.not_asked_for(&write);
+        if let Some((mut reason, write)) = trace.unwanted_state(self.row) {
+            // The writing pass ended early, or had failed before.
+            let end = write.as_ref().map_or(end, |write| trace.end_after(write));
+            let failure = || trace.failures(trace.pass_at(write?.event?)?).next_back();
+            reason.events.splice(..0, end.map(|end| end.event));
+            return Some(
+                reason
+                    .and(trace.state(end))
+                    .after(trace.state(failure().filter(|_| end.is_none()))),
+            );
         }
         match (&trace.excluding_cell(self.row, asking.iter().copied()), end) {
-            (Some((column, value)), _) => {
-                let reason = say!(trace, [] => why_nobody_asks(plain(column), place(table), value(value)))?;
-                Some(reason.and(trace.state(end)))
+            // A statement does ask for such rows. Another condition keeps this one out, or the statement did not run.
+            (Some(cell), _) => {
+                let nearness = |used: &&&UsedStatement<'_>| {
+                    let own = trace.excluding_cell(self.row, [**used]);
+                    own.map(|own| (rank_of_value(&own.1), own != *cell))
+                };
+                let used = asking.iter().rev().max_by_key(nearness)?;
+                let write = trace
+                    .excluding_write(self.row, [*used])
+                    .filter(|write| write.is(Change::Update));
+                Some(
+                    trace
+                        .condition_misses(used, self.row)?
+                        .and(trace.state_write(write))
+                        .after(trace.state(end)),
+                )
             }
             (None, Some(end)) => say!(trace, [end.event, change?] => why_no_recovery(clause(end), place(table))),
             (None, None) => {
@@ -72,17 +88,6 @@ impl LeftRow<'_, '_> {
                 say!(trace, change => why_no_service(place(table))).filter(|_| !is_read)
             }
         }
-    }
-
-    /// A write gave the row a state that no statement selects. The writing pass then ended early, or had failed before.
-    fn not_asked_for(&self, write: &DecidingWrite) -> Option<Reason> {
-        let (trace, by) = (self.trace, write.event?);
-        let Some(end) = trace.end_after(write) else {
-            let reason = say!(trace, [by] => why_nobody_asks_since(write(write)))?;
-            return Some(reason.after(trace.state(trace.failures(trace.pass_at(by)?).next_back())));
-        };
-        let reason = say!(trace, [end.event, by] => why_nobody_asks_since(write(write)))?;
-        Some(reason.and(trace.state(Some(end))))
     }
 
     /// The row meets the condition of a statement, which is not executed any more or skips it.

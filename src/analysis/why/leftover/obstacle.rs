@@ -4,20 +4,19 @@ use super::super::deciding::Skip;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
-use crate::base::fact::EventId;
-use crate::engine::simulation::trace::StepOutcome;
+use crate::base::fact::{Change, EventId};
+use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{InstanceId, Request};
 use crate::model::sql::{Isolation, Statement};
 
-/// `times` is the number of passes that have tried it.
-pub(super) fn obstacle<'s>(trace: &TraceQuery<'s>, pass: &'s Pass, times: usize) -> Option<Reason> {
+pub(super) fn obstacle<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
     let obstacle = old_snapshot(trace, pass).or_else(|| failing_step(trace, pass));
     let obstacle = obstacle.or_else(|| fetched_behind(trace, pass));
     obstacle.or_else(|| match pass.end {
-        PassOutcome::Failed(at) => gave_up(trace, pass, at, times),
-        PassOutcome::Done if !pass.steps.is_empty() || times > 1 => left_alone(trace, pass),
+        PassOutcome::Failed(at) => gave_up(trace, pass, at),
+        PassOutcome::Done => left_alone(trace, pass),
         _ => None,
     })
 }
@@ -36,7 +35,7 @@ fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
     let failure = trace.failures(pass).next_back()?;
     let last = failure.event;
     match trace.error_class(last) {
-        Some(ErrorClass::Duplicate) => row_in_the_way(trace, last, trace.found(last).next()?),
+        Some(ErrorClass::Duplicate) if let Some(row) = trace.row_that_refused(last) => row_in_the_way(trace, last, row),
         // The first error of the transaction is the reason for the others.
         Some(ErrorClass::Aborted) => {
             let first = trace
@@ -45,15 +44,16 @@ fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
             say!(trace, [first.event, last] => why_fails_after_error(clause(first), noun(last)))
         }
         _ if trace.is_ack(last) => None,
-        _ => fails(trace, last, trace.times_failed(last)),
+        _ => fails(trace, last),
     }
 }
 
-pub(in super::super) fn fails(trace: &TraceQuery<'_>, step: EventId, times: usize) -> Option<Reason> {
+pub(in super::super) fn fails(trace: &TraceQuery<'_>, step: EventId) -> Option<Reason> {
     let incident = trace.failure(step).or_else(|| trace.interruption(step))?;
-    let reason = match times {
-        0 | 1 => trace.state(Some(incident)),
-        _ => say!(trace, [incident.event] => why_fails_often(clause(incident), plain(times))),
+    let reason = match trace.times_failed(incident.event) {
+        Some(0 | 1) => trace.state(Some(incident)),
+        Some(times) => say!(trace, [incident.event] => why_fails_often(clause(incident), plain(times))),
+        None => say!(trace, [incident.event] => why_keeps_failing(clause(incident))),
     };
     Some(reason?.showing(Sign::Fails))
 }
@@ -64,25 +64,36 @@ fn last_look(trace: &TraceQuery<'_>, pass: &Pass) -> Option<EventId> {
 }
 
 /// `fail`, after a look-up without a result if there was one.
-fn gave_up(trace: &TraceQuery<'_>, pass: &Pass, at: EventId, times: usize) -> Option<Reason> {
+fn gave_up(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Reason> {
     match last_look(trace, pass).filter(|look| trace.rows(*look) == Some(0)) {
-        Some(look) => say!(trace, [look, at] => why_finds_nothing(plain(times), noun(look), who(look))),
-        None => fails(trace, at, times),
+        Some(look) => Some(finds_nothing(trace, look)?.and_shows(at)),
+        None => fails(trace, at),
     }
+}
+
+fn finds_nothing(trace: &TraceQuery<'_>, look: EventId) -> Option<Reason> {
+    let times = trace.times_failed(look)?;
+    say!(trace, [look] => why_finds_nothing(plain(times), noun(look), who(look)))
 }
 
 /// The handler ended without an acknowledgement.
 fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
     let is_ack = |id, message| trace.is_ack(id) && trace.failure(id).is_none() && trace.concerns(id, message);
     let message = pass.message.filter(|own| !pass.has_step(|id| is_ack(id, *own)))?;
-    let times = trace.attempts(message).count();
+    let times = trace
+        .events_of(message)
+        .filter(|(_, kind)| matches!(kind, EventKind::Delivery { .. }))
+        .count();
+    if pass.steps.is_empty() && times < 2 {
+        return None;
+    }
     let look = last_look(trace, pass).filter(|look| trace.changed(*look).next().is_none());
     if let Some((look, row)) = look.and_then(|look| Some((look, trace.found(look).next()?))) {
         return row_in_the_way(trace, look, row);
     }
     let nack = pass.first_step(|id| trace.is_nack(*id));
     if let Some(look) = look.filter(|look| trace.rows(*look) == Some(0) && nack.is_some()) {
-        return say!(trace, [look] => why_finds_nothing(plain(times), noun(look), who(look)));
+        return finds_nothing(trace, look);
     }
     let mut steps = trace.attempts(message).flat_map(|other| &other.steps).copied();
     let lost = steps.find(|id| trace.is_ack(*id) && trace.failure(*id).is_some());
@@ -121,20 +132,16 @@ fn own_attempt(trace: &TraceQuery<'_>, look: EventId, row: Entry) -> Option<Reas
 /// Names the writer of a row that blocks a step, and the reason why the row stays.
 pub(super) fn row_reason(trace: &TraceQuery<'_>, step: (InstanceId, u16), row: Entry) -> Option<Reason> {
     let (who, table) = (step.0, row.relation);
-    let writers: Vec<EventId> = trace
+    trace
         .versions(row)
-        .filter_map(|fact| trace.writer(table, fact))
-        .collect();
-    let Some((&insert, &change)) = writers.first().zip(writers.last()) else {
+        .last()
+        .filter(|last| last.change != Change::Delete)?;
+    let Some(change) = trace.last_change(row) else {
         return say!(trace, [] => why_row_in_the_way(place(table), who(who)));
     };
-    if trace.who(insert) == Some(who) && matches!(trace.outcome(insert), Some(StepOutcome::ReplyLost { .. })) {
-        let reason = say!(trace, [insert] => why_own_row_in_the_way(place(table), noun(insert), who(who)))?;
-        return Some(reason.naming(insert));
-    }
-    let end = trace.interruption_after(change);
-    let is_like = |id: &&EventId| trace.who(**id) == trace.who(change) && trace.is_same_step(**id, change);
-    if end.is_none() && writers.iter().filter(is_like).count() > 2 {
+    let end = trace.interruption_after(change).or_else(|| trace.failure(change));
+    let writers = trace.versions(row).filter_map(|fact| trace.writer(table, fact));
+    if end.is_none() && writers.filter(|id| trace.is_same_step(*id, change)).count() > 2 {
         return say!(trace, [change] => why_renewed_row_in_the_way(place(table), who(change)));
     }
     let first = end.map_or(change, |end| end.event);

@@ -4,11 +4,10 @@ use super::super::changes::entry_of;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use super::obstacle::obstacle;
-use super::{POLL_TIME, is_cut_off};
+use super::{POLL_TIME, is_cut_off, waits};
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::subject;
 use crate::base::fact::EventId;
-use crate::base::value::{Row, Value};
 use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Relation, Request};
@@ -78,7 +77,7 @@ impl<'s> LeftRow<'_, 's> {
 
     /// A service finds the row and cannot finish its work.
     fn found(&self) -> Option<Reason> {
-        let (trace, table) = (self.trace, self.row.relation);
+        let trace = self.trace;
         let whole = self.finders().find(|(pass, _)| !is_cut_off(trace, pass));
         let (pass, look) = whole.or_else(|| self.finders().next())?;
         // The row must still match the statement that found it.
@@ -90,7 +89,7 @@ impl<'s> LeftRow<'_, 's> {
         // If a later poll did not find the row, this failure is not what blocks the other rows.
         let ended_at = trace.event(pass.last_event()?)?.at;
         let is_passed_over = (ended_at + 1..trace.trace.ended_at - POLL_TIME).contains(&asking.at);
-        if let Some(found) = obstacle(trace, pass, self.finders().count()) {
+        if let Some(found) = obstacle(trace, pass) {
             if let Some(head) = self.failed_before(pass, look) {
                 return self.behind_row(head, &found);
             }
@@ -100,18 +99,17 @@ impl<'s> LeftRow<'_, 's> {
             };
         }
         match (pass.end, trace.interruption(look)) {
-            (PassOutcome::Running(step), _) => {
-                let at = pass.steps.last().copied().unwrap_or(look);
-                let step = (pass.instance, step.or_else(|| trace.step_of(at))?);
-                say!(trace, [at] => why_waits(noun(step), who(at)))
-            }
+            (PassOutcome::Running(step), _) => waits(trace, pass, step),
             // No later pass has found the row again.
             (_, Some(end)) if trace.final_end(pass.instance).is_some() => {
                 say!(trace, [end.event] => why_not_restarted(clause(end)))
             }
-            (_, Some(end)) => say!(trace, [end.event] => why_no_recovery(clause(end), place(table))),
+            (_, Some(end)) => say!(trace, [end.event] => why_unfinished(clause(end))),
             (_, None) if pass.steps.iter().any(|id| trace.changes_row(*id, self.row)) => None,
-            (_, None) => self.after_gap(pass).or_else(|| self.left_as_it_is(pass, look)),
+            (_, None) => {
+                let (left, gap) = (self.left_as_it_is(pass, look)?, self.gap());
+                Some(gap.map_or(left.clone(), |gap| gap.led_by(Some(left))))
+            }
         }
     }
 
@@ -164,29 +162,20 @@ impl<'s> LeftRow<'_, 's> {
         })
     }
 
-    /// The reader waits for a sequence number that a rolled-back insert consumed.
-    fn after_gap(&self, pass: &Pass) -> Option<Reason> {
+    /// An insert before this row has consumed a serial number, and was rolled back.
+    fn gap(&self) -> Option<Reason> {
         let (trace, table) = (self.trace, self.row.relation);
         let columns = &trace.program.table_schema(table)?.columns;
-        let serial = columns
-            .iter()
-            .position(|column| column.default == ColumnDefault::Serial)?;
-        let Value::Int(number) = *trace.versions(self.row).last()?.row.values().get(serial)? else {
-            return None;
-        };
-        let has = |row: &Row, number: i64| row.values().get(serial) == Some(&Value::Int(number));
-        // The lowest number of the gap directly before the row.
-        let missing = (1..number)
-            .rev()
-            .take_while(|number| !trace.facts(table).any(|fact| has(&fact.row, *number)))
-            .last()?;
-        let (inserted, _) = trace.history.steps().find(|(_, step)| {
-            let mut rows = step.changed.iter().filter(|changed| changed.relation == table);
-            rows.any(|changed| changed.row.as_ref().is_some_and(|row| has(row, missing)))
-        })?;
-        let (rollback, _) = trace.rollback_after(inserted)?;
-        say!(trace, [rollback, inserted] =>
-            why_waits_for_gap(plain(missing), who(inserted), place(table), who(pass.instance)))
+        let serial = columns.iter().position(|own| own.default == ColumnDefault::Serial)?;
+        trace.history.steps().find_map(|(id, step)| {
+            let mut rows = step
+                .changed
+                .iter()
+                .filter(|own| own.relation == table && own.identity < self.row.identity);
+            let lost = rows.find(|own| trace.facts(table).all(|fact| fact.identity != own.identity))?;
+            let (number, (rollback, _)) = (lost.row.as_ref()?.values().get(serial)?, trace.rollback_after(id)?);
+            say!(trace, [rollback, id] => why_behind_gap(value(number), who(id)))
+        })
     }
 
     /// A statement with a limit finds another row first, each time.
@@ -206,7 +195,8 @@ impl<'s> LeftRow<'_, 's> {
             .filter(|head| *head != self.row && head.relation == table)?;
         let is_asked = |other: &UsedStatement<'_>| other.step == used.step && other.unmet.is_empty();
         trace.statements_on(head).into_iter().find(is_asked)?;
-        let left = || say!(trace, [look] => why_leaves_it(place(table), who(look)));
-        self.behind_row(head, &obstacle(trace, pass, 1).or_else(left)?)
+        let is_left = !pass.has_step(|id| trace.changes_row(id, head));
+        let left = || say!(trace, [look] => why_leaves_head(place(table), who(look))).filter(|_| is_left);
+        self.behind_row(head, &obstacle(trace, pass).or_else(left)?)
     }
 }

@@ -11,7 +11,7 @@ use crate::base::value::{Row, Value};
 use crate::engine::simulation::trace::{DisconnectReason, EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
-use crate::model::program::{Destination, Instruction, Pc, Relation, Request};
+use crate::model::program::{Destination, Relation, Request};
 use crate::model::sql::Statement;
 
 impl LostItem<'_, '_> {
@@ -90,16 +90,13 @@ impl LostItem<'_, '_> {
     fn not_sent(&self, pass: &Pass, failure: Incident) -> Option<Reason> {
         let (trace, step) = (self.trace, failure.event);
         if let Some(done) = self.done_without_waiting(pass, step) {
-            return match trace.is_ack(done) {
-                true => say!(trace, [step, done] => why_not_awaited_ack(clause(failure), step(step), who(step))),
-                false => {
-                    say!(trace, [step, done] => why_not_awaited(clause(failure), step(done), step(step), who(step)))
-                }
-            };
+            return say!(trace, [step, done] => why_not_awaited(clause(failure), step(done), step(step), who(step)));
         }
         let message = trace.received(step).map(|(_, message)| message);
         let is_own = |id: EventId| message.is_none_or(|message| trace.concerns(id, message));
-        if let Some(ack) = pass.first_step(|id| *id > step && trace.is_ack(*id) && is_own(*id)) {
+        if let Some(ack) =
+            pass.first_step(|id| *id > step && trace.is_ack(*id) && trace.error_class(*id).is_none() && is_own(*id))
+        {
             return say!(trace, [step, ack] => why_acked_after_failure(clause(failure)));
         }
         if let Some((by, row)) = self.closed().filter(|(by, _)| *by > step && pass.steps.contains(by)) {
@@ -115,44 +112,19 @@ impl LostItem<'_, '_> {
         }
         // Not lost here: the queue redelivers or gives up the message, or the next poll finds the row.
         let is_returned = |id: &EventId| trace.is_nack(*id) && is_own(*id);
-        if pass.message.is_some() && (is_failed || pass.steps.iter().any(is_returned)) || self.is_taken_again(step) {
+        if pass.message.is_some() && (is_failed || pass.steps.iter().any(is_returned)) || self.is_tried_again(step) {
             return None;
         }
         // A retry from memory ends with the process.
         match trace.process_end(pass.instance, step, EventId::MAX) {
-            Some(end) if self.is_retried(step) => {
+            Some(end) if trace.is_in_loop(step) && pass.outlasts(end - 1) || trace.writes_memory(pass) => {
                 Some(say!(trace, [end, step] => why_retry_forgotten(clause(failure), who(step)))?.naming(end))
             }
             Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end) => {
                 say!(trace, [end, step] => why_forgotten(clause(crash)))
             }
-            _ => say!(trace, [step] => why_not_retried(clause(failure), plain(trace.times_failed(step))))
-                .filter(|_| !self.is_tried_again(step)),
+            _ => self.not_retried(failure),
         }
-    }
-
-    /// True if the same step was executed for the item again, in another pass.
-    fn is_taken_again(&self, step: EventId) -> bool {
-        let trace = self.trace;
-        let mut steps = self.journey.steps_backwards();
-        trace.row_taken(step).is_some()
-            && steps.any(|(_, id)| !trace.is_same_pass(id, step) && trace.is_same_step(id, step))
-    }
-
-    /// True if the service can retry a step without a restart: the step is in a loop, or the service has variables in memory.
-    fn is_retried(&self, step: EventId) -> bool {
-        let trace = self.trace;
-        let service = trace.who(step).and_then(|who| trace.service(who));
-        let Some((service, detail)) = service.zip(trace.history.step(step)) else {
-            return false;
-        };
-        // A `for` goes on with the next item.
-        let is_for = |start: &Pc| matches!(service.code.get(*start as usize), Some(Instruction::ForNext { .. }));
-        let is_around = |(end, instruction): (Pc, &Instruction)| match instruction {
-            Instruction::Jump(start) => (*start..end).contains(&detail.pc) && !is_for(start),
-            _ => false,
-        };
-        !service.memory.is_empty() || (0..).zip(&service.code).any(is_around)
     }
 
     /// The broker confirmed the message and did not store it.
@@ -238,6 +210,7 @@ impl LostItem<'_, '_> {
             return trace.never_committed(step);
         };
         match incident {
+            Some(incident) if let Some(reason) = self.keeps_failing(incident) => Some(reason),
             Some(incident) if self.is_cause_committed(pass, end) => {
                 let table = self.cause()?.relation;
                 say!(trace, [end, step] => why_rolled_back_after_commit(clause(incident), place(table), step(step)))

@@ -140,10 +140,9 @@ impl LostItem<'_, '_> {
         if let Some(failure) = before().find(has_failed).and_then(|id| trace.failure(id)) {
             return say!(trace, [failure.event, ack] => why_acked_after_failure(clause(failure)));
         }
-        if let Some(end) = trace
-            .interruption_after(ack)
-            .filter(|end| self.had_work_left(ack, end.event))
-        {
+        let caught = || trace.failure(trace.pass_at(ack)?.first_step(|id| *id > ack && has_failed(id))?);
+        let end = trace.interruption_after(ack).or_else(caught);
+        if let Some(end) = end.filter(|end| self.had_work_left(ack, end.event)) {
             let reason = say!(trace, [end.event, ack] => why_acked_before(clause(end), who(ack)))?;
             let has_given_up = matches!(trace.kind(end.event), Some(EventKind::PassFailed { .. }));
             let reason = reason.led_by(self.read_too_early().filter(|_| has_given_up));
@@ -191,13 +190,10 @@ impl LostItem<'_, '_> {
             _ => trace.row_that_refused(id)?,
         };
         // A handler that went on to its work has not taken the message for a duplicate.
-        let works =
-            |step: &EventId| *step > id && trace.request(*step).is_some_and(|request| self.routes.reaches(request));
-        if trace
-            .pass(id)
-            .iter()
-            .any(|step| works(step) && trace.concerns(*step, message))
-        {
+        let works = |step: &EventId| trace.changed(*step).next().is_some() || !trace.facts_of(*step).is_empty();
+        let is_work =
+            |step: &EventId| *step > id && !trace.is_ack(*step) && works(step) && trace.concerns(*step, message);
+        if trace.pass(id).iter().any(is_work) {
             return None;
         }
         let written = trace
@@ -219,7 +215,7 @@ impl LostItem<'_, '_> {
         }
         let insert = trace.changer(written, row).unwrap_or(written);
         let reason = match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
-            true if first == Some(message) => None,
+            true if first.is_none_or(|first| first == message) => None,
             true => say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id))),
             false => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
         };

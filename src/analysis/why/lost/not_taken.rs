@@ -61,8 +61,8 @@ impl<'s> LostItem<'_, 's> {
                 let is_own = trace.touches(*id).is_some_and(|(table, _)| table == row.relation);
                 *id < committed && is_own && trace.rows(*id) == Some(0) && !trace.is_same_pass(*id, committed)
             })?;
-            let is_other_service = !trace.is_same_service(trace.who(read)?, trace.who(committed)?);
-            (is_other_service && !self.is_found_by(read, row)).then_some(())?;
+            let is_other_block = trace.block(trace.pass_at(read)?) != trace.block(trace.pass_at(committed)?);
+            (is_other_block && !self.is_found_by(read, row)).then_some(())?;
             say!(trace, [read, committed] => why_read_too_early(place(row.relation), step(read), who(read)))
         })
     }
@@ -155,11 +155,15 @@ impl<'s> LostItem<'_, 's> {
         let last = *self.journey.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
         let by = trace.last_change(last)?;
         let (writing_block, pc) = (trace.block(trace.pass_at(by)?)?, trace.history.step(by)?.pc);
+        let mut others = TriggerBlock::all(trace.program).filter(|block| *block != writing_block);
         let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != writing_block);
+        // A handler can return the row to a service that has a route.
+        let is_handler = |block: TriggerBlock| matches!(block.kind(trace.program), TriggerKind::Handle { .. });
+        let is_served = others.any(|block| is_handler(block) && block.inputs(trace.program).contains(&last.relation));
         let mut later = writing_block.steps(trace.program).filter(|(other, ..)| *other > pc);
         let leads_on = last.relation == self.effect.source() || later.any(|(.., step)| self.routes.leads_on(step));
         let is_once = !writing_block.polls(trace.program) && !self.was_in_memory(by);
-        (is_once && !leads_on && !self.journey.entries.iter().any(is_taken)).then_some(())?;
+        (is_once && !is_served && !leads_on && !self.journey.entries.iter().any(is_taken)).then_some(())?;
         say!(trace, [by] => why_no_route(place(self.effect), place(last.relation), who(by)))
     }
 }

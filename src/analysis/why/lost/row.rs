@@ -34,15 +34,8 @@ impl LostItem<'_, '_> {
                 let reason = say!(trace, [by, claim, read] => why_closed_after_change(write(&write)))?;
                 return Some(reason.and(trace.state_write(trace.last_write(row, &[], claim + 1))));
             }
-            // The poller of a later stage only went on with a row that was marked before its work.
-            let is_later_stage =
-                self.sends_elsewhere(by) && self.is_taker(trace.changer(claim, row).unwrap_or(claim), row);
-            if let Some(end) = trace.interruption_after(claim).filter(|_| is_later_stage) {
-                let write = trace.last_write(row, &[], claim + 1)?;
-                return say!(trace, [end.event, claim] => why_closed_before(clause(end), write(&write)));
-            }
-            if let Some(write) = trace.excluding_write(row, &trace.statements_on(row)) {
-                return say!(trace, [by, claim] => why_nobody_asks_since(write(&write)));
+            if let Some((reason, Some(_))) = trace.unwanted_state(row) {
+                return Some(reason.and_shows(claim));
             }
         }
         let is_work = |id| trace.request(id).is_some_and(|own| self.routes.reaches(own)) && trace.failure(id).is_none();
@@ -54,30 +47,20 @@ impl LostItem<'_, '_> {
             // Leave this to `error_not_retried`, which is more specific.
             None if self.error_not_retried().is_some() => None,
             None if is_taker => {
-                Some(say!(trace, [by] => why_closed_without_effect(place(table), who(by)))?.and(self.left_out()))
+                let write = trace.last_write(row, &[], by + 1)?;
+                Some(say!(trace, [by] => why_closed_without_effect(write(&write)))?.and(self.left_out()))
             }
             None => None,
         }
     }
 
-    /// True if the pass of a step has published or called something that does not lead to the effect.
-    fn sends_elsewhere(&self, step: EventId) -> bool {
-        let sends = |request: &Request| {
-            matches!(
-                request,
-                Request::Publish { .. } | Request::CallOutside { .. } | Request::CallService { .. }
-            ) && !self.routes.leads_on(request)
-        };
-        self.trace
-            .pass(step)
-            .iter()
-            .any(|id| self.trace.request(*id).is_some_and(sends))
-    }
-
-    /// True for a step of a block that takes items from the row's table towards the effect, or that made the row.
+    /// True for a step of a block that takes items from the row's table, and has a step that hands them on from there.
     fn is_taker(&self, step: EventId, row: Entry) -> bool {
         let block = self.trace.pass_at(step).and_then(|pass| self.trace.block(pass));
-        self.routes.takers(row.relation).any(|taker| Some(taker) == block)
+        let (program, mut takers) = (self.trace.program, self.routes.takers(row.relation));
+        let hands_on = |own| self.routes.leads_on(own) && !program.written_by(own).contains(&row.relation);
+        let works = |(_, _, own)| self.routes.reaches(own) || hands_on(own);
+        takers.any(|taker| Some(taker) == block && taker.steps(program).any(works))
     }
 
     /// The last commit that deleted a row of the item or hid it from its readers, unless the item was forwarded before.

@@ -1,22 +1,12 @@
 //! The conditions of a statement on one table.
 
-use super::super::trace_query::TraceQuery;
-use crate::analysis::journey::Entry;
-use crate::base::fact::EventId;
-use crate::model::expression::{Expr, Operator};
-use crate::model::program::Relation;
+use super::{Program, Relation};
+use crate::base::value::Value;
+use crate::model::expression::{Expr, Function, Operator};
 use crate::model::sql::Statement;
 
-impl TraceQuery<'_> {
-    /// The columns of a row that the conditions of a step read.
-    pub fn columns_of_condition(&self, step: EventId, row: Entry) -> Vec<u16> {
-        let statement = self.statement(step);
-        statement.map_or_else(Vec::new, |statement| condition_columns(statement, row.relation))
-    }
-}
-
 /// Visits each `where` on a table: that of the statement, and those of its selects.
-pub(super) fn visit_conditions<'e>(statement: &'e Statement, on: Relation, each: &mut dyn FnMut(&'e Expr)) {
+pub(crate) fn visit_conditions<'e>(statement: &'e Statement, on: Relation, each: &mut dyn FnMut(&'e Expr)) {
     let mut selects = statement.selects();
     let inner = std::iter::from_fn(|| selects.pop().inspect(|select| selects.extend(select.selects())));
     let inner = inner.map(|select| select.first_table().zip(select.filter.as_ref()));
@@ -38,7 +28,7 @@ fn filter_of(statement: &Statement) -> Option<(u16, &Expr)> {
 }
 
 /// The columns of a table that the conditions of a statement read.
-pub(in super::super) fn condition_columns(statement: &Statement, table: Relation) -> Vec<u16> {
+pub(crate) fn condition_columns(statement: &Statement, table: Relation) -> Vec<u16> {
     let mut columns = Vec::new();
     visit_conditions(statement, table, &mut |part| {
         if let Expr::Column { depth: 0, column } = part {
@@ -49,8 +39,8 @@ pub(in super::super) fn condition_columns(statement: &Statement, table: Relation
 }
 
 /// True for statements such as `update … where id = :row.id`. They belong to a pass that has the row already.
-pub(in super::super) fn is_by_key(trace: &TraceQuery<'_>, table: Relation, statement: &Statement) -> bool {
-    let Some(((_, filter), schema)) = filter_of(statement).zip(trace.program.table_schema(table)) else {
+pub(crate) fn is_by_key(program: &Program, table: Relation, statement: &Statement) -> bool {
+    let Some(((_, filter), schema)) = filter_of(statement).zip(program.table_schema(table)) else {
         return false;
     };
     let mut by_key = false;
@@ -65,11 +55,31 @@ pub(in super::super) fn is_by_key(trace: &TraceQuery<'_>, table: Relation, state
     by_key
 }
 
-/// True for a condition such as `id > :last`.
-pub(in super::super) fn reads_behind(statement: &Statement, table: Relation) -> bool {
+/// True if a part of a statement's conditions on a table is like this.
+fn has_condition(statement: &Statement, table: Relation, is_it: impl Fn(&Expr) -> bool) -> bool {
     let mut found = false;
-    visit_conditions(statement, table, &mut |part| {
-        found |= matches!(part, Expr::Binary(Operator::Greater | Operator::GreaterOrEqual, ..));
-    });
+    visit_conditions(statement, table, &mut |part| found |= is_it(part));
     found
+}
+
+/// True for a condition such as `id > :last`.
+pub(crate) fn reads_behind(statement: &Statement, table: Relation) -> bool {
+    has_condition(statement, table, |part| {
+        matches!(part, Expr::Binary(Operator::Greater | Operator::GreaterOrEqual, ..))
+    })
+}
+
+/// True for a condition such as `state = 'new'` with this value.
+pub(crate) fn asks_for(statement: &Statement, table: Relation, value: &Value) -> bool {
+    let is_value = |own: &Expr| matches!(own, Expr::Literal(own) if own == value);
+    has_condition(
+        statement,
+        table,
+        |part| matches!(part, Expr::Binary(Operator::Equal, _, own) if is_value(own)),
+    )
+}
+
+/// True for a condition such as `run_at <= now()`.
+pub(crate) fn compares_time(statement: &Statement, table: Relation) -> bool {
+    has_condition(statement, table, |part| matches!(part, Expr::Call(Function::Now, ..)))
 }

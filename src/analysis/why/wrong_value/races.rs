@@ -1,0 +1,100 @@
+//! Reasons in which a pass acted on a read that another pass made outdated: a lost update, write skew, check-then-act.
+
+use super::super::case::Case;
+use super::super::changes::entry_of;
+use super::super::reason::Reason;
+use super::super::trace_query::{TableAccess, TraceQuery};
+use super::{COMPARED_MAX, writes};
+use crate::analysis::journey::Entry;
+use crate::analysis::verdict::FindingDetails;
+use crate::base::fact::EventId;
+
+/// A pass went from `read` to `act`. Another pass had begun by then, and committed its change `by` of `row` after that read.
+struct Race {
+    read: EventId,
+    act: EventId,
+    by: EventId,
+    row: Entry,
+}
+
+/// The races that led to these steps.
+fn races<'a>(trace: &'a TraceQuery<'_>, acts: Vec<EventId>) -> impl Iterator<Item = Race> + 'a {
+    let reads = acts
+        .into_iter()
+        .flat_map(|act| trace.before(act).rev().map(move |read| (read, act)));
+    reads.flat_map(move |(read, act)| {
+        let table = trace.touches(read).filter(|(_, access)| *access == TableAccess::Reads);
+        let facts = table
+            .into_iter()
+            .flat_map(|(table, _)| trace.written(table).map(move |fact| (table, fact)));
+        let later = facts
+            .filter(move |(_, fact)| fact.stamp.event > read)
+            .take(COMPARED_MAX);
+        later.filter_map(move |(table, fact)| {
+            let (by, row) = (trace.writer(table, fact)?, entry_of(table, fact));
+            let is_beside = !trace.is_same_pass(by, act) && trace.pass(by)[0] < act;
+            (is_beside && matters(trace, read, row)).then_some(Race { read, act, by, row })
+        })
+    })
+}
+
+/// True if a select found the row, or would find it now. For an aggregate, no conditions are available to test.
+fn matters(trace: &TraceQuery<'_>, read: EventId, row: Entry) -> bool {
+    let mut uses = trace.statements_on(row);
+    uses.retain(|used| Some((used.instance, used.step)) == trace.who(read).zip(trace.step_of(read)));
+    trace.finds(read, row) || uses.is_empty() || uses.iter().any(|used| used.unmet.is_empty())
+}
+
+fn writing_steps(case: &Case<'_, '_>) -> Vec<EventId> {
+    writes(case).into_iter().map(|write| write.step).collect()
+}
+
+/// Both passes read the table before they wrote, and `is_it` holds for a row that the other one wrote and one that this one wrote.
+fn both_looked(case: &Case<'_, '_>, is_it: fn(Entry, Entry) -> bool) -> Option<Reason> {
+    let trace = case.trace;
+    races(trace, writing_steps(case)).find_map(|Race { read, act, by, row }| {
+        let (commit, own) = (trace.took_effect_at(by), trace.took_effect_at(act));
+        let mut others = trace.pass(by).into_iter().flat_map(|id| trace.changed(id));
+        let collides = others.any(|other| trace.changed(act).any(|own| is_it(other, own)));
+        let has_looked = trace.before(by).any(|id| trace.reads(id, row.relation));
+        say!(trace, [read, commit, own] => why_race(rival(act, by), place(row.relation), who(by)))
+            .filter(|_| commit < own && collides && has_looked)
+    })
+}
+
+pub(in super::super) fn lost_update(case: &Case<'_, '_>) -> Option<Reason> {
+    both_looked(case, |one, other| one == other)
+}
+
+/// Each pass wrote a row of its own, as in a double booking.
+pub(in super::super) fn write_skew(case: &Case<'_, '_>) -> Option<Reason> {
+    both_looked(case, |one, other| one != other && one.relation == other.relation)
+}
+
+/// A pass wrote a value that came from a row which another pass had changed since.
+pub(in super::super) fn old_value(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, steps) = (case.trace, writing_steps(case).into_iter().rev().collect());
+    // An old value cannot explain a row that is missing.
+    let has_row = !matches!(case.finding.details, FindingDetails::Disagreement { effect: None, .. });
+    let Race { read, act, by, row } = races(trace, steps).find(|race| {
+        has_row
+            && race.by < race.act
+            && trace.finds(race.read, race.row)
+            && trace.journeys.sources_of(race.act).contains(&race.row)
+    })?;
+    let reason = say!(trace, [act, read, by] => why_old_value(rival(by, act), place(row.relation), who(act)))?;
+    // The other pass has asked for the work again, in vain.
+    let (pass, mut asked) = (trace.pass_at(act)?, trace.pass(by).into_iter());
+    let refused = asked.find_map(|id| Some((id, trace.row_that_refused(id).filter(|job| trace.had_row(pass, *job))?)));
+    let Some((id, job)) = refused else { return Some(reason) };
+    Some(reason.and(say!(trace, [id] => why_key_exists(place(job.relation), step(id), who(id)))))
+}
+
+/// Any race before a write of the promised relation, or before another effect of the journey.
+pub(in super::super) fn outdated_read(case: &Case<'_, '_>) -> Option<Reason> {
+    let (trace, own) = (case.trace, case.journey.events.iter().copied());
+    let effects = own.filter(|id| trace.changed(*id).next().is_some() || !trace.facts_of(*id).is_empty());
+    let acts = effects.chain(writing_steps(case)).rev().take(COMPARED_MAX);
+    let Race { read, act, by, row } = races(trace, acts.collect()).next()?;
+    say!(trace, [read, by, act] => why_outdated_read(rival(by, act), place(row.relation), step(act), who(act)))
+}
