@@ -178,9 +178,9 @@ event-disconnected-no-ack = { $broker } closes the connection of { $who }: a del
 event-disconnected-stale = { $broker } closes the connection of { $who }: it acknowledged a delivery that had ended
 # Arguments: $failure, $line, $who
 event-aborted = { $who } aborts this run of the handler at line { $line }: { $failure }
-event-idle = { $who } has nothing to do
+event-idle = { $who } polls and gets no work
 # Arguments: $polls, $until, $who
-event-idle-long = { $who } has nothing to do, { $polls } polls until { $until }
+event-idle-long = { $who } gets no work from { $polls } polls until { $until }
 # Arguments: $message, $queue
 event-lease-expired = Message { $message } of { $queue } is not acknowledged in time: it is ready again
 # Arguments: $message, $queue

@@ -218,7 +218,7 @@ fn the_result_says_that_no_repair_was_found() {
             .findings
             .notes
             .iter()
-            .any(|note| note.text.starts_with("The search found no change"))
+            .any(|note| note.text.starts_with("No known change"))
     );
 }
 

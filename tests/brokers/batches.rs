@@ -133,11 +133,7 @@ fn an_explanation_is_about_its_own_message_of_the_batch() {
     );
     let swallowed = format!("{EACH}      on error skipped = true\n    ack ms");
     let text = waiting("\n  queue q", &swallowed, &format!("refuse W.call-bank.2\n{ONCE}"));
-    assert!(
-        why(&text).contains("acknowledged the message all the same"),
-        "{}",
-        why(&text)
-    );
+    assert!(why(&text).contains("was acknowledged all the same"), "{}", why(&text));
 }
 
 #[test]

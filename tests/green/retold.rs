@@ -28,11 +28,6 @@ fn said(text: &str) -> String {
 #[test]
 fn a_result_says_what_its_run_shows() {
     let wrong = [
-        (
-            "poll-breaks-constraint",
-            "violates check constraint",
-            "leaves it as it is",
-        ),
         ("unblocking-not-reached", "state = 'blocked'", "no service looks"),
         ("release-by-key", "state = 'ACQUIRED'", "no service looks"),
         ("three-children-in-loop", "more than once in one pass", "new id"),
@@ -69,7 +64,7 @@ fn a_result_says_what_its_run_shows() {
             "Without that",
         ),
         ("job-waits-past-next-poll", "Scheduler", "still working"),
-        ("claim-finds-itself", "Cron", "for the last time"),
+        ("claim-finds-itself", "makes no progress", "for the last time"),
         ("crash-during-sleep", "during step “throttle”", "before step"),
         ("delete-by-customer", "has nothing for it", "came first"),
         (
@@ -107,9 +102,7 @@ fn a_result_says_what_its_run_shows() {
 }
 
 #[test]
-fn the_trace_shows_a_failing_poll_and_no_rows_for_a_returned_number() {
-    let (_, out) = command(&["trace"], &text("poll-breaks-constraint"));
-    assert!(out.contains("violates check constraint"), "{out}");
+fn the_trace_shows_no_rows_for_a_returned_number() {
     let returns = "scenario s\nservice A\n  at 0s call B.hook()\nservice B\n  handle hook() return 200\n";
     let (_, out) = command(&["trace"], returns);
     assert!(out.contains("A: call-B-hook") && !out.contains("rows"), "{out}");

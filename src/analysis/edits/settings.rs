@@ -24,7 +24,17 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
     let numbers = all_numbers(text, scenario);
     // The user cannot configure how long work takes.
     let is_set = |kind| !matches!(kind, NumberKind::Takes | NumberKind::Sleep | NumberKind::Circumstance);
-    for number in numbers.iter().filter(|number| is_set(number.kind)).take(NUMBERS_MAX) {
+    // Nor can the user decide how often inputs come.
+    let is_input = |line: u32| {
+        text.lines()
+            .nth(line as usize - 1)
+            .is_some_and(|own| own.trim_start().starts_with("at "))
+    };
+    for number in numbers
+        .iter()
+        .filter(|number| is_set(number.kind) && !(number.kind == NumberKind::Every && is_input(number.line)))
+        .take(NUMBERS_MAX)
+    {
         // Rarer polls and fewer attempts only make a failure less likely, and a shorter lease can end during any work.
         let may_cure = |value: &i64| match number.kind {
             NumberKind::Every => Some(*value) < number.value,

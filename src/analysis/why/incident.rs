@@ -108,8 +108,8 @@ fn step_clause(words: &ReasonWords<'_, '_>, id: EventId, outcome: &StepOutcome) 
         StepOutcome::RequestLost { .. } => texts::why_request_lost(language, &step, &who),
         StepOutcome::ReplyLost { .. } => texts::why_reply_lost(language, &step, &who),
         StepOutcome::Failed(failure) => {
-            let end = trace.end_of_callee(id);
-            let error = end.map_or_else(|| describe::failure(failure, language), |end| words.aside(end));
+            let end = trace.end_of_callee(id).map(|end| words.aside(|| words.clause(end)));
+            let error = end.unwrap_or_else(|| describe::failure(failure, language));
             texts::why_step_failed(language, &error, &step, &who)
         }
         StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held => return None,

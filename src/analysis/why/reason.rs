@@ -2,7 +2,6 @@
 //!
 //! All names enter a sentence through [`ReasonWords`], which records them. So the checks see exactly the names that the reader sees.
 
-use super::incident::Incident;
 use super::trace_query::TraceQuery;
 use crate::analysis::describe::{self, StepWords};
 use crate::analysis::journey::{Entry, ItemId};
@@ -249,12 +248,12 @@ impl ReasonWords<'_, '_> {
         }))
     }
 
-    /// An incident of a called service. That service may be outside the journey, so it is exempt from that check.
-    pub fn aside(&self, incident: Incident) -> String {
+    /// Words about a called service. That service may be outside the journey, so it is exempt from that check.
+    pub fn aside(&self, words: impl FnOnce() -> String) -> String {
         let count = self.named.borrow().instances.len();
-        let clause = self.clause(incident);
+        let words = words();
         self.named.borrow_mut().instances.truncate(count);
-        clause
+        words
     }
 
     pub fn note_incident(&self, incident: EventId) {

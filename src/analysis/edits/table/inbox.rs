@@ -1,6 +1,5 @@
 //! Edits that make a consumer detect a repeated message.
 
-use super::super::reading::does;
 use super::editable::{Editable, name_before_columns, tables};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
 use crate::model::program::{Destination, Program, Request, Service};
@@ -125,7 +124,7 @@ fn keyed_by_consumer(editable: &Editable<'_>, name: &str, table: &Block<'_>) -> 
         let looks = service
             .descendants()
             .into_iter()
-            .filter(|line| does(line, &["select"]) && !line.words.has("or"));
+            .filter(|line| line.words.request().begins("select") && !line.words.has("or"));
         let conditions = looks.filter_map(|line| line.words.behind(&format!("from {name} where")));
         splices.extend(conditions.map(|own| before(own, format!("consumer = '{}' and ", service.name()))));
     }

@@ -94,12 +94,9 @@ impl EndedDelivery<'_, '_> {
     fn process_ended(&self) -> Option<Reason> {
         let trace = self.trace;
         let end = trace.process_end(self.pass.instance, self.one, self.until + 1)?;
-        let is_acked = self
-            .pass
-            .has_step(|id| trace.is_ack(id) && trace.concerns(id, self.message));
         match trace.interruption(self.one).filter(|incident| incident.event == end) {
             Some(crash) => say!(trace, [end] => why_redelivered(clause(crash))),
-            None if is_acked => None,
+            None if self.is_acked() => None,
             None => Some(say!(trace, [end] => why_stopped_before_ack(who(end)))?.naming(end)),
         }
     }
@@ -142,12 +139,14 @@ impl EndedDelivery<'_, '_> {
             |event| matches!(event.kind, EventKind::Down { party, .. } if party == broker),
         )?;
         // A lease that runs to its end has outlasted the outage.
-        self.released.filter(|id| !self.is_lease_end(*id))?;
+        matches!(trace.kind(self.released?)?, EventKind::Returned { .. }).then_some(())?;
         Some(say!(trace, [down] => why_broker_down(party(broker), who(self.one)))?.naming(down))
     }
 
-    fn is_lease_end(&self, id: EventId) -> bool {
-        matches!(self.trace.kind(id), Some(EventKind::LeaseEnded { .. }))
+    fn is_acked(&self) -> bool {
+        let trace = self.trace;
+        self.pass
+            .has_step(|id| trace.is_ack(id) && trace.concerns(id, self.message))
     }
 
     /// A frozen process keeps its connection, its lease or its partitions only for a time.
@@ -202,8 +201,9 @@ impl EndedDelivery<'_, '_> {
         let begun = self.pass.steps.first().and_then(|id| trace.event(*id));
         let begun = begun.map(|event| event.sent_at);
         let reason = match begun {
+            _ if !self.pass.outlasts(expired) && self.is_acked() => None,
             _ if !self.pass.outlasts(expired) => return say!(trace, [expired] => why_not_acknowledged(who(who))),
-            _ if !self.is_lease_end(expired) => None,
+            _ if !matches!(trace.kind(expired)?, EventKind::LeaseEnded { .. }) => None,
             Some(begun) if begun > ended_at => {
                 say!(trace, [expired] => why_lease_expired_prefetched(lease(), who(who)))
             }

@@ -74,11 +74,7 @@ impl Kernel<'_> {
         let Some(task) = self.world.tasks.get(&id).asserted() else {
             return;
         };
-        // A statement that breaks a constraint has found a row, too.
-        let has_rows = match answer {
-            Err(failure) => matches!(failure.class, ErrorClass::Duplicate | ErrorClass::Error),
-            Ok(_) => rows_of(answer).is_some_and(|rows| rows > 0),
-        };
+        let has_rows = rows_of(answer).is_some_and(|rows| rows > 0);
         let decides = self
             .request_of(task)
             .is_some_and(|request| poll_activity(request) == PollActivity::WithRows);
