@@ -247,7 +247,7 @@ why-ack-of-duplicate = { $who } took the message for a duplicate and acknowledge
 # Arguments: $cause, $place, $who
 why-recorded-alone = { $who } committed the row in { $place } before the work was done. { $cause }, so the next delivery was taken for a duplicate.
 # Arguments: $other, $place, $who
-why-key-taken = { $other } had stored the same key in { $place }, so { $who } took its first delivery for a duplicate.
+why-key-taken = { $other } had stored the same key in { $place }, so { $who } took its message for a duplicate.
 # Arguments: $place, $who
 why-key-of-other-message = { $who } had stored the same key in { $place } for another message, so it took this one for a duplicate.
 why-same-id = Both messages have the id { $key }.

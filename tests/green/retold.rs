@@ -73,6 +73,11 @@ fn a_result_says_what_its_run_shows() {
             "will process",
         ),
         ("finish-without-fence", "At the end", "skipped the rows"),
+        (
+            "reservation-shorter-than-job",
+            "took over the row",
+            "outside a transaction",
+        ),
         ("shared-row-of-two-groups", "never reaches", "duplicate"),
         ("writer-and-poller-both-work", "Gateway ran the insert", "still meets"),
         ("reload-on-each-spend", "has a new idem_key", "still meets"),
@@ -162,6 +167,13 @@ fn an_offer_names_what_its_change_costs() {
 fn a_shared_inbox_gets_its_consumer_in_the_check_too() {
     let all = offers(&text("shared-inbox-checked-first"));
     assert_eq!(all.first().map(|offer| &*offer.edits), Some(&["inbox-key"][..]));
+}
+
+#[test]
+fn an_inbox_stores_no_other_id_than_that_of_the_message() {
+    for offer in offers(&text("helper-gets-order-id")) {
+        assert!(!offer.text.contains(":id::text"), "{}", offer.text);
+    }
 }
 
 #[test]

@@ -150,7 +150,7 @@ expect lost
     let found = explained(text);
     assert_eq!(
         found.conclusion,
-        "Doer had stored the same key in the table “seen”, so Noter took its first delivery for a duplicate."
+        "Doer had stored the same key in the table “seen”, so Noter took its message for a duplicate."
     );
     let steps = found.steps();
     for step in ["Doer.insert-seen.1", "Doer.commit.1", "Noter.insert-seen.1"] {

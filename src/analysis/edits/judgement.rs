@@ -40,10 +40,17 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
             .filter(|verdict| **verdict == Verdict::Unknown)
             .count()
     };
+    let losses = |own: &Swept| {
+        own.failing
+            .iter()
+            .filter(|verdict| verdict.kind() == Some(Lost))
+            .count()
+    };
     // Verdicts sort worst first, so the greater one is better.
     after.iter().all(is_allowed)
         && !worsens_own_run(original, design, may_repeat)
         && answers_own_failure(original, design)
+        && losses(design) * original.count.points <= losses(original) * design.count.points
         && unknown(design) <= unknown(original)
         && design.worst() != Verdict::Unknown
         && (design.worst() > original.worst()

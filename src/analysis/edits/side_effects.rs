@@ -5,7 +5,8 @@ use crate::base::value::{Millis, Name};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::model::program::conditions::is_by_key;
-use crate::model::program::{Instruction, Party, Pc, Program, Relation, Request, Service};
+use crate::model::program::routes::is_begun_before;
+use crate::model::program::{Party, Program, Relation, Request, Service};
 use crate::model::sql::Statement;
 
 /// Work that takes at least this long is slow.
@@ -133,23 +134,4 @@ fn locked_by(request: &Request, program: &Program) -> Vec<Relation> {
         }
         _ => program.written_by(request),
     }
-}
-
-/// True if a transaction of the trigger is open at this instruction. A poll records no step until it has found a row.
-fn is_begun_before(service: &Service, pc: Pc) -> bool {
-    let entries = service.triggers.iter().map(|trigger| trigger.entry);
-    let entry = entries.filter(|entry| *entry <= pc).max().unwrap_or(pc);
-    let mut earlier = service.code[entry as usize..pc as usize].iter().rev();
-    let is_begin = earlier.find_map(|instruction| match instruction {
-        Instruction::Step {
-            request: Request::Sql { statement, .. },
-            ..
-        } => match statement {
-            Statement::Begin(_) => Some(true),
-            Statement::Commit => Some(false),
-            _ => None,
-        },
-        _ => None,
-    });
-    is_begin == Some(true)
 }

@@ -81,13 +81,11 @@ impl<'a, 's> Case<'a, 's> {
             let never = say!(trace, [] => why_never_changed(place(whole))).filter(|_| last.is_none());
             return reason.or(never).unwrap_or_default();
         }
-        let mut reason = say!(trace, [] => why_journey_cut())
-            .filter(|_| trace.journeys.is_cut())
-            .unwrap_or_default();
-        reason
-            .events
-            .extend(self.journey.events.iter().rfind(|id| trace.request(**id).is_some()));
-        reason
+        let last = self.journey.events.iter().rfind(|id| trace.request(**id).is_some());
+        let cut = say!(trace, [] => why_journey_cut()).filter(|_| trace.journeys.is_cut());
+        last.into_iter()
+            .copied()
+            .fold(cut.unwrap_or_default(), Reason::and_shows)
     }
 }
 

@@ -10,6 +10,7 @@ use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::{Pass, PassOutcome, UnmetCondition, UsedStatement};
 use crate::model::expression::{ErrorClass, Expr, is_true};
 use crate::model::program::conditions::condition_columns;
+use crate::model::program::routes::is_begun_before;
 use crate::model::program::{CAUSE, EFFECT, FollowStart, Relation, Request, TransactionAction, TriggerKind};
 use crate::model::sql::Statement;
 
@@ -188,7 +189,9 @@ impl<'a> TraceQuery<'a> {
             is_begin(*step) || ends && (*step < id || self.failure(id).is_none())
         };
         let boundary = self.up_to(id).rfind(is_boundary);
-        boundary.is_some_and(|boundary| is_begin(boundary) && self.failure(boundary).is_none())
+        let in_code = || Some(is_begun_before(self.service(self.who(id)?)?, self.history.step(id)?.pc));
+        let in_trace = boundary.map(|own| is_begin(own) && self.failure(own).is_none());
+        in_trace.or_else(in_code) == Some(true)
     }
 
     /// The table in which a follower stores its position.

@@ -6,7 +6,7 @@ use crashpoint::base::fact::{Change, Fact, INITIAL};
 use crashpoint::engine::simulation::trace::StepOutcome as Outcome;
 use crashpoint::engine::simulation::{Pass, PassOutcome};
 use crashpoint::model::expression::ErrorClass;
-use crashpoint::model::program::{Relation, Request};
+use crashpoint::model::program::{Instruction, Relation, Request};
 use crashpoint::model::sql::{Isolation, LockWait, Select, Statement};
 
 pub const FACTS: &[(&str, FactTest)] = &[
@@ -195,9 +195,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.passes()
             .any(|pass| s.commits(pass).is_empty() && !pass.steps.is_empty())
     }),
-    ("WHO locked the row in PLACE outside a transaction", |s| {
-        s.passes().any(|pass| locks_alone(s, pass))
-    }),
+    ("WHO locked the row in PLACE outside a transaction", locks_alone),
     ("WHO skipped the rows in", |s| {
         has_select(s, |select| {
             select.lock.is_some_and(|lock| lock.wait == LockWait::SkipLocked)
@@ -406,13 +404,15 @@ fn has_select(s: &Stated<'_>, is_it: fn(&Select) -> bool) -> bool {
     })
 }
 
-fn locks_alone(s: &Stated<'_>, pass: &Pass) -> bool {
+/// A poll records no `begin` before it has found a row, so the code decides.
+fn locks_alone(s: &Stated<'_>) -> bool {
     let mut is_open = false;
-    s.steps_of(pass)
-        .filter_map(|(_, request, _)| sql(request))
-        .any(|statement| {
-            is_open = matches!(statement, Statement::Begin(_))
-                || is_open && !matches!(statement, Statement::Commit | Statement::Rollback);
-            !is_open && matches!(statement, Statement::Select(select) if select.lock.is_some())
-        })
+    let mut statements = s.code().filter_map(|instruction| match instruction {
+        Instruction::Step { request, .. } => sql(request),
+        _ => None,
+    });
+    statements.any(|statement| {
+        is_open = matches!(statement, Statement::Begin(_)) || is_open && !matches!(statement, Statement::Commit);
+        !is_open && matches!(statement, Statement::Select(select) if select.lock.is_some())
+    })
 }

@@ -27,6 +27,8 @@ pub struct MessageScope<'d> {
     pub message: Option<&'d str>,
     /// The expression that identifies the message.
     pub key: String,
+    /// False if the block only gets another field of the message, such as the id of an order.
+    pub has_id: bool,
 }
 
 pub fn consumers<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Consumer<'d>> {
@@ -58,6 +60,7 @@ impl<'d> Consumer<'d> {
             bodies: bodies_of(bodies, trigger),
             message,
             key,
+            has_id: true,
         };
         let calls = std::iter::once(trigger).chain(main_path(trigger));
         let handlers = calls.filter_map(|block| inlined(service, block));
@@ -116,6 +119,12 @@ impl<'d> MessageScope<'d> {
                 .or_else(|| parameter(&|argument| mentions(argument, root)))?
                 .to_owned(),
         };
-        Some(MessageScope { bodies, message, key })
+        let has_id = message.is_some() || arguments.iter().any(|argument| editable.code(argument) == self.key);
+        Some(MessageScope {
+            bodies,
+            message,
+            key,
+            has_id,
+        })
     }
 }

@@ -88,7 +88,7 @@ fn place_of_work<'c, 'd>(editable: &Editable<'_>, consumer: &'c Consumer<'d>) ->
     };
     let mut effects = consumer.lines().filter(|block| writes(block) || sends(block));
     effects.find(|block| !is_intake(block))?;
-    let has_rows = |place: &&MessageScope<'_>| main_path(place.body().trigger).into_iter().any(writes);
+    let has_rows = |place: &&MessageScope<'_>| place.has_id && main_path(place.body().trigger).into_iter().any(writes);
     consumer.places.iter().find(has_rows).or(consumer.places.first())
 }
 
