@@ -7,8 +7,8 @@
 //!   these variations. It may bring duplicates in exchange for something worse or for items that stay behind, and no other new kind.
 //!   The run with the faults of the text must not get worse, nor keep its failure.
 //! - No offer loses or invents an item under a kind of fault where the original did neither, or leaves one stuck or wrong where it held.
-//!   Only a partial fix may add a duplicate
-//!   under a kind of fault that the original survived. Waiting for a process that is gone for good does not count.
+//!   Only a partial fix may add a duplicate under a kind of fault that the original survived. Waiting for a process that is gone for
+//!   good does not count.
 
 use super::candidate::Swept;
 use super::offer::Caveat;

@@ -333,7 +333,7 @@ fn lease_ends_at_work(s: &Stated<'_>) -> bool {
     })
 }
 
-/// True if so many deliveries, or several, came to one pass.
+/// True if one pass received a batch of the stated size. Without a stated size, any batch of two or more counts.
 fn has_batch(s: &Stated<'_>) -> bool {
     let deliveries = s.find(|event| matches!(event.kind, Kind::Delivery { .. }));
     s.passes().any(|pass| {
