@@ -131,6 +131,7 @@ mistake-not-simulated = `{ $found }` wird nicht simuliert.
 mistake-nearest = `{ $found }` wird hier nicht simuliert. Am nächsten kommt `{ $wanted }`.
 mistake-nearest-without-product = `{ $found }` wird hier nicht simuliert. Am nächsten kommt `{ $wanted }`, das `like { $product }` aber ignoriert: Lass `like { $product }` weg und schreibe die Regeln der Queues selbst.
 mistake-other-database = `{ $found }` wird nicht simuliert: Jede `database` verhält sich wie PostgreSQL.
+mistake-foreign-table = Die Tabelle `{ $table }` liegt in der Datenbank `{ $database }`, der Rest dieser Anweisung nutzt eine andere. Verschiebe die Tabelle dorthin oder nimm eine Anweisung je Datenbank.
 mistake-other-broker = `{ $found }` wird nicht simuliert. Lass es weg und schreibe die Regeln selbst, zum Beispiel `{ $wanted }`.
 mistake-ignored-error = `{ $found }` gibt es nicht. Nach einem `on`-Block geht es ohnehin weiter: `ignored = true` ignoriert den Fehler. Was übersprungen werden soll, gehört mit in ein `try`.
 mistake-retry = `{ $found }` gibt es nicht. Schreibe `repeat 3 times` und darin ein `try`, das mit `break` endet.

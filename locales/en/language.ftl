@@ -167,6 +167,8 @@ mistake-nearest = `{ $found }` is not simulated here. The nearest is `{ $wanted 
 # Arguments: $found, $product, $wanted
 mistake-nearest-without-product = `{ $found }` is not simulated here. The nearest is `{ $wanted }`, which `like { $product }` ignores: leave `like { $product }` out, and write the rules of its queues yourself.
 mistake-other-database = `{ $found }` is not simulated: every `database` behaves as PostgreSQL.
+# Arguments: $database, $table
+mistake-foreign-table = Table `{ $table }` is in database `{ $database }`, and the rest of this statement uses another one. Move the table there, or use one statement for each database.
 # Arguments: $found, $wanted
 mistake-other-broker = `{ $found }` is not simulated. Leave it out and write the rules yourself, as in `{ $wanted }`.
 mistake-ignored-error = There is no `{ $found }`. After an `on` block the next statement runs: to ignore the error, write `ignored = true`. To skip statements, put them into one `try`.

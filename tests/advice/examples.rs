@@ -198,3 +198,22 @@ fn own_names_and_misplaced_clauses_are_not_taken_for_things_that_are_not_simulat
         );
     }
 }
+
+#[test]
+fn a_table_of_another_database_is_called_so() {
+    for line in [
+        "at 1s x = select id from outbox where id > (select p from b.pos)",
+        "at 1s x = select id from outbox join pos on p = id",
+        "follow outbox after (select p from pos) as c done",
+    ] {
+        let text = format!(
+            "scenario s\ndatabase a\n  table outbox (id int primary key)\ndatabase b\n  table pos (p int)\nservice R on a, b\n  {line}\n"
+        );
+        let errors = parse(&text).err().unwrap_or_default();
+        let said = Vec::from_iter(errors.iter().map(|error| error.text(Language::En)));
+        assert!(
+            matches!(&said[..], [one] if one.starts_with("Table `pos` is in database `b`, and the rest")),
+            "{line}: {said:?}"
+        );
+    }
+}

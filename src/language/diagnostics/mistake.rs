@@ -118,6 +118,11 @@ impl Mistake {
         Mistake::NotPostgres { found, wanted }
     }
 
+    /// A table of another database than that of its statement. The dot tells it from the name of a product.
+    pub(crate) fn foreign_table(database: &str, table: &str) -> Mistake {
+        Mistake::OtherDatabase(format!("{database}.{table}"))
+    }
+
     pub(crate) fn is_other_dialect(&self) -> bool {
         matches!(self, Mistake::NotPostgres { wanted, .. } if wanted == IMPORT)
     }
@@ -171,6 +176,9 @@ impl Mistake {
                 texts::mistake_nearest_without_product(language, found, product, wanted)
             }
             Nearest { found, wanted } => texts::mistake_nearest(language, found, wanted),
+            OtherDatabase(found) if let Some((database, table)) = found.split_once('.') => {
+                texts::mistake_foreign_table(language, &database, &table)
+            }
             OtherDatabase(found) => texts::mistake_other_database(language, found),
             OtherBroker { found, wanted } => texts::mistake_other_broker(language, found, wanted),
             IgnoredError(found) => texts::mistake_ignored_error(language, found),

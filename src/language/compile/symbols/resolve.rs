@@ -3,7 +3,7 @@
 use super::{Symbols, number};
 use crate::base::value::Name;
 use crate::language::ast::{Ident, Qualified};
-use crate::language::diagnostics::{Diagnostic, NameKind, Problem, surely_meant};
+use crate::language::diagnostics::{Diagnostic, Mistake, NameKind, Problem, surely_meant};
 use crate::model::program::Destination;
 use crate::model::sql::TableSchema;
 
@@ -127,7 +127,12 @@ impl Symbols {
                 let everywhere = (0..number(self.databases.len())).filter(wanted);
                 match (everywhere.filter_map(has).next(), service) {
                     (Some((database, _)), Some(service)) => Err(self.not_on(service, name, database)),
-                    _ => Err(self.unknown_table(databases, name, owner)),
+                    (Some((database, _)), None) => {
+                        let mistake =
+                            Mistake::foreign_table(&self.databases[usize::from(database)].name, &name.name.text);
+                        Err(Diagnostic::new(name.span(), Problem::Mistake(mistake)))
+                    }
+                    (None, _) => Err(self.unknown_table(databases, name, owner)),
                 }
             }
             (several, _) => {
