@@ -132,9 +132,9 @@ impl TraceQuery<'_> {
     /// How often a service has failed, or found no row, in the same way for the items of a failure. `None` if the run is too long to follow them.
     pub fn times_failed(&self, failure: EventId) -> Option<usize> {
         let manner = |id| match self.kind(id)? {
-            EventKind::PassFailed { line, .. } => Some((*line, None, None)),
-            _ if self.rows(id) == Some(0) => Some((1, self.step_of(id), None)),
-            _ => self.failure(id).map(|_| (0, self.step_of(id), self.error_class(id))),
+            EventKind::PassFailed { line, .. } => Some((Some(*line), None, None)),
+            _ if self.rows(id) != Some(0) && self.failure(id).is_none() => None,
+            _ => Some((None, self.step_of(id), Some((self.rows(id), self.error_class(id))))),
         };
         let work = |id| {
             (

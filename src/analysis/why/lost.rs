@@ -101,22 +101,20 @@ impl<'a, 's> LostItem<'a, 's> {
         let is_handled = |id| trace.error_class(id) == Some(ErrorClass::Duplicate) && trace.interruption(id).is_none();
         let is_open = |id| !self.succeeded_on_retry(id) && !trace.is_ack(id) && !is_handled(id);
         let failure = failures.find(|own| is_open(own.event))?;
-        let (id, reason) = (failure.event, self.not_retried(failure)?);
-        let is_last = self.keeps_failing(failure).is_none();
+        let id = failure.event;
         // A failed call or publish leaves the transaction intact.
         let commits = |later: &EventId| *later > id && !trace.facts_of(*later).is_empty();
-        match is_last && trace.is_in_transaction(id) && !trace.pass(id).iter().any(commits) {
-            true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),
-            false => Some(reason),
-        }
+        let is_rolled_back = trace.is_in_transaction(id) && !trace.pass(id).iter().any(commits);
+        self.not_retried(failure, is_rolled_back)
     }
 
-    fn not_retried(&self, failure: Incident) -> Option<Reason> {
-        let times = self.trace.times_failed(failure.event)?;
-        let reason = self.keeps_failing(failure);
-        let reason =
-            reason.or_else(|| say!(self.trace, [failure.event] => why_not_retried(clause(failure), plain(times))));
-        reason.filter(|_| !self.is_tried_again(failure.event))
+    fn not_retried(&self, failure: Incident, is_rolled_back: bool) -> Option<Reason> {
+        let (trace, id) = (self.trace, failure.event);
+        let times = trace.times_failed(id).filter(|_| !self.is_tried_again(id))?;
+        self.keeps_failing(failure).or_else(|| match is_rolled_back {
+            true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),
+            false => say!(trace, [id] => why_not_retried(clause(failure), plain(times))),
+        })
     }
 
     /// A poller that has failed several times may go on trying after the end of the run.

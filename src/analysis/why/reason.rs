@@ -213,9 +213,9 @@ impl ReasonWords<'_, '_> {
         }
     }
 
-    /// Names the writer of an entry that the item collided with. It may be outside the journey, so it is exempt from that check.
+    /// Names the writer of an entry that the item collided with.
     pub fn writer(&self, event: EventId) -> String {
-        self.needed(self.trace.who(event).map(|who| self.trace.program.instance_name(who)))
+        self.aside(|| self.who(event))
     }
 
     pub fn item(&self, item: ItemId) -> String {
@@ -248,7 +248,7 @@ impl ReasonWords<'_, '_> {
         }))
     }
 
-    /// Words about a called service. That service may be outside the journey, so it is exempt from that check.
+    /// Words about a service that may be outside the journey, such as a called one. It is exempt from that check.
     pub fn aside(&self, words: impl FnOnce() -> String) -> String {
         let count = self.named.borrow().instances.len();
         let words = words();

@@ -84,6 +84,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Rests, leftover::row),
     (JourneyShape::Rests, leftover::message),
     (JourneyShape::Rests, |case| LostItem::of(case).read_too_early()),
+    (JourneyShape::Rests, wrong_value::overwritten),
     // Ordered by how far the cause got: committed late, rolled back, attempted, never written.
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.committed_late()),
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.rolled_back()),

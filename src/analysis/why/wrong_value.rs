@@ -47,13 +47,14 @@ fn writes<'s>(case: &Case<'_, 's>) -> Vec<CommittedChange<'s>> {
 
 /// The rows that give the wrong value. `None` for a sum or count that is too low, because the missing rows are unknown.
 fn wrong_rows(case: &Case<'_, '_>) -> Option<Vec<u64>> {
-    if let FindingDetails::Disagreement { effect, .. } = &case.finding.details {
-        let copy = case.trace.journeys.entry_of(effect.as_ref()?, case.trace.trace)?;
-        return Some(vec![copy.identity]);
-    }
-    let (PromiseKind::Value { database, select, .. }, FindingDetails::Values { found, promised }) =
-        (case.promise?, &case.finding.details)
-    else {
+    let only = |subject| Some(vec![case.trace.journeys.entry_of(subject, case.trace.trace)?.identity]);
+    let (found, promised) = match &case.finding.details {
+        FindingDetails::Values { found, promised } => (found, promised),
+        FindingDetails::Disagreement { effect, .. } => return only(effect.as_ref()?),
+        FindingDetails::Left(left) => return only(&left.subject),
+        _ => return None,
+    };
+    let PromiseKind::Value { database, select, .. } = case.promise? else {
         return None;
     };
     (!select.items.aggregates || found > promised).then_some(())?;
@@ -170,19 +171,21 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
     crossed.find_map(|(first, second)| out_of_order(trace, second.step, first.step))
 }
 
-/// The last change of a row replaced a value that another service, or another item, had set.
+/// The last change of a row replaced a value that another pass had set: the promised one, or one in a column that `promise no` reads.
 pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
-    let (trace, table) = (case.trace, case.effect());
-    let FindingDetails::Values { found, promised } = &case.finding.details else {
-        return None;
-    };
-    let (first, second) = pairs(case).into_iter().rfind(|(first, second)| {
-        let mut values = first.fact.row.values().iter().zip(second.fact.row.values());
-        first.row == second.row && values.any(|values| values == (promised, found))
-    })?;
-    let (one, other) = (first.step, second.step);
-    say!(trace, [other, one] =>
-        why_overwritten(value(found), who(other), place(table), value(promised), who(one)))
+    let (trace, last) = (case.trace, *writes(case).last()?);
+    (0..).zip(last.fact.row.names().iter()).find_map(|(column, name)| {
+        let mut writes = trace.writes_of(last.row, &[column], EventId::MAX);
+        let (second, first) = (writes.next()?, writes.next()?);
+        let ((other, new), (one, old)) = (second.value()?, first.value()?);
+        let is_it = match (&case.finding.details, case.promise?) {
+            (FindingDetails::Values { found, promised }, _) => (old, new) == (promised, found),
+            (_, PromiseKind::No(set)) => set.reads(name) && first.is(Change::Update) && !trace.is_same_pass(one, other),
+            _ => false,
+        };
+        say!(trace, [other, one] => why_overwritten(value(new), who(other), place(last.row.relation), value(old), who(one)))
+            .filter(|_| is_it)
+    })
 }
 
 /// The last change of a row took its value from a variable in memory, which is local to one process and lost on restart.

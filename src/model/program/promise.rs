@@ -166,6 +166,17 @@ pub struct RowSet {
     pub filter: Option<Expr>,
 }
 
+impl RowSet {
+    /// True if its condition reads this column.
+    pub(crate) fn reads(&self, column: &str) -> bool {
+        let mut is_read = false;
+        if let Some(filter) = &self.filter {
+            filter.visit(&mut |part| is_read |= matches!(part, Expr::Field(_, name) if &**name == column));
+        }
+        is_read
+    }
+}
+
 /// Source of the rows of a set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Relation {

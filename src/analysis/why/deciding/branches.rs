@@ -4,7 +4,7 @@ use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
 use super::writes::DecidingWrite;
 use crate::analysis::journey::{Entry, ItemId};
-use crate::base::fact::EventId;
+use crate::base::fact::{Change, EventId};
 use crate::engine::simulation::{Branch, BranchRead, Lookup, MemoryContent, Pass};
 use crate::model::expression::{ErrorClass, Expr};
 use crate::model::program::routes::TriggerBlock;
@@ -163,10 +163,12 @@ impl<'a> TraceQuery<'a> {
         let columns = self.columns_asked(branch, row);
         // With several columns, or several rows and none of these items, the trace does not show which value decided.
         (columns.is_empty() || columns.len() == 1 && (of_item.is_some() || found.len() == 1)).then_some(())?;
-        let (write, last) = (
-            self.last_write(row, &columns, before),
-            self.versions_before(row, before).pop(),
-        );
+        // If the branch only asks whether there is a row, the update that made it meet the condition decided.
+        let asked = read.event.filter(|_| columns.is_empty());
+        let update = asked.and_then(|look| self.last_write(row, &self.columns_of_condition(look, row), before));
+        let update = update.filter(|own| own.is(Change::Update));
+        let write = update.or_else(|| self.last_write(row, &columns, before));
+        let last = self.versions_before(row, before).pop();
         let cell = last.and_then(|last| last.row.fields().nth(usize::from(*columns.first()?)));
         let table = row.relation;
         let reason = match cell {

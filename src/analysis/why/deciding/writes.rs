@@ -54,6 +54,14 @@ impl DecidingWrite {
         })
     }
 
+    /// The step that set a column, and the new value.
+    pub fn value(&self) -> Option<(EventId, &Value)> {
+        match &self.written {
+            Written::Row { cell, .. } => self.event.zip(cell.as_ref().map(|(_, value)| value)),
+            Written::Memory { .. } => None,
+        }
+    }
+
     pub fn is(&self, kind: Change) -> bool {
         matches!(self.written, Written::Row { change, .. } if change == kind)
     }

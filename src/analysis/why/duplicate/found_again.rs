@@ -26,32 +26,26 @@ impl<'s> Fork<'_, 's> {
         if let Some((_, row)) = shared.filter(|_| is_at_work) {
             return self.found_at_work(attempts, row, looked);
         }
-        if let Some(end) = trace.interruption(one) {
-            let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
-            return match (trace.position_of(second), mark) {
-                // A follower goes on after the position that it has stored.
-                (Some(position), _) => {
-                    say!(trace, [end.event] =>
-                        why_position_not_stored(clause(end), place(position), step(other), who(other)))
-                }
-                (None, Some(mark)) => {
-                    say!(trace, [end.event] => why_mark_rolled_back(clause(end), step(mark), step(other), who(other)))
-                }
-                (None, None) => self.again_after(end, other),
-            };
-        }
-        if let Some(failure) = trace.failures(first).find(|failure| failure.event >= one) {
+        let (interruption, failure) = (
+            trace.interruption(one),
+            trace.failures(first).find(|own| own.event >= one),
+        );
+        if let (None, Some(failure)) = (interruption, failure) {
             return self.again_after(failure, other);
         }
-        // The process ended after the pass, before the position was stored.
-        let end = trace.process_end(first.instance, one, other);
+        // The process may also have ended after the pass, before the position was stored.
+        let end = interruption.or_else(|| Some(trace.incident(trace.process_end(first.instance, one, other)?)));
+        let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
         match (end, trace.position_of(second), shared) {
-            (Some(end), Some(position), _) => {
-                say!(trace, [end] =>
-                    why_position_not_stored(clause(trace.incident(end)), place(position), step(other), who(other)))
-            }
-            (Some(end), None, _) if trace.writes_memory(first) || is_same_change => {
-                say!(trace, [end] => why_position_forgotten(clause(trace.incident(end)), step(other), who(other)))
+            (Some(end), Some(position), _) => say!(trace, [end.event] =>
+                why_position_not_stored(clause(end), place(position), step(other), who(other))),
+            (Some(end), ..) if interruption.is_some() => match mark {
+                Some(mark) => say!(trace, [end.event] =>
+                    why_mark_rolled_back(clause(end), step(mark), step(other), who(other))),
+                None => self.again_after(end, other),
+            },
+            (Some(end), ..) if trace.writes_memory(first) || is_same_change => {
+                say!(trace, [end.event] => why_position_forgotten(clause(end), step(other), who(other)))
             }
             // An update that the work does not depend on is no search for work.
             (.., Some((_, row))) if trace.reads(looked, row.relation) || trace.row_taken(other).is_some() => {
@@ -122,7 +116,7 @@ impl<'s> Fork<'_, 's> {
         }
         let mark = first.first_step(|id| *id > looked && trace.changes_row(*id, row));
         let events = [looked, one];
-        match (self.taken_over(attempts), mark) {
+        match (self.taken_over(attempts, looked), mark) {
             (Some((at, row)), _) => {
                 let reason = say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))?;
                 Some(reason.and(self.age_of_claim(at, row)))
@@ -159,19 +153,15 @@ impl<'s> Fork<'_, 's> {
         })
     }
 
-    /// A row that the first pass had written, such as a lock, and that the second one changed before its own effect.
-    fn taken_over(&self, attempts: TwoAttempts<'s>) -> Option<(EventId, Entry)> {
+    /// A row that the first pass had written before `looked`, such as a lock, and that the second one changed before its own effect.
+    fn taken_over(&self, attempts: TwoAttempts<'s>, looked: EventId) -> Option<(EventId, Entry)> {
         let (trace, first, second, other) = (self.trace, attempts.first, attempts.second, attempts.other);
         let steps = second.steps.iter().copied().filter(|id| *id < other);
         let mut taken = steps.flat_map(|id| trace.changed(id).map(move |row| (id, row)));
         // A claim comes before all work. A later write marks another item as done.
-        let claims = || {
-            first
-                .steps
-                .iter()
-                .take_while(|id| !trace.is_same_step(**id, attempts.one))
-        };
-        let (at, row) = taken.find(|(at, row)| claims().any(|id| id < at && trace.changes_row(*id, *row)))?;
+        let is_claim = |id: &&EventId| **id < looked && !trace.is_same_step(**id, attempts.one);
+        let claims = first.steps.iter().take_while(is_claim);
+        let (at, row) = taken.find(|(at, row)| claims.clone().any(|id| id < at && trace.changes_row(*id, *row)))?;
         (*first.steps.last()? > at).then_some((at, row))
     }
 
@@ -189,17 +179,10 @@ impl<'s> Fork<'_, 's> {
     pub(super) fn shared_row(&self, attempts: TwoAttempts<'s>) -> Option<(EventId, Entry)> {
         let (trace, first, second) = (self.trace, attempts.first, attempts.second);
         let (one, other) = (attempts.one, attempts.other);
-        let before = |pass: &Pass, until: EventId| -> Vec<EventId> {
-            let steps = pass.steps.iter().copied();
-            steps
-                .filter(|id| *id < until && trace.error_class(*id).is_none())
-                .collect()
-        };
-        let earlier = before(first, one).into_iter();
-        let earlier: Vec<Entry> = earlier
-            .flat_map(|id| trace.found(id).chain(trace.changed(id)))
-            .collect();
-        let later = before(second, other).into_iter();
+        let is_before = |id: &EventId, until: EventId| *id < until && trace.error_class(*id).is_none();
+        let earlier = first.steps.iter().copied().filter(|id| is_before(id, one));
+        let earlier = Vec::from_iter(earlier.flat_map(|id| trace.found(id).chain(trace.changed(id))));
+        let later = second.steps.iter().copied().filter(|id| is_before(id, other));
         let later = later.flat_map(|id| trace.found(id).map(move |row| (id, row)));
         // Prefer a row that the first pass changes, then the item's row. Other rows, such as settings, come last.
         let taken = trace.row_taken(other).map(|(_, row)| row);

@@ -123,7 +123,7 @@ impl LostItem<'_, '_> {
             Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end) => {
                 say!(trace, [end, step] => why_forgotten(clause(crash)))
             }
-            _ => self.not_retried(failure),
+            _ => self.not_retried(failure, false),
         }
     }
 
