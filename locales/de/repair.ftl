@@ -29,6 +29,7 @@ repair-rule = { $rule ->
     [stop-batch] Batch abbrechen
     [one-handler] nur ein Handler
     [resend-failed] gescheiterte Einträge erneut senden
+    [check-claim] Reservierung prüfen
     [reclaim] verwaiste Jobs freigeben
     [acknowledge-each] jede Nachricht einzeln bestätigen
     [park-row] fehlerhafte Zeile parken
@@ -69,6 +70,7 @@ edit-clause = { $edit ->
     [stop-batch] ein Fehler beendet den Batch, sodass keine spätere Nachricht überholt
     [one-handler] der Consumer schließt eine Nachricht ab, bevor er die nächste beginnt
     [resend-failed] die gescheiterten Einträge der Anfrage werden erneut gesendet, bis keiner übrig ist
+    [check-claim] das Update nimmt die Zeile nur, wenn sie noch offen ist, und nur dann folgt die Arbeit
     [reclaim] die Reservierung speichert ihren Zeitpunkt, und ein Sweeper gibt zu alte Reservierungen frei
     [acknowledge-each] jede Nachricht des Batches wird nach ihrer eigenen Arbeit bestätigt
     [park-row] der Poller macht nach einer fehlerhaften Zeile weiter und holt sie nach 5 Fehlschlägen nicht mehr
@@ -88,7 +90,8 @@ edit-cost = { $edit ->
     [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler.
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
-    [reclaim] Auch ein Worker, der nur langsam ist, verliert seine Reservierung, und seine Arbeit kann doppelt geschehen.
+    [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
+    [reclaim] Der Sweeper kann einen langsamen Worker nicht von einem toten unterscheiden, deshalb kann langsame Arbeit doppelt geschehen.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
     [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf.
     [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.

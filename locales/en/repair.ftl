@@ -30,6 +30,7 @@ repair-rule = { $rule ->
     [stop-batch] stop the batch
     [one-handler] one handler
     [resend-failed] send failed entries again
+    [check-claim] check the claim
     [reclaim] take back stale claims
     [acknowledge-each] acknowledge each message
     [park-row] park a failing row
@@ -71,6 +72,7 @@ edit-clause = { $edit ->
     [stop-batch] a failure ends the batch, so no later message overtakes
     [one-handler] the consumer finishes a message before it begins the next one
     [resend-failed] the failed entries of the request are sent again until none is left
+    [check-claim] the update takes the row only if it is still open, and the work follows only if it did
     [reclaim] a claim stores its time, and a sweeper releases a claim that is too old
     [acknowledge-each] each message of the batch is acknowledged after its own work
     [park-row] the poller goes on after a row that fails, and no longer takes it after 5 failures
@@ -90,7 +92,8 @@ edit-cost = { $edit ->
     [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again.
     [deduplication] Another message with the same id is dropped, too.
     [no-deduplication] A message that is sent again now arrives twice.
-    [reclaim] A worker that is only slow loses its claim, too, and its work can be done twice.
+    [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
+    [reclaim] The sweeper cannot tell a slow worker from a dead one, so slow work can be done twice.
     [park-row] A parked row waits until somebody resets its count.
     [stop-batch] A message that always fails holds up the later ones.
     [group-by-key] A message that always fails holds up the later ones of its key.

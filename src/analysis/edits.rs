@@ -2,7 +2,7 @@
 //!
 //! Each of the named [`EDITS`] proposes changes of the text. [`OfferSearch`] tries them and their combinations, the smallest first,
 //! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
-//! `harm` drops the edits that change what the design is for, and `judgement` has the rules for each [`OfferKind`].
+//! `harm` and `hazards` drop the edits that change what the design is for, and `judgement` has the rules for each [`OfferKind`].
 //!
 //! [`switches`] and [`moves`] let the user make such edits directly, whether they help or not.
 //!
@@ -14,6 +14,7 @@ mod fault_places;
 mod finalists;
 mod findings;
 mod harm;
+mod hazards;
 mod judgement;
 pub mod moves;
 mod offer;

@@ -97,6 +97,13 @@ fn a_result_says_what_its_run_shows() {
             "was lost at step “fetch”",
             "no service takes",
         ),
+        (
+            "save-over-webhook",
+            "Webhook had written 'payment_received' to the table “orders”, and then Checkout changed it",
+            "No known cause",
+        ),
+        ("claim-without-condition", "before Worker#1 had marked it", "took over"),
+        ("event-id-before-work", "Chat set event_id = 'evt_1'", "set status"),
         ("cursor-ties-at-limit", "a position that has moved past", "so Connect"),
     ];
     let wrong = wrong.iter().filter_map(|(name, true_part, false_part)| {
@@ -129,6 +136,7 @@ fn no_offer_has_a_change_that_does_harm_to_this_design() {
         ("failures-collected-in-batch", &["acknowledge-each"]),
         ("refund-in-handler", &["one-transaction"]),
         ("retry-by-nack", &["inbox"]),
+        ("poller-calls-handler", &["inbox"]),
         ("claim-before-slow-work", &["one-transaction"]),
         ("lock-of-two-services", &["inbox-key"]),
         ("reload-on-each-spend", &["number"]),
@@ -183,5 +191,37 @@ fn a_queue_that_begins_to_store_its_messages_gets_acknowledgements() {
     assert!(
         !stored.is_empty() && stored.iter().all(|offer| offer.text.contains("ack m")),
         "{all:?}"
+    );
+}
+
+#[test]
+fn a_claim_is_checked_before_its_work() {
+    for (name, condition) in [
+        ("claim-without-condition", "where id = :job.id and locked_by is null\n"),
+        ("claim-without-check", "where id = :job.id and status = 'queued'\n"),
+    ] {
+        let offer = offers(&text(name)).remove(0);
+        let checked = format!("{condition}    if claimed > 0\n      call ");
+        assert!(offer.text.contains(&checked), "{}", offer.text);
+    }
+}
+
+#[test]
+fn a_handler_gives_a_repeated_request_its_usual_answer() {
+    let offer = offers(&text("handler-answers-200")).remove(0);
+    assert!(offer.text.contains("rollback\n      return 200\n"), "{}", offer.text);
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn no_offer_publishes_a_row_that_its_receiver_cannot_see_yet() {
+    let (_, out) = command(&["repair"], &text("sweeper-publishes"));
+    assert!(
+        out.contains("1.  Repair") && !out.contains("every 30s\n    +     begin"),
+        "{out}"
+    );
+    assert!(
+        out.contains("Lost. 5 of 15 crash points hold. That is the worst result; the text's own run is “Duplicate”."),
+        "{out}"
     );
 }

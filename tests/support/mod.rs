@@ -87,6 +87,13 @@ pub fn golden(name: &str, text: &str) {
 pub fn edit_names() -> Vec<&'static str> {
     let released = crashpoint::analysis::edits::EDITS.iter().map(|edit| edit.name);
     released
-        .chain(["reclaim", "acknowledge-each", "park-row", "group-by-key", "own-id"])
+        .chain([
+            "check-claim",
+            "reclaim",
+            "acknowledge-each",
+            "park-row",
+            "group-by-key",
+            "own-id",
+        ])
         .collect()
 }

@@ -5,25 +5,14 @@ use super::exploration::Exploration;
 use super::finalists::{self, Finalist, OfferSlot};
 use super::offer::{Caveat, Offer, OfferKind};
 use super::table::inbox::{is_message_id, stored_field};
-use super::table::{ALL_EDITS, EditRole, Weaker, takes_no_key};
-use super::{LineChange, difference, harm, judgement};
+use super::table::{ALL_EDITS, EditRole, REPEATING, Weaker, takes_no_key};
+use super::{LineChange, difference, hazards, judgement};
 use crate::analysis::search::{Assumption, DesignCheck, DesignFailure};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
 use crate::model::program::{EffectCount, Program, Promise, PromiseKind, Request, Service};
 use std::rc::Rc;
-
-/// Edits after which a crash or a failure can repeat a message or a call.
-const REPEATING: [&str; 7] = [
-    "reclaim",
-    "one-transaction",
-    "unlimited-attempts",
-    "more-attempts",
-    "outbox",
-    "mark-after-sending",
-    "commit-after-work",
-];
 
 pub(super) struct Findings {
     pub original: Rc<Swept>,
@@ -187,7 +176,7 @@ impl Findings {
         // Only the choice "perhaps never" accepts work that the record of a message can outlive.
         let may_skip = place == OfferSlot::Choice(Weaker::AtMostOne);
         is_good
-            && (may_skip || !harm::skips_work(&self.original.proposal().text, &design.proposal().text))
+            && !hazards::skips_work(&self.original.proposal().text, &design.proposal().text, may_skip)
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
@@ -250,7 +239,7 @@ impl Findings {
         };
         offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
             && offer.edits.iter().any(|edit| REPEATING.contains(edit));
-        offer.shares_transaction = harm::shares_transaction(&self.original.proposal().text, &offer.text);
+        offer.shares_transaction = hazards::shares_transaction(&self.original.proposal().text, &offer.text);
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer
     }

@@ -1,9 +1,7 @@
 //! Harm that no promise sees: an edit changes the outcome of a run that was right, or the conditions under which a statement runs.
 
-use super::reading::{
-    action, all_borders, counted_columns, does, ends_pass, exits, is_of_broker, main_path, sends, table,
-    transaction_at, writes,
-};
+use super::hazards;
+use super::reading::{all_borders, counted_columns, does, ends_pass, is_of_broker, sends, transaction_at, writes};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::trace::Ended;
@@ -88,155 +86,17 @@ fn never_rests(trace: &Trace, relation: Relation) -> bool {
     trace.ended == Ended::Until && last.is_some_and(|fact| fact.stamp.at > trace.ended_at / 4 * 3)
 }
 
-/// True if a statement has moved across a branch that can end the pass, out of its transaction or its error handler, or into a transaction
-/// that it never commits.
+/// True if an edit has added a hazard, or has moved a statement across a branch that can end the pass or out of its transaction.
 pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
     let outlines = [original, edited].map(Outline::new);
     let [before, after] = outlines.each_ref().map(triggers);
-    uncommitted_branches(&outlines[1]) > uncommitted_branches(&outlines[0])
-        || adds(original, edited, publishes_before_commit)
-        || unseen_locks(&outlines[1]) > unseen_locks(&outlines[0])
-        || adds(original, edited, swallows_error_in_transaction)
-        || adds(edited, original, handles_error_of_call)
-        || adds(edited, original, |trigger| guards_call(trigger, "insert", "delete"))
+    hazards::is_less_safe(&outlines)
         || before.iter().any(|(name, lines)| {
             let same = after.iter().find(|(other, _)| other == name);
             same.is_some_and(|(_, others)| {
                 crosses_exit(lines, others) || leaves_transaction(lines, others) || undoes_attempt(lines, others)
             })
         })
-}
-
-/// True if the edited text has more triggers for which `is_it` holds.
-fn adds(original: &str, edited: &str, is_it: fn(&Block<'_>) -> bool) -> bool {
-    let [before, after] = [original, edited].map(|text| {
-        let outline = Outline::new(text);
-        let triggers = outline.declared("service").flat_map(|service| &service.children);
-        triggers.filter(|trigger| is_it(trigger)).count()
-    });
-    after > before
-}
-
-/// The statements of a trigger whose error a handler takes, each with that handler.
-fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
-    let mut found = Vec::new();
-    for owner in trigger.descendants() {
-        let mut guarded = None;
-        for line in &owner.children {
-            match guarded {
-                Some(guarded) if line.is("on") => {
-                    found.extend(Block::descendants(guarded).into_iter().map(|own| (own, line)))
-                }
-                _ => guarded = Some(line),
-            }
-        }
-    }
-    found
-}
-
-/// True if a handler goes on after a failed write within a transaction. PostgreSQL refuses the rest of that transaction.
-fn swallows_error_in_transaction(trigger: &Block<'_>) -> bool {
-    let borders = all_borders(trigger);
-    handled(trigger).into_iter().any(|(line, handler)| {
-        let mut lines = handler.descendants().into_iter();
-        let first = lines.find(|own| exits(own) || writes(own) || does(own, &["rollback", "fail"]));
-        writes(line) && transaction_at(&borders, line.line).is_some() && first.is_none_or(writes)
-    })
-}
-
-/// True if a handler for one input publishes within a database's transaction. A rollback would leave that message without its cause.
-fn publishes_before_commit(trigger: &Block<'_>) -> bool {
-    let mut borders = all_borders(trigger);
-    borders.retain(|border| !action(border).has("on"));
-    let is_inside = |line: &&Block<'_>| does(line, &["publish"]) && transaction_at(&borders, line.line).is_some();
-    (trigger.is("at") || trigger.is("handle")) && trigger.descendants().iter().any(is_inside)
-}
-
-/// True if a handler notes or announces that a call has failed. It would not run if a relay made that call.
-fn handles_error_of_call(trigger: &Block<'_>) -> bool {
-    let reacts = |handler: &Block<'_>| handler.descendants().into_iter().any(|own| writes(own) || sends(own));
-    handled(trigger)
-        .into_iter()
-        .any(|(line, handler)| does(line, &["call"]) && reacts(handler))
-}
-
-/// True if a trigger writes to a table before a call or `sleep` and again afterwards, with these verbs. Such a claim or lock row keeps rivals out.
-pub(super) fn guards_call(trigger: &Block<'_>, takes: &str, releases: &str) -> bool {
-    let lines = trigger.descendants();
-    let table_of = |line: &&Block<'_>| table(action(line)).filter(|_| writes(line)).map(str::to_owned);
-    let mut calls = (0..lines.len()).filter(|at| does(lines[*at], &["call", "sleep"]));
-    calls.any(|call| {
-        let changes = lines[call..].iter().filter(|line| does(line, &[releases]));
-        let released = Vec::from_iter(changes.filter_map(table_of));
-        lines[..call]
-            .iter()
-            .filter(|line| does(line, &[takes]))
-            .filter_map(table_of)
-            .any(|own| released.contains(&own))
-    })
-}
-
-/// True if a new inbox is committed before some of the work, or by a handler of its failure. The next delivery is then skipped.
-pub(super) fn skips_work(original: &str, edited: &str) -> bool {
-    adds(original, edited, |trigger| {
-        let mut path = main_path(trigger).into_iter();
-        let commits = |(_, handler): (_, &Block<'_>)| {
-            !handler.words.begins("on duplicate") && handler.descendants().iter().any(|line| does(line, &["commit"]))
-        };
-        path.any(|line| line.words.has("( consumer , message_id ) values"))
-            && (handled(trigger).into_iter().any(commits)
-                || path.any(|line| does(line, &["commit"]))
-                    && path.any(|line| sends(line) || writes(line) || does(line, &["sleep"])))
-    })
-}
-
-/// True if a new transaction spans a loop that sends something and notes that.
-pub(super) fn shares_transaction(original: &str, edited: &str) -> bool {
-    adds(original, edited, |trigger| {
-        let borders = all_borders(trigger);
-        trigger.descendants().into_iter().any(|block| {
-            let has = |test: fn(&Block<'_>) -> bool| block.descendants().into_iter().any(test);
-            block.is("for") && transaction_at(&borders, block.line).is_some() && has(sends) && has(writes)
-        })
-    })
-}
-
-/// Counts the branches that write within a transaction and then leave without its commit, such as a handler that notes a failure.
-fn uncommitted_branches(outline: &Outline<'_>) -> usize {
-    let of_trigger = |trigger: &Block<'_>| {
-        let borders = all_borders(trigger);
-        let is_uncommitted = |branch: &&Block<'_>| {
-            let has = |test: fn(&Block<'_>) -> bool| branch.children.iter().any(test);
-            transaction_at(&borders, branch.line).is_some()
-                && has(writes)
-                && (has(exits) || has(|line| does(line, &["fail"])))
-                && !has(|line| does(line, &["commit", "rollback"]))
-        };
-        trigger.descendants().into_iter().filter(is_uncommitted).count()
-    };
-    outline
-        .declared("service")
-        .flat_map(|service| &service.children)
-        .map(of_trigger)
-        .sum()
-}
-
-/// Counts the rows that one transaction inserts and deletes again. As locks they keep nobody out: a rival only waits for the commit.
-fn unseen_locks(outline: &Outline<'_>) -> usize {
-    let of_trigger = |trigger: &Block<'_>| {
-        let (borders, lines) = (all_borders(trigger), trigger.descendants());
-        let inside = |verb| {
-            let own = lines
-                .iter()
-                .filter(|line| does(line, &[verb]) && transaction_at(&borders, line.line).is_some());
-            Vec::from_iter(own.filter_map(|line| Some((table(action(line))?, line.line))))
-        };
-        let deletes = inside("delete");
-        let is_deleted = |(name, line): &(&str, u32)| deletes.iter().any(|(own, later)| own == name && later > line);
-        inside("insert").into_iter().filter(is_deleted).count()
-    };
-    let services = outline.declared("service");
-    services.flat_map(|service| &service.children).map(of_trigger).sum()
 }
 
 /// A line that an edit may move or pass.

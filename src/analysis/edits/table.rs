@@ -125,7 +125,8 @@ pub const EDITS: [Edit; 29] = [
     plain("resend-failed", MISSING, batches::resend_failed),
 ];
 
-const MORE_EDITS: [Edit; 5] = [
+const MORE_EDITS: [Edit; 6] = [
+    plain("check-claim", REPEATED, claims::check_claim),
     plain("reclaim", &[Lost, Stuck], claims::reclaim),
     plain(
         "acknowledge-each",
@@ -144,6 +145,17 @@ pub(super) const ALL_EDITS: [Edit; EDITS.len() + MORE_EDITS.len()] = {
     more.copy_from_slice(&MORE_EDITS);
     all
 };
+
+/// Edits after which a crash or a failure can repeat a message or a call.
+pub(super) const REPEATING: [&str; 7] = [
+    "reclaim",
+    "one-transaction",
+    "unlimited-attempts",
+    "more-attempts",
+    "outbox",
+    "mark-after-sending",
+    "commit-after-work",
+];
 
 /// "outbox + inbox".
 pub(super) fn joined_names(names: &[&str], language: Language) -> String {

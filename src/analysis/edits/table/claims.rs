@@ -1,14 +1,70 @@
-//! The edit that takes back the claim of a worker which has not finished its row.
+//! Edits of the claim by which a worker takes a row: only one worker gets it, and it is taken back if that one does not finish.
 
-use super::editable::Editable;
-use crate::analysis::edits::reading::{action, assignments, does, is_about, name};
+use super::editable::{Editable, free};
+use crate::analysis::edits::reading::{
+    action, assignments, does, is_about, lines_of, mentions, name, sends, table, writes,
+};
 use crate::base::value::Millis;
-use crate::language::outline::{Block, Splice, Word, WordKind, Words};
+use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
 
 const MINUTE: Millis = 60_000;
 
 /// A claim is stale after this many times the longest wait in the text.
 const MARGIN: Millis = 3;
+
+/// Repeats the condition of a select in the update that claims its row, and does the work only if that update changed the row.
+pub fn check_claim(editable: &Editable<'_>) -> Vec<String> {
+    let bodies = editable.bodies();
+    editable.texts(bodies.iter().filter_map(|body| checked_claim(editable, body)))
+}
+
+fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
+    let (at, claim) = body.of_kind(StatementKind::Write).next()?;
+    let (words, later) = (claim.request(), &body.statements[at + 1..]);
+    let is_plain = words.begins("update") && !words.has("returning") && !claim.block.words.has("= update");
+    let has_border = later
+        .iter()
+        .flat_map(lines_of)
+        .any(|line| does(line, &["commit", "rollback"]));
+    if !is_plain || has_border || !claim.handlers.is_empty() {
+        return None;
+    }
+    let (changes, filter) = (assignments(words.behind("set")?).items(), words.behind("where")?);
+    let (lines, claimed) = (body.trigger.descendants(), table(words)?);
+    let is_read = |line: &&&Block<'_>| does(line, &["select"]) && is_about(action(line), claimed);
+    let read = lines
+        .iter()
+        .filter(is_read)
+        .rfind(|line| line.line < claim.block.line)?;
+    let condition = action(read)
+        .behind("where")
+        .filter(|own| !own.has("or") && !filter.has("or"))?;
+    let mut parts = condition.split(|word| ["and", "order", "limit", "for", ";"].iter().any(|end| word.is(end)));
+    let (open, column) = parts.find_map(|part| {
+        let mut columns = changes.iter().filter_map(|item| item.first());
+        Some((part, columns.find(|column| mentions(part, column.text))?.text))
+    })?;
+    let work = later
+        .iter()
+        .rfind(|own| lines_of(own).any(|line| sends(line) || writes(line)))?;
+    let count = free("claimed", |name| {
+        body.service.descendants().iter().any(|line| line.words.has(name))
+    });
+    let (start, first) = (claim.lines.end, words.first()?.at);
+    let mut splices = vec![
+        (first..first, format!("{count} = ")),
+        editable.new_lines(start, claim.lines.start, &format!("if {count} > 0")),
+    ];
+    if !mentions(filter, column) {
+        splices.push(editable.appended(words, &format!(" and {}", editable.code(open))));
+    }
+    let indented = editable.text[start..work.lines.end].split_inclusive('\n');
+    splices.push((
+        start..work.lines.end,
+        indented.map(|line| ["  ", line].concat()).collect(),
+    ));
+    Some(splices)
+}
 
 /// Stores the time of each claim, and adds a service that releases old ones.
 pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {

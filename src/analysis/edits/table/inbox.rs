@@ -17,13 +17,16 @@ pub fn inbox_table(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_
     Some((name, Some(declaration)))
 }
 
+/// What the insert into a new inbox has behind the name of its table.
+pub const INBOX_INSERT: &str = "(consumer, message_id) values";
+
 pub fn inbox_insert(table: &str, consumer: &str, key: &str) -> String {
-    format!("insert into {table} (consumer, message_id) values ('{consumer}', :{key}::text)")
+    format!("insert into {table} {INBOX_INSERT} ('{consumer}', :{key}::text)")
 }
 
 /// The field of a message, or the argument of a handler, that the insert of [`inbox_insert`] in this line stores.
 pub fn stored_field(line: &str) -> Option<&str> {
-    let (_, values) = line.split_once("(consumer, message_id) values")?;
+    let (_, values) = line.split_once(INBOX_INSERT)?;
     values.split_once("::text")?.0.rsplit(['.', ':']).next()
 }
 

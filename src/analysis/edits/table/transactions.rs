@@ -1,7 +1,7 @@
 //! Edits that widen a transaction.
 
-use super::super::harm::guards_call;
 use super::editable::Editable;
+use crate::analysis::edits::hazards::guards_call;
 use crate::analysis::edits::reading::{does, is_of_broker, lines_of};
 use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
 

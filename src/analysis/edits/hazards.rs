@@ -1,0 +1,173 @@
+//! Shapes of code that fail with other data or timing than those of the text, so that no check of that text shows it.
+
+use super::reading::{
+    action, all_borders, does, exits, is_about, is_of_broker, main_path, sends, table, transaction_at, writes,
+};
+use super::table::inbox::INBOX_INSERT;
+use crate::language::outline::{Block, Outline, Words};
+
+/// Counts the places of a trigger that have a shape.
+type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
+
+/// An edit may add none of these.
+const HAZARDS: [Shape; 4] = [
+    uncommitted_branches,
+    publishes_before_commit,
+    unseen_locks,
+    errors_swallowed_in_transaction,
+];
+
+/// An edit may remove none of these.
+const SAFEGUARDS: [Shape; 2] = [handled_calls, |_, trigger| {
+    usize::from(guards_call(trigger, "insert", "delete"))
+}];
+
+/// True if the second text has more hazards or fewer safeguards than the first.
+pub(super) fn is_less_safe([original, edited]: &[Outline<'_>; 2]) -> bool {
+    HAZARDS.into_iter().any(|shape| adds(original, edited, shape))
+        || SAFEGUARDS.into_iter().any(|shape| adds(edited, original, shape))
+}
+
+fn adds(original: &Outline<'_>, edited: &Outline<'_>, shape: Shape) -> bool {
+    let count = |outline: &Outline<'_>| triggers(outline).map(|trigger| shape(outline, trigger)).sum::<usize>();
+    count(edited) > count(original)
+}
+
+fn triggers<'o>(outline: &'o Outline<'_>) -> impl Iterator<Item = &'o Block<'o>> {
+    outline.declared("service").flat_map(|service| &service.children)
+}
+
+/// The statements of a trigger whose error a handler takes, each with that handler.
+fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
+    let mut found = Vec::new();
+    for owner in trigger.descendants() {
+        let mut guarded = None;
+        for line in &owner.children {
+            match guarded {
+                Some(guarded) if line.is("on") => {
+                    found.extend(Block::descendants(guarded).into_iter().map(|own| (own, line)))
+                }
+                _ => guarded = Some(line),
+            }
+        }
+    }
+    found
+}
+
+/// Handlers that go on after a failed write within a transaction. PostgreSQL refuses the rest of that transaction.
+fn errors_swallowed_in_transaction(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let borders = all_borders(trigger);
+    usize::from(handled(trigger).into_iter().any(|(line, handler)| {
+        let mut lines = handler.descendants().into_iter();
+        let first = lines.find(|own| exits(own) || writes(own) || does(own, &["rollback", "fail"]));
+        writes(line) && transaction_at(&borders, line.line).is_some() && first.is_none_or(writes)
+    }))
+}
+
+/// Publishes within a database's transaction. Where nothing runs the block again, a rollback leaves the message without its cause.
+/// Elsewhere a receiver that uses a table which the transaction has changed can arrive before the commit.
+fn publishes_before_commit(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let (mut borders, lines) = (all_borders(trigger), trigger.descendants());
+    borders.retain(|border| !is_of_broker(outline, border));
+    let is_used_by_receiver = |name: &str| {
+        let receivers = triggers(outline).filter(|own| own.is("receive") && own.line != trigger.line);
+        receivers
+            .flat_map(Block::descendants)
+            .any(|line| is_about(action(line), name))
+    };
+    let is_early = |publish: &&&Block<'_>| {
+        transaction_at(&borders, publish.line).is_some_and(|begin| {
+            let is_before = |line: &&&Block<'_>| (begin.line..publish.line).contains(&line.line) && writes(line);
+            let mut changed = lines.iter().filter(is_before).filter_map(|line| table(action(line)));
+            trigger.is("at") || trigger.is("handle") || changed.any(is_used_by_receiver)
+        })
+    };
+    let publishes = lines.iter().filter(|line| does(line, &["publish"]));
+    publishes.filter(is_early).count()
+}
+
+/// Handlers that note or announce that a call has failed. They would not run if a relay made that call.
+fn handled_calls(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let reacts = |handler: &Block<'_>| handler.descendants().into_iter().any(|own| writes(own) || sends(own));
+    let is_it = |(line, handler): &(&Block<'_>, &Block<'_>)| does(line, &["call"]) && reacts(handler);
+    handled(trigger).into_iter().filter(is_it).count()
+}
+
+/// True if a trigger writes to a table before a call or `sleep` and again afterwards, with these verbs. Such a claim or lock row keeps rivals out.
+pub(super) fn guards_call(trigger: &Block<'_>, takes: &str, releases: &str) -> bool {
+    let lines = trigger.descendants();
+    let table_of = |line: &&Block<'_>| table(action(line)).filter(|_| writes(line)).map(str::to_owned);
+    let mut calls = (0..lines.len()).filter(|at| does(lines[*at], &["call", "sleep"]));
+    calls.any(|call| {
+        let changes = lines[call..].iter().filter(|line| does(line, &[releases]));
+        let released = Vec::from_iter(changes.filter_map(table_of));
+        lines[..call]
+            .iter()
+            .filter(|line| does(line, &[takes]))
+            .filter_map(table_of)
+            .any(|own| released.contains(&own))
+    })
+}
+
+/// True if a new inbox is committed before some of the work, or by a handler of its failure. The next delivery is then skipped.
+/// With `may_lose`, that is accepted for a message: it is acknowledged, while the caller of a handler may ask again for ever.
+pub(super) fn skips_work(original: &str, edited: &str, may_lose: bool) -> bool {
+    let in_handler: Shape = |outline, trigger| early_inboxes(outline, trigger) * usize::from(!trigger.is("receive"));
+    let shape = if may_lose { in_handler } else { early_inboxes };
+    adds(&Outline::new(original), &Outline::new(edited), shape)
+}
+
+fn early_inboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let mut path = main_path(trigger).into_iter();
+    let commits = |(_, handler): (_, &Block<'_>)| {
+        !handler.words.begins("on duplicate") && handler.descendants().iter().any(|line| does(line, &["commit"]))
+    };
+    let is_early = path.any(|line| outline.code(&line.words).contains(INBOX_INSERT))
+        && (handled(trigger).into_iter().any(commits)
+            || path.any(|line| does(line, &["commit"]))
+                && path.any(|line| sends(line) || writes(line) || does(line, &["sleep"])));
+    usize::from(is_early)
+}
+
+/// True if a new transaction spans a loop that sends something and notes that.
+pub(super) fn shares_transaction(original: &str, edited: &str) -> bool {
+    adds(&Outline::new(original), &Outline::new(edited), |_, trigger| {
+        let (borders, lines) = (all_borders(trigger), trigger.descendants());
+        let is_shared = |block: &&&Block<'_>| {
+            let has = |test: fn(&Block<'_>) -> bool| block.descendants().into_iter().any(test);
+            block.is("for") && transaction_at(&borders, block.line).is_some() && has(sends) && has(writes)
+        };
+        let takes_one_row = |line: &&Block<'_>| does(line, &["select"]) && line.words.has("limit 1");
+        match lines.iter().any(takes_one_row) {
+            true => 0,
+            false => lines.iter().filter(is_shared).count(),
+        }
+    })
+}
+
+/// Branches that write within a transaction and then leave without its commit, such as a handler that notes a failure.
+fn uncommitted_branches(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let borders = all_borders(trigger);
+    let is_uncommitted = |branch: &&Block<'_>| {
+        let has = |test: fn(&Block<'_>) -> bool| branch.children.iter().any(test);
+        transaction_at(&borders, branch.line).is_some()
+            && has(writes)
+            && (has(exits) || has(|line| does(line, &["fail"])))
+            && !has(|line| does(line, &["commit", "rollback"]))
+    };
+    trigger.descendants().into_iter().filter(is_uncommitted).count()
+}
+
+/// Rows that one transaction inserts and deletes again. As locks they keep nobody out: a rival only waits for the commit.
+fn unseen_locks(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let (borders, lines) = (all_borders(trigger), trigger.descendants());
+    let inside = |verb| {
+        let own = lines
+            .iter()
+            .filter(|line| does(line, &[verb]) && transaction_at(&borders, line.line).is_some());
+        Vec::from_iter(own.filter_map(|line| Some((table(action(line))?, line.line))))
+    };
+    let deletes = inside("delete");
+    let is_deleted = |(name, line): &(&str, u32)| deletes.iter().any(|(own, later)| own == name && later > line);
+    inside("insert").into_iter().filter(is_deleted).count()
+}
