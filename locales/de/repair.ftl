@@ -92,6 +92,8 @@ edit-cost = { $edit ->
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
     [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
     [reclaim] Der Sweeper kann einen langsamen Worker nicht von einem toten unterscheiden, deshalb kann langsame Arbeit doppelt geschehen.
+    [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
+    [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung, auch wenn sie neu ist.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
     [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf.
     [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.
@@ -162,10 +164,10 @@ offer-cured-but = { $gone ->
 offer-own-run-fails = Der Lauf des Texts selbst endet mit „{ $verdict }“.
 offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
 offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
-offer-no-second-item = Nur mit dem einen Vorgang dieses Textes geprüft. Ergänze einen zweiten, um zu sehen, ob sich beide stören.
+offer-no-second-item = Nur mit den Vorgängen dieses Textes geprüft. Ergänze einen weiteren, um zu sehen, ob sie sich stören.
 offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Produkts.
 offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
-offer-longer-faults = Eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
+offer-longer-faults = Ein anderes Timing, eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
 offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange hält sie ihre Verbindung und ihre Sperren, und kein anderer Prozess sieht ihre Zeilen oder kann übernehmen.
 offer-shared-transaction = Ein Fehler bei einer Zeile rollt auch die Zeilen davor zurück, deren Nachrichten und Aufrufe sich dann wiederholen.
 offer-allowed-repeats = Nach einem Absturz oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.

@@ -94,6 +94,8 @@ edit-cost = { $edit ->
     [no-deduplication] A message that is sent again now arrives twice.
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
     [reclaim] The sweeper cannot tell a slow worker from a dead one, so slow work can be done twice.
+    [unique-index] Every statement that inserts such a row can now fail as a duplicate.
+    [stable-key] Work that gets the same key counts as a retry, even if it is new.
     [park-row] A parked row waits until somebody resets its count.
     [stop-batch] A message that always fails holds up the later ones.
     [group-by-key] A message that always fails holds up the later ones of its key.
@@ -183,10 +185,10 @@ offer-cured-but = { $gone ->
 offer-own-run-fails = The run of the text itself ends as “{ $verdict }”.
 offer-other-timing = With other timing it can end as “{ $verdict }”.
 offer-second-item = With a second item it can end as “{ $verdict }”.
-offer-no-second-item = Checked only with the one item of this text; add a second one to see whether the two get in each other’s way.
+offer-no-second-item = Checked only with the items of this text; add another one to see whether they get in each other’s way.
 offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
-offer-longer-faults = A longer pause or outage may bring the failure back.
+offer-longer-faults = Other timing, or a longer pause or outage, may bring the failure back.
 offer-call-in-transaction = The transaction stays open while { $party } works. It holds its connection and its locks that long, and no other process sees its rows or can take over.
 offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
 offer-allowed-repeats = A message or call can be repeated after a crash or a failure, which “at least one” allows.

@@ -104,6 +104,7 @@ fn a_result_says_what_its_run_shows() {
         ),
         ("claim-without-condition", "before Worker#1 had marked it", "took over"),
         ("event-id-before-work", "Chat set event_id = 'evt_1'", "set status"),
+        ("check-before-lock", "Seller", "Nothing marks"),
         ("cursor-ties-at-limit", "a position that has moved past", "so Connect"),
     ];
     let wrong = wrong.iter().filter_map(|(name, true_part, false_part)| {
@@ -136,6 +137,7 @@ fn no_offer_has_a_change_that_does_harm_to_this_design() {
         ("failures-collected-in-batch", &["acknowledge-each"]),
         ("refund-in-handler", &["one-transaction"]),
         ("retry-by-nack", &["inbox"]),
+        ("failed-rows-pile-up", &["delete-processed"]),
         ("poller-calls-handler", &["inbox"]),
         ("claim-before-slow-work", &["one-transaction"]),
         ("lock-of-two-services", &["inbox-key"]),
@@ -224,4 +226,21 @@ fn no_offer_publishes_a_row_that_its_receiver_cannot_see_yet() {
         out.contains("Lost. 5 of 15 crash points hold. That is the worst result; the text's own run is “Duplicate”."),
         "{out}"
     );
+}
+
+#[test]
+fn a_message_that_was_given_back_is_not_acknowledged_too() {
+    let offer = offers(&text("nack-after-early-ack")).remove(0);
+    assert!(
+        offer.text.contains("      nack m\n      done\n    ack m\n"),
+        "{}",
+        offer.text
+    );
+}
+
+#[test]
+fn an_edit_that_only_avoids_a_pause_is_not_offered() {
+    let all = offers(&text("race-behind-pause"));
+    let avoiding = all.iter().find(|offer| !offer.text.contains(".created.1 for 200ms"));
+    assert_eq!(avoiding.map(|offer| &offer.text), None);
 }

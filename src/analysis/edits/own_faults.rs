@@ -7,7 +7,7 @@ use crate::base::limits::REPAIR_EVENTS;
 use crate::engine::simulation::{self, Trace};
 use crate::language::edit;
 use crate::language::outline::Outline;
-use crate::model::program::{Fault, FaultLocation, Point, Scenario};
+use crate::model::program::{Fault, FaultKind, FaultLocation, MissingSite, Point, Scenario};
 use std::rc::Rc;
 
 /// Limit of events of a run with the faults of the text.
@@ -96,13 +96,16 @@ impl OwnRun {
     }
 }
 
-/// Returns the same step in any service. A crash or pause falls back to the last step of its service.
+/// Returns the same step in any service. A crash falls back to the last step of its service, and so does a pause whose step is gone.
+/// A pause whose step is only no longer reached has no place: the edit may just have shifted a race.
 fn new_place<'t>(fault: &Fault, undisturbed: &'t Trace) -> Option<&'t Point> {
     let location = fault.location();
     let step = location.step()?;
     let same_step = points(undisturbed).find(|point| point.step.step == step.step);
     let last = points(undisturbed).rfind(|point| point.step.service == step.service);
-    same_step.or(last.filter(|_| fault.kind().is_replaced_in_sweeps()))
+    let is_avoided =
+        fault.kind() != FaultKind::Crash && undisturbed.program.missing_site(fault) == MissingSite::NotReached;
+    same_step.or(last.filter(|_| fault.kind().is_replaced_in_sweeps() && !is_avoided))
 }
 
 fn points(trace: &Trace) -> impl DoubleEndedIterator<Item = &Point> {

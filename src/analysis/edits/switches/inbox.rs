@@ -9,9 +9,9 @@ use crate::analysis::edits::reading::{
 };
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::editable::on_database;
-use crate::analysis::edits::table::inbox::{INBOX_COLUMNS, inbox_insert, inbox_table};
+use crate::analysis::edits::table::inbox::{INBOX_COLUMNS, early_exit, inbox_insert, inbox_table};
 use crate::language;
-use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
+use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
 
 const OWN: &str = "own-transaction";
 pub const SAME: &str = "same-transaction";
@@ -104,10 +104,7 @@ fn with_own_transaction(editable: &Editable<'_>, place: &MessageScope<'_>) -> Op
     let is_late = ack::position(place).is_some_and(|position| position != ack::FIRST);
     let exit = match place.message.filter(|_| is_late) {
         Some(message) => format!("ack {message}\n  done"),
-        // The caller of a repeated request must get the answer of a success.
-        None if let Some(answer) = constant_answer(body) => editable.code(answer),
-        None if body.trigger.is("handle") => "return".to_owned(),
-        None => "done".to_owned(),
+        None => early_exit(editable, body),
     };
     let insert = inbox_insert(&table, body.service.name(), &place.key);
     let lines = format!("begin{on}\n{insert}\non duplicate\n  rollback{on}\n  {exit}\ncommit{on}");
@@ -118,14 +115,6 @@ fn with_own_transaction(editable: &Editable<'_>, place: &MessageScope<'_>) -> Op
         .into_iter()
         .chain([editable.new_lines(start, start, &lines)]);
     Some(editable.spliced(splices.collect()))
-}
-
-/// The `return` at the end of a handler, if its value is a constant such as 200.
-fn constant_answer<'d>(body: &Body<'d>) -> Option<&'d [Word<'d>]> {
-    let words = &*body.trigger.children.last()?.words;
-    let is_constant =
-        matches!(words, [_, value] if matches!(value.kind, WordKind::Int(_) | WordKind::Text) || value.is("true"));
-    Some(words).filter(|_| words.begins("return") && is_constant)
 }
 
 /// Adds a database with an inbox for a service that has no database.

@@ -7,6 +7,18 @@ use crate::language::outline::{Block, Splice, Word, Words};
 pub fn stop_batch(editable: &Editable<'_>) -> Vec<String> {
     let receivers = editable.service_blocks();
     let batches = receivers.filter(|block| block.is("receive") && block.words.has("batch"));
+    // An acknowledgement of the whole batch would also cover the messages behind the failed one.
+    let acks_all = |batch: &Block<'_>| {
+        let is_ack = |line: &&Block<'_>| line.words.request().begins("ack");
+        let ack = batch.children.iter().rfind(is_ack);
+        let name = batch.words.behind("as").and_then(<[Word<'_>]>::first);
+        let nacks = batch.descendants().iter().any(|line| line.words.has("nack"));
+        !nacks
+            && ack
+                .zip(name)
+                .is_some_and(|(ack, name)| ack.words.has(&format!("ack {}", name.text)))
+    };
+    let batches = batches.filter(|batch| !acks_all(batch));
     let loops = batches.flat_map(Block::descendants).filter(|block| block.is("for"));
     editable.texts(loops.map(|block| {
         let handlers = block.descendants().into_iter().filter(|line| line.is("on"));

@@ -1,6 +1,7 @@
 //! Edits that change a setting in the `client` line of a service.
 
 use super::editable::Editable;
+use crate::analysis::edits::reading::exits;
 use crate::language::outline::{Block, Splice, Words};
 use crate::model::program::settings::ClientSettings;
 use crate::model::program::{Request, Service, TriggerKind};
@@ -39,6 +40,10 @@ pub fn commit_after_work(editable: &Editable<'_>) -> Vec<String> {
         for trigger in client.block.children.iter().filter(|line| line.is("receive")) {
             let message = trigger.words.behind("as")?.first()?.text;
             if trigger.descendants().iter().all(|line| !line.words.has("ack")) {
+                // A pass that ends early would never commit its offset.
+                if trigger.descendants().into_iter().any(exits) {
+                    return None;
+                }
                 let (first, last) = (editable.lines(trigger.children.first()?), editable.lines(trigger));
                 splices.push(editable.new_lines(last.end, first.start, &format!("ack {message}")));
             }

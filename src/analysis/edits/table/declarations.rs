@@ -1,6 +1,6 @@
 //! Edits that change a few words of a declaration or of a request.
 
-use super::super::reading::{does, exits};
+use super::super::reading::{action, counted_columns, does, exits, main_path, table, writes};
 use super::editable::Editable;
 use super::promises::takes_no_key;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
@@ -98,20 +98,16 @@ pub fn delete_processed(editable: &Editable<'_>) -> Vec<String> {
             matches!(&promise.kind, PromiseKind::AtMost(_, set) if editable.scenario.program.short_relation_name(set.relation) == table)
         })
     };
-    let deleted = |request: &[Word<'_>]| {
-        let table = request
-            .get(1)
-            .filter(|table| request.begins("update") && is_limited(table.text))?;
-        Some((
-            request[..request.locate("where")?.start].span(),
-            format!("delete from {}", table.text),
-        ))
+    let deleted = |trigger| {
+        // An update in an error handler, a count of attempts and a claim all belong to a row that is not processed yet.
+        let is_limited_write = |line: &&Block<'_>| writes(line) && table(action(line)).is_some_and(is_limited);
+        let mark = action(main_path(trigger).into_iter().rfind(is_limited_write)?);
+        let (name, head) = (table(mark)?, &mark[..mark.locate("where")?.start]);
+        let is_mark = mark.begins("update") && counted_columns(mark).contains(&None);
+        is_mark.then(|| (head.span(), format!("delete from {name}")))
     };
-    editable.each(
-        editable
-            .service_blocks()
-            .filter_map(|block| deleted(block.words.request())),
-    )
+    let triggers = editable.declared("service").flat_map(|service| &service.children);
+    editable.each(triggers.filter_map(deleted))
 }
 
 /// The outside party deduplicates calls by the fields that identify the effect in a promise.

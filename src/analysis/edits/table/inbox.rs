@@ -1,7 +1,8 @@
 //! Edits that make a consumer detect a repeated message.
 
 use super::editable::{Editable, name_before_columns, tables};
-use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
+use crate::analysis::edits::reading::{sends, writes};
+use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 use crate::model::program::{Destination, Program, Request, Service};
 
 pub const INBOX_COLUMNS: &str = "(consumer text, message_id text, unique (consumer, message_id))";
@@ -30,13 +31,23 @@ pub fn stored_field(line: &str) -> Option<&str> {
     values.split_once("::text")?.0.rsplit(['.', ':']).next()
 }
 
+/// The statement that ends a pass whose work is already done. A caller gets the usual answer, if that is a constant such as 200.
+pub fn early_exit(editable: &Editable<'_>, body: &Body<'_>) -> String {
+    let is_constant = |value: &Word<'_>| matches!(value.kind, WordKind::Int(_) | WordKind::Text) || value.is("true");
+    match body.trigger.children.last().map(|last| &*last.words) {
+        Some(words @ [verb, value]) if verb.is("return") && is_constant(value) => editable.code(words),
+        _ if body.trigger.is("handle") => "return".to_owned(),
+        _ => "done".to_owned(),
+    }
+}
+
 /// The handler that ends the pass for a repeated message.
-fn on_duplicate(body: &Body<'_>, has_transaction: bool) -> String {
+fn on_duplicate(editable: &Editable<'_>, body: &Body<'_>, has_transaction: bool) -> String {
     let acknowledges = body.trigger.descendants().iter().any(|block| block.is("ack"));
     let ack = body.message().filter(|_| acknowledges);
     let ack = ack.map_or_else(String::new, |(_, message)| format!("  ack {message}\n"));
     let rollback = if has_transaction { "  rollback\n" } else { "" };
-    format!("on duplicate\n{rollback}{ack}  done")
+    format!("on duplicate\n{rollback}{ack}  {}", early_exit(editable, body))
 }
 
 /// Lets the database refuse the second row where a service looks for a row and then inserts it (check-then-act).
@@ -72,11 +83,19 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
     }
     let mut splices = vec![editable.appended(table.words.inside()?, &format!(", unique ({})", key.join(", ")))];
     if !is_handled {
+        // A pass that finds the row goes on with the work behind its branch, and a loop with its next item. The handler would skip that.
+        let is_skipped = |line: &&Block<'_>| match line.line > body.owner.last_line {
+            true => writes(line) || sends(line),
+            false => line.is("for") && (line.line..=line.last_line).contains(&insert.block.line),
+        };
+        if blocks.iter().any(is_skipped) {
+            return None;
+        }
         let has_transaction = blocks
             .iter()
             .any(|block| block.is("begin") && block.line < insert.block.line);
         let lines = editable.lines(insert.block);
-        splices.push(editable.new_lines(lines.end, lines.start, &on_duplicate(body, has_transaction)));
+        splices.push(editable.new_lines(lines.end, lines.start, &on_duplicate(editable, body, has_transaction)));
     }
     Some(splices)
 }

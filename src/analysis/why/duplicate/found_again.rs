@@ -103,6 +103,7 @@ impl<'s> Fork<'_, 's> {
         match marks.filter(|mark| trace.took_effect_at(*mark) > looked).last() {
             Some(mark) if !trace.is_same_pass(mark, looked) => self.found_before_mark(looked, mark, row),
             Some(_) => say!(trace, [looked] => why_stayed_open(place(table), step(again), who(again))),
+            None if trace.block(first) != trace.block(trace.pass_at(looked)?) => None,
             None => say!(trace, [looked] => why_never_marked(place(table), step(again), who(again))),
         }
     }
