@@ -105,6 +105,12 @@ fn a_result_says_what_its_run_shows() {
         ("claim-without-condition", "before Worker#1 had marked it", "took over"),
         ("event-id-before-work", "Chat set event_id = 'evt_1'", "set status"),
         ("check-before-lock", "Seller", "Nothing marks"),
+        (
+            "ack-after-refused-confirm",
+            "acknowledged all the same",
+            "before the broker had confirmed",
+        ),
+        ("attempts-past-limit", "the promise forbids that", "nothing "),
         ("cursor-ties-at-limit", "a position that has moved past", "so Connect"),
     ];
     let wrong = wrong.iter().filter_map(|(name, true_part, false_part)| {
@@ -137,6 +143,7 @@ fn no_offer_has_a_change_that_does_harm_to_this_design() {
         ("failures-collected-in-batch", &["acknowledge-each"]),
         ("refund-in-handler", &["one-transaction"]),
         ("retry-by-nack", &["inbox"]),
+        ("backoff-in-handler", &["one-transaction", "lock-rows"]),
         ("failed-rows-pile-up", &["delete-processed"]),
         ("poller-calls-handler", &["inbox"]),
         ("claim-before-slow-work", &["one-transaction"]),
@@ -243,4 +250,14 @@ fn an_edit_that_only_avoids_a_pause_is_not_offered() {
     let all = offers(&text("race-behind-pause"));
     let avoiding = all.iter().find(|offer| !offer.text.contains(".created.1 for 200ms"));
     assert_eq!(avoiding.map(|offer| &offer.text), None);
+}
+
+#[test]
+fn no_event_is_called_decisive_without_a_known_cause() {
+    let adds = "scenario s\ndatabase d\n  table t (n int)\n  insert into t (n) values (0)\nservice A on d\n  at 1s update t set n = n + 2\npromise value (select n from t) = 1\n";
+    let (_, out) = command(&["run"], adds);
+    assert!(
+        out.contains("No known cause") && out.contains("A: update-t") && !out.contains("decisive"),
+        "{out}"
+    );
 }

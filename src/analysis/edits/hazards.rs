@@ -149,11 +149,17 @@ pub(super) fn shares_transaction(original: &str, edited: &str) -> bool {
 fn uncommitted_branches(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let borders = all_borders(trigger);
     let is_uncommitted = |branch: &&Block<'_>| {
-        let has = |test: fn(&Block<'_>) -> bool| branch.children.iter().any(test);
-        transaction_at(&borders, branch.line).is_some()
-            && has(writes)
-            && (has(exits) || has(|line| does(line, &["fail"])))
-            && !has(|line| does(line, &["commit", "rollback"]))
+        let Some(exit) = branch
+            .children
+            .iter()
+            .position(|line| exits(line) || does(line, &["fail"]))
+        else {
+            return false;
+        };
+        let has = |verbs: &[&str]| branch.children[..exit].iter().any(|line| does(line, verbs));
+        (transaction_at(&borders, branch.line).is_some() || has(&["begin"]))
+            && branch.children[..exit].iter().any(writes)
+            && !has(&["commit", "rollback"])
     };
     trigger.descendants().into_iter().filter(is_uncommitted).count()
 }

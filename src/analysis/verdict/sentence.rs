@@ -124,10 +124,12 @@ impl SentenceWriter<'_> {
                 }
                 (_, None) => self.no_effect(&self.cause(&finding.subject)),
             },
-            FindingDetails::Left(held) if is_final_result(finding, self.program) => match held.subject.relation {
-                Relation::Outside(_) => texts::left_call(language, &quoted(&held.subject.shown_key()), place),
-                _ => texts::left_result(language, about, place),
-            },
+            FindingDetails::Left(held) if is_final_result(finding, self.promise, self.program) => {
+                match held.subject.relation {
+                    Relation::Outside(_) => texts::left_call(language, &quoted(&held.subject.shown_key()), place),
+                    _ => texts::left_result(language, about, place),
+                }
+            }
             FindingDetails::Left(held) => self.left(finding.kind, held),
             FindingDetails::Sequence { per, items, late, .. } => {
                 let item = match per {

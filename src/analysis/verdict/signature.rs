@@ -9,8 +9,11 @@ use super::{Finding, FindingDetails, Leftover, Subject};
 use crate::base::texts::{self, Language, instant};
 use crate::base::value::{Name, Row, Value};
 use crate::model::expression::{Expr, Operator, Slot, evaluate};
+use crate::model::program::conditions::condition_columns;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{CAUSE, EFFECT, FindingKind, Program, PromiseKind, Relation, RowSet, Scenario};
+use crate::model::program::{
+    CAUSE, EFFECT, FindingKind, Program, PromiseKind, Relation, Request, RowSet, Scenario, TriggerKind,
+};
 
 /// The signature of a finding: "shop.orders has 1001; rabbit.events has nothing with id = 'evt-1001'".
 pub fn signature(finding: &Finding, scenario: &Scenario, language: Language) -> String {
@@ -44,7 +47,7 @@ impl SignatureWriter<'_> {
                 (kind, Some(held)) => vec![self.held(kind, held)],
                 (_, None) => self.lost(&finding.subject, *cause_left),
             },
-            FindingDetails::Left(held) if is_final_result(finding, self.program) => {
+            FindingDetails::Left(held) if is_final_result(finding, self.promise, self.program) => {
                 let (key, since) = (quoted(&held.subject.shown_key()), instant(held.since, language));
                 vec![texts::sign_waits_since(language, &key, place, &since)]
             }
@@ -225,10 +228,27 @@ pub(super) fn is_narrow(effect: &RowSet, matching: &Expr) -> bool {
     effect.filter.is_some() || flatten(matching, Operator::And).len() > 1
 }
 
-/// True if a `promise no` forbids a result of work, and not work that waits: a call, or a row of a table that no service polls.
-pub(crate) fn is_final_result(finding: &Finding, program: &Program) -> bool {
+/// True if a `promise no` forbids a result of work, and not work that waits: a call, or a row of a table that no service polls, or
+/// polls only by other columns than those of the promise.
+pub(crate) fn is_final_result(finding: &Finding, promise: Option<&PromiseKind>, program: &Program) -> bool {
     let relation = finding.subject.relation;
-    let polls = |block: TriggerBlock| block.polls(program) && block.inputs(program).contains(&relation);
+    let names = program.table_schema(relation).map_or(&[][..], |schema| &schema.names);
+    let tests_promised = |request: &Request| match (promise, request) {
+        (Some(PromiseKind::No(set)), Request::Sql { statement, .. }) if set.filter.is_some() => {
+            let columns = condition_columns(statement, relation).into_iter();
+            columns
+                .filter_map(|column| names.get(usize::from(column)))
+                .any(|name| set.reads(name))
+        }
+        (Some(PromiseKind::No(set)), _) => set.filter.is_none(),
+        _ => true,
+    };
+    let polls = |block: TriggerBlock| {
+        block.polls(program)
+            && block.inputs(program).contains(&relation)
+            && (!matches!(block.kind(program), TriggerKind::Every(_))
+                || block.steps(program).any(|(.., request)| tests_promised(request)))
+    };
     let is_polled = finding.kind == FindingKind::Blocked || TriggerBlock::all(program).any(polls);
     matches!(finding.details, FindingDetails::Left(_))
         && matches!(relation, Relation::Outside(_) | Relation::Table { .. } if !is_polled)

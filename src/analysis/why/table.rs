@@ -79,7 +79,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Rests, leftover::in_doubt),
     (JourneyShape::Rests, leftover::dead_letter),
     (JourneyShape::Rests, |case| {
-        is_final_result(case.finding, case.trace.program).then(|| wrong_value::outdated_read(case))?
+        is_final_result(case.finding, case.promise, case.trace.program).then(|| wrong_value::outdated_read(case))?
     }),
     (JourneyShape::Rests, leftover::row),
     (JourneyShape::Rests, leftover::message),

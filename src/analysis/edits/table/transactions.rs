@@ -60,7 +60,10 @@ fn records_call(body: &Body<'_>) -> bool {
 /// A row that is first deleted or marked, and then processed, is committed only after that work.
 fn claim_with_work(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
     let first = body.statements.first()?;
-    let is_claim = body.trigger.is("every") && first.kind == StatementKind::Write && !first.request().begins("insert");
+    let is_claim = body.trigger.is("every")
+        && !body.owner.is("on")
+        && first.kind == StatementKind::Write
+        && !first.request().begins("insert");
     let [begin, _] = enclosed(editable, body).filter(|_| is_claim)?;
     Some(vec![
         begin,

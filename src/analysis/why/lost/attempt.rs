@@ -243,10 +243,12 @@ impl LostItem<'_, '_> {
         let from = steps
             .find(|id| is_buffered(id) && trace.is_same_step(*id, step))
             .unwrap_or(step);
-        pass.first_step(|id| *id > from && ends(id)).or_else(|| {
+        let awaited = pass.first_step(|id| *id > from && matches!(trace.request(*id), Some(Request::Confirm(_))));
+        let is_early = |id: &EventId| ends(id) && awaited.is_none_or(|awaited| *id < awaited);
+        pass.first_step(|id| *id > from && is_early(id)).or_else(|| {
             // A follower stores its position for several changes at once.
             let position = trace.position_of(pass)?;
-            let mut later = trace.since(from).map(|(id, _)| id).filter(ends);
+            let mut later = trace.since(from).map(|(id, _)| id).filter(is_early);
             later.find(|id| {
                 trace.who(*id) == Some(pass.instance)
                     && trace.touches(*id).is_some_and(|(touched, _)| touched == position)
