@@ -57,7 +57,7 @@ why-others-play-no-part = { $count ->
    *[other] Die anderen Störungen sind dafür nicht nötig.
 }
 why-also-enough = Auch das allein genügt: { $faults }
-why-too-long-to-compare = Der Lauf ist zu lang, um zu prüfen, welche Störungen dafür nötig sind.
+why-too-long-to-compare = Die Vergleichsläufe sind zu lang, um zu prüfen, welche Störungen dafür nötig sind.
 # Kein Grund passt.
 why-unknown = Keine bekannte Ursache passt zu diesem Lauf.
 why-journey-cut = Der Lauf ist zu lang, um die Spur bis zum Ende zu verfolgen.
@@ -255,6 +255,7 @@ why-never-changed = In diesem Lauf hat nichts { $place } geändert.
 ## Warum eine Störung kein Versprechen brach
 
 survived-nothing-failed = In diesem Lauf ist nichts ausgefallen.
+survived-refused-message = { $who } beantwortete eine Nachricht mit `nack`, und das brach kein Versprechen.
 survived-paused = { $who } war angehalten und machte dann weiter.
 survived-delivered-again = Die Nachricht war nicht bestätigt und kam deshalb noch einmal.
 survived-given-up = { $place } gab die Nachricht nach dem letzten Versuch auf, und das lassen die Versprechen zu.

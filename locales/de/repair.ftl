@@ -94,6 +94,8 @@ edit-cost = { $edit ->
     [reclaim] Der Sweeper kann einen langsamen Worker nicht von einem toten unterscheiden, deshalb kann langsame Arbeit doppelt geschehen.
     [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung, auch wenn sie neu ist.
+    [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet.
+    [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
     [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf.
     [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.
@@ -161,7 +163,7 @@ offer-cured-but = { $gone ->
     [dead-lettered] Jetzt gibt es keine Dead Letters mehr
    *[other] Jetzt sammelt sich nichts mehr an
 }, aber { $failure }.
-offer-own-run-fails = Der Lauf des Texts selbst endet mit „{ $verdict }“.
+offer-own-run-fails = Mit den Störungen und Versprechen des ursprünglichen Texts endet es mit „{ $verdict }“.
 offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
 offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
 offer-no-second-item = Nur mit den Vorgängen dieses Textes geprüft. Ergänze einen weiteren, um zu sehen, ob sie sich stören.
@@ -173,7 +175,7 @@ offer-shared-transaction = Ein Fehler bei einer Zeile rollt auch die Zeilen davo
 offer-allowed-repeats = Nach einem Absturz oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
 offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }. Andere Transaktionen, die diese Zeilen ändern, müssen warten.
 offer-borrowed-id = Die Nachricht hat keine ID, also verwendet die Inbox { $field }. Eine spätere Nachricht mit demselben Wert in { $field } wird übersprungen. Jede Nachricht braucht daher eine eigene ID.
-offer-relayed-call = Die Arbeit wird jetzt vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt. Ein Aufruf, der immer fehlschlägt, kann die späteren aufhalten.
+offer-relayed-call = Die Arbeit wird vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt. Ein Aufruf, der immer fehlschlägt, kann die späteren aufhalten.
 offer-slow-lock-waiter = { $holder } hält seine Zeilensperren jetzt während der Arbeit, sodass { $waiter } bis zu { $time } warten kann.
 offer-setting = „{ $label }“ wird auf { $value } gesetzt.
 offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.

@@ -90,7 +90,7 @@ why-others-play-no-part = { $count ->
    *[other] It does not need the other faults.
 }
 why-also-enough = This alone is enough, too: { $faults }
-why-too-long-to-compare = The run is too long to find out which faults this needs.
+why-too-long-to-compare = The runs to compare are too long to find out which faults this needs.
 # No reason fits.
 why-unknown = No known cause fits this run.
 why-journey-cut = The run is too long to follow it to the end.
@@ -429,6 +429,7 @@ why-never-changed = Nothing changed { $place } in this run.
 ## Why a fault broke no promise
 
 survived-nothing-failed = Nothing failed in this run.
+survived-refused-message = { $who } answered a message with `nack`, and that broke no promise.
 survived-paused = { $who } was paused and then went on.
 survived-delivered-again = The message was not acknowledged, so it came again.
 survived-given-up = { $place } gave the message up after its last attempt, which the promises allow.

@@ -96,6 +96,8 @@ edit-cost = { $edit ->
     [reclaim] The sweeper cannot tell a slow worker from a dead one, so slow work can be done twice.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
     [stable-key] Work that gets the same key counts as a retry, even if it is new.
+    [mark-after-sending] After a crash or a failure, all requests before the mark are sent again.
+    [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch.
     [park-row] A parked row waits until somebody resets its count.
     [stop-batch] A message that always fails holds up the later ones.
     [group-by-key] A message that always fails holds up the later ones of its key.
@@ -182,7 +184,7 @@ offer-cured-but = { $gone ->
     [dead-lettered] Nothing is dead-lettered now
    *[other] Nothing piles up now
 }, but { $failure }.
-offer-own-run-fails = The run of the text itself ends as “{ $verdict }”.
+offer-own-run-fails = With the faults and promises of the original text it ends as “{ $verdict }”.
 offer-other-timing = With other timing it can end as “{ $verdict }”.
 offer-second-item = With a second item it can end as “{ $verdict }”.
 offer-no-second-item = Checked only with the items of this text; add another one to see whether they get in each other’s way.
@@ -195,7 +197,7 @@ offer-allowed-repeats = A message or call can be repeated after a crash or a fai
 # Arguments: $holder, $time
 offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Other transactions that change these rows must wait.
 offer-borrowed-id = The message has no id, so the inbox takes { $field } for it. A later message with the same { $field } is skipped: give each message an id of its own.
-offer-relayed-call = The work is now committed before { $party } is called, and stays if { $party } refuses. A call that always fails can hold up the later ones.
+offer-relayed-call = The work is committed before { $party } is called, and stays if { $party } refuses. A call that always fails can hold up the later ones.
 # Arguments: $holder, $time, $waiter
 offer-slow-lock-waiter = { $holder } now holds its row locks during its work, so { $waiter } can wait up to { $time }.
 # Arguments: $label, $value

@@ -36,6 +36,7 @@ fn first(text: &str) -> Offer {
 fn the_cause_is_true_and_names_the_other_item() {
     for (name, said) in [
         ("insert-of-empty-select", "Nothing failed in this run."),
+        ("nack-until-dropped", "Consumer answered a message with `nack`"),
         (
             "refused-publish-after-delete",
             "Orders found no matching row in the table “orders”",

@@ -116,14 +116,16 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
         .chain(failures)
         .filter(|incident| !is_absorbing(incident))
         .min_by_key(|incident| incident.event);
-    let lease = trace.first_between(0, EventId::MAX, |event| {
-        matches!(event.kind, EventKind::LeaseEnded { .. })
-    });
+    let is_lease_end = |id: &EventId| matches!(trace.kind(*id), Some(EventKind::LeaseEnded { .. }));
+    let lease = trace.ids_from(0).find(is_lease_end);
     let parts = match (incident, lease) {
         (Some(incident), _) => recovery(trace, incident, absorbed),
         (None, _) if absorbed.is_some() => [absorbed, None, None],
         (None, Some(lease)) => [say!(trace, [lease] => survived_lease_ended(lease())), None, None],
-        (None, None) => [say!(trace, [] => survived_nothing_failed()), None, None],
+        (None, None) => match trace.ids_from(0).find(|id| trace.is_nack(*id)) {
+            Some(nack) => [say!(trace, [nack] => survived_refused_message(who(nack))), None, None],
+            None => [say!(trace, [] => survived_nothing_failed()), None, None],
+        },
     };
     parts.into_iter().flatten().collect()
 }

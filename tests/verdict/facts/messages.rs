@@ -86,6 +86,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("refused the late acknowledgement of WHO", is_ack_refused),
     ("queue refuses its acknowledgement", is_ack_refused),
     ("WHO returned the message", returns),
+    ("WHO answered a message with", returns),
     ("the message was returned to the queue", returns),
     ("WHO sent the message to the dead-letter queue", |s| {
         s.steps()
