@@ -149,7 +149,7 @@ offer-points-fail = { $points ->
     [blocked] zu einer Blockade
     [dead-lettered] zu einem Dead Letter
     [growth] zu überzähligen Einträgen
-    [nothing-promised] zu „Nichts versprochen“
+    [nothing-promised] zu keinem Verstoß, aber die Versprechen lassen etwas ungeprüft
    *[other] zu keinem bekannten Ergebnis
 }
 offer-cured-but = { $gone ->

@@ -154,7 +154,7 @@ offer-points-fail = { $points ->
         [blocked] leaves the item blocked
         [dead-lettered] ends in a dead letter
         [growth] leaves too many entries
-        [nothing-promised] ends as “Nothing promised”
+        [nothing-promised] breaks no promise, but the promises leave something unchecked
        *[other] has no known result
     }
    *[other] { $points } crash points { $verdict ->
@@ -168,7 +168,7 @@ offer-points-fail = { $points ->
         [blocked] leave the item blocked
         [dead-lettered] end in a dead letter
         [growth] leave too many entries
-        [nothing-promised] end as “Nothing promised”
+        [nothing-promised] break no promise, but the promises leave something unchecked
        *[other] have no known result
     }
 }

@@ -111,6 +111,7 @@ fn a_result_says_what_its_run_shows() {
             "before the broker had confirmed",
         ),
         ("attempts-past-limit", "the promise forbids that", "nothing "),
+        ("crash-behind-heartbeat", "Worker crashed", "another pass"),
         ("cursor-ties-at-limit", "a position that has moved past", "so Connect"),
     ];
     let wrong = wrong.iter().filter_map(|(name, true_part, false_part)| {
@@ -258,6 +259,15 @@ fn no_event_is_called_decisive_without_a_known_cause() {
     let (_, out) = command(&["run"], adds);
     assert!(
         out.contains("No known cause") && out.contains("A: update-t") && !out.contains("decisive"),
+        "{out}"
+    );
+}
+
+#[test]
+fn the_acknowledgement_of_the_next_message_is_no_retry() {
+    let (_, out) = command(&["run"], &text("ack-of-batch-refused"));
+    assert!(
+        out.contains("Engine failed at the acknowledgement") && !out.contains("acknowledgement again"),
         "{out}"
     );
 }

@@ -107,11 +107,7 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
     let absorbed = absorbed::after(trace, 0, None);
     let ended = trace.passes().filter_map(|pass| trace.interruption(pass.began_at()));
     let failures = trace.ids_from(0).filter_map(|id| trace.failure(id));
-    let is_absorbing = |incident: &Incident| {
-        absorbed
-            .as_ref()
-            .is_some_and(|reason| reason.events.contains(&incident.event))
-    };
+    let is_absorbing = |incident: &Incident| absorbed.iter().any(|own| own.events.contains(&incident.event));
     let incident = ended
         .chain(failures)
         .filter(|incident| !is_absorbing(incident))
@@ -170,7 +166,7 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
     // A request that its caller gave up on has a second event when it arrives.
     let is_later = |id| id > at && trace.gave_up_on(id) != Some(at);
     let is_again = |id: &EventId| {
-        let is_same_item = row_of(*id) == row_of(at);
+        let is_same_item = row_of(*id) == row_of(at) && trace.journeys.of_event(*id) == trace.journeys.of_event(at);
         is_later(*id) && trace.is_same_step(*id, at) && is_same_item && trace.failure(*id).is_none()
     };
     if let Some(again) = pass.first_step(is_again) {

@@ -32,7 +32,8 @@ fn races<'a>(trace: &'a TraceQuery<'_>, acts: Vec<EventId>) -> impl Iterator<Ite
             .take(COMPARED_MAX);
         later.filter_map(move |(table, fact)| {
             let (by, row) = (trace.writer(table, fact)?, entry_of(table, fact));
-            let is_beside = !trace.is_same_pass(by, act) && trace.pass(by)[0] < act;
+            let is_own_heartbeat = trace.pass_at(by)?.is_kept && trace.who(by) == trace.who(act);
+            let is_beside = !trace.is_same_pass(by, act) && !is_own_heartbeat && trace.pass(by)[0] < act;
             (is_beside && matters(trace, read, row)).then_some(Race { read, act, by, row })
         })
     })
