@@ -176,6 +176,7 @@ why-began-behind = { $who } begann { $place } an einer Position hinter dieser Ze
 why-read-before = { $who } führte { $step } zum letzten Mal aus, bevor die Zeile in { $place } festgeschrieben war, und sah nicht noch einmal nach.
 why-condition-misses = Die Bedingung von { $who } trifft die Zeile in { $place } nicht: Sie hat { $column } = { $value }.
 why-exhausted = Der letzte Zustellversuch war verbraucht, und { $place } hat keine Dead-Letter-Queue.
+why-rejected = { $who } lehnte die Nachricht endgültig ab, und { $place } hat keine Dead-Letter-Queue.
 why-given-up = { $reason } Danach gab { $place } die Nachricht auf.
 why-expired = Die Nachricht war länger in { $place }, als die Queue Nachrichten aufbewahrt.
 why-expired-unread = Kein Empfänger holte die Nachricht aus { $place }, bevor sie ablief.
@@ -264,7 +265,7 @@ survived-position-kept = Die Position in { $place } stand noch vor der unerledig
 survived-read-again = { $who } las die Änderung noch einmal.
 survived-tried-again = { $who } versuchte { $step } noch einmal.
 survived-handled = { $who } fing den Fehler ab und machte mit dem { $step } weiter.
-survived-not-needed = { $party } fiel aus, aber das unterbrach keine begonnene Arbeit.
+survived-not-needed = { $party } fiel aus, aber das unterbrach keine dort begonnene Arbeit.
 survived-waited = { $place } behielt die Nachrichten, bis wieder ein Empfänger da war.
 survived-waited-for-lock = { $who } wartete auf die Sperre von { $other } auf { $place }.
 survived-rolled-back = Die ganze Transaktion wurde zurückgerollt, deshalb blieb nichts halb fertig.

@@ -286,6 +286,8 @@ why-read-before = { $who } ran { $step } for the last time before the row in { $
 # Arguments: $column, $place, $value, $who
 why-condition-misses = The condition of { $who } misses the row in { $place }, which has { $column } = { $value }.
 why-exhausted = The last delivery attempt was used up, and { $place } has no dead-letter queue.
+# Arguments: $place, $who
+why-rejected = { $who } rejected the message for good, and { $place } has no dead-letter queue.
 # Arguments: $place, $reason
 why-given-up = { $reason } Then { $place } gave the message up.
 # After a delivery, or for a dead letter.
@@ -442,7 +444,7 @@ survived-read-again = { $who } read the change again.
 survived-tried-again = { $who } tried { $step } again.
 # Arguments: $step, $who
 survived-handled = { $who } caught the error and went on with { $step }.
-survived-not-needed = The outage of { $party } interrupted no work that had begun.
+survived-not-needed = The outage of { $party } interrupted no work that had begun there.
 survived-waited = { $place } kept the messages until a receiver was back.
 # Arguments: $other, $place, $who
 survived-waited-for-lock = { $who } waited for the lock of { $other } on { $place }.

@@ -112,6 +112,11 @@ fn a_result_says_what_its_run_shows() {
         ),
         ("attempts-past-limit", "the promise forbids that", "nothing "),
         ("crash-behind-heartbeat", "Worker crashed", "another pass"),
+        (
+            "rejected-without-dead-queue",
+            "Listener rejected the message for good",
+            "gave the message up",
+        ),
         ("cursor-ties-at-limit", "a position that has moved past", "so Connect"),
     ];
     let wrong = wrong.iter().filter_map(|(name, true_part, false_part)| {

@@ -86,13 +86,15 @@ pub(super) fn dead_letter(case: &Case<'_, '_>) -> Option<Reason> {
                 let expired = say!(trace, [end] => why_expired(place(Relation::Queue(message.0))));
                 Some(attempts_in_vain(trace, *message).unwrap_or_default().and(expired))
             }
-            _ => {
-                let failure = trace.failures(trace.pass_at(end)?).rfind(|failure| failure.event < end);
-                let failure = trace.state(failure).unwrap_or_default();
-                Some(failure.and(say!(trace, [end] => why_moved_to_dead(who(end)))))
-            }
+            _ => after_failure(trace, end, say!(trace, [end] => why_moved_to_dead(who(end)))),
         }
     })
+}
+
+/// The reason about a step, led by the last failure of its pass before it.
+pub(super) fn after_failure(trace: &TraceQuery<'_>, step: EventId, reason: Option<Reason>) -> Option<Reason> {
+    let failure = trace.failures(trace.pass_at(step)?).rfind(|own| own.event < step);
+    Some(trace.state(failure).unwrap_or_default().and(reason))
 }
 
 pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
@@ -102,12 +104,9 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
         return receivers_gone(trace, message).or_else(|| behind_other(trace, message));
     };
     let began = last.began_by?;
-    let is_released = trace.events_of(message).any(|(id, kind)| {
-        id > began
-            && matches!(
-                kind,
-                EventKind::LeaseEnded { .. } | EventKind::Returned { .. } | EventKind::Exhausted { .. }
-            )
+    let is_released = trace.events_of(message).any(|(id, kind)| match kind {
+        EventKind::LeaseEnded { .. } | EventKind::Returned { .. } | EventKind::Exhausted { .. } => id > began,
+        _ => false,
     });
     match last.end {
         PassOutcome::Running(step) if !is_given_up => obstacle::old_snapshot(trace, last)
@@ -149,18 +148,14 @@ pub(super) fn attempts_in_vain(trace: &TraceQuery<'_>, message: MessageRef) -> O
 
 /// The last lease that ended did so while its receiver was at work, and nothing had failed until then.
 fn outlasts_lease(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
-    let (ended, _) = trace
-        .events_of(message)
-        .filter(|(_, kind)| matches!(kind, EventKind::LeaseEnded { .. }))
-        .last()?;
+    let is_lease_end = |(_, kind): &(EventId, &EventKind)| matches!(kind, EventKind::LeaseEnded { .. });
+    let (ended, _) = trace.events_of(message).filter(is_lease_end).last()?;
     let pass = trace.attempts(message).rfind(|pass| pass.began_by < Some(ended))?;
     let has_failed = trace.failures(pass).any(|failure| failure.event < ended);
     let is_hanging = matches!(pass.end, PassOutcome::Running(_)) && trace.attempts(message).nth(1).is_none();
     (pass.outlasts(ended) && !has_failed && !is_hanging).then_some(())?;
-    match trace
-        .events_of(message)
-        .any(|(id, kind)| id > ended && matches!(kind, EventKind::Exhausted { .. }))
-    {
+    let mut later = trace.events_of(message).filter(|(id, _)| *id > ended);
+    match later.any(|(_, kind)| matches!(kind, EventKind::Exhausted { .. })) {
         true => say!(trace, [ended] => why_last_lease_expired(lease(), who(pass.instance))),
         false => {
             let mut events = trace.events_of(message);

@@ -92,6 +92,10 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.steps()
             .any(|(_, request, _)| matches!(request, Request::Nack { dead: true, .. }))
     }),
+    ("WHO rejected the message for good", |s| {
+        s.steps()
+            .any(|(_, request, _)| matches!(request, Request::Nack { dead: true, .. }))
+    }),
     ("WHO moved the message from the dead-letter queue", |s| {
         s.steps()
             .any(|(_, request, own)| matches!(request, Request::Redrive { .. }) && took_effect(own))
