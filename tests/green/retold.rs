@@ -276,3 +276,15 @@ fn the_acknowledgement_of_the_next_message_is_no_retry() {
         "{out}"
     );
 }
+
+#[test]
+fn an_edit_is_not_tried_where_it_would_skip_work() {
+    for (name, edit) in [
+        ("batch-acked-as-a-whole", "stop the batch"),
+        ("commit-with-early-exit", "commit after the work"),
+        ("work-behind-insert-branch", "unique index"),
+    ] {
+        let (_, out) = command(&["repair"], &text(name));
+        assert!(out.contains("Tried: ") && !out.contains(edit), "{out}");
+    }
+}

@@ -229,9 +229,16 @@ pub fn promised<'d>(editable: &'d Editable<'d>) -> Vec<(Vec<Word<'d>>, Vec<Word<
     promises.map(head_of).collect()
 }
 
+/// The deeper lines that continue the head of a promise: `for each …`.
+pub fn continuation<'b>(promise: &'b Block<'b>) -> impl Iterator<Item = &'b Block<'b>> {
+    let is_sentence = |block: &Block<'_>| promise.sentences().any(|sentence| sentence.line == block.line);
+    let children = promise.children.iter();
+    children.take_while(move |block| !block.is("waiting") && !block.is("unless") && !is_sentence(block))
+}
+
 /// The words of a promise before `for each`, and from there on.
 pub fn head_of<'d>(promise: &'d Block<'d>) -> (Vec<Word<'d>>, Vec<Word<'d>>) {
-    let continued = super::table::promises::continuation(promise).flat_map(Block::descendants);
+    let continued = continuation(promise).flat_map(Block::descendants);
     let blocks = std::iter::once(promise).chain(continued);
     let mut effect: Vec<Word<'d>> = blocks.flat_map(|block| block.words.iter().copied()).collect();
     let rest = effect.split_off(effect.locate("for each").map_or(effect.len(), |found| found.start));

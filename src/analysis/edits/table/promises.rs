@@ -2,6 +2,7 @@
 
 use super::editable::Editable;
 use super::inbox::{INBOX_COLUMNS, identity, inbox_insert};
+use crate::analysis::edits::reading::continuation;
 use crate::base::value::Name;
 use crate::language::outline::{Block, Splice, Word, Words};
 use crate::model::program::{EffectCount, FindingKind, Promise, PromiseKind, Relation, Scenario, TriggerKind};
@@ -168,13 +169,6 @@ pub fn with_waiting(editable: &Editable<'_>, promise: &Block<'_>, waiting: &str)
         Some(child) => editable.new_lines(at, editable.lines(child).start, waiting),
         None => editable.new_lines(at, editable.lines(promise).start, &format!("  {waiting}")),
     })
-}
-
-/// The deeper lines that continue the head of a promise: `for each …`.
-pub fn continuation<'b>(promise: &'b Block<'b>) -> impl Iterator<Item = &'b Block<'b>> {
-    let is_sentence = |block: &Block<'_>| promise.sentences().any(|sentence| sentence.line == block.line);
-    let children = promise.children.iter();
-    children.take_while(move |block| !block.is("waiting") && !block.is("unless") && !is_sentence(block))
 }
 
 /// Converts a `matching` clause to a `where` condition by removing the `effect.` prefixes.
