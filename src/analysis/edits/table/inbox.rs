@@ -18,7 +18,7 @@ pub fn inbox_table(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_
     Some((name, Some(declaration)))
 }
 
-/// What the insert into a new inbox has behind the name of its table.
+/// The column list of the insert into a new inbox. Other code recognises that insert by this text.
 pub const INBOX_INSERT: &str = "(consumer, message_id) values";
 
 pub fn inbox_insert(table: &str, consumer: &str, key: &str) -> String {
