@@ -19,6 +19,7 @@ why-cut = { $one } und { $other } konnten einander { $time } lang nicht erreiche
 why-paused = { $who } war { $time } lang angehalten
 why-asked-to-stop = { $who } sollte sich beenden
 why-other-pass = ein anderer Durchlauf von { $who }
+why-for-other = { $words } für { $item }
 # Was gelesen wurde und wer es schrieb. `$write` ist einer der nächsten sieben Hauptsätze.
 why-wrote-row = { $who } schrieb die Zeile in { $place }
 why-set-cell = { $who } setzte { $column } = { $value } in { $place }
@@ -29,15 +30,16 @@ why-set-variable = { $who } setzte { $name } = { $value } im Arbeitsspeicher (Ze
 why-appended = { $who } trug { $value } in { $name } im Arbeitsspeicher ein (Zeile { $line })
 why-changed-variable = { $who } änderte { $name } im Arbeitsspeicher (Zeile { $line })
 why-written-earlier = Zuvor: { $write }.
+why-written-then = Danach: { $write }.
 why-written-later = { $write }, aber erst danach.
 why-last-written = { $time } zuvor: { $write }.
-why-written-for = Dabei ging es um { $item }.
 why-never-reset = { $write }, und nichts machte das rückgängig. Deshalb lässt { $who } { $step } in späteren Durchläufen aus.
 why-missed = Die Bedingung trifft die Zeile nicht: Sie hat { $column } = { $value }.
 why-missed-since = Zuvor: { $write }, deshalb traf die Bedingung die Zeile nicht mehr.
 why-mark-missed = { $who } änderte beim { $step } 0 Zeilen, deshalb blieb die Zeile in { $place } offen.
 why-went-on-unchanged = { $who } machte weiter, obwohl beim { $step } keine Zeile geändert wurde.
 why-did-again = { $write }, deshalb wiederholte { $who } { $step }.
+why-did-too = { $write }, deshalb führte auch { $who } { $step } aus.
 why-still-at-work = Der erste Versuch von { $who } lief bei dieser Änderung noch.
 why-no-longer-found = { $write }, deshalb findet { $who } { $item } nicht mehr.
 why-behind-position = { $who } liest ab einer Position, die schon hinter { $item } liegt. Zuletzt: { $write }.
@@ -49,9 +51,9 @@ why-incident = { $cause }.
 why-for-good = { $cause }, und startete nicht neu.
 why-delayed = Die Anfrage von { $who } kam { $time } zu spät an.
 why-not-without = Ohne das passiert es nicht.
-why-also-without-faults = Das passiert auch ohne jede Störung.
-why-without-faults = { $reason } So passiert es schon ohne jede Störung.
-why-with-fewer-faults = { $reason } So passiert es schon mit weniger Störungen.
+why-also-without-faults = Das Versprechen wird auch ohne jede Störung gebrochen.
+why-without-faults = Auch ein anderer Lauf, ohne jede Störung, bricht das Versprechen: { $reason }
+why-with-fewer-faults = Auch ein anderer Lauf, mit weniger Störungen, bricht das Versprechen: { $reason }
 why-others-play-no-part = { $count ->
     [one] Die andere Störung ist dafür nicht nötig.
    *[other] Die anderen Störungen sind dafür nicht nötig.
@@ -133,7 +135,7 @@ why-rolled-back-by = { $who } rollte { $step } zurück, und nichts holte es nach
 why-same-content = { $place } verwarf die Nachricht von { $who } als Duplikat: Sie hat keine Id, und eine frühere Nachricht hatte dieselben Felder.
 why-deduplicated = { $place } verwarf die Nachricht von { $who } als Duplikat: Eine frühere Nachricht hatte dieselbe Id ({ $key }).
 why-id-used-by = Sie kam von { $who }.
-why-taken-for-failed = { $who } machte weiter, als wäre die Anfrage beim { $step } gescheitert, aber sie hatte gewirkt. { $cause }.
+why-taken-for-failed = { $who } machte weiter, als wäre die Anfrage beim { $step } gescheitert, aber sie wirkte. { $cause }.
 why-unroutable = Keine Queue nimmt die Nachricht von { $who }, und der Broker bestätigte sie trotzdem.
 why-key-used = { $place } hielt den Aufruf von { $who } für eine Wiederholung: Ein früherer Aufruf hatte denselben Schlüssel.
 why-forgotten = { $cause }. Was noch zu tun war, stand nur im Arbeitsspeicher.
@@ -212,6 +214,7 @@ why-changed-before-state = { $who } führte { $step } aus, bevor { $other } die 
 # Übrig geblieben.
 why-fails-often = { $cause }, { $count }-mal.
 why-keeps-failing = { $cause }, immer wieder.
+why-poll-fails = Jede Abfrage von { $who } scheitert beim { $step } ({ $error }).
 why-fails-after-error = { $cause }, und damit war die Transaktion abgebrochen. Danach gibt es beim { $step } jedes Mal einen Fehler.
 why-finds-nothing = { $who } findet beim { $step } keine Zeile und bricht ab, bisher { $count }-mal.
 why-skipped-without-ack = { $who } bestätigt die Nachricht nicht, die { $count }-mal zugestellt wurde.
@@ -227,7 +230,7 @@ why-retried-in-vain = Die Zeile in { $place } hat noch { $column } = { $value },
 why-no-recovery = { $cause }, und kein Service sucht nach solchen Zeilen in { $place }.
 why-not-restarted = { $cause }, und der Prozess startet nicht wieder. Kein anderer übernimmt seine Arbeit.
 why-no-service = Kein Service sucht nach der Zeile in { $place }.
-why-needs-row = { $who } nimmt die Zeile nur, wenn { $place } eine passende hat, und es gibt keine.
+why-needs-row = { $who } nimmt die Zeile nur, wenn eine Zeile in { $place } die Bedingung erfüllt, und das tut keine.
 why-old-snapshot = { $who } liest aus dem Snapshot, der beim { $step } entstand und älter ist als die Zeile in { $place }. Deshalb bleibt diese Zeile unsichtbar.
 why-behind-gap = Davor fehlt Nummer { $number }, weil die Transaktion von { $who } zurückgerollt wurde.
 why-leaves-it = { $who } liest die Zeile in { $place } und lässt sie, wie sie ist.

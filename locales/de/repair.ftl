@@ -87,11 +87,11 @@ edit-cost = { $edit ->
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
     [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen.
     [acknowledge-last] Nach einem Absturz kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt.
-    [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler.
+    [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler. Ein Prozess, der in der Transaktion hängt, hält alle ihre Zeilen gesperrt.
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
     [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
-    [reclaim] Der Sweeper kann einen langsamen Worker nicht von einem toten unterscheiden, deshalb kann langsame Arbeit doppelt geschehen.
+    [reclaim] Der Sweeper unterscheidet langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen.
     [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung, auch wenn sie neu ist.
     [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet.
@@ -110,6 +110,7 @@ offer-step = Teillösung
 offer-choice = Abwägung
 offer-sibling = Anderer Entwurf
 offer-sibling-holds = Dieser Entwurf für dasselbe Problem hält an jeder Absturzstelle.
+offer-general-cost = Allgemein gilt: { $cost }
 offer-count = { $holding } von { $points }
 
 assumes-key = Gilt nur, wenn { $party } Wiederholungen am Schlüssel ({ $key }) erkennt und verwirft.

@@ -22,6 +22,7 @@ left-stuck = { $about } ist noch in { $place }, und nichts verarbeitet es.
 left-idle = { $about } ist noch in { $place }, und am Ende des Laufs nimmt es niemand.
 left-change = { $about } hatte in { $place } eine Änderung, die das Versprechen verbietet.
 left-result = { $about } ist am Ende in { $place }, und das verbietet das Versprechen.
+left-state = Am Ende hat { $about } in { $place } { $cells }, und das verbietet das Versprechen.
 left-call = { $place } wurde für { $key } aufgerufen, und das verbietet das Versprechen.
 phantom-call = { $place } wurde für { $key } aufgerufen, aber nichts in { $origin } hat das ausgelöst.
 phantom-call-unmet = { $place } wurde für { $key } aufgerufen, aber nichts in { $origin } erfüllt das Versprechen dafür.

@@ -33,6 +33,8 @@ why-cut = { $one } and { $other } could not reach each other for { $time }
 why-paused = { $who } was paused for { $time }
 why-asked-to-stop = { $who } was asked to stop
 why-other-pass = another pass of { $who }
+# Arguments: $item, $words
+why-for-other = { $words } for { $item }
 # The deciding read. `$write` is one of the next seven main clauses.
 # Arguments: $place, $who
 why-wrote-row = { $who } wrote the row in { $place }
@@ -51,10 +53,10 @@ why-appended = { $who } added { $value } to { $name } in its memory (line { $lin
 # Arguments: $line, $name, $who
 why-changed-variable = { $who } changed { $name } in its memory (line { $line })
 why-written-earlier = Earlier, { $write }.
+why-written-then = Then { $write }.
 why-written-later = { $write } only after that.
 # Arguments: $time, $write
 why-last-written = { $write }, { $time } before that.
-why-written-for = That was for { $item }.
 # Arguments: $step, $who, $write
 why-never-reset = { $write }, and nothing undid that. So { $who } leaves out { $step } in later passes.
 # Arguments: $column, $value
@@ -66,6 +68,8 @@ why-mark-missed = { $who } changed 0 rows in { $step }, so the row in { $place }
 why-went-on-unchanged = { $who } went on although { $step } had changed no row.
 # Arguments: $step, $who, $write
 why-did-again = { $write }, so { $who } repeated { $step }.
+# Arguments: $step, $who, $write
+why-did-too = { $write }, so { $who } ran { $step }, too.
 why-still-at-work = The first attempt of { $who } was still in progress at that change.
 # Arguments: $item, $who, $write
 why-no-longer-found = { $write }, so { $who } does not find { $item } any more.
@@ -82,9 +86,9 @@ why-for-good = { $cause }, and did not restart.
 # Arguments: $time, $who
 why-delayed = The request of { $who } was delayed by { $time }.
 why-not-without = Without that, this does not happen.
-why-also-without-faults = This also happens without any fault.
-why-without-faults = { $reason } This is how it happens without any fault.
-why-with-fewer-faults = { $reason } This is how it happens with fewer faults.
+why-also-without-faults = The promise also breaks without any fault.
+why-without-faults = Another run, without any fault, breaks the promise too: { $reason }
+why-with-fewer-faults = Another run, with fewer faults, breaks the promise too: { $reason }
 why-others-play-no-part = { $count ->
     [one] It does not need the other fault.
    *[other] It does not need the other faults.
@@ -215,7 +219,7 @@ why-same-content = { $place } discarded the message of { $who } as a duplicate: 
 why-deduplicated = { $place } discarded the message of { $who } as a duplicate: an earlier message had the same id ({ $key }).
 why-id-used-by = { $who } had sent that one.
 # Arguments: $cause, $step, $who
-why-taken-for-failed = { $who } went on as if { $step } had failed, but it had taken effect. { $cause }.
+why-taken-for-failed = { $who } went on as if { $step } had failed, but it took effect. { $cause }.
 why-unroutable = No queue takes the message of { $who }, and the broker confirmed it all the same.
 # Arguments: $place, $who
 why-key-used = { $place } took the call of { $who } for a repetition: an earlier call had the same key.
@@ -351,6 +355,8 @@ why-changed-before-state = { $who } ran { $step } before { $other } had prepared
 # Arguments: $cause, $count
 why-fails-often = { $cause } { $count } times.
 why-keeps-failing = { $cause }, again and again.
+# Arguments: $error, $step, $who
+why-poll-fails = Each poll of { $who } fails at { $step } ({ $error }).
 # Arguments: $cause, $step
 why-fails-after-error = { $cause }, and that aborted the transaction. After that, { $step } fails each time.
 # Arguments: $count, $step, $who
@@ -384,7 +390,7 @@ why-no-recovery = { $cause }, and no service looks for such rows in { $place }.
 why-not-restarted = { $cause }, and does not restart. No other process does its work.
 why-no-service = No service looks for the row in { $place }.
 # Arguments: $place, $who
-why-needs-row = { $who } takes the row only if { $place } has a matching one, and it has none.
+why-needs-row = { $who } takes the row only if a row of { $place } meets its condition, and none does.
 # Arguments: $place, $step, $who
 why-old-snapshot = { $who } reads from the snapshot of { $step }, taken before the row in { $place } was committed. So it never sees that row.
 # Arguments: $number, $who

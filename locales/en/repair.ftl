@@ -89,11 +89,11 @@ edit-cost = { $edit ->
     [perhaps-never] A call that fails can be lost without a crash, too.
     [inbox] Another message with the same id is skipped, too.
     [acknowledge-last] After a crash the message comes again, and unguarded work is done twice.
-    [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again.
+    [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. A process that hangs in the transaction keeps all its rows locked.
     [deduplication] Another message with the same id is dropped, too.
     [no-deduplication] A message that is sent again now arrives twice.
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
-    [reclaim] The sweeper cannot tell a slow worker from a dead one, so slow work can be done twice.
+    [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
     [stable-key] Work that gets the same key counts as a retry, even if it is new.
     [mark-after-sending] After a crash or a failure, all requests before the mark are sent again.
@@ -112,6 +112,7 @@ offer-step = Partial fix
 offer-choice = Choice
 offer-sibling = Other design
 offer-sibling-holds = This design for the same problem holds at every crash point.
+offer-general-cost = In general: { $cost }
 # Arguments: $holding, $points
 offer-count = { $holding } of { $points }
 

@@ -178,15 +178,19 @@ event-disconnected-no-ack = { $broker } closes the connection of { $who }: a del
 event-disconnected-stale = { $broker } closes the connection of { $who }: it acknowledged a delivery that had ended
 # Arguments: $failure, $line, $who
 event-aborted = { $who } aborts this run of the handler at line { $line }: { $failure }
+# Arguments: $failure, $line, $who
+event-round-aborted = { $who } aborts this round of `keep` at line { $line }: { $failure }
 event-idle = { $who } polls and gets no work
 # Arguments: $polls, $until, $who
 event-idle-long = { $who } gets no work from { $polls } polls until { $until }
+# Arguments: $failure, $idle, $line
+event-idle-failing = { $idle }; at the end it fails in line { $line }: { $failure }
 # Arguments: $message, $queue
 event-lease-expired = Message { $message } of { $queue } is not acknowledged in time: it is ready again
 # Arguments: $message, $queue
 event-returned = Message { $message } of { $queue } returns to the queue, it was not acknowledged
 # Arguments: $message, $queue
-event-exhausted = Message { $message } of { $queue } has no delivery attempt left
+event-exhausted = Message { $message } of { $queue } is given up
 # Arguments: $dead, $message, $queue
 event-exhausted-dead = Message { $message } of { $queue } is given up and moves to { $dead }
 # Arguments: $message, $queue

@@ -40,6 +40,8 @@ left-idle = { $about } is still in { $place }, and nothing takes it when the run
 left-change = { $about } had a change in { $place } that the promise forbids.
 # Arguments: $about, $place
 left-result = { $about } is in { $place } at the end, and the promise forbids that.
+# Arguments: $about, $cells, $place
+left-state = At the end, { $about } has { $cells } in { $place }, and the promise forbids that.
 # Arguments: $key, $place
 left-call = { $place } was called for { $key }, and the promise forbids that.
 # Arguments: $key, $origin, $place

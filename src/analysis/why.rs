@@ -45,7 +45,7 @@ use crate::engine::simulation::Trace;
 use crate::model::program::{Program, Scenario};
 use case::Case;
 use counterfactual::{Blame, Counterfactuals};
-use reason::{Reason, Sentences};
+use reason::{Reason, Sentences, Sign};
 use std::borrow::Cow;
 use std::cell::OnceCell;
 use trace_query::TraceQuery;
@@ -58,6 +58,8 @@ pub struct Explanation {
     sentences: Sentences,
     symptoms: Vec<Sentences>,
     names_interrupted_step: bool,
+    /// No cause is known, so no event is decisive.
+    pub(crate) is_unknown: bool,
 }
 
 impl Explanation {
@@ -124,7 +126,8 @@ impl<'a> Explainer<'a> {
     }
 
     pub fn why(&self, finding: &Finding) -> Explanation {
-        let trace = self.query();
+        let subject = &case::items(&self.query(), finding, self.scenario);
+        let trace = self.query().about(subject);
         let case = Case::new(&trace, &self.counterfactuals, finding);
         let reason = self.reason(&case);
         let decisive = reason.events.first().copied();
@@ -132,6 +135,7 @@ impl<'a> Explainer<'a> {
         let others = others.into_iter().filter(|event| Some(*event) != decisive);
         Explanation {
             events: decisive.into_iter().chain(others).collect(),
+            is_unknown: reason.signs.contains(&Sign::Unknown),
             symptoms: symptom::symptoms(&case, &reason.signs),
             sentences: reason.sentences,
             names_interrupted_step: reason.names_interrupted_step,
@@ -165,6 +169,8 @@ impl<'a> Explainer<'a> {
         let journeys = Journeys::of(self.scenario, &other);
         let counterfactuals = Counterfactuals::new(self.scenario, &other);
         let other = TraceQuery::new(&other, &journeys);
+        let subject = &case::items(&other, &finding, self.scenario);
+        let other = other.about(subject);
         let found = table::reasons(&Case::new(&other, &counterfactuals, &finding)).next()?;
         let found = other.led_by_faults(found, &Vec::from_iter(0..needed.len()));
         let last = case.journey.events.last().copied();

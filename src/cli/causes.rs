@@ -5,7 +5,7 @@ use crate::analysis::describe;
 use crate::analysis::verdict::{self, Assessment, Finding, Verdict};
 use crate::analysis::why::{Explainer, Explanation};
 use crate::base::fact::EventId;
-use crate::base::texts::{self, Language, instant};
+use crate::base::texts::{Language, instant};
 use crate::engine::simulation::Trace;
 use crate::model::program::Scenario;
 use std::collections::BTreeMap;
@@ -71,10 +71,7 @@ fn causes<'a>(explainer: &Explainer<'_>, scenario: &Scenario, assessment: &'a As
 /// Prints the events of an explanation in the order of the run, and marks the decisive one if a cause is known. The middle of a long
 /// list is left out: what repeats for hours hides the rest.
 fn explaining(out: &mut impl Write, scenario: &Scenario, trace: &Trace, why: &Explanation) -> io::Result<()> {
-    let is_known = !why
-        .conclusion(&scenario.program, LANGUAGE)
-        .contains(texts::why_unknown(LANGUAGE));
-    let decisive = why.events.first().copied().filter(|_| is_known);
+    let decisive = why.events.first().copied().filter(|_| !why.is_unknown);
     let mut sorted = why.events.clone();
     sorted.sort_unstable();
     let is_long = sorted.len() > SHOWN_FIRST + SHOWN_LAST + 1;

@@ -7,10 +7,8 @@ use super::terminal::{ADDED, REMOVED, STRONG, painted, print_note};
 use super::{CliError, faults, output, progress, status};
 use crate::analysis::edits::{DiffLine, LineChange, Offer, OfferSearch};
 use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, PointCount, spelling_notes};
-use crate::analysis::verdict::{Verdict, assess};
-use crate::base::limits::REPAIR_EVENTS;
+use crate::analysis::verdict::Verdict;
 use crate::base::texts::Language;
-use crate::engine::simulation::end_of;
 use crate::model::program::Scenario;
 use clap::Args;
 use serde_json::{Value, json};
@@ -97,13 +95,6 @@ pub(super) fn print_summary(out: &mut impl Write, lead: &str, offer: &Offer) -> 
     sentences.try_for_each(|sentence| writeln!(out, "{:width$}{sentence}", "", width = lead.len().max(4)))
 }
 
-/// The verdict with the fault lines of the text.
-fn own_verdict(scenario: &Scenario) -> Verdict {
-    let faults = faults(scenario);
-    let (end, ended) = end_of(&scenario.program, &faults, REPAIR_EVENTS);
-    assess(scenario, &faults, &end, ended).verdict
-}
-
 fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> io::Result<()> {
     let state = match (check.count(), check.verdict()) {
         (None, _) if let Some(reason) = endless(scenario) => format!("{}. {reason}", check.verdict().word(LANGUAGE)),
@@ -118,7 +109,9 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
         (None, _) => "The design is too large, or its run has no end; `crashpoint sweep` says more.".to_owned(),
         (Some(PointCount { points, .. }), Verdict::Healthy) => format!("All {points} crash points hold."),
         (Some(PointCount { holding, points }), verdict) => {
-            let own = Some(own_verdict(scenario)).filter(|own| *own != verdict && own.kind().is_some());
+            let own = check
+                .own_failure()
+                .filter(|own| *own != verdict && own.kind().is_some());
             let own = own.map(|own| {
                 format!(
                     " That is the worst result; the text's own run is “{}”.",

@@ -10,6 +10,7 @@ mod properties;
 mod retold;
 mod runs;
 mod timings;
+mod told;
 
 use crate::support;
 use crashpoint::analysis::verdict::{Assessment, assess};

@@ -184,8 +184,9 @@ fn false_claim(scenario: &Scenario, design: &Design, faults: &[Fault]) -> Option
         .first()
         .map_or_else(|| explainer.why_healthy(), |worst| explainer.why(worst));
     let [said, german] = [Language::En, Language::De].map(|language| why.conclusion(&scenario.program, language));
+    let false_fact = super::facts::false_fact(&said, &why.events, &trace, findings.first().zip(Some(&journeys)));
     let Some((fault, others)) = faults.split_last() else {
-        return super::facts::false_fact(&said, &why.events, &trace).map(|phrase| (phrase, said));
+        return false_fact.map(|phrase| (phrase, said));
     };
     let words: Vec<&&str> = words_of(fault.kind())
         .iter()
@@ -194,7 +195,7 @@ fn false_claim(scenario: &Scenario, design: &Design, faults: &[Fault]) -> Option
     let blames_fault = words.iter().any(|word| !design.said.contains(**word));
     let claim = match findings.first() {
         _ if said.is_empty() || german.is_empty() || said.contains("  ") => "is empty or has a gap",
-        _ if let Some(phrase) = super::facts::false_fact(&said, &why.events, &trace) => phrase,
+        _ if let Some(phrase) = false_fact => phrase,
         None if said.contains("Nothing failed") => "denies the fault",
         None if said.contains("rolled back") && !has_open_transaction(&trace) => "invents a rollback",
         None => return None,

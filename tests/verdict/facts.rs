@@ -1,8 +1,9 @@
 //! The facts that a cause states, each with its test on the events and rows of the run. No test here uses the code that explains.
 //!
-//! A phrase has gaps: `WHO` and `OTHER` for processes, `PLACE` for a table, queue or outside party, `NUMBER`, and `…` for other words of
-//! the same sentence. A test knows these names, but not the item that the cause is about.
+//! A phrase has gaps: `WHO` and `OTHER` for processes, `PLACE` for a table, queue or outside party, `STEP`, `NUMBER`, and `…` for other words of
+//! the same sentence. A test must hold in the whole run, and again in the part that is about the item of the finding (`item`).
 
+mod item;
 mod messages;
 mod processes;
 mod rows;
@@ -10,22 +11,42 @@ mod stated;
 
 use super::claims::EVENTS_MAX;
 use crate::support;
-use crashpoint::analysis::verdict::{Explainer, judge};
+use crashpoint::analysis::describe::StepWords;
+use crashpoint::analysis::journey::Journeys;
+use crashpoint::analysis::verdict::{Explainer, Finding, judge};
 use crashpoint::base::texts::Language;
+use crashpoint::base::value::Name;
 use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
 use crashpoint::engine::simulation::{Trace, run};
 use crashpoint::language;
 use crashpoint::model::program::{Program, Relation};
+use item::ItemScope;
 use stated::Stated;
 use std::path::Path;
 
 type FactTest = fn(&Stated<'_>) -> bool;
 
-const GAPS: [&str; 5] = ["WHO", "OTHER", "PLACE", "NUMBER", "…"];
+const GAPS: [&str; 6] = ["WHO", "OTHER", "PLACE", "STEP", "NUMBER", "…"];
 
 /// Messages that only join, date or count the sentences of others, that say what is unknown, or that compare runs, which `claims` checks.
-const WITHOUT_PHRASE: &str = "other-pass written-earlier written-later last-written written-for incident not-without also-without-faults \
+const WITHOUT_PHRASE: &str = "other-pass for-other written-earlier written-then written-later last-written incident not-without also-without-faults \
     without-faults with-fewer-faults others-play-no-part also-enough too-long-to-compare unknown journey-cut fails-often";
+
+/// Phrases that say themselves that they speak of another item, or of none in particular.
+const OF_OTHER_ITEMS: &[&str] = &[
+    "WHO had fetched the message in advance",
+    "WHO had sent that one",
+    "was committed after later rows of PLACE",
+    "WHO acknowledged a later message",
+    "WHO acknowledged an earlier message after this one",
+    "WHO handles several messages side by side",
+    "rows behind it wait",
+    "WHO read PLACE before OTHER had committed",
+    "WHO leaves out",
+    "had run for the NUMBER messages of the batch",
+    "whole batch of NUMBER",
+    "ended the loop before its turn",
+];
 
 fn all() -> impl Iterator<Item = &'static (&'static str, FactTest)> {
     [processes::FACTS, messages::FACTS, rows::FACTS].into_iter().flatten()
@@ -43,6 +64,7 @@ fn split(phrase: &str) -> (&str, &str, &str) {
 struct Names {
     processes: Vec<(u16, String)>,
     places: Vec<(Relation, String)>,
+    steps: Vec<(Name, String)>,
 }
 
 impl Names {
@@ -64,14 +86,28 @@ impl Names {
             };
             words.into_iter().map(move |words| (place, words))
         };
+        let steps = program.services.iter().flat_map(|service| {
+            service.steps.iter().flat_map(|name| {
+                let words = StepWords::of(name);
+                let short = words.among(service.steps.iter().map(|own| &**own));
+                [
+                    words.noun(Language::En),
+                    short.noun(Language::En),
+                    format!("step “{name}”"),
+                    format!("the {}", name.split('-').next().unwrap_or_default()),
+                ]
+                .map(|words| (name.clone(), words))
+            })
+        });
         Names {
+            steps: steps.collect(),
             processes: (0..program.instance_count()).flat_map(process).collect(),
             places: program.relations().flat_map(place).collect(),
         }
     }
 
     /// Each way in which a text begins with a phrase.
-    fn readings<'a>(&self, phrase: &str, text: &'a str, known: Stated<'a>) -> Vec<Stated<'a>> {
+    fn readings<'a>(&'a self, phrase: &str, text: &'a str, known: Stated<'a>) -> Vec<Stated<'a>> {
         let (fixed, gap, phrase) = split(phrase);
         let Some(text) = text.strip_prefix(fixed) else {
             return Vec::new();
@@ -95,6 +131,13 @@ impl Names {
                 .map(|(other, rest)| (Stated { other, ..known }, rest))
                 .collect(),
             "PLACE" => places.map(|(place, rest)| (Stated { place, ..known }, rest)).collect(),
+            "STEP" => {
+                let steps = self
+                    .steps
+                    .iter()
+                    .filter_map(|(name, words)| Some((Some(&**name), behind(words)?)));
+                steps.map(|(step, rest)| (Stated { step, ..known }, rest)).collect()
+            }
             "NUMBER" => {
                 let (digits, rest) = text.split_at(text.find(|own: char| !own.is_ascii_digit()).unwrap_or(0));
                 Vec::from_iter(digits.parse().ok().map(|number| {
@@ -123,19 +166,27 @@ impl Names {
     }
 }
 
-/// Returns the first phrase of an English cause that the run contradicts.
-pub fn false_fact(said: &str, shown: &[u32], trace: &Trace) -> Option<&'static str> {
+/// Returns the first phrase of an English cause that the run contradicts, or that is true only of an item which the cause does not name.
+pub fn false_fact(
+    said: &str,
+    shown: &[u32],
+    trace: &Trace,
+    about: Option<(&Finding, &Journeys)>,
+) -> Option<&'static str> {
     // Such a cause tells another run.
-    if said.contains("This is how it happens") {
+    if said.starts_with("Another run, with") {
         return None;
     }
     let (names, said) = (Names::of(&trace.program), lowered(said));
+    let scope = about.and_then(|(finding, journeys)| ItemScope::of(finding, &said, journeys, trace));
     let known = Stated {
         trace,
         shown,
+        item: None,
         who: None,
         other: None,
         place: None,
+        step: None,
         number: None,
         rest: "",
     };
@@ -144,6 +195,8 @@ pub fn false_fact(said: &str, shown: &[u32], trace: &Trace) -> Option<&'static s
             || !said[*at..].starts_with(char::is_alphanumeric)
     }));
     let is_false = |(phrase, holds): &&(&str, FactTest)| {
+        let item = scope.as_ref().filter(|_| !OF_OTHER_ITEMS.contains(phrase));
+        let holds = |stated: &Stated<'_>| holds(stated) && (item.is_none() || holds(&Stated { item, ..*stated }));
         let phrase = lowered(phrase);
         // A phrase can have several readings, as when two databases have tables of one name.
         let fails_at = |at: &usize| names.readings(&phrase, &said[*at..], known).iter().map(holds).max() == Some(false);
@@ -220,9 +273,11 @@ fn every_test_can_fail() {
             !holds(&Stated {
                 trace,
                 shown: &shown,
+                item: None,
                 who,
                 other: who,
                 place,
+                step: None,
                 number: Some(2),
                 rest: "id = 0",
             })
@@ -247,13 +302,15 @@ fn no_cause_of_a_fixture_states_a_false_fact() {
         };
         let trace = run(&scenario.program, &support::faults(&scenario), EVENTS_MAX);
         if trace.events.len() < EVENTS_MAX as usize {
-            let (explainer, findings) = (Explainer::new(&scenario, &trace), judge(&scenario, &trace.last));
+            let (journeys, findings) = (Journeys::of(&scenario, &trace), judge(&scenario, &trace.last));
+            let explainer = Explainer::new(&scenario, &trace).with_journeys(&journeys);
             let why = findings
                 .first()
                 .map_or_else(|| explainer.why_healthy(), |worst| explainer.why(worst));
             let said = why.conclusion(&scenario.program, Language::En);
             claims.extend(
-                false_fact(&said, &why.events, &trace).map(|phrase| format!("{} `{phrase}`: {said}", path.display())),
+                false_fact(&said, &why.events, &trace, findings.first().zip(Some(&journeys)))
+                    .map(|phrase| format!("{} `{phrase}`: {said}", path.display())),
             );
             count += 1;
         }
@@ -292,6 +349,32 @@ fn a_false_fact_is_found() {
             None,
         ),
     ] {
-        assert_eq!(false_fact(said, &shown, &trace), phrase, "{said}");
+        assert_eq!(false_fact(said, &shown, &trace, None), phrase, "{said}");
+    }
+}
+
+#[test]
+fn a_fact_about_another_item_or_step_is_found() {
+    let text = include_str!("../fixtures/offers/third-mail-lost.crash");
+    let scenario = language::parse(text).expect("a scenario");
+    let trace = run(&scenario.program, &support::faults(&scenario), EVENTS_MAX);
+    let (journeys, findings) = (Journeys::of(&scenario, &trace), judge(&scenario, &trace.last));
+    for (said, is_false) in [
+        (
+            "The request of Worker was lost at the call to mail for subscriber 3.",
+            false,
+        ),
+        ("The request of Worker was lost at the call to mail.", true),
+        (
+            "The request of Worker was lost at the call to mail for subscriber 2.",
+            true,
+        ),
+        (
+            "The request of Worker was lost at the select from subscribers for subscriber 3.",
+            true,
+        ),
+    ] {
+        let phrase = false_fact(said, &[], &trace, Some((&findings[0], &journeys)));
+        assert_eq!(phrase.is_some(), is_false, "{said}");
     }
 }

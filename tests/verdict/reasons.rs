@@ -684,7 +684,7 @@ expect blocked
     );
     assert_eq!(
         held,
-        "The transaction of Holder on the table “jobs” is still open, and others wait for its lock. This also happens without \
+        "The transaction of Holder on the table “jobs” is still open, and others wait for its lock. The promise also breaks without \
          any fault."
     );
 }

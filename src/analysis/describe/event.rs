@@ -26,8 +26,34 @@ pub fn event(event: &Event, program: &Program, faults: &[Fault], language: Langu
 
 /// Like [`event`], but the handlers of a `receive … parallel` have numbers.
 pub fn event_with_handler(trace: &Trace, event: &Event, faults: &[Fault], language: Language) -> String {
-    let event = (event, handler(trace, event));
-    sentence(event, &trace.program, faults, &|_, number| number.to_string(), language)
+    in_trace(trace, event, faults, &|_, number| number.to_string(), language)
+}
+
+fn in_trace(
+    trace: &Trace,
+    event: &Event,
+    faults: &[Fault],
+    name: &dyn Fn(u16, u64) -> String,
+    language: Language,
+) -> String {
+    let said = sentence((event, handler(trace, event)), &trace.program, faults, name, language);
+    // A poll that fails before it has found a row has no event of its own.
+    let is_idle = |own: &&Event| matches!(own.kind, EventKind::Idle { .. }) && own.instance == event.instance;
+    let poll = trace
+        .last
+        .failing_poll(&trace.program)
+        .filter(|poll| Some(poll.instance) == event.instance);
+    let is_last = |_: &_| {
+        trace
+            .events
+            .iter()
+            .rfind(is_idle)
+            .is_some_and(|last| std::ptr::eq(last, event))
+    };
+    match poll.and_then(|poll| poll.failure).filter(is_last) {
+        Some((line, failure)) => texts::event_idle_failing(language, &failure_text(&failure, language), &said, &line),
+        None => said,
+    }
 }
 
 /// The number of the handler that an event of the trace belongs to. Events of the whole process have none.
@@ -45,7 +71,7 @@ fn handler(trace: &Trace, event: &Event) -> Option<usize> {
 /// Like [`event_with_handler`], but messages have the names that their sender gave them.
 pub fn event_in(trace: &Trace, event: &Event, faults: &[Fault], language: Language) -> String {
     let name = |queue, number| message_name(trace, queue, number);
-    sentence((event, handler(trace, event)), &trace.program, faults, &name, language)
+    in_trace(trace, event, faults, &name, language)
 }
 
 /// Returns the [`key_or_first_value`] of a message; without any, its number in the queue.
@@ -179,6 +205,12 @@ fn sentence(
             Some(at) => texts::event_exit(language, &later(at), who),
             None => texts::event_exit_forever(language, who),
         },
+        EventKind::PassFailed { line, failure }
+            if let Some(service) = event.instance.and_then(|own| program.service_of(own))
+                && (service.requests()).any(|(step, own, _)| own == *line && service.is_in_keep_block(step, own)) =>
+        {
+            texts::event_round_aborted(language, &failure_text(failure, language), line, who)
+        }
         EventKind::PassFailed { line, failure } => {
             texts::event_aborted(language, &failure_text(failure, language), line, who)
         }

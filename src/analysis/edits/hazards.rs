@@ -1,7 +1,8 @@
 //! Shapes of code that fail with other data or timing than those of the text, so that no check of that text shows it.
 
 use super::reading::{
-    action, all_borders, does, exits, is_about, is_of_broker, main_path, sends, table, transaction_at, writes,
+    action, all_borders, does, exits, is_about, is_of_broker, leaves_pass, main_path, sends, table, transaction_at,
+    writes,
 };
 use super::table::inbox::INBOX_INSERT;
 use crate::language::outline::{Block, Outline, Words};
@@ -149,11 +150,7 @@ pub(super) fn shares_transaction(original: &str, edited: &str) -> bool {
 fn uncommitted_branches(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let borders = all_borders(trigger);
     let is_uncommitted = |branch: &&Block<'_>| {
-        let Some(exit) = branch
-            .children
-            .iter()
-            .position(|line| exits(line) || does(line, &["fail"]))
-        else {
+        let Some(exit) = branch.children.iter().position(leaves_pass) else {
             return false;
         };
         let has = |verbs: &[&str]| branch.children[..exit].iter().any(|line| does(line, verbs));

@@ -16,8 +16,8 @@ use super::table::ALL_EDITS;
 use crate::analysis::search::{CheckState, Circumstance, DesignCheck, DesignFailure, FaultFilter};
 use crate::analysis::verdict::{Finding, Verdict};
 use crate::base::sorting::Inserting;
-use crate::model::program::Fault;
 use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck, WrongValue};
+use crate::model::program::{Fault, FaultKind};
 use std::collections::BTreeSet;
 
 /// True if the design qualifies as a partial fix, judged without the variations.
@@ -158,7 +158,7 @@ fn at_crash_points(design: &Swept, mut gone: Option<FindingKind>) -> Vec<Caveat>
         match points == 0 || design.without_crash == verdict && verdict.kind().is_some() {
             true => Caveat::OwnFaults(verdict),
             false => Caveat::CrashPoints {
-                gone: gone.take(),
+                gone: gone.take_if(|_| verdict != Verdict::NothingPromised),
                 are_sent,
                 verdict,
                 points,
@@ -168,16 +168,22 @@ fn at_crash_points(design: &Swept, mut gone: Option<FindingKind>) -> Vec<Caveat>
     design.verdicts().into_iter().map(caveat).collect()
 }
 
-/// New dead letters, and the kinds of failure that only other faults show.
+/// New dead letters, and the kinds of failure that only other faults show, or that these did not cause in the original.
 fn under_other_faults(before: &[DesignFailure], check: &DesignCheck, known: &BTreeSet<Verdict>) -> Vec<Caveat> {
     let failures = || {
         let is_single =
             |failure: &&DesignFailure| matches!(failure.circumstance, Circumstance::Fault { alone: true, .. });
         let is_dead_letter = |failure: &DesignFailure| failure.verdict.kind() == Some(DeadLettered);
-        let is_new = move |failure: &DesignFailure| !has(before, &failure.circumstance, &[DeadLettered]);
+        let is_new =
+            move |failure: &DesignFailure| !has(before, &failure.circumstance, failure.verdict.kind().as_slice());
+        // The caveats about crash points tell of crashes only.
+        let is_told = move |failure: &DesignFailure| {
+            known.contains(&failure.verdict)
+                && (!is_new(failure) || failure.fault.as_ref().is_some_and(|own| own.kind() == FaultKind::Crash))
+        };
         under_faults(check.failures()).filter(move |failure| match is_dead_letter(failure) {
             true => is_new(failure),
-            false => is_single(failure) && failure.fault.is_some() && !known.contains(&failure.verdict),
+            false => is_single(failure) && failure.fault.is_some() && !is_told(failure),
         })
     };
     let kinds: BTreeSet<FindingKind> = failures().filter_map(|failure| failure.verdict.kind()).inserted();

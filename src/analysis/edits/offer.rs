@@ -179,7 +179,11 @@ impl Offer {
             .map(|edit| texts::edit_cost(language, edit).to_string());
         assumptions
             .chain(self.remaining.iter().map(|caveat| caveat.sentence(language)))
-            .chain(costs.filter(|cost| !cost.is_empty()))
+            .chain(
+                costs
+                    .filter(|cost| !cost.is_empty())
+                    .map(|cost| texts::offer_general_cost(language, &cost)),
+            )
             .chain(
                 self.shares_transaction
                     .then(|| texts::offer_shared_transaction(language).to_owned()),

@@ -101,7 +101,9 @@ impl OwnRun {
 fn new_place<'t>(fault: &Fault, undisturbed: &'t Trace) -> Option<&'t Point> {
     let location = fault.location();
     let step = location.step()?;
-    let same_step = points(undisturbed).find(|point| point.step.step == step.step);
+    // If the service still has a step of that name, it is another statement, and the one of the fault has gone to a relay.
+    let same_name = points(undisturbed).filter(|point| point.step.step == step.step);
+    let same_step = same_name.min_by_key(|point| point.step.service == step.service);
     let last = points(undisturbed).rfind(|point| point.step.service == step.service);
     let is_avoided =
         fault.kind() != FaultKind::Crash && undisturbed.program.missing_site(fault) == MissingSite::NotReached;

@@ -53,10 +53,15 @@ pub fn exits(block: &Block<'_>) -> bool {
     does(block, &["done", "return"])
 }
 
+/// True if it ends the pass, in whatever way.
+pub fn leaves_pass(block: &Block<'_>) -> bool {
+    exits(block) || does(block, &["fail"]) || block.is("exit")
+}
+
 /// True for a branch on data that leaves the pass or its loop. The handler of another error belongs to its statement, and moves with it.
 pub fn ends_pass(block: &Block<'_>) -> bool {
     let is_branch = block.is("if") || block.is("else") || block.words.begins("on duplicate");
-    let leaves = |line: &&Block<'_>| exits(line) || does(line, &["fail", "break"]) || line.is("exit");
+    let leaves = |line: &&Block<'_>| leaves_pass(line) || does(line, &["break"]);
     is_branch && block.descendants().iter().any(leaves)
 }
 

@@ -39,6 +39,8 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
         let may_cure = |value: &i64| match number.kind {
             NumberKind::Every => Some(*value) < number.value,
             NumberKind::Lease => number.value.is_some_and(|own| *value > own),
+            // A time limit behind the end of the run only hides what follows it.
+            NumberKind::Within => scenario.program.until.is_none_or(|until| *value < until),
             kind => !kind.is_count() || Some(*value) > number.value,
         };
         changes.extend(number.other_values(&numbers).into_iter().filter(may_cure).map(|value| {

@@ -127,6 +127,12 @@ impl SentenceWriter<'_> {
             FindingDetails::Left(held) if is_final_result(finding, self.promise, self.program) => {
                 match held.subject.relation {
                     Relation::Outside(_) => texts::left_call(language, &quoted(&held.subject.shown_key()), place),
+                    _ if let Some(cells) = self.forbidden_cells(&held.subject) => texts::left_state(
+                        language,
+                        &subject_name(&held.subject, self.program, language),
+                        &cells,
+                        place,
+                    ),
                     _ => texts::left_result(language, about, place),
                 }
             }
@@ -253,6 +259,17 @@ impl SentenceWriter<'_> {
             }
             (None, _) => String::new(), // only such promises speak of causes
         }
+    }
+
+    /// "status = 'cancelled'": the values that the condition of a `promise no` reads, except the key.
+    fn forbidden_cells(&self, subject: &Subject) -> Option<String> {
+        let PromiseKind::No(set) = self.promise? else {
+            return None;
+        };
+        let is_read = |(name, value): &(&Name, &Value)| set.reads(name) && **value != subject.key;
+        let cells = subject.row.as_ref()?.fields().filter(is_read);
+        let cells = Vec::from_iter(cells.map(|(name, value)| format!("{name} = {}", quoted(value))));
+        (!cells.is_empty()).then(|| cells.join(", "))
     }
 
     fn duplicate(&self, about: &str, effects: &[Subject]) -> String {

@@ -37,6 +37,10 @@ impl TraceQuery<'_> {
         Some((delivery, self.handled(delivery)?))
     }
 
+    pub fn message_at(&self, step: EventId) -> Option<MessageRef> {
+        Some(self.received(step)?.1)
+    }
+
     /// False for a step of a batch that is about another message.
     pub fn concerns(&self, step: EventId, message: MessageRef) -> bool {
         let delivery = self.own_delivery(step);
@@ -84,7 +88,7 @@ impl TraceQuery<'_> {
 pub(super) fn entry_refused(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, routes) = (case.trace, Routes::to(case.trace.program, case.effect()));
     // A mark only changes the item's row; it does not forward the item.
-    let is_mark = |id: &EventId| matches!(trace.touches(*id), Some((_, TableAccess::Changes)));
+    let is_mark = |id: &EventId| trace.access(*id) == Some(TableAccess::Changes);
     let leads_on = |id: &EventId| {
         let request = trace.request(*id);
         request.is_some_and(|request| routes.reaches(request) || routes.leads_on(request) && !is_mark(id))

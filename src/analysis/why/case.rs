@@ -5,9 +5,10 @@ use super::deciding::DecidingWrite;
 use super::finding_journey::FindingJourney;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
+use crate::analysis::journey::ItemId;
 use crate::analysis::verdict::{Finding, FindingDetails};
 use crate::base::fact::{Change, EventId};
-use crate::model::program::{FindingKind, PromiseKind, Relation};
+use crate::model::program::{FindingKind, PromiseKind, Relation, Scenario};
 
 /// A finding with its run and its journey.
 pub(super) struct Case<'a, 's> {
@@ -24,16 +25,12 @@ impl<'a, 's> Case<'a, 's> {
         counterfactuals: &'a Counterfactuals<'a>,
         finding: &'a Finding,
     ) -> Case<'a, 's> {
-        let promise = counterfactuals
-            .scenario
-            .promises
-            .get(finding.promise)
-            .map(|promise| &promise.kind);
-        let journey = FindingJourney::of_finding(trace, finding, &attempts_at_effect(trace, finding, promise));
+        let scenario = counterfactuals.scenario;
+        let journey = FindingJourney::of_finding(trace, finding, &attempts_at_effect(trace, finding, scenario));
         let mut case = Case {
             trace,
             finding,
-            promise,
+            promise: scenario.promises.get(finding.promise).map(|own| &own.kind),
             journey,
             counterfactuals,
         };
@@ -89,8 +86,22 @@ impl<'a, 's> Case<'a, 's> {
     }
 }
 
+/// The items of a finding, and of the attempts at its effect.
+pub(super) fn items(trace: &TraceQuery<'_>, finding: &Finding, scenario: &Scenario) -> Vec<ItemId> {
+    let own = trace.items_of_subject(&finding.subject);
+    let mut events = attempts_at_effect(trace, finding, scenario);
+    // One statement can make the causes of many items.
+    let is_single = matches!(
+        finding.details,
+        FindingDetails::Pairing { .. } | FindingDetails::Left(_)
+    );
+    events.extend(finding.facts.iter().filter(|_| own.is_empty() || !is_single));
+    [own, &trace.items_of(events.into_iter())].concat()
+}
+
 /// The sends that would have made the missing effect. The journey can lack them if a value is computed from other items.
-fn attempts_at_effect(trace: &TraceQuery<'_>, finding: &Finding, promise: Option<&PromiseKind>) -> Vec<EventId> {
+fn attempts_at_effect(trace: &TraceQuery<'_>, finding: &Finding, scenario: &Scenario) -> Vec<EventId> {
+    let promise = scenario.promises.get(finding.promise).map(|own| &own.kind);
     let (Some(PromiseKind::Each { effect, matching, .. }), Some(cause)) = (promise, &finding.subject.row) else {
         return Vec::new();
     };

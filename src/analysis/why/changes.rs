@@ -4,10 +4,10 @@ use super::incident::Incident;
 use super::reason::Reason;
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::{Entry, HopKind};
-use crate::analysis::verdict::{PromiseRows, Subject};
+use crate::analysis::verdict::{PromiseRows, Subject, subject::shown_key};
 use crate::base::fact::{Change, EventId, Fact, INITIAL};
 use crate::base::value::{Name, Row, Value};
-use crate::engine::simulation::{Pass, PassOutcome, UnmetCondition, UsedStatement};
+use crate::engine::simulation::{ChangedRow, Pass, PassOutcome, UnmetCondition, UsedStatement};
 use crate::model::expression::{ErrorClass, Expr, is_true};
 use crate::model::program::conditions::condition_columns;
 use crate::model::program::routes::is_begun_before;
@@ -28,6 +28,15 @@ impl<'a> TraceQuery<'a> {
     pub fn versions(&self, entry: Entry) -> impl Iterator<Item = &'a Fact> + use<'a> {
         self.facts(entry.relation)
             .filter(move |fact| fact.identity == entry.identity)
+    }
+
+    /// The last version of a row, unless it is deleted.
+    pub fn left(&self, row: Entry) -> Option<&'a Fact> {
+        self.versions(row).last().filter(|last| last.change != Change::Delete)
+    }
+
+    pub fn key(&self, row: Entry) -> Option<Value> {
+        Some(shown_key(self.program, row.relation, &self.versions(row).last()?.row))
     }
 
     /// The events that committed a version of a row.
@@ -81,10 +90,7 @@ impl<'a> TraceQuery<'a> {
     /// The rows that a statement changed, also without a commit.
     pub fn changed(&self, id: EventId) -> impl Iterator<Item = Entry> + use<'a> {
         let changed = self.history.step(id).into_iter().flat_map(|step| &step.changed);
-        changed.map(|row| Entry {
-            relation: row.relation,
-            identity: row.identity,
-        })
+        changed.map(changed_entry)
     }
 
     pub fn finds(&self, id: EventId, row: Entry) -> bool {
@@ -155,10 +161,11 @@ impl<'a> TraceQuery<'a> {
     pub fn rollback_after(&self, step: EventId) -> Option<(EventId, Option<Incident>)> {
         let pass = self.pass_at(step)?;
         let later = || pass.steps.iter().copied().filter(|id| *id > step);
-        let rollback = later().find(|id| match self.request(*id) {
-            Some(Request::Sql { statement, .. }) => matches!(statement, Statement::Rollback | Statement::RollbackTo(_)),
-            Some(Request::Transaction { action, .. }) => *action == TransactionAction::Rollback,
-            _ => false,
+        let rollback = later().find(|id| {
+            matches!(
+                self.statement(*id),
+                Some(Statement::Rollback | Statement::RollbackTo(_))
+            ) || self.broker_action(*id) == Some(&TransactionAction::Rollback)
         });
         let failed = later().take_while(|id| rollback.is_none_or(|rollback| *id < rollback));
         let failure = failed.filter_map(|id| self.failure(id)).last();
@@ -170,14 +177,18 @@ impl<'a> TraceQuery<'a> {
         }
     }
 
+    pub fn broker_action(&self, id: EventId) -> Option<&'a TransactionAction> {
+        match self.request(id)? {
+            Request::Transaction { action, .. } => Some(action),
+            _ => None,
+        }
+    }
+
     /// The pass of a step came to its end with the transaction still open.
     pub fn never_committed(&self, step: EventId) -> Option<Reason> {
         let pass = self.pass_at(step).filter(|pass| pass.end == PassOutcome::Done)?;
-        let ends = |id: &EventId| {
-            matches!(self.request(*id), Some(Request::Transaction { .. }))
-                || self.statement(*id).is_some() && self.touches(*id).is_none()
-        };
-        let is_open = !pass.steps.iter().filter(|id| **id > step).any(ends);
+        let ends = |id| self.broker_action(id).is_some() || self.statement(id).is_some() && self.touches(id).is_none();
+        let is_open = !pass.has_step(|id| id > step && ends(id));
         say!(self, [step] => why_never_committed(step(step), who(step))).filter(|_| is_open)
     }
 
@@ -261,25 +272,25 @@ impl<'a> TraceQuery<'a> {
             asked.any(|used| used.unmet.is_empty() && used.at < fact.stamp.at)
         })?;
         let (events, by) = ([id, wanted.stamp.event], self.last_change(entry_of(table, wanted))?);
-        let is_other_block = self.block(self.pass_at(id)?) != self.block(self.pass_at(by)?);
+        let is_other_block = self.block_at(id) != self.block_at(by);
         match wanted.change {
             Change::Insert if is_read && is_other_block => {
                 say!(self, events => why_read_too_early(place(table), step(id), who(id)))
             }
             _ if is_read => None,
             Change::Insert => say!(self, events => why_changed_too_early(place(table), step(id), who(id))),
-            _ => {
-                say!(self, events => why_changed_before_state(rival(by, id), place(table), step(id), who(id)))
-            }
+            _ => say!(self, events => why_changed_before_state(rival(by, id), place(table), step(id), who(id))),
         }
     }
 }
 
 pub(super) fn entry_of(relation: Relation, fact: &Fact) -> Entry {
-    Entry {
-        relation: relation.source(),
-        identity: fact.identity,
-    }
+    let (relation, identity) = (relation.source(), fact.identity);
+    Entry { relation, identity }
+}
+
+pub(super) fn changed_entry(&ChangedRow { relation, identity, .. }: &ChangedRow) -> Entry {
+    Entry { relation, identity }
 }
 
 /// A text says more about the state of a row than a flag, and a flag more than a number.
@@ -294,7 +305,11 @@ pub(super) fn rank_of_value(value: &Value) -> u8 {
 
 /// The columns of a row that fail the conditions of a statement.
 pub(super) fn unmet_columns<'u>(used: &'u UsedStatement<'u>) -> impl Iterator<Item = u16> {
-    let columns = used.unmet.iter().filter_map(|condition| match condition {
+    columns_in(&used.unmet)
+}
+
+pub(super) fn columns_in(unmet: &[UnmetCondition]) -> impl Iterator<Item = u16> {
+    let columns = unmet.iter().filter_map(|condition| match condition {
         UnmetCondition::Columns(columns) => Some(columns),
         _ => None,
     });

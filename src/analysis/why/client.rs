@@ -5,27 +5,17 @@ use super::incident::Incident;
 use super::reason::Reason;
 use super::trace_query::{MessageRef, TraceQuery};
 use crate::base::fact::EventId;
-use crate::base::sorting::Inserting;
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::{ClientChange, EventKind, RecordChange};
 use crate::model::program::settings::ClientSettings;
 use crate::model::program::{Party, Relation};
-use std::collections::BTreeMap;
 
 /// A receiver got a message of the journey whose transaction was aborted.
 pub(super) fn read_aborted(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
-    let aborted = trace.since(0).filter_map(|(id, event)| match event.kind {
-        EventKind::Record {
-            queue,
-            message,
-            change: RecordChange::Aborted,
-        } => Some(((queue, u64::from(message)), id)),
-        _ => None,
-    });
-    let aborted: BTreeMap<MessageRef, EventId> = aborted.inserted();
+    let is_abort = |kind: &_| matches!(kind, EventKind::Record { change, .. } if *change == RecordChange::Aborted);
     case.journey.messages().find_map(|message| {
-        let aborted = *aborted.get(&message)?;
+        let (aborted, _) = trace.events_of(message).find(|(_, kind)| is_abort(kind))?;
         let read = trace.attempts(message).next()?.began_by?;
         say!(trace, [read, aborted] => why_read_aborted(place(Relation::Queue(message.0)), who(read)))
     })
@@ -53,16 +43,9 @@ impl TraceQuery<'_> {
 
     /// The client, not the program, sent a request again after this failure.
     pub fn repeated_by_client(&self, failure: Incident) -> Option<Reason> {
-        let repeats = self.first_between(failure.event, EventId::MAX, |event| {
-            event.cause == Some(failure.event)
-                && matches!(
-                    event.kind,
-                    EventKind::Client {
-                        change: ClientChange::WillRepeat,
-                        ..
-                    }
-                )
-        })?;
+        let will_repeat =
+            |kind: &_| matches!(kind, EventKind::Client { change, .. } if *change == ClientChange::WillRepeat);
+        let repeats = self.caused_by(failure.event, will_repeat)?;
         say!(self, [failure.event, repeats] => why_client_repeated(clause(failure), who(repeats)))
     }
 

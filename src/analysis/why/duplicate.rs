@@ -19,7 +19,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::value::Row;
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::EventKind;
-use crate::model::program::{Relation, Request};
+use crate::model::program::Relation;
 
 /// Two effects of one item.
 pub(super) struct Fork<'a, 's> {
@@ -146,8 +146,7 @@ impl<'a, 's> Fork<'a, 's> {
             (one, other) = (other, one);
         }
         let (first, second) = (trace.pass_at(one)?, trace.pass_at(other)?);
-        let message_of = |step| trace.received(step).map(|(_, message)| message);
-        match (message_of(one), message_of(other)) {
+        match (trace.message_at(one), trace.message_at(other)) {
             _ if one == other => None,
             (Some(message), Some(again)) if message == again && trace.received(one) != trace.received(other) => {
                 redelivered(trace, message, trace.received(one)?.0, trace.received(other)?.0)
@@ -172,14 +171,13 @@ impl<'a, 's> Fork<'a, 's> {
         let mut versions = trace.versions(other.entry);
         let change = versions.find(|fact| Some(fact.stamp.event) == other.at && fact.change != Change::Insert)?;
         let (table, by) = (other.entry.relation, trace.writer(other.entry.relation, change)?);
-        say!(trace, [again, by] => why_each_change(who(by), place(table), step(again), who(again)))
+        say!(trace, [again, by] => why_each_change(who(by), place(table), again(again), who(again)))
     }
 
     /// The second message was never published: the first one was moved back from a dead-letter queue.
     fn redriven(&self, second: &Pass) -> Option<Reason> {
         let moved = self.trace.event(second.began_by?)?.cause?;
-        matches!(self.trace.request(moved), Some(Request::Redrive { .. })).then_some(())?;
-        say!(self.trace, [moved] => why_redriven(who(moved)))
+        say!(self.trace, [moved] => why_redriven(who(moved))).filter(|_| self.trace.is_redrive(moved))
     }
 
     /// One pass did it twice: after a failure, or without one.
@@ -208,8 +206,8 @@ impl<'a, 's> Fork<'a, 's> {
         // "It" needs a clause that begins with the process.
         let is_lost = trace.outcome(incident.event).is_some() && trace.error_class(incident.event).is_none();
         match trace.who(incident.event) == trace.who(again) && !is_lost {
-            true => say!(trace, [incident.event] => why_repeated_itself(clause(incident), step(again))),
-            false => say!(trace, [incident.event] => why_repeated(clause(incident), step(again), who(again))),
+            true => say!(trace, [incident.event] => why_repeated_itself(clause(incident), again(again))),
+            false => say!(trace, [incident.event] => why_repeated(clause(incident), again(again), who(again))),
         }
     }
 

@@ -2,7 +2,7 @@
 
 use super::counterfactual::{Blame, FaultSet};
 use super::incident::Incident;
-use super::reason::Reason;
+use super::reason::{Reason, Sign};
 use super::trace_query::TraceQuery;
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
@@ -122,7 +122,9 @@ impl TraceQuery<'_> {
         let needed = blame.smallest();
         let lead = match self.state_faults(needed) {
             Some(faults) => faults.and(say!(self, [] => why_not_without())),
-            None => say!(self, [] => why_unknown()).unwrap_or_default(),
+            None => say!(self, [] => why_unknown())
+                .unwrap_or_default()
+                .showing(Sign::Unknown),
         };
         lead.and(Some(how_far)).and(self.other_faults(needed, blame))
     }

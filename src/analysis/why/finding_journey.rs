@@ -5,6 +5,7 @@ use crate::analysis::journey::{Entry, HopKind, ItemId};
 use crate::analysis::verdict::{Finding, FindingDetails, Subject};
 use crate::base::fact::EventId;
 use crate::base::sorting::Inserting;
+use crate::base::value::Row;
 use crate::engine::simulation::{Pass, UnmetCondition};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{InstanceId, Relation, Request};
@@ -26,6 +27,32 @@ pub(super) struct FindingJourney<'a, 's> {
     pub entries: Vec<Entry>,
 }
 
+impl TraceQuery<'_> {
+    pub fn items_of_subject(&self, subject: &Subject) -> &[ItemId] {
+        let entry = self.journeys.entry_of(subject, self.trace);
+        entry.map_or(&[], |entry| self.journeys.of_entry_at(entry, subject.made))
+    }
+
+    /// The item of an event, if it has a single one, of the kind of the subject and with another key.
+    pub fn other_item(&self, id: EventId) -> Option<ItemId> {
+        let &[item] = self.journeys.of_event(id) else {
+            return None;
+        };
+        let all = self.journeys.items();
+        let mut alike = self
+            .subject
+            .iter()
+            .filter(|own| all[own.0].relation == all[item.0].relation);
+        let is_other = alike.clone().next().is_some() && alike.all(|own| all[own.0].key != all[item.0].key);
+        // In a pass with several items a step can get that of its neighbour, so the key must be in what it used.
+        let used = self.journeys.sources_of(id).into_iter().chain(self.found(id));
+        let rows = used.chain(self.handled(id).map(entry)).chain(self.changed(id));
+        let mut values = rows.flat_map(|own| self.journeys.row(own, Some(id)).map_or(&[][..], Row::values));
+        let has_key = values.any(|value| all[item.0].key.split(", ").next() == Some(&value.to_string()));
+        (is_other && (has_key || self.items_of(self.pass(id).into_iter()) == [item])).then_some(item)
+    }
+}
+
 impl<'a, 's> FindingJourney<'a, 's> {
     /// `known` are further events that belong to the journey.
     pub fn of_finding(trace: &'a TraceQuery<'s>, finding: &Finding, known: &[EventId]) -> FindingJourney<'a, 's> {
@@ -40,10 +67,8 @@ impl<'a, 's> FindingJourney<'a, 's> {
         let entry_of = |subject: &Subject| trace.journeys.entry_of(subject, trace.trace);
         let messages = finding.messages.iter().take(PASSES_MAX).copied().map(entry);
         let entries = subjects.iter().filter_map(|subject| entry_of(subject)).chain(messages);
-        let subject_items =
-            entry_of(&finding.subject).map(|entry| trace.journeys.of_entry_at(entry, finding.subject.made));
-        let items = match (subject_items, &finding.details) {
-            (Some(items @ [_, ..]), FindingDetails::Pairing { .. } | FindingDetails::Left(_)) => items.to_vec(),
+        let items = match (trace.items_of_subject(&finding.subject), &finding.details) {
+            (items @ [_, ..], FindingDetails::Pairing { .. } | FindingDetails::Left(_)) => items.to_vec(),
             _ => trace.items_of(finding.facts.iter().copied()),
         };
         FindingJourney::new(trace, items, entries.collect(), &[&finding.facts, known].concat())
@@ -121,12 +146,8 @@ impl<'a, 's> FindingJourney<'a, 's> {
     pub fn is_about(&self, id: EventId) -> bool {
         let items = self.trace.journeys.of_event(id);
         // A refused insert of literal values has the item of the row that it ran into.
-        let is_refused = self
-            .trace
-            .journeys
-            .hops_of(id)
-            .iter()
-            .any(|hop| hop.kind == HopKind::Refused);
+        let mut hops = self.trace.journeys.hops_of(id).iter();
+        let is_refused = hops.any(|hop| hop.kind == HopKind::Refused);
         let follows_own = || self.trace.before(id).any(|step| self.events.contains(&step));
         items.is_empty() || self.items.is_empty() || self.events.contains(&id) || is_refused && follows_own()
     }

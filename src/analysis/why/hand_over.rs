@@ -36,8 +36,7 @@ impl TraceQuery<'_> {
         let hops = earlier.flat_map(|id| self.journeys.hops_of(id));
         let mut rows = hops.filter(|hop| {
             let is_row = matches!(hop.entry.relation, Relation::Table { .. }) && hop.kind != HopKind::Refused;
-            let own = self.journeys.of_entry(hop.entry);
-            is_row && own.iter().any(|item| items.contains(item))
+            is_row && self.is_of(hop.entry, items)
         });
         let is_foreign = |row: Entry| match self.versions(row).next() {
             Some(first) => first.stamp == INITIAL || self.history.pass_of(first.stamp.event) != pass,

@@ -14,7 +14,7 @@ use crate::base::value::Millis;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{BranchRead, Lookup, Pass, PassOutcome};
 use crate::model::program::conditions::reads_behind;
-use crate::model::program::{FaultKind, Party, Relation, Request, TriggerKind};
+use crate::model::program::{FaultKind, Party, Relation, TriggerKind};
 use std::cmp::Reverse;
 
 /// A statement that takes longer has waited for a lock.
@@ -48,6 +48,7 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
         events,
         sentences: whole.sentences,
         symptoms: Vec::new(),
+        is_unknown: false,
         names_interrupted_step: whole.names_interrupted_step,
     }
 }
@@ -65,14 +66,13 @@ fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
         let has_interrupted = trace.failure(id).is_some() || incident.pass.is_some() && trace.outcome(id).is_none();
         (has_interrupted && trace.fault_behind(id) == Some(fault)).then_some(incident)
     });
-    let parts = match (hit, trace.kind(strike.event)?) {
+    let at = strike.event;
+    let parts = match (hit, trace.kind(at)?) {
         (Some(hit), _) => recovery(trace, hit, absorbed),
-        (None, EventKind::Pause { .. }) => match (waited_for_lock(trace, strike.event), absorbed) {
-            (None, None) => [
-                say!(trace, [strike.event] => survived_paused(who(strike.event))),
-                None,
-                None,
-            ],
+        (None, EventKind::Pause { until, .. }) => match (waited_for_lock(trace, at), absorbed) {
+            (None, None) if *until <= trace.trace.ended_at => {
+                [say!(trace, [at] => survived_paused(who(at))), None, None]
+            }
             (waited, absorbed) => [trace.state(Some(strike)), waited, absorbed],
         },
         (None, _) if absorbed.is_some() => [trace.state(Some(strike)), None, absorbed],
@@ -87,18 +87,13 @@ fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
 fn recovery(trace: &TraceQuery<'_>, incident: Incident, absorbed: Option<Reason>) -> [Option<Reason>; 3] {
     let again = finishing_attempt(trace, incident);
     let undone = || rolled_back(trace, trace.pass_at(incident.pass?)?, incident);
-    let parts = match (again, absorbed) {
+    let over = || finished(trace, incident);
+    let [before, last] = match (again, absorbed) {
         (Some(again), Some(absorbed)) if !absorbed.signs.contains(&Sign::Leads) => [Some(absorbed), Some(again)],
         (again, Some(absorbed)) => [again, Some(absorbed)],
         (Some(again), None) => [undone(), Some(again)],
-        (None, None) => [
-            None,
-            undone()
-                .or_else(|| finished(trace, incident))
-                .or_else(|| handled(trace, incident)),
-        ],
+        (None, None) => [None, undone().or_else(over).or_else(|| handled(trace, incident))],
     };
-    let [before, last] = parts;
     [trace.state(Some(incident)), before, last]
 }
 
@@ -172,18 +167,14 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
     if let Some(again) = pass.first_step(is_again) {
         return say!(trace, [again] => survived_tried_again(step(again), who(again)));
     }
-    if let Some(message) = trace.received(at).map(|(_, message)| message).or(pass.message) {
+    if let Some(message) = trace.message_at(at).or(pass.message) {
         let later = trace
             .attempts(message)
             .filter_map(|other| other.began_by)
             .find(|began| Some(*began) > pass.began_by);
-        let redrive = trace
-            .ids_from(at)
-            .find(|id| matches!(trace.request(*id), Some(Request::Redrive { .. })));
-        let is_dead = trace.is_given_up(message);
-        let moved = redrive
-            .filter(|_| is_dead)
-            .and_then(|moved| say!(trace, [moved] => why_redriven(who(moved))));
+        let redrive = trace.ids_from(at).find(|id| trace.is_redrive(*id));
+        let moved = redrive.filter(|_| trace.is_given_up(message));
+        let moved = moved.and_then(|moved| say!(trace, [moved] => why_redriven(who(moved))));
         let mut events = trace.events_of(message);
         let end = events.find(|(_, kind)| matches!(kind, EventKind::Exhausted { .. }));
         let given_up = || say!(trace, [end?.0] => survived_given_up(place(Relation::Queue(message.0))));
@@ -193,11 +184,8 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
         }
     }
     let mut later = trace.passes().filter(|other| other.began_at() > at);
-    if let Some(next) = later.find(|other| {
-        trace.followed(pass).is_some()
-            && trace.followed(other) == trace.followed(pass)
-            && other.instance == pass.instance
-    }) {
+    let change = |own: &Pass| Some((own.instance, trace.followed(own)?));
+    if let Some(next) = later.find(|other| change(pass).is_some() && change(other) == change(pass)) {
         return say!(trace, next.began_by => survived_read_again(who(pass.instance)));
     }
     if let Some(call) = trace.call_of(pass) {
@@ -215,7 +203,7 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
     let touched: Vec<Entry> = steps.flat_map(|id| trace.found(id).chain(trace.changed(id))).collect();
     let takes = |other: &Pass| {
         let looks = other.steps.iter().copied();
-        let looks = looks.filter(|id| !matches!(trace.touches(*id), Some((_, TableAccess::Inserts))));
+        let looks = looks.filter(|id| trace.access(*id) != Some(TableAccess::Inserts));
         let (look, row) = looks
             .flat_map(|id| trace.found(id).map(move |row| (id, row)))
             .find(|(_, row)| touched.contains(row))?;

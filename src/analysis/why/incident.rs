@@ -9,6 +9,9 @@ use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::program::{Fault, InstanceId, Instruction, Relation, Request, Side};
 
+/// A process that ends later than this after a step is in the middle of the next one.
+const STEP_GAP: i64 = 100;
+
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Incident {
     pub event: EventId,
@@ -103,7 +106,10 @@ impl Incident {
 
 fn step_clause(words: &ReasonWords<'_, '_>, id: EventId, outcome: &StepOutcome) -> Option<String> {
     let (trace, language) = (words.trace, words.language);
-    let (step, who) = (words.noun(id), words.who(id));
+    let (mut step, who) = (words.noun(id), words.who(id));
+    if let Some(item) = trace.other_item(id).filter(|_| trace.end_of_callee(id).is_none()) {
+        step = texts::why_for_other(language, &words.item(item), &step);
+    }
     Some(match outcome {
         StepOutcome::RequestLost { .. } => texts::why_request_lost(language, &step, &who),
         StepOutcome::ReplyLost { .. } => texts::why_reply_lost(language, &step, &who),
@@ -136,17 +142,8 @@ impl TraceQuery<'_> {
             _ if self.rows(id) != Some(0) && self.failure(id).is_none() => None,
             _ => Some((None, self.step_of(id), Some((self.rows(id), self.error_class(id))))),
         };
-        let work = |id| {
-            (
-                self.journeys.of_event(id),
-                self.received(id).map(|(_, message)| message),
-            )
-        };
-        let is_own = |id| {
-            self.who(id)
-                .zip(self.who(failure))
-                .is_some_and(|(a, b)| self.is_same_service(a, b))
-        };
+        let work = |id| (self.journeys.of_event(id), self.message_at(id));
+        let is_own = |id| self.who(failure).is_some_and(|who| self.is_by(id, who));
         let mut like = Vec::from_iter(self.since(0).map(|(id, _)| id));
         like.retain(|id| is_own(*id) && manner(*id).is_some() && manner(*id) == manner(failure));
         let is_followed = like.last().is_none_or(|last| !self.ids_from(*last).is_empty());
@@ -242,7 +239,14 @@ impl TraceQuery<'_> {
         // A request that was on its way took effect after the crash.
         let in_flight = pass.iter().copied().find(|id| *id > end);
         let pause = self.who(end).and_then(|who| self.pause_between(who, last?, end));
-        let is_killed = pause.is_none() && self.kind(end).is_some_and(|kind| self.is_kill(kind));
+        let is_killed = self.kind(end).is_some_and(|kind| self.is_kill(kind));
+        let answered = last
+            .filter(|id| self.failure(*id).is_none())
+            .and_then(|id| self.event(id));
+        let gap = answered
+            .zip(self.event(end))
+            .map(|(last, end)| end.at - last.replied_at.unwrap_or(last.at));
+        let is_late = pause.is_none() && (is_killed || gap > Some(STEP_GAP));
         // A sleep has no event before its end.
         let struck = self.struck_step(end, Side::During);
         let before = match last {
@@ -253,7 +257,7 @@ impl TraceQuery<'_> {
         };
         SurroundingSteps {
             after,
-            during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_killed || struck.is_some()),
+            during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_late || struck.is_some()),
             // In a loop, the next item has the same step.
             before: before.filter(|before| Some(*before) != after),
         }

@@ -15,7 +15,7 @@ use crate::analysis::verdict::{FindingDetails, Subject, subject};
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
-use crate::model::program::{InstanceId, Relation, Request, TriggerKind};
+use crate::model::program::{InstanceId, Relation, TriggerKind};
 use crate::model::sql::Statement;
 
 /// A pass that began less than this before the end of the run may not have had its answer.
@@ -76,7 +76,7 @@ pub(super) fn dead_letter(case: &Case<'_, '_>) -> Option<Reason> {
             matches!(
                 kind,
                 EventKind::Expired { .. } | EventKind::Exhausted { .. } | EventKind::Overflowed { .. }
-            ) || matches!(trace.request(*id), Some(Request::Nack { dead: true, .. }))
+            ) || trace.is_rejection(*id)
         });
         let (end, kind) = ends.min_by_key(|(_, kind)| matches!(kind, EventKind::Exhausted { .. }))?;
         match kind {
@@ -171,7 +171,7 @@ fn behind_other(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
     let head = queued
         .iter()
         .rfind(|other| other.identity < message.1 && other.deliveries > 0)?;
-    let found = message_left(trace, (message.0, head.identity))?;
+    let found = message_left(&trace.about(&[]), (message.0, head.identity))?;
     let (queue, key) = (
         Relation::Queue(message.0),
         describe::key_or_first_value(&subject::message_key(&head.row), &head.row),

@@ -99,7 +99,7 @@ impl<'a, 's> LostItem<'a, 's> {
         let mut failures = self.journey.steps_backwards().filter_map(|(_, id)| trace.failure(id));
         // A duplicate that the pass has handled is no failure of its work.
         let is_handled = |id| trace.error_class(id) == Some(ErrorClass::Duplicate) && trace.interruption(id).is_none();
-        let is_open = |id| !self.succeeded_on_retry(id) && !trace.is_ack(id) && !is_handled(id);
+        let is_open = |id| !self.succeeded_on_retry(id) && !trace.is_ack(id) && !is_handled(id) && !self.has_rival(id);
         let failure = failures.find(|own| is_open(own.event))?;
         let id = failure.event;
         // A failed call or publish leaves the transaction intact.
@@ -111,25 +111,36 @@ impl<'a, 's> LostItem<'a, 's> {
     fn not_retried(&self, failure: Incident, is_rolled_back: bool) -> Option<Reason> {
         let (trace, id) = (self.trace, failure.event);
         let times = trace.times_failed(id).filter(|_| !self.is_tried_again(id))?;
-        self.keeps_failing(failure).or_else(|| match is_rolled_back {
+        let reason = self.keeps_failing(failure).or_else(|| match is_rolled_back {
             true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),
             false => say!(trace, [id] => why_not_retried(clause(failure), plain(times))),
-        })
+        })?;
+        // Another pass, such as a cleanup, has ended the attempts.
+        let closed = self.closed().filter(|(by, _)| *by > id && !trace.is_same_pass(*by, id));
+        let write = closed.and_then(|(by, row)| trace.last_write(row, &[], by + 1));
+        Some(reason.and(write.and_then(|write| say!(trace, write.event => why_written_then(write(&write))))))
     }
 
     /// A poller that has failed several times may go on trying after the end of the run.
     fn keeps_failing(&self, failure: Incident) -> Option<Reason> {
         let (trace, id) = (self.trace, failure.event);
-        let is_repeated = trace.block(trace.pass_at(id)?)?.polls(trace.program) && trace.times_failed(id) != Some(1);
+        let is_repeated = trace.block_at(id)?.polls(trace.program) && trace.times_failed(id) != Some(1);
         fails(trace, id).filter(|_| is_repeated)
     }
 
     /// True if the block of an event ran again for the item. The later pass then explains the loss.
     fn is_tried_again(&self, event: EventId) -> bool {
-        let block = self.trace.pass_at(event).and_then(|pass| self.trace.block(pass));
+        let block = self.trace.block_at(event);
         let row = self.trace.row_taken(event);
         let mut later = self.journey.passes.iter().filter(|later| later.began_at() > event);
         later.any(|pass| self.trace.block(pass) == block && row.is_none_or(|(_, row)| self.trace.had_row(pass, row)))
+    }
+
+    /// True for an insert that was refused because another pass, which did the rest, had run it first.
+    fn has_rival(&self, id: EventId) -> bool {
+        let first = self.trace.row_that_refused(id).and_then(|row| self.trace.inserter(row));
+        let first = first.filter(|own| self.journey.events.contains(own) && self.trace.is_same_step(*own, id));
+        first.is_some_and(|own| self.trace.interruption(own).is_none())
     }
 
     /// True if a step that failed succeeded later for this item.
@@ -159,7 +170,9 @@ impl<'a, 's> LostItem<'a, 's> {
         let trace = self.trace;
         self.journey.passes.iter().rev().find_map(|pass| {
             let last = pass.last_event()?;
-            let end = trace.interruption(last).filter(|_| !self.is_tried_again(last))?;
+            let end = trace
+                .interruption(last)
+                .filter(|end| !self.is_tried_again(last) && !self.has_rival(end.event))?;
             let pending = match trace.failure(end.event) {
                 Some(_) => trace.step_of(end.event),
                 None => trace.trace.next_step(last).or(trace.first_step_prevented(end.event)),
@@ -219,14 +232,8 @@ pub(super) fn taken_for_failed(case: &Case<'_, '_>) -> Option<Reason> {
         let is_own = |id: EventId| trace.step_of(id) == trace.step_of(made);
         let mut failures = trace.failures(pass);
         let failure = failures.find(|failure| is_own(failure.event) && trace.is_unanswered(failure.event))?;
-        let went_on = pass
-            .steps
-            .iter()
-            .any(|id| *id > failure.event && !is_own(*id) && trace.request(*id).is_some());
-        let is_repeated = pass
-            .steps
-            .iter()
-            .any(|id| *id > made && is_own(*id) && trace.failure(*id).is_none());
+        let went_on = pass.has_step(|id| id > failure.event && !is_own(id) && trace.request(id).is_some());
+        let is_repeated = pass.has_step(|id| id > made && is_own(id) && trace.failure(id).is_none());
         let events = [failure.event, made];
         say!(trace, events => why_taken_for_failed(clause(failure), noun(made), who(made)))
             .filter(|_| went_on && !is_repeated)

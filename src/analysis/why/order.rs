@@ -64,13 +64,13 @@ pub(super) fn out_of_order(trace: &TraceQuery<'_>, mut late: EventId, mut early:
 
 /// The message of the later item was committed last, but its transaction had taken its place in the log before.
 fn placed_by_send(trace: &TraceQuery<'_>, late: EventId, early: EventId) -> Option<Reason> {
-    let message = |id| {
+    let of_pass = |id| {
         trace
             .pass_at(id)?
             .message
             .filter(|_| trace.is_ack(id) || trace.handled(id).is_none())
     };
-    let message = |id| message(id).or_else(|| trace.handled(id));
+    let message = |id| of_pass(id).or_else(|| trace.handled(id));
     let (behind, ahead) = (message(late)?, message(early)?);
     let (accepted, committed) = (trace.message(behind)?.0?, trace.message(ahead)?.0?);
     (behind.0 == ahead.0 && ahead.1 < behind.1 && accepted < committed).then_some(())?;
@@ -92,18 +92,14 @@ impl Crossing<'_, '_> {
         let trace = self.trace;
         let (items, others) = (trace.journeys.of_event(self.late), trace.journeys.of_event(self.early));
         let received = trace.received(self.late);
-        let message_of = |id| trace.received(id).map(|(_, message)| message);
         let is_own = |id: EventId| {
             let carried = trace.journeys.of_event(id);
-            let is_same_message = received.is_some_and(|(_, message)| message_of(id) == Some(message));
+            let is_same_message = received.is_some_and(|(_, message)| trace.message_at(id) == Some(message));
             let is_same_item = items != others
                 && carried
                     .iter()
                     .any(|item| items.contains(item) && !others.contains(item));
-            (is_same_message || is_same_item)
-                && trace
-                    .who(id)
-                    .is_some_and(|who| trace.is_same_service(who, self.slow.instance))
+            (is_same_message || is_same_item) && trace.is_by(id, self.slow.instance)
         };
         let mut earlier = (0..self.late).filter(|id| is_own(*id));
         let ended = |id| trace.interruption(id).filter(|end| end.event < self.late);
@@ -205,13 +201,10 @@ impl Crossing<'_, '_> {
         let ((read, _), (_, row)) = (trace.row_taken(self.early)?, trace.row_taken(self.late)?);
         let is_there = trace.commits(row).next().is_none_or(|commit| commit < read) || trace.inserter(row).is_none();
         is_there.then_some(())?;
+        let events = [read, self.late];
         match trace.finds(read, row) {
-            true => {
-                say!(trace, [read, self.late] => why_read_in_other_order(place(row.relation), who(read)))
-            }
-            false => {
-                say!(trace, [read, self.late] => why_read_later_first(place(row.relation), who(read)))
-            }
+            true => say!(trace, events => why_read_in_other_order(place(row.relation), who(read))),
+            false => say!(trace, events => why_read_later_first(place(row.relation), who(read))),
         }
     }
 

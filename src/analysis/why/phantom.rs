@@ -1,10 +1,9 @@
 //! Reasons for effects without a cause: the cause was committed later, was rolled back, or was never written.
 
 use super::case::Case;
-use super::changes::entry_of;
+use super::changes::{changed_entry, entry_of};
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
-use crate::analysis::journey::Entry;
 use crate::analysis::verdict::{FindingDetails, Subject};
 use crate::base::fact::{EventId, Fact, INITIAL};
 use crate::base::value::Row;
@@ -84,10 +83,9 @@ impl<'a, 's> Phantom<'a, 's> {
         let trace = self.trace;
         let written = trace.history.steps().filter(|(id, step)| {
             step.changed.iter().any(|changed| {
-                let (relation, identity) = (changed.relation, changed.identity);
-                let is_cause =
-                    relation == self.cause.source() && changed.row.as_ref().is_some_and(|row| self.matches(row));
-                is_cause && trace.committed_at(*id, Entry { relation, identity }).is_none()
+                changed.relation == self.cause.source()
+                    && changed.row.as_ref().is_some_and(|row| self.matches(row))
+                    && trace.committed_at(*id, changed_entry(changed)).is_none()
             })
         });
         written.map(|(id, _)| id).last()
@@ -106,19 +104,11 @@ impl<'a, 's> Phantom<'a, 's> {
             routes.has_block(trace.block(pass)?).then_some(())?;
             let writes = |id: &EventId| trace.request(*id).is_some_and(|request| routes.reaches(request));
             // In a loop, the write of this round is the nearest one.
-            let attempt = pass
-                .steps
-                .iter()
-                .copied()
-                .filter(writes)
-                .min_by_key(|id| (id.abs_diff(sent), *id < sent));
-            let is_own = |id: &EventId| writes(id) && trace.journeys.of_event(*id) == trace.journeys.of_event(sent);
-            let attempt = pass
-                .first_step(|id| is_own(id) && trace.failure(*id).is_some())
-                .or(attempt);
-            let failure = attempt
-                .and_then(|id| trace.failure(id))
-                .filter(|failure| !trace.is_unanswered(failure.event));
+            let attempts = pass.steps.iter().copied().filter(writes);
+            let is_own = |id: &EventId| trace.journeys.of_event(*id) == trace.journeys.of_event(sent);
+            let failed = attempts.clone().find(|id| is_own(id) && trace.failure(*id).is_some());
+            let attempt = failed.or_else(|| attempts.min_by_key(|id| (id.abs_diff(sent), *id < sent)));
+            let failure = attempt.and_then(|id| trace.failure(id).filter(|_| !trace.is_unanswered(id)));
             match (failure.or_else(|| trace.interruption(sent)), attempt) {
                 (Some(end), _) if let Some(reason) = self.not_a_cause() => Some(reason.and(trace.state(Some(end)))),
                 (Some(end), _) if end.event < sent => {

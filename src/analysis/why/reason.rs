@@ -10,6 +10,7 @@ use crate::base::fact::EventId;
 use crate::base::sentences::split_first;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Value};
+use crate::model::expression::Failure;
 use crate::model::program::{InstanceId, Party, Relation};
 use std::cell::{Cell, RefCell};
 
@@ -53,6 +54,8 @@ pub(super) enum Sign {
     Fails,
     /// The reason is the main cause, so it comes first when combined with others.
     Leads,
+    /// No cause is known.
+    Unknown,
 }
 
 impl Reason {
@@ -242,10 +245,20 @@ impl ReasonWords<'_, '_> {
 
     fn of_step(&self, step: impl Actor, word: impl Fn(StepWords<'_>) -> String) -> String {
         let (instance, step) = step.resolve(self.trace);
-        self.needed(instance.zip(step).and_then(|(instance, step)| {
-            let service = self.trace.service(instance)?;
-            Some(word(StepWords::in_service(self.trace.program, service, step)?))
-        }))
+        let words = || StepWords::in_service(self.trace.program, self.trace.service(instance?)?, step?);
+        self.needed(words().map(word))
+    }
+
+    /// As [`ReasonWords::step`], for a step that has run before.
+    pub fn again(&self, step: EventId) -> String {
+        let name = |id| {
+            self.trace
+                .service(self.trace.who(id)?)?
+                .steps
+                .get(usize::from(self.trace.step_of(id)?))
+        };
+        let is_repeated = self.trace.since(0).any(|(id, _)| id < step && name(id) == name(step));
+        self.needed(is_repeated.then(|| self.step(step)))
     }
 
     /// Words about a service that may be outside the journey, such as a called one. It is exempt from that check.
@@ -284,8 +297,16 @@ impl ReasonWords<'_, '_> {
         entry_name(self.trace.program, relation, key, self.language)
     }
 
+    pub fn row(&self, row: Entry) -> String {
+        self.needed(self.trace.key(row).map(|key| self.entry(row.relation, &key)))
+    }
+
     pub fn value(&self, value: &Value) -> String {
         quoted(value)
+    }
+
+    pub fn error(&self, failure: &Failure) -> String {
+        describe::failure(failure, self.language)
     }
 
     pub fn lease(&self) -> &'static str {

@@ -9,7 +9,7 @@ use crate::analysis::describe;
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::label::quoted;
 use crate::analysis::verdict::{Finding, FindingDetails, Leftover, QueuedMessage, subject};
-use crate::base::fact::{Change, EventId, Fact};
+use crate::base::fact::{EventId, Fact};
 use crate::base::texts::{self, Language, duration, instant};
 use crate::base::value::{Row, Value};
 use crate::model::program::Relation;
@@ -37,11 +37,7 @@ fn of_sign(trace: &TraceQuery<'_>, finding: &Finding, sign: Sign) -> Option<Sent
     let time = |id: EventId| Some(trace.event(id)?.at);
     match sign {
         Sign::RecordDeleted { by, row } => {
-            let key = quoted(&subject::shown_key(
-                trace.program,
-                row.relation,
-                &trace.versions(row).last()?.row,
-            ));
+            let key = quoted(&trace.key(row)?);
             let (at, again) = (time(by)?, time(first_two(finding)?.1.made?)?);
             Some(note(trace, row.relation, |own, place| {
                 texts::sign_deleted(own, &instant(at, own), &duration(again - at, own), &key, &place)
@@ -51,7 +47,7 @@ fn of_sign(trace: &TraceQuery<'_>, finding: &Finding, sign: Sign) -> Option<Sent
             let (key, at) = (subject::message_key(trace.message(trace.handled(ack)?)?.1), time(ack)?);
             Some(Language::ALL.map(|own| texts::sign_acknowledged(own, &instant(at, own), &quoted(&key))))
         }
-        Sign::Fails | Sign::Leads => None,
+        Sign::Fails | Sign::Leads | Sign::Unknown => None,
     }
 }
 
@@ -64,16 +60,13 @@ fn rows_about(case: &Case<'_, '_>) -> Vec<Sentences> {
 
 /// A row that is left, with those of its columns that changed during the run.
 fn row_symptom(trace: &TraceQuery<'_>, entry: Entry, needs_change: bool) -> Option<Sentences> {
-    let last = trace
-        .versions(entry)
-        .last()
-        .filter(|last| last.change != Change::Delete)?;
+    let last = trace.left(entry)?;
     let changed = last.row.fields().filter(|(name, value)| {
         let was = |fact: &Fact| fact.row.get(name) != Some(*value);
         matches!(value, Value::Text(_) | Value::Bool(_)) && trace.versions(entry).any(was)
     });
     let columns = Vec::from_iter(changed.map(|(name, value)| format!("{name} = {}", quoted(value)))).join(", ");
-    let key = quoted(&subject::shown_key(trace.program, entry.relation, &last.row));
+    let key = quoted(&trace.key(entry)?);
     let text = |own, place: &str| match columns.is_empty() {
         true => texts::sign_has(own, &key, &place),
         false => texts::sign_has_with(own, &columns, &key, &place),

@@ -14,7 +14,7 @@ use crate::engine::simulation::trace::{Event, EventKind, InstanceId, StepOutcome
 use crate::engine::simulation::{Pass, RunHistory, Source, Trace};
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Instruction, Pc, Program, Relation, Request, Service};
+use crate::model::program::{Instruction, Party, Pc, Program, Relation, Request, Service};
 use crate::model::sql::Statement;
 
 /// A queue and the number of a message in it.
@@ -34,6 +34,8 @@ pub(super) struct TraceQuery<'a> {
     pub trace: &'a Trace,
     pub history: &'a RunHistory,
     pub journeys: &'a Journeys,
+    /// The items that the sentences are about. They name any other.
+    pub subject: &'a [ItemId],
 }
 
 impl<'a> TraceQuery<'a> {
@@ -45,7 +47,12 @@ impl<'a> TraceQuery<'a> {
             trace,
             history: trace.history(),
             journeys,
+            subject: &[],
         }
+    }
+
+    pub fn about(self, subject: &'a [ItemId]) -> TraceQuery<'a> {
+        TraceQuery { subject, ..self }
     }
 
     pub fn event(&self, id: EventId) -> Option<&'a Event> {
@@ -73,10 +80,14 @@ impl<'a> TraceQuery<'a> {
         self.service(one).map(std::ptr::from_ref) == self.service(other).map(std::ptr::from_ref)
     }
 
+    /// True for an event of the service that has this instance.
+    pub fn is_by(&self, id: EventId, instance: InstanceId) -> bool {
+        self.who(id).is_some_and(|who| self.is_same_service(who, instance))
+    }
+
     /// True if two events are the same step of one service.
     pub fn is_same_step(&self, one: EventId, other: EventId) -> bool {
-        let instances = self.who(one).zip(self.who(other));
-        self.step_of(one) == self.step_of(other) && instances.is_some_and(|(a, b)| self.is_same_service(a, b))
+        self.step_of(one) == self.step_of(other) && self.who(other).is_some_and(|who| self.is_by(one, who))
     }
 
     /// Events from `from` on, with their numbers.
@@ -94,6 +105,17 @@ impl<'a> TraceQuery<'a> {
     pub fn first_between(&self, after: EventId, before: EventId, is_it: impl Fn(&Event) -> bool) -> Option<EventId> {
         let mut between = self.since(after.saturating_add(1)).take_while(|(id, _)| *id < before);
         Some(between.find(|(_, event)| is_it(event))?.0)
+    }
+
+    /// The first event of a kind that an event has caused.
+    pub fn caused_by(&self, id: EventId, is_it: impl Fn(&EventKind) -> bool) -> Option<EventId> {
+        self.first_between(id, EventId::MAX, |event| event.cause == Some(id) && is_it(&event.kind))
+    }
+
+    /// The first outage of a party between two events.
+    pub fn outage(&self, party: Party, after: EventId, before: EventId) -> Option<EventId> {
+        let is_it = |event: &Event| matches!(event.kind, EventKind::Down { party: own, .. } if own == party);
+        self.first_between(after, before, is_it)
     }
 
     pub fn last_before(&self, before: EventId, is_it: impl Fn(&Event) -> bool) -> Option<EventId> {
@@ -172,8 +194,25 @@ impl<'a> TraceQuery<'a> {
         matches!(self.request(id), Some(Request::Nack { .. }))
     }
 
+    pub fn is_rejection(&self, id: EventId) -> bool {
+        matches!(self.request(id), Some(Request::Nack { dead: true, .. }))
+    }
+
+    pub fn is_redrive(&self, id: EventId) -> bool {
+        matches!(self.request(id), Some(Request::Redrive { .. }))
+    }
+
     pub fn is_ack(&self, id: EventId) -> bool {
         matches!(self.request(id), Some(Request::Ack(_)))
+    }
+
+    /// True for a step that takes an item as done: an acknowledgement, an update or a deletion.
+    pub fn is_closing(&self, id: EventId) -> bool {
+        self.is_ack(id) || matches!(self.statement(id), Some(Statement::Update(_) | Statement::Delete(_)))
+    }
+
+    pub fn access(&self, id: EventId) -> Option<TableAccess> {
+        Some(self.touches(id)?.1)
     }
 
     /// The table of a step's statement.
@@ -230,13 +269,16 @@ impl<'a> TraceQuery<'a> {
         TriggerBlock::at(self.program, self.program.process(pass.instance)?.0, step.pc)
     }
 
+    pub fn block_at(&self, id: EventId) -> Option<TriggerBlock> {
+        self.block(self.pass_at(id)?)
+    }
+
     pub fn writes_memory(&self, pass: &Pass) -> bool {
         self.block(pass).is_some_and(|block| block.writes_memory(self.program))
     }
 
     pub fn is_in_loop(&self, step: EventId) -> bool {
-        let block = self.pass_at(step).and_then(|pass| self.block(pass));
-        let place = block.zip(self.history.step(step));
+        let place = self.block_at(step).zip(self.history.step(step));
         place.is_some_and(|(block, step)| block.repeats(self.program, step.pc))
     }
 
@@ -273,25 +315,27 @@ impl<'a> TraceQuery<'a> {
         Some(((fact.stamp != INITIAL).then_some(fact.stamp.event), &fact.row))
     }
 
+    pub fn is_of(&self, entry: Entry, items: &[ItemId]) -> bool {
+        self.journeys.of_entry(entry).iter().any(|item| items.contains(item))
+    }
+
     pub fn is_partitioned(&self, queue: u16) -> bool {
         self.program.queues[usize::from(queue)].rules.partitions.is_some()
     }
 
     /// The crash or exit of a process after `after` and before `before`.
     pub fn process_end(&self, who: InstanceId, after: EventId, before: EventId) -> Option<EventId> {
-        self.first_between(after, before, |event| is_end_of(event, who))
+        self.first_between(after, before, |event| event.instance == Some(who) && is_end(event))
     }
 
     pub fn last_end_before(&self, id: EventId) -> Option<EventId> {
         let at = self.event(id)?.at;
-        self.last_before(id, |end| {
-            end.at == at && end.instance.is_some_and(|who| is_end_of(end, who))
-        })
+        self.last_before(id, |end| end.at == at && is_end(end))
     }
 
     /// The crash or exit of a process that is not running at the end.
     pub fn final_end(&self, who: InstanceId) -> Option<EventId> {
-        let end = self.last_before(EventId::MAX, |event| is_end_of(event, who))?;
+        let end = self.last_before(EventId::MAX, |event| event.instance == Some(who) && is_end(event))?;
         let is_final = matches!(
             self.kind(end)?,
             EventKind::Crash { restart_at: None, .. } | EventKind::Exit { restart_at: None, .. }
@@ -319,6 +363,6 @@ impl<'a> TraceQuery<'a> {
     }
 }
 
-fn is_end_of(event: &Event, who: InstanceId) -> bool {
-    event.instance == Some(who) && matches!(event.kind, EventKind::Crash { .. } | EventKind::Exit { .. })
+pub(super) fn is_end(event: &Event) -> bool {
+    matches!(event.kind, EventKind::Crash { .. } | EventKind::Exit { .. })
 }

@@ -1,14 +1,13 @@
 //! Reasons why an existing row is not read: a branch skips the reading statement, or the reader's position has moved past it.
 
 use super::changes::unmet_columns;
-use super::deciding::DecidingWrite;
+use super::deciding::{DecidingWrite, reads_memory};
 use super::reason::Reason;
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
-use crate::analysis::verdict::subject;
 use crate::base::fact::{Change, EventId};
 use crate::engine::simulation::trace::Ended;
-use crate::engine::simulation::{Branch, BranchRead, Lookup, UsedStatement};
+use crate::engine::simulation::{Branch, Lookup, UsedStatement};
 use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, reads_behind};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Pc, Request};
@@ -29,7 +28,7 @@ impl<'a> TraceQuery<'a> {
                 && matches!(request, Request::Sql { statement, .. } if !is_by_key(self.program, row.relation, statement))
         };
         let (pc, step, _) = block.steps(self.program).find(|(.., request)| is_asking(request))?;
-        let last = self.versions(row).last().filter(|last| last.change != Change::Delete)?;
+        let last = self.left(row)?;
         let branch = self.last_branch_without(block, pc)?;
         let (instance, at) = (branch.execution.instance, branch.execution.at);
         let mut uses = self.statements_on(row);
@@ -53,15 +52,9 @@ impl<'a> TraceQuery<'a> {
         let running = instances.filter(|instance| self.trace.last.instance(*instance).up);
         let branches: Vec<&Branch> = running.map(last_of).collect::<Option<_>>()?;
         // Prefer a branch that reads memory: the instance that holds a lock explains more than those that wait for it.
-        let reads_memory = |branch: &Branch| {
-            branch
-                .reads
-                .iter()
-                .any(|read| matches!(read, BranchRead::Memory { .. }))
-        };
         branches
             .into_iter()
-            .max_by_key(|branch| (reads_memory(branch), branch.execution.at))
+            .max_by_key(|own| (reads_memory(own), own.execution.at))
     }
 
     /// Explains a branch that is taken until the end of the run, if a write of the run decides it.
@@ -85,10 +78,8 @@ impl<'a> TraceQuery<'a> {
             |write: DecidingWrite| write.is(Change::Update) && self.is_same_service(write.instance, used.instance);
         (!columns.is_empty() && !last_write.is_some_and(is_mark)).then_some(())?;
         let bound = self.write_of_bound(self.lookup_of(used)?, row.relation, &columns)?;
-        let key = subject::shown_key(self.program, row.relation, &self.versions(row).last()?.row);
-        let (table, who) = (row.relation, used.instance);
-        let reason = match reads_behind(used.statement, table) {
-            true => say!(self, bound.event => why_behind_position(entry(table, &key), who(who), write(&bound)))?,
+        let reason = match reads_behind(used.statement, row.relation) {
+            true => say!(self, bound.event => why_behind_position(row(row), who(used.instance), write_alone(&bound)))?,
             false => self.no_longer_found(&bound, used, row)?,
         };
         Some(reason.and(self.condition_misses(used, row)))
@@ -101,13 +92,13 @@ impl<'a> TraceQuery<'a> {
         statements: impl IntoIterator<Item = &'u UsedStatement<'u>>,
     ) -> Option<DecidingWrite> {
         let (name, _) = self.excluding_cell(row, statements)?;
-        let column = self
-            .program
-            .table_schema(row.relation)?
-            .names
-            .iter()
-            .position(|column| *column == name)?;
+        let names = &self.program.table_schema(row.relation)?.names;
+        let column = names.iter().position(|column| *column == name)?;
         self.last_write(row, &[column as u16], EventId::MAX)
+    }
+
+    pub fn excluding_update(&self, row: Entry, used: &UsedStatement<'_>) -> Option<DecidingWrite> {
+        self.excluding_write(row, [used]).filter(|own| own.is(Change::Update))
     }
 
     /// Says that a row has a value which keeps it from every statement that searches its table, and who wrote that value.
@@ -117,7 +108,7 @@ impl<'a> TraceQuery<'a> {
         let names = &self.program.table_schema(table)?.names;
         let is_excluded = |used| unmet_columns(used).any(|own| names[usize::from(own)] == *column);
         // A statement can ask for that value in a branch that the run does not reach. The writer's own look-ups by key do not count.
-        let writer = write.as_ref().and_then(|write| self.block(self.pass_at(write.event?)?));
+        let writer = write.as_ref().and_then(|write| self.block_at(write.event?));
         let asks =
             |block, own| asks_for(own, table, value) && (writer != Some(block) || !is_by_key(self.program, table, own));
         let is_named = TriggerBlock::all(self.program).any(|block| {
@@ -133,8 +124,7 @@ impl<'a> TraceQuery<'a> {
     }
 
     pub fn no_longer_found(&self, write: &DecidingWrite, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
-        let key = subject::shown_key(self.program, row.relation, &self.versions(row).last()?.row);
-        say!(self, write.event => why_no_longer_found(entry(row.relation, &key), who(used.instance), write(write)))
+        say!(self, write.event => why_no_longer_found(row(row), who(used.instance), write(write)))
     }
 
     pub fn condition_misses(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {

@@ -8,7 +8,7 @@ use super::kernel::{Budget, Kernel};
 use super::recorder::NullRecorder;
 use super::trace::{Ended, InstanceId};
 use super::world::{Repetition, Watch, World};
-use crate::base::limits::{OUTLOOK_DAYS, OUTLOOK_EVENTS, REPEATED_EVENTS};
+use crate::base::limits::{OUTLOOK_DAYS, OUTLOOK_EVENTS, OUTLOOK_PAUSE_EVENTS, REPEATED_EVENTS};
 use crate::base::value::Millis;
 use crate::model::program::{Program, Service, TriggerKind};
 use std::collections::BTreeMap;
@@ -52,6 +52,13 @@ impl<'p> Outlook<'p> {
         // Under an `until` a counter may number the items of a source that runs on, so all values count as new.
         outlook.world.watch = Some(Watch::new(world.events, world.agenda.sequence(), Default::default()));
         outlook.advance(world.events.max(OUTLOOK_EVENTS));
+        // A heartbeat must not use up the events before a paused process goes on.
+        let mut was_paused = world.has_pause();
+        for _ in 0..OUTLOOK_PAUSE_EVENTS / OUTLOOK_EVENTS {
+            if std::mem::replace(&mut was_paused, outlook.world.has_pause()) {
+                outlook.advance(OUTLOOK_EVENTS);
+            }
+        }
         if outlook.repetition().is_some() {
             // Shows whether it ends.
             outlook.advance(REPEATED_EVENTS);

@@ -230,12 +230,15 @@ impl World {
 
     /// True while a fault lasts: a party is down or cut off, or a process is paused or waits for its restart.
     pub fn has_outage(&self) -> bool {
-        let lasts = |instance: &Instance| instance.paused_until > self.now;
         let restarts = |entry: &AgendaEntry| matches!(entry, AgendaEntry::Restart { .. });
         !self.down.is_empty()
             || !self.cuts.is_empty()
-            || self.instances.iter().any(lasts)
+            || self.has_pause()
             || self.agenda.entries().any(|(_, entry)| restarts(entry))
+    }
+
+    pub(super) fn has_pause(&self) -> bool {
+        self.instances.iter().any(|instance| instance.paused_until > self.now)
     }
 
     /// True also without faults.

@@ -33,7 +33,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
             .filter_map(|pass| pass.message)
             .any(|own| Some(s.deliveries(own).len()) == s.number)
     }),
-    ("WHO acknowledged", |s| !acks(s).is_empty()),
+    ("WHO acknowledged the message", |s| !acks(s).is_empty()),
     ("was acknowledged all the same", |s| {
         acks(s).iter().any(|(id, _)| {
             s.pass_of(*id).is_some_and(|pass| {
@@ -88,14 +88,8 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO returned the message", returns),
     ("WHO answered a message with", returns),
     ("the message was returned to the queue", returns),
-    ("WHO sent the message to the dead-letter queue", |s| {
-        s.steps()
-            .any(|(_, request, _)| matches!(request, Request::Nack { dead: true, .. }))
-    }),
-    ("WHO rejected the message for good", |s| {
-        s.steps()
-            .any(|(_, request, _)| matches!(request, Request::Nack { dead: true, .. }))
-    }),
+    ("WHO sent the message to the dead-letter queue", rejects),
+    ("WHO rejected the message for good", rejects),
     ("WHO moved the message from the dead-letter queue", |s| {
         s.steps()
             .any(|(_, request, own)| matches!(request, Request::Redrive { .. }) && took_effect(own))
@@ -323,6 +317,11 @@ fn is_ack_refused(s: &Stated<'_>) -> bool {
 fn returns(s: &Stated<'_>) -> bool {
     s.steps()
         .any(|(_, request, own)| matches!(request, Request::Nack { .. }) && !matches!(own, Outcome::Failed(_)))
+}
+
+fn rejects(s: &Stated<'_>) -> bool {
+    s.steps()
+        .any(|(_, request, _)| matches!(request, Request::Nack { dead: true, .. }))
 }
 
 fn lease_ends(s: &Stated<'_>) -> Vec<u32> {

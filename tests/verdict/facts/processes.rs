@@ -24,6 +24,22 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.has(|e| matches!(e, Kind::PassFailed { line, .. } if Some(*line as usize) == s.number))
     }),
     ("WHO failed at", |s| s.ends(|own| matches!(own, Outcome::Failed(_)))),
+    ("WHO failed at STEP", |s| {
+        s.ends(|own| matches!(own, Outcome::Failed(_)))
+    }),
+    ("WHO was lost at STEP", |s| {
+        s.ends(|own| matches!(own, Outcome::ReplyLost { .. } | Outcome::RequestLost { .. }))
+    }),
+    ("WHO stopped waiting for the answer to STEP", gives_up),
+    // A poll without work has no event of its step.
+    ("WHO ran STEP", |s| {
+        !executions(s).is_empty() || s.has(|e| matches!(e, Kind::Idle { .. }))
+    }),
+    ("WHO crashed after STEP", crashes_after),
+    ("repeated STEP", |s| executions(s).len() > 1),
+    ("repeats STEP", |s| executions(s).len() > 1),
+    ("WHO tried STEP again", |s| executions(s).len() > 1),
+    ("WHO ran STEP more than once", |s| executions(s).len() > 1),
     ("WHO stopped waiting", gives_up),
     ("reply to WHO was lost", |s| {
         s.ends(|own| matches!(own, Outcome::ReplyLost { .. }))
@@ -178,6 +194,15 @@ fn crashes(s: &Stated<'_>) -> bool {
     s.has(|e| matches!(e, Kind::Crash { .. }))
 }
 
+fn executions(s: &Stated<'_>) -> Vec<u32> {
+    s.find(|event| s.step_name(event).is_some())
+}
+
+fn crashes_after(s: &Stated<'_>) -> bool {
+    let (steps, ends) = (executions(&Stated { item: None, ..*s }), s.find(is_end));
+    steps.first().zip(ends.last()).is_some_and(|(step, end)| step < end)
+}
+
 fn gives_up(s: &Stated<'_>) -> bool {
     s.has(|e| matches!(e, Kind::GaveUp { .. }))
 }
@@ -260,14 +285,10 @@ fn fails_so_often(s: &Stated<'_>) -> bool {
 }
 
 fn repeats_a_step(s: &Stated<'_>) -> bool {
-    let all = Vec::from_iter(s.anyone().steps());
-    // Two statements of a service can have one name.
-    let name = |id: u32| match s.event(id).kind {
-        Kind::Step { step, .. } => Some((s.trace.program.process(s.event(id).instance?)?.0, step)),
-        _ => None,
-    };
-    s.steps()
-        .any(|(id, ..)| all.iter().any(|(other, ..)| *other != id && name(*other) == name(id)))
+    let (all, name) = (executions(&s.anyone()), |id: &u32| s.step_name(s.event(*id)));
+    executions(s)
+        .iter()
+        .any(|id| all.iter().any(|other| other != id && name(other) == name(id)))
 }
 
 /// True if a pass sent one request twice.

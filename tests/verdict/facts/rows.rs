@@ -3,7 +3,7 @@
 use super::FactTest;
 use super::stated::{Stated, first_event, has_failed, spans, sql};
 use crashpoint::base::fact::{Change, Fact, INITIAL};
-use crashpoint::engine::simulation::trace::StepOutcome as Outcome;
+use crashpoint::engine::simulation::trace::{EventKind, StepOutcome as Outcome};
 use crashpoint::engine::simulation::{Pass, PassOutcome};
 use crashpoint::model::expression::ErrorClass;
 use crashpoint::model::program::{Instruction, Relation, Request};
@@ -11,6 +11,7 @@ use crashpoint::model::sql::{Isolation, LockWait, Select, Statement};
 
 pub const FACTS: &[(&str, FactTest)] = &[
     ("0 rows", finds_nothing),
+    ("Each poll of WHO fails at", polls_in_vain),
     ("so it changed nothing", finds_nothing),
     ("WHO went on although … had changed no row", |s| {
         finds_nothing(s) || is_refused_by_row(s)
@@ -40,9 +41,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     }),
     ("rows behind it wait", |s| last_rows(s).len() > 1),
     ("WHO had run … for the last time before that", |s| {
-        acts_before_commit(s)
-            || is_excluded(s)
-            || s.has(|e| matches!(e, crashpoint::engine::simulation::trace::EventKind::Idle { .. }))
+        acts_before_commit(s) || is_excluded(s) || s.has(|e| matches!(e, EventKind::Idle { .. }))
     }),
     ("WHO finds no row", finds_nothing),
     ("WHO found no matching row", |s| finds_nothing(s) || s.has_branch()),
@@ -238,6 +237,19 @@ pub const FACTS: &[(&str, FactTest)] = &[
     }),
 ];
 
+/// The process polls without work, although its statement meets a row.
+fn polls_in_vain(s: &Stated<'_>) -> bool {
+    let is_met = |(table, row)| {
+        let uses = s
+            .trace
+            .history()
+            .statements_on(&s.trace.program, &s.trace.last, table, row);
+        uses.iter()
+            .any(|used| Some(used.instance) == s.who && used.unmet.is_empty())
+    };
+    s.has(|e| matches!(e, EventKind::Idle { .. })) && last_rows(s).into_iter().any(is_met)
+}
+
 fn finds_nothing(s: &Stated<'_>) -> bool {
     s.steps().any(|(.., outcome)| *outcome == Outcome::Rows(0))
 }
@@ -266,7 +278,10 @@ fn last_rows(s: &Stated<'_>) -> Vec<(Relation, u64)> {
         ),
         _ => Vec::new(),
     };
-    tables.flat_map(rows).collect()
+    tables
+        .flat_map(rows)
+        .filter(|(table, row)| s.is_of_item(*table, *row))
+        .collect()
 }
 
 /// True if a statement of the process does not find some row at the end.

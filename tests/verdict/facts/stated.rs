@@ -1,5 +1,7 @@
 //! A phrase of a cause with what its gaps stand for, and the questions that its test can put to the run.
 
+use super::item::ItemScope;
+use crashpoint::analysis::journey::Entry;
 use crashpoint::base::fact::{Change, Fact, INITIAL};
 use crashpoint::base::value::{Row, Value};
 use crashpoint::engine::simulation::trace::{Event, EventKind, StepOutcome};
@@ -15,9 +17,13 @@ pub struct Stated<'a> {
     pub trace: &'a Trace,
     /// The events that the cause shows.
     pub shown: &'a [u32],
+    /// If given, the questions leave out the events, passes and rows of other items.
+    pub item: Option<&'a ItemScope<'a>>,
     pub who: Option<u16>,
     pub other: Option<u16>,
     pub place: Option<Relation>,
+    /// The name of a step. If given, the questions leave out the other steps.
+    pub step: Option<&'a str>,
     pub number: Option<usize>,
     /// The words behind the phrase.
     pub rest: &'a str,
@@ -36,6 +42,15 @@ pub fn took_effect(outcome: &StepOutcome) -> bool {
 
 pub fn is_end(event: &Event) -> bool {
     matches!(event.kind, EventKind::Crash { .. } | EventKind::Exit { .. })
+}
+
+/// Such an event strikes all items, whichever one the process has at that moment.
+fn is_of_process(event: &Event) -> bool {
+    is_end(event)
+        || matches!(
+            event.kind,
+            EventKind::Pause { .. } | EventKind::StopRequested { .. } | EventKind::PassFailed { .. }
+        )
 }
 
 pub fn sql(request: &Request) -> Option<&Statement> {
@@ -67,6 +82,7 @@ impl<'a> Stated<'a> {
     pub fn rival(&self) -> Stated<'a> {
         Stated {
             who: self.other,
+            item: None,
             ..*self
         }
     }
@@ -76,14 +92,44 @@ impl<'a> Stated<'a> {
     }
 
     fn is_own(&self, event: &Event) -> bool {
-        self.who.is_none() || event.instance == self.who
+        (self.who.is_none() || event.instance == self.who)
+            && self
+                .step
+                .zip(self.step_name(event))
+                .is_none_or(|(stated, own)| stated == own)
+    }
+
+    pub fn step_name(&self, event: &Event) -> Option<&'a str> {
+        let (EventKind::Step { step, .. } | EventKind::GaveUp { step, .. } | EventKind::Buffered { step, .. }) =
+            event.kind
+        else {
+            return None;
+        };
+        Some(
+            self.trace
+                .program
+                .service_of(event.instance?)?
+                .steps
+                .get(usize::from(step))?,
+        )
+    }
+
+    /// True for the delivery of a message whose pass worked on the item.
+    fn delivers(&self, item: &ItemScope<'_>, id: u32) -> bool {
+        self.pass_of(id)
+            .is_some_and(|pass| pass.began_by == Some(id) && item.has_pass(pass))
     }
 
     /// The events of the process that are like this.
     pub fn find(&self, is_it: impl Fn(&Event) -> bool) -> Vec<u32> {
-        let own = (0..)
-            .zip(&self.trace.events)
-            .filter(|(_, event)| self.is_own(event) && is_it(event));
+        let own = (0..).zip(&self.trace.events).filter(|(id, event)| {
+            self.is_own(event)
+                && is_it(event)
+                && (is_of_process(event)
+                    || self
+                        .item
+                        .is_none_or(|item| item.has_event(*id) || self.delivers(item, *id)))
+        });
         own.map(|(id, _)| id).collect()
     }
 
@@ -120,7 +166,9 @@ impl<'a> Stated<'a> {
 
     pub fn passes(&self) -> impl Iterator<Item = &'a Pass> + Clone {
         let passes = self.trace.history().passes.iter();
-        passes.filter(|pass| self.who.is_none_or(|who| who == pass.instance))
+        passes.filter(|pass| {
+            self.who.is_none_or(|who| who == pass.instance) && self.item.is_none_or(|item| item.has_pass(pass))
+        })
     }
 
     pub fn pass_of(&self, id: u32) -> Option<&'a Pass> {
@@ -156,7 +204,16 @@ impl<'a> Stated<'a> {
     }
 
     pub fn facts_in(&self, place: Relation) -> impl Iterator<Item = &'a Fact> + use<'a> {
-        self.trace.last.facts(place).iter()
+        let own = *self;
+        self.trace.last.facts(place).iter().filter(move |fact| {
+            own.is_of_item(place, fact.identity)
+                || fact.stamp != INITIAL && own.item.is_some_and(|item| item.has_event(fact.stamp.event))
+        })
+    }
+
+    pub fn is_of_item(&self, relation: Relation, identity: u64) -> bool {
+        self.item
+            .is_none_or(|item| item.has_entry(Entry { relation, identity }))
     }
 
     /// The facts of the named place, or else of all.

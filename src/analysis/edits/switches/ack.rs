@@ -3,7 +3,7 @@
 use super::SwitchKind;
 use super::consumer::{Consumer, MessageScope, consumers};
 use super::site::Site;
-use crate::analysis::edits::reading::{action, does, exits, is_inline, lines_of, main_path, statements};
+use crate::analysis::edits::reading::{action, does, exits, is_inline, leaves_pass, lines_of, main_path, statements};
 use crate::analysis::edits::table::Editable;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
 
@@ -89,13 +89,12 @@ fn last(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
                 splices.push(before_exit(editable, block, &ack));
             }
             // A branch that has answered must not go on to the new `ack`: its receipt is used up.
-            let leaves = |line: &Block<'_>| exits(line) || does(line, &["fail"]) || line.is("exit");
             let rest = if is_inline(block) {
                 &[]
             } else {
                 &inner.owner.children[index..]
             };
-            if answers(block) && block.line > from && from > 0 && !rest.iter().any(leaves) {
+            if answers(block) && block.line > from && from > 0 && !rest.iter().any(leaves_pass) {
                 let last = body
                     .statements
                     .last()

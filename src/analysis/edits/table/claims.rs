@@ -1,8 +1,9 @@
 //! Edits of the claim by which a worker takes a row: only one worker gets it, and it is taken back if that one does not finish.
 
 use super::editable::{Editable, free};
+use super::loops::{indented, replaced};
 use crate::analysis::edits::reading::{
-    action, assignments, does, is_about, lines_of, mentions, name, sends, table, writes,
+    action, assignments, does, is_about, lines_of, mentions, name, sends, table, variable, writes,
 };
 use crate::base::value::Millis;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
@@ -21,7 +22,7 @@ pub fn check_claim(editable: &Editable<'_>) -> Vec<String> {
 fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
     let (at, claim) = body.of_kind(StatementKind::Write).next()?;
     let (words, later) = (claim.request(), &body.statements[at + 1..]);
-    let is_plain = words.begins("update") && !words.has("returning") && !claim.block.words.has("= update");
+    let is_plain = words.begins("update") && !words.has("returning") && variable(claim.block).is_none();
     let has_border = later
         .iter()
         .flat_map(lines_of)
@@ -44,25 +45,27 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
         let mut columns = changes.iter().filter_map(|item| item.first());
         Some((part, columns.find(|column| mentions(part, column.text))?.text))
     })?;
+    // The update would then not ask for the open state, whatever is added.
+    let is_checked = editable.code(filter).contains(&editable.code(open));
+    (is_checked || !mentions(filter, column)).then_some(())?;
     let work = later
         .iter()
-        .rfind(|own| lines_of(own).any(|line| sends(line) || writes(line)))?;
+        .rposition(|own| lines_of(own).any(|line| sends(line) || writes(line)))?;
     let count = free("claimed", |name| {
         body.service.descendants().iter().any(|line| line.words.has(name))
     });
-    let (start, first) = (claim.lines.end, words.first()?.at);
+    let (work, first) = (&later[..=work], words.first()?.at);
     let mut splices = vec![
         (first..first, format!("{count} = ")),
-        editable.new_lines(start, claim.lines.start, &format!("if {count} > 0")),
+        replaced(
+            editable,
+            work,
+            &format!("if {count} > 0\n{}", indented(editable, work)?),
+        )?,
     ];
-    if !mentions(filter, column) {
+    if !is_checked {
         splices.push(editable.appended(words, &format!(" and {}", editable.code(open))));
     }
-    let indented = editable.text[start..work.lines.end].split_inclusive('\n');
-    splices.push((
-        start..work.lines.end,
-        indented.map(|line| ["  ", line].concat()).collect(),
-    ));
     Some(splices)
 }
 

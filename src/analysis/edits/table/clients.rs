@@ -1,7 +1,7 @@
 //! Edits that change a setting in the `client` line of a service.
 
+use super::declarations::missing_acks;
 use super::editable::Editable;
-use crate::analysis::edits::reading::exits;
 use crate::language::outline::{Block, Splice, Words};
 use crate::model::program::settings::ClientSettings;
 use crate::model::program::{Request, Service, TriggerKind};
@@ -36,19 +36,8 @@ pub fn idempotent_producer(editable: &Editable<'_>) -> Vec<String> {
 pub fn commit_after_work(editable: &Editable<'_>) -> Vec<String> {
     let timed = clients(editable).filter(|client| client.settings.auto_commit.is_some() && client.receives);
     editable.texts(timed.filter_map(|client| {
-        let mut splices = vec![client.set(editable, "auto commit", "off")?];
-        for trigger in client.block.children.iter().filter(|line| line.is("receive")) {
-            let message = trigger.words.behind("as")?.first()?.text;
-            if trigger.descendants().iter().all(|line| !line.words.has("ack")) {
-                // A pass that ends early would never commit its offset.
-                if trigger.descendants().into_iter().any(exits) {
-                    return None;
-                }
-                let (first, last) = (editable.lines(trigger.children.first()?), editable.lines(trigger));
-                splices.push(editable.new_lines(last.end, first.start, &format!("ack {message}")));
-            }
-        }
-        Some(splices)
+        let acks = missing_acks(editable, |body| body.service.line == client.block.line)?;
+        Some([vec![client.set(editable, "auto commit", "off")?], acks].concat())
     }))
 }
 

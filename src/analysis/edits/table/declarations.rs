@@ -37,17 +37,18 @@ pub fn durable_queue(editable: &Editable<'_>) -> Vec<String> {
     for (block, _) in editable.queues() {
         changes.extend(without_rule(editable, block, "volatile", 0).map(|rule| vec![rule]));
         let stored = without_rule(editable, block, "at most once", 0);
-        changes.extend(stored.and_then(|rule| Some([vec![rule], missing_acks(editable, block.name())?].concat())));
+        let receives = |body: &Body<'_>| body.message().is_some_and(|(own, _)| own == block.name());
+        changes.extend(stored.and_then(|rule| Some([vec![rule], missing_acks(editable, receives)?].concat())));
     }
     editable.texts(changes)
 }
 
-/// An `ack` at the end of each receiver of a queue that has none. `None` if such a receiver can end earlier.
-fn missing_acks(editable: &Editable<'_>, queue: &str) -> Option<Vec<Splice>> {
+/// An `ack` at the end of each of these receivers that has none. `None` if such a receiver can end earlier.
+pub(super) fn missing_acks(editable: &Editable<'_>, is_it: impl Fn(&Body<'_>) -> bool) -> Option<Vec<Splice>> {
     let mut splices = Vec::new();
     for body in editable.bodies().iter().filter(|body| body.is_outermost()) {
         let lines = body.trigger.descendants();
-        let message = body.message().filter(|(own, _)| *own == queue);
+        let message = body.message().filter(|_| is_it(body));
         if let Some((_, message)) = message.filter(|_| !lines.iter().any(|line| does(line, &["ack"]))) {
             if lines.iter().any(|line| exits(line)) {
                 return None;

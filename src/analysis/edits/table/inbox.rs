@@ -115,7 +115,13 @@ fn keyed_by_consumer(editable: &Editable<'_>, name: &str, table: &Block<'_>) -> 
             blocks.filter_map(|block| Some((service.name(), &block.words[block.words.locate(&start)?.start..]))),
         );
     }
-    inserts.get(1)?;
+    // An inbox is shared by several blocks that get messages or calls.
+    let is_consumer = |own: &&Block<'_>| !own.is("at") && own.descendants().iter().any(|line| line.words.has(&start));
+    editable
+        .declared("service")
+        .flat_map(|service| &service.children)
+        .filter(is_consumer)
+        .nth(1)?;
     // A row that its writer deletes again is a lock, which the services must share.
     let mut triggers = editable.declared("service").flat_map(|service| &service.children);
     let has = |trigger: &Block<'_>, words: &str| trigger.descendants().iter().any(|line| line.words.has(words));

@@ -18,7 +18,7 @@ fn batch_loop<'b>(body: &Body<'b>) -> Option<(&'b str, &'b str, &'b str)> {
 }
 
 /// The lines of these statements, one level deeper than the first one is now, without its own indentation.
-fn indented(editable: &Editable<'_>, statements: &[Statement<'_>]) -> Option<String> {
+pub(super) fn indented(editable: &Editable<'_>, statements: &[Statement<'_>]) -> Option<String> {
     let (first, last) = (statements.first()?, statements.last()?);
     let indentation = &editable.text[first.lines.start..first.block.words.span().start];
     let lines = editable.text[first.lines.start..last.lines.end].lines();
@@ -26,7 +26,7 @@ fn indented(editable: &Editable<'_>, statements: &[Statement<'_>]) -> Option<Str
     Some(lines.collect::<Vec<_>>().join("\n"))
 }
 
-fn replaced(editable: &Editable<'_>, statements: &[Statement<'_>], lines: &str) -> Option<Splice> {
+pub(super) fn replaced(editable: &Editable<'_>, statements: &[Statement<'_>], lines: &str) -> Option<Splice> {
     let range = statements.first()?.lines.start..statements.last()?.lines.end;
     Some((range.clone(), editable.new_lines(range.start, range.start, lines).1))
 }

@@ -45,7 +45,17 @@ pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
         };
         let marks = near_writes(body.statements[..at].iter().rev()).filter(|write| is_mark(write) && !is_claim(write));
         let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
-        let begin = body.of_kind(StatementKind::Begin).rfind(|(begin, _)| *begin < at);
+        // Where nothing runs the block again, a committed change is the cause of the request, not its mark.
+        let is_cause = |begin: usize| {
+            let is_committed = body
+                .next(StatementKind::Commit, begin)
+                .is_some_and(|own| own.lines.end <= send.lines.start);
+            is_committed && (body.trigger.is("at") || body.trigger.is("handle"))
+        };
+        let begin = body
+            .of_kind(StatementKind::Begin)
+            .rfind(|(begin, _)| *begin < at)
+            .filter(|(begin, _)| !is_cause(*begin));
         let is_marked = near_writes(body.statements.iter().skip(begin.map_or(at, |(index, _)| index + 1))).any(is_mark);
         moves.extend(
             begin

@@ -79,10 +79,7 @@ impl<'a> TraceQuery<'a> {
         let is_earlier = |write: &&DecidingWrite| write.event.zip(event).is_none_or(|(a, b)| !self.is_same_pass(a, b));
         if let Some(write) = skip.write.as_ref().filter(is_earlier) {
             let end = self.end_after(write);
-            skip.reason = skip
-                .reason
-                .and(self.written_for_other(write, event))
-                .and(self.state(end));
+            skip.reason = skip.reason.and(self.state(end));
             // The write would have done no harm if its pass had come to its end.
             skip.reason.events.splice(..0, end.map(|end| end.event));
         }
@@ -147,16 +144,13 @@ impl<'a> TraceQuery<'a> {
                 TableAccess::Changes => {
                     say!(self, read.event => why_left_out_unchanged(noun(look), step(step), who(who)))
                 }
-                _ => {
-                    say!(self, read.event => why_left_out_without_row(place(table), step(step), who(who)))
-                }
+                _ => say!(self, read.event => why_left_out_without_row(place(table), step(step), who(who))),
             };
             let write = miss.as_ref().and_then(|miss| miss.write.clone());
             let reason = reason?.and(self.state_miss(miss));
             return Some(Skip { reason, write });
         }
-        let is_own = |row: &&Entry| self.journeys.of_entry(**row).iter().any(|item| items.contains(item));
-        let of_item = found.iter().find(is_own);
+        let of_item = found.iter().find(|row| self.is_of(**row, items));
         let row = *of_item.or(found.first())?;
         // A statement that changes the row returns its own values.
         let before = read.event.map_or(EventId::MAX, |event| event + 1);
@@ -194,12 +188,8 @@ impl<'a> TraceQuery<'a> {
                 if matches!(**of, Expr::Local(slot) if Some(slot) == message) {
                     return;
                 }
-                let column = (0..).zip(schema.names.iter()).find(|(_, other)| *other == name);
-                columns.extend(
-                    column
-                        .map(|(column, _)| column)
-                        .filter(|column| !columns.contains(column)),
-                );
+                let named = (0..).zip(schema.names.iter()).find(|(_, other)| *other == name);
+                columns.extend(named.map(|own| own.0).filter(|column| !columns.contains(column)));
             });
         }
         columns
@@ -221,6 +211,10 @@ impl<'a> TraceQuery<'a> {
         };
         say!(self, [look] => why_left_loop(who(look), plain(word)))
     }
+}
+
+pub(in super::super) fn reads_memory(branch: &Branch) -> bool {
+    (branch.reads.iter()).any(|read| matches!(read, BranchRead::Memory { .. }))
 }
 
 /// True if `wanted` can follow `from` without an error and without another round of a loop.

@@ -1,13 +1,13 @@
 //! Explains why a statement missed a row: the column that fails its condition, and the last write of it or of the compared value.
 
-use super::super::changes::{entry_of, rank_of_value};
+use super::super::changes::{columns_in, entry_of, rank_of_value};
 use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
 use super::writes::DecidingWrite;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Value};
-use crate::engine::simulation::{BranchRead, Lookup, Pass, UnmetCondition, World};
+use crate::engine::simulation::{BranchRead, Lookup, Pass, World};
 use crate::model::expression::Expr;
 use crate::model::program::conditions::visit_conditions;
 use crate::model::program::{Instruction, Relation, Request};
@@ -87,7 +87,7 @@ impl<'a> TraceQuery<'a> {
                 let is_attempt = |pass: &&Pass| message.is_some() && pass.message == message;
                 let mut attempts = self.history.passes.iter().filter(is_attempt);
                 let items = self.journeys.of_event(step);
-                let is_same_item = self.journeys.of_entry(miss.row).iter().any(|item| items.contains(item));
+                let is_same_item = self.is_of(miss.row, items);
                 is_same_item || is_had && items.is_empty() || attempts.any(|pass| self.had_row(pass, miss.row))
             })
         };
@@ -112,11 +112,7 @@ impl<'a> TraceQuery<'a> {
         };
         let (database, parameters) = (world.database(database), self.history.parameters(lookup)?);
         let unmet = database.unmet_conditions(statement, parameters, world.now(), (table, row.identity))?;
-        let columns = unmet.into_iter().flat_map(|condition| match condition {
-            UnmetCondition::Columns(columns) => columns,
-            _ => Vec::new(),
-        });
-        let columns: Vec<u16> = columns.collect();
+        let columns = Vec::from_iter(columns_in(&unmet));
         let cells = columns
             .iter()
             .filter_map(|column| last.row.fields().nth(usize::from(*column)));
@@ -126,8 +122,7 @@ impl<'a> TraceQuery<'a> {
         let keys = &self.program.table_schema(row.relation)?.uniques;
         let by_key = keys
             .iter()
-            .flat_map(|key| &key.columns)
-            .any(|column| columns.contains(column));
+            .any(|key| key.columns.iter().any(|own| columns.contains(own)));
         let write = write.filter(|write| !write.is(Change::Insert) && !by_key);
         Some((Miss { row, cell, write }, by_key))
     }
@@ -152,8 +147,7 @@ impl<'a> TraceQuery<'a> {
     pub fn mark_missed(&self, mark: EventId, row: Entry) -> Option<Reason> {
         let is_idle = self.touches(mark) == Some((row.relation, TableAccess::Changes)) && self.rows(mark) == Some(0);
         let (items, row_items) = (self.journeys.of_event(mark), self.journeys.of_entry(row));
-        (is_idle && (items.is_empty() || row_items.is_empty() || items.iter().any(|item| row_items.contains(item))))
-            .then_some(())?;
+        (is_idle && (items.is_empty() || row_items.is_empty() || self.is_of(row, items))).then_some(())?;
         let reason = say!(self, [mark] => why_mark_missed(place(row.relation), noun(mark), who(mark)))?;
         Some(reason.and(self.state_miss(self.miss(self.lookup(mark)?, Some(row)))))
     }

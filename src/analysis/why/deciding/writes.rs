@@ -70,6 +70,13 @@ impl DecidingWrite {
 impl ReasonWords<'_, '_> {
     /// A write as a main clause: "Rescuer set state = 'ready' in the table “jobs”". Its process is exempt from the journey check.
     pub fn write(&self, write: &DecidingWrite) -> String {
+        match write.event.and_then(|id| self.trace.other_item(id)) {
+            Some(item) => texts::why_for_other(self.language, &self.item(item), &self.write_alone(write)),
+            None => self.write_alone(write),
+        }
+    }
+
+    pub fn write_alone(&self, write: &DecidingWrite) -> String {
         let (language, who) = (self.language, self.trace.program.instance_name(write.instance));
         let instruction = self.trace.instruction(write.instance, write.pc);
         match &write.written {
@@ -180,16 +187,5 @@ impl<'a> TraceQuery<'a> {
         let end = self.interruption(event).filter(|end| end.event >= write.after);
         end.or_else(|| self.failure(event).filter(|failure| failure.event == write.after))
             .or_else(exit)
-    }
-
-    /// Says that a write was made for another item than the one of its reader.
-    pub fn written_for_other(&self, write: &DecidingWrite, reader: Option<EventId>) -> Option<Reason> {
-        let (written, read) = (self.journeys.of_event(write.event?), self.journeys.of_event(reader?));
-        let ([item], [read_item, ..]) = (written, read) else {
-            return None;
-        };
-        let name = |item| self.journeys.name(item, texts::Language::En);
-        (!read.contains(item) && name(*item) != name(*read_item)).then_some(())?;
-        say!(self, [] => why_written_for(item(*item)))
     }
 }

@@ -38,14 +38,14 @@ impl<'s> Fork<'_, 's> {
         let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
         match (end, trace.position_of(second), shared) {
             (Some(end), Some(position), _) => say!(trace, [end.event] =>
-                why_position_not_stored(clause(end), place(position), step(other), who(other))),
+                why_position_not_stored(clause(end), place(position), again(other), who(other))),
             (Some(end), ..) if interruption.is_some() => match mark {
                 Some(mark) => say!(trace, [end.event] =>
-                    why_mark_rolled_back(clause(end), step(mark), step(other), who(other))),
+                    why_mark_rolled_back(clause(end), step(mark), again(other), who(other))),
                 None => self.again_after(end, other),
             },
             (Some(end), ..) if trace.writes_memory(first) || is_same_change => {
-                say!(trace, [end.event] => why_position_forgotten(clause(end), step(other), who(other)))
+                say!(trace, [end.event] => why_position_forgotten(clause(end), again(other), who(other)))
             }
             // An update that the work does not depend on is no search for work.
             (.., Some((_, row))) if trace.reads(looked, row.relation) || trace.row_taken(other).is_some() => {
@@ -73,14 +73,14 @@ impl<'s> Fork<'_, 's> {
         let updates = trace
             .writes_of(row, &[], looked)
             .filter(|write| write.is(Change::Update));
-        let is_same_poll = trace.block(first) == trace.block(trace.pass_at(again)?);
+        let is_same_poll = trace.block(first) == trace.block_at(again);
         match updates.filter_map(|write| write.event).find(is_own) {
             Some(mark)
                 if is_same_poll
                     && reopening.as_ref().is_none_or(|own| own.after <= mark)
                     && first.steps.contains(&mark) =>
             {
-                say!(trace, [looked, mark] => why_found_despite_mark(place(table), step(again), who(again)))
+                say!(trace, [looked, mark] => why_found_despite_mark(place(table), again(again), who(again)))
             }
             Some(_) if is_same_poll => None,
             Some(_) => Some(self.started_twice()?.and(trace.state_write(reopening))),
@@ -93,7 +93,7 @@ impl<'s> Fork<'_, 's> {
         let (trace, table, items) = (self.trace, row.relation, self.trace.journeys.of_entry(row));
         let closes = |_, request: &Request| TableAccess::of(request) == Some((table, TableAccess::Changes));
         if let Some((branch, mark)) = trace.branch_without(first, items, closes) {
-            let stayed = say!(trace, [looked] => why_stayed_open(place(table), step(again), who(again)));
+            let stayed = say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again)));
             return Some(trace.skip(branch, mark, items)?.reason.and(stayed));
         }
         let asked = trace.columns_of_condition(looked, row);
@@ -102,9 +102,9 @@ impl<'s> Fork<'_, 's> {
             .filter_map(|write| write.event);
         match marks.filter(|mark| trace.took_effect_at(*mark) > looked).last() {
             Some(mark) if !trace.is_same_pass(mark, looked) => self.found_before_mark(looked, mark, row),
-            Some(_) => say!(trace, [looked] => why_stayed_open(place(table), step(again), who(again))),
-            None if trace.block(first) != trace.block(trace.pass_at(looked)?) => None,
-            None => say!(trace, [looked] => why_never_marked(place(table), step(again), who(again))),
+            Some(_) => say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again))),
+            None if trace.block(first) != trace.block_at(looked) => None,
+            None => say!(trace, [looked] => why_never_marked(place(table), again(again), who(again))),
         }
     }
 
@@ -115,7 +115,12 @@ impl<'s> Fork<'_, 's> {
         if let Some(lock) = self.lock_outside_transaction(first, table) {
             return say!(trace, [looked, lock] => why_lock_not_held(rival(by, holder), place(table), who(holder)));
         }
-        let mark = first.first_step(|id| *id > looked && trace.changes_row(*id, row));
+        let marks = trace.writes_of(row, &trace.columns_of_condition(looked, row), EventId::MAX);
+        let mark = marks
+            .filter_map(|write| write.event)
+            .filter(|id| *id > looked && first.steps.contains(id))
+            .last();
+        let mark = mark.or_else(|| first.first_step(|id| *id > looked && trace.changes_row(*id, row)));
         let events = [looked, one];
         match (self.taken_over(attempts, looked), mark) {
             (Some((at, row)), _) => {
@@ -187,12 +192,8 @@ impl<'s> Fork<'_, 's> {
         let later = later.flat_map(|id| trace.found(id).map(move |row| (id, row)));
         // Prefer a row that the first pass changes, then the item's row. Other rows, such as settings, come last.
         let taken = trace.row_taken(other).map(|(_, row)| row);
-        let rank = |(_, row): &(EventId, Entry)| {
-            (
-                !first.steps.iter().any(|id| trace.changes_row(*id, *row)),
-                Some(*row) != taken,
-            )
-        };
+        let rank =
+            |(_, row): &(EventId, Entry)| (!first.has_step(|id| trace.changes_row(id, *row)), Some(*row) != taken);
         later.filter(|(_, row)| earlier.contains(row)).min_by_key(rank)
     }
 }

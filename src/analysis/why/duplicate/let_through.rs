@@ -8,10 +8,11 @@ use super::{Fork, TwoAttempts};
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::SharedSort;
-use crate::engine::simulation::{BranchRead, Pass};
+use crate::engine::simulation::{BranchRead, Pass, StepDetail};
 use crate::model::expression::ErrorClass;
 use crate::model::program::Relation;
 use crate::model::program::conditions::is_by_key;
+use crate::model::program::routes::TriggerBlock;
 
 /// Limits: rows of the first attempt whose writes are examined, and writes that are tested by a run without them.
 const ROWS_MAX: usize = 8;
@@ -67,12 +68,8 @@ impl<'s> Fork<'_, 's> {
             let won = trace.before(rival).rfind(|id| trace.is_same_step(*id, claim));
             let row = trace.changed(won?).next().filter(|_| !is_asked)?;
             // A later statement that chooses its rows by a condition is the one that decided.
-            let chooses = |id| {
-                trace.finds(id, row)
-                    && trace
-                        .statement(id)
-                        .is_some_and(|statement| !is_by_key(trace.program, row.relation, statement))
-            };
+            let is_search = |statement| !is_by_key(trace.program, row.relation, statement);
+            let chooses = |id| trace.finds(id, row) && trace.statement(id).is_some_and(is_search);
             (!trace.before(work).any(|id| id > claim && chooses(id))).then_some(())?;
             let cause = match trace.touches(claim)?.1 {
                 TableAccess::Inserts if !trace.finds(claim, row) => return None,
@@ -89,10 +86,7 @@ impl<'s> Fork<'_, 's> {
 
     fn is_idle_write(&self, id: EventId) -> bool {
         let trace = self.trace;
-        let is_write = matches!(
-            trace.touches(id),
-            Some((_, TableAccess::Changes | TableAccess::Inserts))
-        );
+        let is_write = trace.access(id).is_some_and(|access| access != TableAccess::Reads);
         is_write && (trace.rows(id) == Some(0) || trace.error_class(id) == Some(ErrorClass::Duplicate))
     }
 
@@ -104,8 +98,9 @@ impl<'s> Fork<'_, 's> {
         writes.dedup_by_key(|write| (write.instance, write.pc));
         let needed = writes.into_iter().take(WRITES_MAX).find(|write| self.case.needs(write));
         let write = &needed.or_else(|| self.mark_undone(attempts))?;
-        let mut reason = say!(trace, write.event.into_iter().chain([other]) =>
-            why_did_again(step(other), who(other), write(write)))?;
+        let events = || write.event.into_iter().chain([other]);
+        let mut reason = say!(trace, events() => why_did_again(again(other), who(other), write(write)))
+            .or_else(|| say!(trace, events() => why_did_too(step(other), who(other), write(write))))?;
         if let (Written::Row { row, .. }, Some(by), true) = (&write.written, write.event, write.is(Change::Delete)) {
             let by = trace.took_effect_at(by);
             reason = reason.showing(Sign::RecordDeleted { by, row: *row });
@@ -151,8 +146,7 @@ impl<'s> Fork<'_, 's> {
             rows.map(|row| (row, *id))
         });
         let mut had: Vec<(Entry, EventId)> = had.collect();
-        let is_own = |row: Entry| trace.journeys.of_entry(row).iter().any(|item| items.contains(item));
-        had.sort_shared_by_key(|(row, _)| (!is_own(*row), *row));
+        had.sort_shared_by_key(|(row, _)| (!trace.is_of(*row, items), *row));
         had.dedup_by_key(|(row, _)| *row);
         had.truncate(ROWS_MAX);
         let mut writes = Vec::new();
@@ -195,18 +189,12 @@ impl<'s> Fork<'_, 's> {
     fn is_foreign(&self, write: &DecidingWrite, first: &Pass) -> bool {
         let trace = self.trace;
         let chain = trace.upstream(self.first).filter_map(|step| trace.pass_at(step));
+        let is_own = |step: &StepDetail| step.pc == write.pc && !step.changed.is_empty();
+        let has_write = |block: TriggerBlock| block.range(trace.program).contains(&write.pc);
         !chain.chain([first]).any(|pass| {
-            let is_own = |id: EventId| {
-                trace
-                    .history
-                    .step(id)
-                    .is_some_and(|step| step.pc == write.pc && !step.changed.is_empty())
-            };
             let is_same = match write.written {
-                Written::Row { .. } => pass.has_step(is_own),
-                Written::Memory { .. } => trace
-                    .block(pass)
-                    .is_some_and(|block| block.range(trace.program).contains(&write.pc)),
+                Written::Row { .. } => pass.has_step(|id| trace.history.step(id).is_some_and(is_own)),
+                Written::Memory { .. } => trace.block(pass).is_some_and(has_write),
             };
             is_same && trace.is_same_service(pass.instance, write.instance)
         })

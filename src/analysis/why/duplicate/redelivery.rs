@@ -1,11 +1,12 @@
 //! Reasons for a redelivery: how the previous delivery ended.
 
+use super::super::deciding::reads_memory;
 use super::super::reason::Reason;
 use super::super::trace_query::{MessageRef, TraceQuery};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{EventKind, Party};
-use crate::engine::simulation::{BranchRead, Pass, PassOutcome};
+use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::program::{Relation, Request};
 
 type RedeliveryRule = fn(&EndedDelivery<'_, '_>) -> Option<Reason>;
@@ -83,8 +84,7 @@ impl EndedDelivery<'_, '_> {
         (pass.end == PassOutcome::Done && !pass.outlasts(self.until) && !pass.has_step(answers)).then_some(())?;
         let (branch, ack) = trace.branch_without(pass, &[], |_, request| matches!(request, Request::Ack(_)))?;
         // A counter in memory leaves the acknowledgement to a later pass.
-        let is_memory = |read: &BranchRead| matches!(read, BranchRead::Memory { .. });
-        (!branch.reads.iter().any(is_memory)).then_some(())?;
+        (!reads_memory(branch)).then_some(())?;
         let reason = say!(trace, pass.last_event() => why_not_acknowledged(who(pass.instance)))?;
         let failure = trace.state(trace.failures(pass).next_back());
         Some(reason.and(trace.skip(branch, ack, &[]).map(|skip| skip.reason).or(failure)))
@@ -133,11 +133,7 @@ impl EndedDelivery<'_, '_> {
     fn party_down(&self) -> Option<Reason> {
         let trace = self.trace;
         let broker = Party::Broker(trace.program.queues[usize::from(self.message.0)].broker);
-        let down = trace.first_between(
-            self.one,
-            self.until + 1,
-            |event| matches!(event.kind, EventKind::Down { party, .. } if party == broker),
-        )?;
+        let down = trace.outage(broker, self.one, self.until + 1)?;
         // A lease that runs to its end has outlasted the outage.
         matches!(trace.kind(self.released?)?, EventKind::Returned { .. }).then_some(())?;
         Some(say!(trace, [down] => why_broker_down(party(broker), who(self.one)))?.naming(down))

@@ -66,11 +66,12 @@ impl Fork<'_, '_> {
                 Some(&(_, written)) => {
                     let race = say!(trace, [looked, written] => why_race(who(looked), place(table), who(written)))?;
                     // For a redelivery during the work, the redelivery is the main cause and the race comes second.
-                    let message = |step| Some(trace.received(step)?.1);
-                    let is_redelivery = message(looked).is_some() && message(looked) == message(written);
+                    let is_redelivery = trace
+                        .message_at(looked)
+                        .is_some_and(|own| Some(own) == trace.message_at(written));
                     Some(if is_redelivery { race } else { race.showing(Sign::Leads) })
                 }
-                None => self.record_missing(table),
+                None => self.record_missing(table).filter(|_| trace.failure(looked).is_none()),
             },
         )
     }
@@ -115,11 +116,8 @@ impl Fork<'_, '_> {
             _ if trace.process_end(who, first, self.second).is_some() => {
                 say!(trace, [first] => why_memory_lost(who(who)))
             }
-            Some(write) => say!(trace, write.event => why_did_again(step(self.second), who(who), write(&write)))
-                .map(|reason| reason.and(trace.written_for_other(&write, Some(self.second)))),
-            None if earlier.outlasts(branch.execution.events) => {
-                say!(trace, [first] => why_memory_too_late(who(who)))
-            }
+            Some(write) => say!(trace, write.event => why_did_again(again(self.second), who(who), write(&write))),
+            None if earlier.outlasts(branch.execution.events) => say!(trace, [first] => why_memory_too_late(who(who))),
             None => None,
         };
         Some(reason?.showing(Sign::Leads))
@@ -152,7 +150,7 @@ impl Fork<'_, '_> {
             _ => Some(trace.delivery(step)?.1),
         };
         let (one, other) = (message(self.first)?, message(self.second)?);
-        let id = |message| trace.message(message)?.1.get("id");
+        let id = |message| trace.message(message)?.1.get("id").filter(|id| **id != Value::Null);
         let is_copy = one != other && one.0 == other.0 && id(one).is_some() && id(one) == id(other);
         // With Artemis the id has not expired: two open transactions both passed the duplicate check.
         let schema = &trace.program.queues[usize::from(one.0)];

@@ -50,22 +50,13 @@ fn goes_on(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
 
 /// A branch skipped the work because of another pass's write: a write for the same item, or one that came first due to the fault.
 fn skipped(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>) -> Option<Reason> {
+    let side = |branch: &Branch| (trace.block_of_branch(branch), branch.execution.pc, branch.taken);
     let is_new = |branch: &Branch| {
-        let side = |branch: &Branch| {
-            (
-                trace
-                    .program
-                    .process(branch.execution.instance)
-                    .map(|(service, ..)| service),
-                branch.execution.pc,
-                branch.taken,
-            )
-        };
         let count = |run: &Trace| {
             run.decisions()
                 .branches
                 .iter()
-                .filter(|other| side(other) == side(branch))
+                .filter(|own| side(own) == side(branch))
                 .count()
         };
         other.map(|other| count(trace.trace) > count(other))
@@ -132,13 +123,7 @@ fn absorbs(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Option<Rea
 
 /// True for a serialization failure, and for a commit on a broker with an acknowledgement whose delivery has ended.
 fn is_outdated_transaction(trace: &TraceQuery<'_>, id: EventId) -> bool {
-    let is_commit = matches!(
-        trace.request(id),
-        Some(Request::Transaction {
-            action: TransactionAction::Commit,
-            ..
-        })
-    );
+    let is_commit = trace.broker_action(id) == Some(&TransactionAction::Commit);
     match trace.error_class(id) {
         Some(ErrorClass::Refused) => {
             is_commit && trace.fault_behind(id).is_none() && trace.before(id).any(|event| trace.is_ack(event))

@@ -57,11 +57,8 @@ impl LeftRow<'_, '_> {
             let end = write.as_ref().map_or(end, |write| trace.end_after(write));
             let failure = || trace.failures(trace.pass_at(write?.event?)?).next_back();
             reason.events.splice(..0, end.map(|end| end.event));
-            return Some(
-                reason
-                    .and(trace.state(end))
-                    .after(trace.state(failure().filter(|_| end.is_none()))),
-            );
+            let failure = trace.state(failure().filter(|_| end.is_none()));
+            return Some(reason.and(trace.state(end)).after(failure));
         }
         match (&trace.excluding_cell(self.row, asking.iter().copied()), end) {
             // A statement does ask for such rows. Another condition keeps this one out, or the statement did not run.
@@ -71,15 +68,11 @@ impl LeftRow<'_, '_> {
                     own.map(|own| (rank_of_value(&own.1), own != *cell))
                 };
                 let used = asking.iter().rev().max_by_key(nearness)?;
-                let write = trace
-                    .excluding_write(self.row, [*used])
-                    .filter(|write| write.is(Change::Update));
-                Some(
-                    trace
-                        .condition_misses(used, self.row)?
-                        .and(trace.state_write(write))
-                        .after(trace.state(end)),
-                )
+                let (reason, write) = (
+                    trace.condition_misses(used, self.row)?,
+                    trace.excluding_update(self.row, used),
+                );
+                Some(reason.and(trace.state_write(write)).after(trace.state(end)))
             }
             (None, Some(end)) => say!(trace, [end.event, change?] => why_no_recovery(clause(end), place(table))),
             (None, None) => {

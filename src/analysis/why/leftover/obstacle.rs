@@ -4,7 +4,7 @@ use super::super::deciding::Skip;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
-use crate::base::fact::{Change, EventId};
+use crate::base::fact::EventId;
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
@@ -132,10 +132,7 @@ fn own_attempt(trace: &TraceQuery<'_>, look: EventId, row: Entry) -> Option<Reas
 /// Names the writer of a row that blocks a step, and the reason why the row stays.
 pub(super) fn row_reason(trace: &TraceQuery<'_>, step: (InstanceId, u16), row: Entry) -> Option<Reason> {
     let (who, table) = (step.0, row.relation);
-    trace
-        .versions(row)
-        .last()
-        .filter(|last| last.change != Change::Delete)?;
+    trace.left(row)?;
     let Some(change) = trace.last_change(row) else {
         return say!(trace, [] => why_row_in_the_way(place(table), who(who)));
     };

@@ -6,7 +6,6 @@ use super::super::trace_query::{TableAccess, TraceQuery};
 use super::obstacle::obstacle;
 use super::{POLL_TIME, is_cut_off, waits};
 use crate::analysis::journey::Entry;
-use crate::analysis::verdict::subject;
 use crate::base::fact::EventId;
 use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::program::routes::TriggerBlock;
@@ -16,11 +15,12 @@ use crate::model::sql::{Default as ColumnDefault, Statement};
 type LeftoverRule = fn(&LeftRow<'_, '_>) -> Option<Reason>;
 
 /// Ordered from the most specific rule to the most general.
-const RULES: [LeftoverRule; 6] = [
+const RULES: [LeftoverRule; 7] = [
     |row| row.locked(),
     |row| row.skipped_by_reader(),
     |row| row.asked_too_early(),
     |row| row.found(),
+    |row| row.poll_fails(),
     |row| row.behind(),
     |row| row.excluded(),
 ];
@@ -52,6 +52,20 @@ impl<'s> LeftRow<'_, 's> {
         let change =
             running.find_map(|pass| pass.steps.iter().copied().rfind(|id| trace.changes_row(*id, self.row)))?;
         say!(trace, [change] => why_lock_held(place(self.row.relation), who(change)))
+    }
+
+    /// A poll that fails at its first statement has no events.
+    fn poll_fails(&self) -> Option<Reason> {
+        let (trace, poll) = (self.trace, self.trace.trace.last.failing_poll(self.trace.program)?);
+        let ((line, failure), service) = (poll.failure?, trace.service(poll.instance)?);
+        let is_it =
+            |used: &&UsedStatement<'_>| used.instance == poll.instance && service.request(used.step, line).is_some();
+        let used = self
+            .statements
+            .iter()
+            .find(is_it)
+            .filter(|used| used.unmet.is_empty())?;
+        say!(trace, [] => why_poll_fails(error(&failure), noun((used.instance, used.step)), who(used.instance)))
     }
 
     fn skipped_by_reader(&self) -> Option<Reason> {
@@ -91,7 +105,7 @@ impl<'s> LeftRow<'_, 's> {
         let is_passed_over = (ended_at + 1..trace.trace.ended_at - POLL_TIME).contains(&asking.at);
         if let Some(found) = obstacle(trace, pass) {
             if let Some(head) = self.failed_before(pass, look) {
-                return self.behind_row(head, &found);
+                return self.behind_row(head, &obstacle(&trace.about(&[]), pass)?);
             }
             return match matches!(found.signs[..], [Sign::Fails]) && !is_passed_over && self.blocks_others() {
                 true => say!(trace, found.events.clone() => why_blocks_others(reason(&found))),
@@ -105,7 +119,7 @@ impl<'s> LeftRow<'_, 's> {
                 say!(trace, [end.event] => why_not_restarted(clause(end)))
             }
             (_, Some(end)) => say!(trace, [end.event] => why_unfinished(clause(end))),
-            (_, None) if pass.steps.iter().any(|id| trace.changes_row(*id, self.row)) => None,
+            (_, None) if pass.has_step(|id| trace.changes_row(id, self.row)) => None,
             (_, None) => {
                 let (left, gap) = (self.left_as_it_is(pass, look)?, self.gap());
                 Some(gap.map_or(left.clone(), |gap| gap.led_by(Some(left))))
@@ -126,9 +140,7 @@ impl<'s> LeftRow<'_, 's> {
     }
 
     fn behind_row(&self, head: Entry, obstacle: &Reason) -> Option<Reason> {
-        let trace = self.trace;
-        let key = subject::shown_key(trace.program, head.relation, &trace.versions(head).last()?.row);
-        say!(trace, obstacle.events.clone() => why_behind_other(entry(head.relation, &key), reason(obstacle)))
+        say!(self.trace, obstacle.events.clone() => why_behind_other(row(head), reason(obstacle)))
     }
 
     /// A pass found the row and came to its end without changing it.
@@ -197,6 +209,6 @@ impl<'s> LeftRow<'_, 's> {
         trace.statements_on(head).into_iter().find(is_asked)?;
         let is_left = !pass.has_step(|id| trace.changes_row(id, head));
         let left = || say!(trace, [look] => why_leaves_head(place(table), who(look))).filter(|_| is_left);
-        self.behind_row(head, &obstacle(trace, pass).or_else(left)?)
+        self.behind_row(head, &obstacle(&trace.about(&[]), pass).or_else(left)?)
     }
 }

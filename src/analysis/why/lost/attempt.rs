@@ -1,18 +1,16 @@
 //! Attempts without an effect: a send that failed, was discarded or was rolled back, and a row that was rolled back.
 
-use super::super::changes::entry_of;
+use super::super::changes::{changed_entry, entry_of};
 use super::super::incident::Incident;
 use super::super::reason::Reason;
 use super::super::trace_query::TableAccess;
 use super::LostItem;
-use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::trace::{DisconnectReason, EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{Destination, Relation, Request};
-use crate::model::sql::Statement;
 
 impl LostItem<'_, '_> {
     /// The last attempt to make the effect, or to send something on the way to it.
@@ -60,16 +58,13 @@ impl LostItem<'_, '_> {
     /// The broker committed the transaction of a publish without this message, or ignored it because of another one.
     fn commit_refused(&self, pass: &Pass, step: EventId) -> Option<Reason> {
         let trace = self.trace;
-        let commit =
-            pass.first_step(|id| *id > step && matches!(trace.request(*id), Some(Request::Transaction { .. })))?;
+        let commit = pass.first_step(|id| *id > step && trace.broker_action(*id).is_some())?;
         if trace.error_class(commit)? == ErrorClass::Duplicate {
             return say!(trace, [commit, step] => why_transaction_ignored(who(step)));
         }
-        let closed = trace.first_between(commit, EventId::MAX, |event| {
-            let reason = DisconnectReason::PartialCommit;
-            event.cause == Some(commit)
-                && matches!(event.kind, EventKind::Disconnected { reason: other, .. } if other == reason)
-        })?;
+        let partial = DisconnectReason::PartialCommit;
+        let is_partial = |kind: &_| matches!(kind, EventKind::Disconnected { reason, .. } if *reason == partial);
+        let closed = trace.caused_by(commit, is_partial)?;
         say!(trace, [commit, step, closed] => why_committed_in_part(who(step)))
     }
 
@@ -92,7 +87,7 @@ impl LostItem<'_, '_> {
         if let Some(done) = self.done_without_waiting(pass, step) {
             return say!(trace, [step, done] => why_not_awaited(clause(failure), step(done), step(step), who(step)));
         }
-        let message = trace.received(step).map(|(_, message)| message);
+        let message = trace.message_at(step);
         let is_own = |id: EventId| message.is_none_or(|message| trace.concerns(id, message));
         if let Some(ack) =
             pass.first_step(|id| *id > step && trace.is_ack(*id) && trace.error_class(*id).is_none() && is_own(*id))
@@ -115,12 +110,13 @@ impl LostItem<'_, '_> {
         if pass.message.is_some() && (is_failed || pass.steps.iter().any(is_returned)) || self.is_tried_again(step) {
             return None;
         }
+        let is_noted = pass.has_step(|id| id > step && !trace.facts_of(id).is_empty());
         // A retry from memory ends with the process.
         match trace.process_end(pass.instance, step, EventId::MAX) {
             Some(end) if trace.is_in_loop(step) && pass.outlasts(end - 1) || trace.writes_memory(pass) => {
                 Some(say!(trace, [end, step] => why_retry_forgotten(clause(failure), who(step)))?.naming(end))
             }
-            Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end) => {
+            Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end && !is_noted) => {
                 say!(trace, [end, step] => why_forgotten(clause(crash)))
             }
             _ => self.not_retried(failure, false),
@@ -130,9 +126,7 @@ impl LostItem<'_, '_> {
     /// The broker confirmed the message and did not store it.
     fn discarded(&self, step: EventId) -> Option<Reason> {
         let trace = self.trace;
-        let id = trace.first_between(step, EventId::MAX, |event| {
-            matches!(event.kind, EventKind::Discarded { .. }) && event.cause == Some(step)
-        })?;
+        let id = trace.caused_by(step, |kind| matches!(kind, EventKind::Discarded { .. }))?;
         let EventKind::Discarded {
             destination: Destination::Queue(queue),
             copy_of: Some(first),
@@ -168,20 +162,18 @@ impl LostItem<'_, '_> {
     /// The row of the effect, or one on the way to it, was written, and its transaction did not commit.
     fn rolled_back(&self, pass: &Pass, step: EventId) -> Option<Reason> {
         let trace = self.trace;
-        let is_insert = matches!(trace.touches(step), Some((_, TableAccess::Inserts)));
+        let is_insert = trace.access(step) == Some(TableAccess::Inserts);
         let written = trace.history.step(step)?.changed.iter().find(|changed| {
             match changed.relation == self.effect.source() {
                 true => changed.row.as_ref().is_some_and(|row| self.matches(row)),
                 false => is_insert && self.is_cause_committed(pass, step) && self.routes.has(changed.relation),
             }
         })?;
-        let (relation, identity) = (written.relation, written.identity);
-        let is_lost =
-            trace.committed_at(step, Entry { relation, identity }).is_none() && !self.succeeded_on_retry(step);
+        let is_lost = trace.committed_at(step, changed_entry(written)).is_none() && !self.succeeded_on_retry(step);
         // If the message was redelivered, the later attempt explains the loss.
         let is_last = trace.received(step).is_none_or(|(_, message)| {
             let last = trace.attempts(message).next_back();
-            last.is_some_and(|last| std::ptr::eq(last, pass)) && pass.steps.iter().any(|id| trace.is_ack(*id))
+            last.is_some_and(|last| std::ptr::eq(last, pass)) && pass.has_step(|id| trace.is_ack(id))
         });
         self.transaction_lost(pass, step).filter(|_| is_lost && is_last)
     }
@@ -191,10 +183,7 @@ impl LostItem<'_, '_> {
         let (trace, table) = (self.trace, self.effect.source());
         (trace.touches(step) == Some((table, TableAccess::Changes)) && trace.rows(step) == Some(0)).then_some(())?;
         let deleted = trace.written(table).find(|fact| {
-            let is_own = pass
-                .steps
-                .iter()
-                .any(|id| trace.changes_row(*id, entry_of(table, fact)));
+            let is_own = pass.has_step(|id| trace.changes_row(id, entry_of(table, fact)));
             fact.change == Change::Delete && (pass.began_at()..step).contains(&fact.stamp.event) && is_own
         })?;
         let by = trace
@@ -235,16 +224,13 @@ impl LostItem<'_, '_> {
     fn done_without_waiting(&self, pass: &Pass, step: EventId) -> Option<EventId> {
         let trace = self.trace;
         matches!(trace.request(step), Some(Request::Publish { asynchronous: true, .. })).then_some(())?;
-        let ends = |id: &EventId| {
-            trace.is_ack(*id) || matches!(trace.statement(*id), Some(Statement::Update(_) | Statement::Delete(_)))
-        };
         let is_buffered = |id: &EventId| matches!(trace.kind(*id), Some(EventKind::Buffered { .. }));
         let mut steps = pass.steps.iter().copied();
         let from = steps
             .find(|id| is_buffered(id) && trace.is_same_step(*id, step))
             .unwrap_or(step);
         let awaited = pass.first_step(|id| *id > from && matches!(trace.request(*id), Some(Request::Confirm(_))));
-        let is_early = |id: &EventId| ends(id) && awaited.is_none_or(|awaited| *id < awaited);
+        let is_early = |id: &EventId| trace.is_closing(*id) && awaited.is_none_or(|awaited| *id < awaited);
         pass.first_step(|id| *id > from && is_early(id)).or_else(|| {
             // A follower stores its position for several changes at once.
             let position = trace.position_of(pass)?;

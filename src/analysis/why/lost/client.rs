@@ -6,7 +6,6 @@ use super::LostItem;
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{ClientChange, EventKind, RecordChange};
 use crate::model::program::{Relation, TriggerKind};
-use crate::model::sql::Statement;
 
 impl LostItem<'_, '_> {
     /// The last such event of a client on the journey, its broker, and the step before it.
@@ -28,12 +27,9 @@ impl LostItem<'_, '_> {
     pub fn buffer_lost(&self) -> Option<Reason> {
         let (trace, (lost, _, sent)) = (self.trace, self.of_client(ClientChange::BufferLost)?);
         let crash = trace.last_end_before(lost)?;
-        let ends = |id: &EventId| {
-            trace.is_ack(*id) || matches!(trace.statement(*id), Some(Statement::Update(_) | Statement::Delete(_)))
-        };
         let done = trace
             .pass_at(sent)?
-            .first_step(|id| *id > sent && ends(id) && trace.failure(*id).is_none());
+            .first_step(|id| *id > sent && trace.is_closing(*id) && trace.failure(*id).is_none());
         let done = done.and_then(|done| say!(trace, [done] => why_went_on_unconfirmed(step(done), who(done))));
         let reason = say!(trace, [crash, lost, sent] => why_send_buffer_lost(clause(trace.incident(crash))))?;
         Some(reason.led_by(done))

@@ -22,11 +22,7 @@ impl<'s> LostItem<'_, 's> {
             return trace.changed_no_row(step, trace.miss(trace.lookup(step)?, None));
         };
         let reason = say!(trace, [step] => why_key_exists(place(table), step(step), who(step)))?;
-        let write = trace.last_write(row, &[], step);
-        let other = write
-            .as_ref()
-            .and_then(|write| trace.written_for_other(write, Some(step)));
-        Some(reason.and(trace.state_write(write)).and(other))
+        Some(reason.and(trace.state_write(trace.last_write(row, &[], step))))
     }
 
     /// The last pass with the item ended without a step that leads to the effect.

@@ -3,7 +3,7 @@
 use super::super::incident::Incident;
 use super::super::leftover;
 use super::super::reason::{Reason, Sign};
-use super::super::trace_query::{MessageRef, TableAccess};
+use super::super::trace_query::{MessageRef, TableAccess, is_end};
 use super::LostItem;
 use crate::base::fact::EventId;
 use crate::base::value::Value;
@@ -54,7 +54,6 @@ impl LostItem<'_, '_> {
         let Some((gone, kind)) = ends.last() else {
             return self.lost_by_broker(message).or_else(|| self.offset_passed(message));
         };
-        let rejects = |id: &EventId| matches!(trace.request(*id), Some(Request::Nack { dead: true, .. }));
         let last_end = || trace.interruption(trace.attempts(message).next_back()?.began_by?);
         match kind {
             EventKind::Expired { .. } if !trace.was_delivered(message, gone) => {
@@ -68,7 +67,9 @@ impl LostItem<'_, '_> {
                 let end = last_end().or_else(|| Some(trace.incident(trace.last_end_before(gone)?)))?;
                 say!(trace, [end.event] => why_only_copy_lost(clause(end), place(queue)))
             }
-            EventKind::Exhausted { .. } if let Some(nack) = trace.event(gone)?.cause.filter(rejects) => {
+            EventKind::Exhausted { .. }
+                if let Some(nack) = trace.event(gone)?.cause.filter(|id| trace.is_rejection(*id)) =>
+            {
                 leftover::after_failure(
                     trace,
                     nack,
@@ -90,11 +91,7 @@ impl LostItem<'_, '_> {
     fn lost_by_broker(&self, message: MessageRef) -> Option<Reason> {
         let (trace, queue) = (self.trace, &self.trace.program.queues[usize::from(message.0)]);
         let accepted = trace.message(message)?.0.filter(|_| queue.rules.volatile)?;
-        let down = trace.first_between(
-            accepted,
-            EventId::MAX,
-            |event| matches!(event.kind, EventKind::Down { party, .. } if party == Party::Broker(queue.broker)),
-        )?;
+        let down = trace.outage(Party::Broker(queue.broker), accepted, EventId::MAX)?;
         Some(say!(trace, [down] => why_volatile_queue(place(Relation::Queue(message.0))))?.naming(down))
     }
 
@@ -156,7 +153,7 @@ impl LostItem<'_, '_> {
             let reason = reason.led_by(self.read_too_early().filter(|_| has_given_up));
             return Some(reason.showing(Sign::AcknowledgedBeforeWork { ack }));
         }
-        let (queue, block) = (Relation::Queue(message.0), trace.block(trace.pass_at(ack)?)?);
+        let (queue, block) = (Relation::Queue(message.0), trace.block_at(ack)?);
         if !trace.is_partitioned(message.0)
             && self.routes.takers(queue).all(|taker| taker != block)
             && queue != self.effect
@@ -172,10 +169,8 @@ impl LostItem<'_, '_> {
     /// False if the process ended when the pass of a step had done all its work.
     fn had_work_left(&self, step: EventId, end: EventId) -> bool {
         let last = self.trace.pass(step).into_iter().rfind(|id| *id < end);
-        !matches!(
-            self.trace.kind(end),
-            Some(EventKind::Crash { .. } | EventKind::Exit { .. })
-        ) || last.is_some_and(|last| self.trace.trace.next_step(last).is_some())
+        !self.trace.event(end).is_some_and(is_end)
+            || last.is_some_and(|last| self.trace.trace.next_step(last).is_some())
     }
 
     /// The acknowledgement came after its delivery had ended, when another instance had the message.
@@ -221,21 +216,26 @@ impl LostItem<'_, '_> {
                 return say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table), who(written)));
             }
         }
-        let insert = trace.changer(written, row).unwrap_or(written);
+        let insert = trace
+            .changer(written, row)
+            .filter(|id| trace.inserter(row) == Some(*id))?;
         let reason = match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
             true if first.is_none_or(|first| first == message) => None,
             true => say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id))),
             false => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
         };
-        let other = trace.last_write(row, &[], id);
-        let reason = reason?.and(other.and_then(|write| trace.written_for_other(&write, Some(id))));
-        Some(reason.and(shared_id.and_then(|key| say!(trace, [] => why_same_id(value(key))))))
+        let other = trace.state_write(trace.other_item(insert).and(trace.last_write(row, &[], id)));
+        Some(
+            reason?
+                .and(other)
+                .and(shared_id.and_then(|key| say!(trace, [] => why_same_id(value(key))))),
+        )
     }
 
     /// True if the block of a select inserts into its table, too: it keeps a record of its work there.
     fn is_record(&self, select: EventId, table: Relation) -> bool {
         let (trace, program) = (self.trace, self.trace.program);
-        let block = trace.pass_at(select).and_then(|pass| trace.block(pass));
+        let block = trace.block_at(select);
         let mut steps = block.into_iter().flat_map(|block| block.steps(program));
         steps.any(|(.., request)| {
             let is_insert =

@@ -5,7 +5,7 @@ use super::super::leftover;
 use super::super::reason::Reason;
 use super::LostItem;
 use crate::analysis::journey::Entry;
-use crate::base::fact::{Change, EventId};
+use crate::base::fact::EventId;
 use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Pass, UsedStatement};
@@ -61,7 +61,7 @@ impl<'s> LostItem<'_, 's> {
                 let is_own = trace.touches(*id).is_some_and(|(table, _)| table == row.relation);
                 *id < committed && is_own && trace.rows(*id) == Some(0) && !trace.is_same_pass(*id, committed)
             })?;
-            let is_other_block = trace.block(trace.pass_at(read)?) != trace.block(trace.pass_at(committed)?);
+            let is_other_block = trace.block_at(read) != trace.block_at(committed);
             (is_other_block && !self.is_found_by(read, row)).then_some(())?;
             say!(trace, [read, committed] => why_read_too_early(place(row.relation), step(read), who(read)))
         })
@@ -115,8 +115,7 @@ impl<'s> LostItem<'_, 's> {
     fn began_behind(&self, follower: InstanceId, row: Entry) -> Option<Reason> {
         let trace = self.trace;
         let is_read = |id: &EventId| {
-            trace.who(*id).is_some_and(|who| trace.is_same_service(who, follower))
-                && trace.trace.followed(*id).is_some_and(|change| change.entry == row)
+            trace.is_by(*id, follower) && trace.trace.followed(*id).is_some_and(|change| change.entry == row)
         };
         let committed = trace.commits(row).next();
         let start = trace.last_before(EventId::MAX, |event| {
@@ -136,17 +135,11 @@ impl<'s> LostItem<'_, 's> {
         if unmet_columns(used).next().is_none() {
             return leftover::row_left(trace, row);
         }
-        match trace
-            .excluding_write(row, [used])
-            .filter(|write| write.is(Change::Update))
-        {
-            Some(write) => Some(
-                trace
-                    .no_longer_found(&write, used, row)?
-                    .and(trace.state(trace.end_after(&write))),
-            ),
-            None => trace.condition_misses(used, row),
-        }
+        let Some(write) = trace.excluding_update(row, used) else {
+            return trace.condition_misses(used, row);
+        };
+        let reason = trace.no_longer_found(&write, used, row)?;
+        Some(reason.and(trace.state(trace.end_after(&write))))
     }
 
     /// No step after the last write of the item, and no other block, leads from there to the effect.
@@ -154,7 +147,7 @@ impl<'s> LostItem<'_, 's> {
         let trace = self.trace;
         let last = *self.journey.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
         let by = trace.last_change(last)?;
-        let (writing_block, pc) = (trace.block(trace.pass_at(by)?)?, trace.history.step(by)?.pc);
+        let (writing_block, pc) = (trace.block_at(by)?, trace.history.step(by)?.pc);
         let mut others = TriggerBlock::all(trace.program).filter(|block| *block != writing_block);
         let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != writing_block);
         // A handler can return the row to a service that has a route.

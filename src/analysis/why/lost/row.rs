@@ -19,7 +19,9 @@ impl LostItem<'_, '_> {
         }
         let is_taker = self.is_taker(mark, row);
         if let Some(end) = trace.interruption_after(by).filter(|_| is_taker) {
-            let write = trace.last_write(row, &[], by + 1)?;
+            let hiding = Vec::from_iter(trace.statements_on(row).iter().flat_map(unmet_columns));
+            let write = trace.last_write(row, &hiding, by + 1).filter(|own| own.after == mark);
+            let write = write.or_else(|| trace.last_write(row, &[], by + 1))?;
             return say!(trace, [end.event, by] => why_closed_before(clause(end), write(&write)));
         }
         let updates = trace.versions(row).filter(|fact| fact.change == Change::Update);
@@ -56,7 +58,7 @@ impl LostItem<'_, '_> {
 
     /// True for a step of a block that takes items from the row's table, and has a step that hands them on from there.
     fn is_taker(&self, step: EventId, row: Entry) -> bool {
-        let block = self.trace.pass_at(step).and_then(|pass| self.trace.block(pass));
+        let block = self.trace.block_at(step);
         let (program, mut takers) = (self.trace.program, self.routes.takers(row.relation));
         let hands_on = |own| self.routes.leads_on(own) && !program.written_by(own).contains(&row.relation);
         let works = |(_, _, own)| self.routes.reaches(own) || hands_on(own);

@@ -96,6 +96,7 @@ fn of_missing_item(case: &Case<'_, '_>, rule: fn(&LostItem<'_, '_>) -> Option<Re
     let arrived = trace.items_of(case.finding.facts.iter().copied());
     let items = (0..trace.journeys.items().len()).rev().take(COMPARED_MAX).map(ItemId);
     items.filter(|item| !arrived.contains(item)).find_map(|item| {
+        let trace = &trace.about(std::slice::from_ref(&item));
         let journey = FindingJourney::new(trace, vec![item], Vec::new(), &[]);
         rule(&LostItem::on_its_way_to(trace, &journey, case.effect()))
     })

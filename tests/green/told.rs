@@ -1,0 +1,151 @@
+//! Sentences and offers that were false or harmful for variations of retold reports. The results are model-labelled.
+
+use super::offers::offers;
+use super::{command, fixture};
+use crashpoint::base::texts::Language;
+
+fn text(name: &str) -> String {
+    fixture(&format!("../offers/{name}"))
+}
+
+#[test]
+fn a_run_is_told_as_it_happened() {
+    let cases = [
+        (
+            "copy-without-id",
+            "so Dispatcher repeated the publish",
+            "remembers the id",
+        ),
+        (
+            "stale-worker-buries",
+            "Then Drainer#1 set status = 'dead'",
+            "Only its memory",
+        ),
+        (
+            "enqueued-again-at-start",
+            "App ran step “reenqueue”, and another pass",
+            "repeated step",
+        ),
+        (
+            "requeue-breaks-index",
+            "each poll of Healer fails at the update of jobs",
+            "Without that",
+        ),
+        (
+            "expiry-after-payment",
+            "order 100 has status = 'cancelled'",
+            "is in the table “orders” at the end",
+        ),
+        (
+            "replay-changes-record",
+            "acknowledged all the same",
+            "had stored the same key",
+        ),
+        (
+            "dead-letter-row-twice",
+            "acknowledgement of Consumer was lost",
+            "had not recorded",
+        ),
+        (
+            "two-projectors",
+            "why: The request of Projector#1 was lost",
+            "Projector#2 failed at",
+        ),
+        (
+            "booked-twice-anyway",
+            "why: Another run, without any fault,",
+            "why: Backend",
+        ),
+        ("pause-outlasts-until", "ends as “Duplicate”", "Healthy"),
+        (
+            "stop-during-sleep",
+            "stopped during step “sleep”",
+            "before step “sleep”",
+        ),
+        (
+            "paused-worker-writes-last",
+            "ran the insert into results, too",
+            "Manager#2 repeated",
+        ),
+        ("two-marks", "set next_run_at", "set last_run_at"),
+        (
+            "third-mail-lost",
+            "the call to mail for subscriber 3",
+            "call to mail, so",
+        ),
+        (
+            "mail-outside-promise-refused",
+            "failed at the call to mail (refused)",
+            "for recipient 1",
+        ),
+        (
+            "../public-reports/62",
+            "Then Retention deleted the row",
+            "No known cause",
+        ),
+        ("../public-reports/71", "set locked_at", "why: Worker#1 set locked_by"),
+    ];
+    let wrong = cases.into_iter().filter_map(|(name, right, wrong)| {
+        let (_, out) = command(&["run"], &text(name));
+        (!out.contains(right) || out.contains(wrong)).then(|| format!("{name}: {out}"))
+    });
+    assert_eq!(Vec::from_iter(wrong).join("\n"), "");
+}
+
+#[test]
+fn a_trace_shows_a_poll_that_fails_and_a_message_that_is_rejected() {
+    let (_, out) = command(&["trace"], &text("requeue-breaks-index"));
+    assert!(
+        out.contains("until 18 min; at the end it fails in line 20: refused as a duplicate"),
+        "{out}"
+    );
+    let (_, out) = command(&["trace"], &text("../public-reports/70"));
+    assert!(out.contains("is given up") && !out.contains("attempt left"), "{out}");
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn an_edit_is_offered_only_for_the_shape_that_its_sentence_names() {
+    for (name, edit) in [
+        ("event-log-without-relay", "mark-after-sending"),
+        ("slots-are-no-inbox", "inbox-key"),
+    ] {
+        let all = Vec::from_iter(offers(&text(name)).into_iter().map(|offer| offer.edits));
+        assert!(!all.is_empty() && !all.concat().contains(&edit), "{name}: {all:?}");
+    }
+}
+
+#[test]
+fn a_fault_follows_its_statement_to_the_relay() {
+    let mut all = offers(&text("second-publish-lost"));
+    all.retain(|offer| offer.text.contains("publish hooks (id = 'evt_1'"));
+    assert!(
+        !all.is_empty()
+            && all
+                .iter()
+                .all(|offer| offer.text.contains("lose request Relay.publish-hooks.1")),
+        "{all:?}"
+    );
+}
+
+#[test]
+fn an_offer_names_a_fault_that_the_original_survived() {
+    let caveats = offers(&text("replay-without-record"))[0]
+        .caveats(Language::En)
+        .join(" ");
+    assert!(
+        caveats.contains("“Duplicate” under other faults: ") && caveats.contains("lose reply"),
+        "{caveats}"
+    );
+    assert!(caveats.contains("In general: "), "{caveats}");
+}
+
+#[test]
+fn a_claim_that_asks_for_another_state_gets_no_check() {
+    let other = text("claim-without-check").replace(
+        "where id = :job.id and status = 'queued'",
+        "where id = :job.id and status <> 'done'",
+    );
+    assert_ne!(other, text("claim-without-check"));
+    assert!(offers(&other).iter().all(|offer| !offer.edits.contains(&"check-claim")));
+}

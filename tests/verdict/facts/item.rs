@@ -1,0 +1,90 @@
+//! The part of a run that a cause may speak of: its item, the items that it names, and what belongs to no item.
+
+use crashpoint::analysis::journey::{Entry, ItemId, Journeys};
+use crashpoint::analysis::verdict::{Finding, FindingDetails};
+use crashpoint::base::texts::Language;
+use crashpoint::base::value::Value;
+use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
+use crashpoint::engine::simulation::{Pass, Trace};
+use crashpoint::model::expression::ErrorClass;
+
+/// Words by which a cause turns to the item in front of its own.
+const IN_FRONT: [&str; 2] = ["item waits behind", "is missing before it"];
+
+pub struct ItemScope<'a> {
+    journeys: &'a Journeys,
+    trace: &'a Trace,
+    finding: &'a Finding,
+    items: Vec<ItemId>,
+}
+
+impl<'a> ItemScope<'a> {
+    /// `None` if the finding is about no single item, like a wrong sum, or if the cause tells the fate of the item in front of it.
+    pub fn of(finding: &'a Finding, said: &str, journeys: &'a Journeys, trace: &'a Trace) -> Option<ItemScope<'a>> {
+        let mut subjects = vec![&finding.subject];
+        match &finding.details {
+            FindingDetails::Sequence { late, overtaker, .. } => subjects.extend([late, overtaker]),
+            FindingDetails::Pairing { .. } | FindingDetails::Left(_) => {}
+            _ => return None,
+        }
+        let entries = subjects
+            .iter()
+            .filter_map(|own| Some((journeys.entry_of(own, trace)?, own.made)));
+        let mut items = Vec::from_iter(
+            entries
+                .flat_map(|(entry, made)| journeys.of_entry_at(entry, made))
+                .copied(),
+        );
+        (!items.is_empty() && !IN_FRONT.iter().any(|words| said.contains(words))).then_some(())?;
+        let is_named = |item: &ItemId| {
+            let name = journeys.name(*item, Language::En).to_lowercase();
+            let said = said.to_lowercase();
+            said.split(&name)
+                .skip(1)
+                .any(|rest| !rest.starts_with(char::is_alphanumeric))
+        };
+        items.extend((0..journeys.items().len()).map(ItemId).filter(is_named));
+        Some(ItemScope {
+            journeys,
+            trace,
+            finding,
+            items,
+        })
+    }
+
+    /// Only items of the same kind are rivals: a message may stand for all the rows that it is about.
+    fn admits(&self, items: &[ItemId]) -> bool {
+        let kind = |item: &ItemId| self.journeys.items()[item.0].relation;
+        let is_rival = |item: &ItemId| self.items.iter().any(|own| kind(own) == kind(item));
+        !items.iter().any(is_rival) || items.iter().any(|item| self.items.contains(item))
+    }
+
+    /// A step also belongs to the item if it sends the key of that. One that sends no key, finds no row, or is refused by a row belongs to any.
+    pub fn has_event(&self, id: u32) -> bool {
+        let sent = self.trace.history().step(id).and_then(|step| step.sent.as_ref());
+        let is_open = match &self.trace.events[id as usize].kind {
+            EventKind::Step {
+                outcome: StepOutcome::Failed(failure),
+                ..
+            } => failure.class == ErrorClass::Duplicate,
+            EventKind::Step { outcome, .. } => *outcome == StepOutcome::Rows(0),
+            _ => false,
+        };
+        let is_key = |value: &Value| self.journeys.items().iter().any(|item| item.key == value.to_string());
+        is_open
+            || sent.is_some_and(|row| !row.values().iter().any(is_key))
+            || self.admits(self.journeys.of_event(id))
+            || sent.is_some_and(|row| row.values().iter().any(|value| self.finding.is_about(value)))
+    }
+
+    pub fn has_entry(&self, entry: Entry) -> bool {
+        self.admits(self.journeys.of_entry(entry))
+    }
+
+    pub fn has_pass(&self, pass: &Pass) -> bool {
+        let events = pass.steps.iter().copied().chain(pass.message.and(pass.began_by));
+        self.admits(&Vec::from_iter(
+            events.flat_map(|id| self.journeys.of_event(id)).copied(),
+        ))
+    }
+}
