@@ -150,6 +150,8 @@ fn every_reason_is_reached() {
         include_str!("../fixtures/offers/cursor-ties-at-limit.crash"),
         include_str!("../fixtures/offers/nack-until-dropped.crash"),
         include_str!("../fixtures/offers/rejected-without-dead-queue.crash"),
+        include_str!("../fixtures/offers/paused-worker-writes-last.crash"),
+        include_str!("../fixtures/offers/requeue-breaks-index.crash"),
         include_str!("../fixtures/public-reports/27.crash"),
     ] {
         known += &(deciding::explanation(text, Language::En) + "\n");
