@@ -177,8 +177,8 @@ why-left-out-for-member = { $who } ließ { $step } aus, weil { $value } schon in
 why-began-behind = { $who } begann { $place } an einer Position hinter dieser Zeile zu folgen und las sie deshalb nie.
 why-read-before = { $who } führte { $step } zum letzten Mal aus, bevor die Zeile in { $place } festgeschrieben war, und sah nicht noch einmal nach.
 why-condition-misses = Die Bedingung von { $who } trifft die Zeile in { $place } nicht: Sie hat { $column } = { $value }.
-why-exhausted = Der letzte Zustellversuch war verbraucht, und { $place } hat keine Dead-Letter-Queue.
-why-rejected = { $who } lehnte die Nachricht endgültig ab, und { $place } hat keine Dead-Letter-Queue.
+why-exhausted = Der letzte Zustellversuch in { $place } war verbraucht, und keine Dead-Letter-Queue nahm die Nachricht auf.
+why-rejected = { $who } lehnte die Nachricht in { $place } endgültig ab, und keine Dead-Letter-Queue nahm sie auf.
 why-given-up = { $reason } Danach gab { $place } die Nachricht auf.
 why-expired = Die Nachricht war länger in { $place }, als die Queue Nachrichten aufbewahrt.
 why-expired-unread = Kein Empfänger holte die Nachricht aus { $place }, bevor sie ablief.

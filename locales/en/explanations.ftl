@@ -289,9 +289,9 @@ why-began-behind = { $who } began to follow { $place } at a position past this r
 why-read-before = { $who } ran { $step } for the last time before the row in { $place } was committed, and never ran that statement again.
 # Arguments: $column, $place, $value, $who
 why-condition-misses = The condition of { $who } misses the row in { $place }, which has { $column } = { $value }.
-why-exhausted = The last delivery attempt was used up, and { $place } has no dead-letter queue.
+why-exhausted = The last delivery attempt in { $place } was used up, and no dead-letter queue took the message.
 # Arguments: $place, $who
-why-rejected = { $who } rejected the message for good, and { $place } has no dead-letter queue.
+why-rejected = { $who } rejected the message in { $place } for good, and no dead-letter queue took it.
 # Arguments: $place, $reason
 why-given-up = { $reason } Then { $place } gave the message up.
 # After a delivery, or for a dead letter.

@@ -57,8 +57,6 @@ limits! {
     REPEATED_EVENTS: u32 = 500;
     /// Events for which a run that holds at its `until` is continued; as many as it has had, if that is more. Past it: later events are not seen.
     OUTLOOK_EVENTS: u32 = 400;
-    /// Further events for which such a run is continued while a process is paused. Past it: the end of the pause is not seen.
-    OUTLOOK_PAUSE_EVENTS: u32 = 20_000;
     /// Days without a change after which that continuation ends. Past it: later events are not seen.
     OUTLOOK_DAYS: i64 = 400;
     /// Work of a run, for each event that it may have. Past it: the run stops, as at its limit of events.

@@ -79,6 +79,21 @@ fn a_run_is_told_as_it_happened() {
             "for recipient 1",
         ),
         (
+            "marked-row-of-batch-lost",
+            "Relay#1 crashed after marking the row",
+            "still safe",
+        ),
+        (
+            "retry-meets-own-row",
+            "Worker#2 changed the table",
+            "nothing does the rest",
+        ),
+        (
+            "inbox-in-batch-crashes",
+            "so the work was skipped",
+            "went on with its work",
+        ),
+        (
             "../public-reports/62",
             "Then Retention deleted the row",
             "No known cause",
@@ -109,6 +124,8 @@ fn an_edit_is_offered_only_for_the_shape_that_its_sentence_names() {
     for (name, edit) in [
         ("event-log-without-relay", "mark-after-sending"),
         ("slots-are-no-inbox", "inbox-key"),
+        ("receiver-asks-for-mark", "mark-after-sending"),
+        ("update-is-no-mark", "mark-after-sending"),
     ] {
         let all = Vec::from_iter(offers(&text(name)).into_iter().map(|offer| offer.edits));
         assert!(!all.concat().contains(&edit), "{name}: {all:?}");
@@ -148,4 +165,15 @@ fn a_claim_that_asks_for_another_state_gets_no_check() {
     );
     assert_ne!(other, text("claim-without-check"));
     assert!(offers(&other).iter().all(|offer| !offer.edits.contains(&"check-claim")));
+}
+
+#[test]
+fn every_claim_of_a_table_stores_its_time() {
+    let offer = offers(&text("two-services-claim")).remove(0);
+    assert_eq!(
+        offer.text.matches("status = 'RUNNING', claimed_at = now()").count(),
+        2,
+        "{}",
+        offer.text
+    );
 }

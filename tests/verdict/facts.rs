@@ -41,6 +41,7 @@ const OF_OTHER_ITEMS: &[&str] = &[
     "WHO acknowledged an earlier message after this one",
     "WHO handles several messages side by side",
     "rows behind it wait",
+    "message a second time",
     "WHO read PLACE before OTHER had committed",
     "WHO leaves out",
     "had run for the NUMBER messages of the batch",

@@ -1,8 +1,8 @@
 //! Shapes of code that fail with other data or timing than those of the text, so that no check of that text shows it.
 
 use super::reading::{
-    action, all_borders, does, exits, is_about, is_of_broker, leaves_pass, main_path, sends, table, transaction_at,
-    writes,
+    action, all_borders, assignments, does, exits, is_about, is_of_broker, leaves_pass, main_path, mentions, sends,
+    table, transaction_at, writes,
 };
 use super::table::inbox::INBOX_INSERT;
 use crate::language::outline::{Block, Outline, Words};
@@ -11,9 +11,10 @@ use crate::language::outline::{Block, Outline, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 4] = [
+const HAZARDS: [Shape; 5] = [
     uncommitted_branches,
     publishes_before_commit,
+    publishes_before_state,
     unseen_locks,
     errors_swallowed_in_transaction,
 ];
@@ -85,6 +86,27 @@ fn publishes_before_commit(outline: &Outline<'_>, trigger: &Block<'_>) -> usize 
     };
     let publishes = lines.iter().filter(|line| does(line, &["publish"]));
     publishes.filter(is_early).count()
+}
+
+/// Updates behind a publish that set a state for which a receiver asks. It can arrive first, and then finds no work.
+fn publishes_before_state(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let receivers = triggers(outline).filter(|own| own.is("receive") && own.line != trigger.line);
+    let asking = Vec::from_iter(receivers.flat_map(Block::descendants).map(action));
+    let is_asked_for = |update: &&Block<'_>| {
+        let (Some(name), Some(changes)) = (table(action(update)), action(update).behind("set")) else {
+            return false;
+        };
+        let conditions = asking
+            .iter()
+            .filter(|own| is_about(own, name))
+            .filter_map(|own| own.behind("where"));
+        let mut columns = assignments(changes).items().into_iter().filter_map(|item| item.first());
+        columns.any(|column| conditions.clone().any(|own| mentions(own, column.text)))
+    };
+    let later = main_path(trigger)
+        .into_iter()
+        .skip_while(|line| !does(line, &["publish"]));
+    later.filter(is_asked_for).count()
 }
 
 /// Handlers that note or announce that a call has failed. They would not run if a relay made that call.

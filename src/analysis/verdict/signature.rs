@@ -49,7 +49,8 @@ impl SignatureWriter<'_> {
             },
             FindingDetails::Left(held) if is_final_result(finding, self.promise, self.program) => {
                 let (key, since) = (quoted(&held.subject.shown_key()), instant(held.since, language));
-                vec![texts::sign_waits_since(language, &key, place, &since)]
+                let is_row = matches!(held.subject.relation, Relation::Table { .. });
+                Vec::from_iter(is_row.then(|| texts::sign_waits_since(language, &key, place, &since)))
             }
             FindingDetails::Left(held) => {
                 Vec::from_iter(is_visible(&held.subject).then(|| self.held(finding.kind, held)))

@@ -200,7 +200,13 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
 /// A later pass took a row that the interrupted one had found or written.
 fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Reason> {
     let steps = pass.steps.iter().copied();
-    let touched: Vec<Entry> = steps.flat_map(|id| trace.found(id).chain(trace.changed(id))).collect();
+    let mut touched: Vec<Entry> = steps.flat_map(|id| trace.found(id).chain(trace.changed(id))).collect();
+    // The rest of a batch says nothing about the row that was at work.
+    let taken = pass
+        .last_event()
+        .and_then(|last| trace.row_taken(last))
+        .map(|(_, row)| row);
+    touched.retain(|row| taken.is_none_or(|own| own == *row || own.relation != row.relation));
     let takes = |other: &Pass| {
         let looks = other.steps.iter().copied();
         let looks = looks.filter(|id| trace.access(*id) != Some(TableAccess::Inserts));

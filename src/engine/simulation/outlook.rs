@@ -8,7 +8,7 @@ use super::kernel::{Budget, Kernel};
 use super::recorder::NullRecorder;
 use super::trace::{Ended, InstanceId};
 use super::world::{Repetition, Watch, World};
-use crate::base::limits::{OUTLOOK_DAYS, OUTLOOK_EVENTS, OUTLOOK_PAUSE_EVENTS, REPEATED_EVENTS};
+use crate::base::limits::{OUTLOOK_DAYS, OUTLOOK_EVENTS, REPEATED_EVENTS};
 use crate::base::value::Millis;
 use crate::model::program::{Program, Service, TriggerKind};
 use std::collections::BTreeMap;
@@ -17,6 +17,9 @@ const HORIZON: Millis = OUTLOOK_DAYS * 24 * 3_600_000;
 
 /// The time since the last change is this many times the gap between two polls that find nothing.
 const GAPS: Millis = 4;
+
+/// While a process is paused, the run is continued for up to this many further stretches of [`OUTLOOK_EVENTS`].
+const PAUSE_STRETCHES: u32 = 50;
 
 /// The later course of a run.
 pub(crate) struct Outlook<'p> {
@@ -54,7 +57,7 @@ impl<'p> Outlook<'p> {
         outlook.advance(world.events.max(OUTLOOK_EVENTS));
         // A heartbeat must not use up the events before a paused process goes on.
         let mut was_paused = world.has_pause();
-        for _ in 0..OUTLOOK_PAUSE_EVENTS / OUTLOOK_EVENTS {
+        for _ in 0..PAUSE_STRETCHES {
             if std::mem::replace(&mut was_paused, outlook.world.has_pause()) {
                 outlook.advance(OUTLOOK_EVENTS);
             }

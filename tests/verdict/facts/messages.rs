@@ -7,7 +7,7 @@ use crashpoint::engine::simulation::trace::{
     DisconnectReason, EventKind as Kind, RecordChange, StepOutcome as Outcome,
 };
 use crashpoint::engine::simulation::{Pass, PassOutcome};
-use crashpoint::model::program::{Destination, Exhausted, QueueSchema, Relation, Request, TriggerKind};
+use crashpoint::model::program::{Destination, QueueSchema, Relation, Request, TriggerKind};
 
 pub const FACTS: &[(&str, FactTest)] = &[
     ("delivered it again", is_redelivered),
@@ -89,7 +89,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO answered a message with", returns),
     ("the message was returned to the queue", returns),
     ("WHO sent the message to the dead-letter queue", rejects),
-    ("WHO rejected the message for good", rejects),
+    ("WHO rejected the message in PLACE for good", rejects),
     ("WHO moved the message from the dead-letter queue", |s| {
         s.steps()
             .any(|(_, request, own)| matches!(request, Request::Redrive { .. }) && took_effect(own))
@@ -173,9 +173,10 @@ pub const FACTS: &[(&str, FactTest)] = &[
             .any(|(_, request, own)| matches!(request, Request::Transaction { .. }) && has_failed(own))
     }),
     ("PLACE gave the message up", is_exhausted),
-    ("last delivery attempt was used up", is_exhausted),
-    ("PLACE has no dead-letter queue", |s| {
-        has_queue(s, |queue| !matches!(queue.exhausted, Exhausted::Dead(_)))
+    ("last delivery attempt in PLACE was used up", is_exhausted),
+    ("no dead-letter queue took", |s| {
+        !s.in_queue(|e| matches!(e, Kind::Exhausted { dead: None, .. }))
+            .is_empty()
     }),
     ("in PLACE for longer than the queue keeps", |s| {
         !s.in_queue(|e| matches!(e, Kind::Expired { .. })).is_empty()

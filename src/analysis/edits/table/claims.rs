@@ -132,7 +132,15 @@ fn with_sweeper(
         Some(item) => item[0].text.to_owned(),
         None => {
             let (time, added) = editable.with_column(table, "claimed_at", "timestamptz")?;
-            splices.extend([added, editable.appended(changes, &format!(", {time} = now()"))]);
+            // Another service may claim the rows in the same way.
+            let updates = editable
+                .service_blocks()
+                .map(action)
+                .filter(|own| own.has(&format!("update {table}")));
+            let sets = updates.filter_map(|own| Some(assignments(own.behind("set")?)));
+            let others = sets.filter(|own| own.span() != changes.span() && own.has(&claimed));
+            let stamp = |own| editable.appended(own, &format!(", {time} = now()"));
+            splices.extend(others.chain([changes]).map(stamp).chain([added]));
             time
         }
     };

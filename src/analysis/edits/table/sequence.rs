@@ -1,7 +1,7 @@
 //! Edits that move a statement within its block.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{counted_columns, table};
+use crate::analysis::edits::reading::{counted_columns, is_called_again, table};
 use crate::language::outline::{Body, Statement, StatementKind, Words};
 use std::ops::Range;
 
@@ -12,7 +12,7 @@ type Move = (Range<usize>, usize);
 fn moving(
     editable: &Editable<'_>,
     kind: StatementKind,
-    moves: fn(&Body<'_>, usize, &Statement<'_>) -> Vec<Move>,
+    moves: impl Fn(&Body<'_>, usize, &Statement<'_>) -> Vec<Move>,
 ) -> Vec<String> {
     let mut all = Vec::new();
     for body in editable.bodies() {
@@ -38,6 +38,11 @@ pub fn send_after_ack(editable: &Editable<'_>) -> Vec<String> {
 /// Marks a row as done after the message is sent, or sends before the transaction that marks it.
 pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Send, |body, at, send| {
+        // Where nothing runs the block again, a write is the cause of the request, and not its mark.
+        if body.trigger.is("at") || body.trigger.is("handle") && !is_called_again(editable, body.service, body.trigger)
+        {
+            return Vec::new();
+        }
         // A write that another one of its table follows after the request is a claim. It keeps rivals out, and must stay first.
         let is_claim = |write: &Statement<'_>| {
             let mut later = near_writes(body.statements[at..].iter());
@@ -45,17 +50,7 @@ pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
         };
         let marks = near_writes(body.statements[..at].iter().rev()).filter(|write| is_mark(write) && !is_claim(write));
         let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
-        // Where nothing runs the block again, a committed change is the cause of the request, not its mark.
-        let is_cause = |begin: usize| {
-            let is_committed = body
-                .next(StatementKind::Commit, begin)
-                .is_some_and(|own| own.lines.end <= send.lines.start);
-            is_committed && (body.trigger.is("at") || body.trigger.is("handle"))
-        };
-        let begin = body
-            .of_kind(StatementKind::Begin)
-            .rfind(|(begin, _)| *begin < at)
-            .filter(|(begin, _)| !is_cause(*begin));
+        let begin = body.of_kind(StatementKind::Begin).rfind(|(begin, _)| *begin < at);
         let is_marked = near_writes(body.statements.iter().skip(begin.map_or(at, |(index, _)| index + 1))).any(is_mark);
         moves.extend(
             begin

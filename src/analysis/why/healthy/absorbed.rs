@@ -141,7 +141,8 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
         .filter(|row| trace.commits(*row).next().is_some());
     let is_empty = trace.rows(id) == Some(0);
     let works = |step: &EventId| *step > id && !trace.is_ack(*step) && !trace.facts_of(*step).is_empty();
-    let goes_on_working = pass.steps.iter().any(works);
+    let is_alike = |step: &&EventId| trace.message_at(**step) == trace.message_at(id);
+    let goes_on_working = pass.steps.iter().filter(is_alike).any(works);
     match access {
         TableAccess::Inserts if is_refused_insert(trace, id) && !goes_on_working => {
             failing_for_good(trace, id).or_else(|| say!(trace, [id] => survived_copy_refused(place(table))))

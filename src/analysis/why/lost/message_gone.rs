@@ -54,6 +54,7 @@ impl LostItem<'_, '_> {
         let Some((gone, kind)) = ends.last() else {
             return self.lost_by_broker(message).or_else(|| self.offset_passed(message));
         };
+        let cause = trace.event(gone)?.cause;
         let last_end = || trace.interruption(trace.attempts(message).next_back()?.began_by?);
         match kind {
             EventKind::Expired { .. } if !trace.was_delivered(message, gone) => {
@@ -67,14 +68,8 @@ impl LostItem<'_, '_> {
                 let end = last_end().or_else(|| Some(trace.incident(trace.last_end_before(gone)?)))?;
                 say!(trace, [end.event] => why_only_copy_lost(clause(end), place(queue)))
             }
-            EventKind::Exhausted { .. }
-                if let Some(nack) = trace.event(gone)?.cause.filter(|id| trace.is_rejection(*id)) =>
-            {
-                leftover::after_failure(
-                    trace,
-                    nack,
-                    say!(trace, [nack] => why_rejected(place(queue), who(nack))),
-                )
+            EventKind::Exhausted { .. } if let Some(id) = cause.filter(|id| trace.is_rejection(*id)) => {
+                leftover::after_failure(trace, id, say!(trace, [id] => why_rejected(place(queue), who(id))))
             }
             EventKind::Exhausted { .. } => match leftover::attempts_in_vain(trace, message) {
                 Some(failed) => {

@@ -55,9 +55,10 @@ pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
                 trace.is_same_pass(*later, last) || !items.is_empty() && trace.journeys.of_event(*later) == items;
             let is_same_message =
                 pass.message.is_some() && trace.pass_at(*later).is_some_and(|other| other.message == pass.message);
+            let is_retried = pass.end == PassOutcome::ProcessEnded(end.event);
             (is_own || is_same_message)
                 && trace.is_same_step(*later, end.event.min(last))
-                && trace.failure(*later).is_none()
+                && (is_retried || trace.failure(*later).is_none())
         };
         let is_open = !trace.ids_from(end.event.max(last) + 1).any(|id| is_done_later(&id));
         let reason = match writes(case)
