@@ -94,6 +94,11 @@ fn a_run_is_told_as_it_happened() {
             "went on with its work",
         ),
         (
+            "finish-overwrites-cancel",
+            "Api had written 'cancelled'",
+            "no service looks",
+        ),
+        (
             "../public-reports/62",
             "Then Retention deleted the row",
             "No known cause",

@@ -39,11 +39,8 @@ pub(super) fn not_deleted(case: &Case<'_, '_>) -> Option<Reason> {
     let Relation::Table { database, table } = relation else {
         return None;
     };
-    let last = trace
-        .written(relation)
-        .filter(|fact| fact.change == Change::Insert)
-        .last();
-    let insert = last.and_then(|fact| trace.writer(relation, fact));
+    let inserts = trace.written(relation).filter(|fact| fact.change == Change::Insert);
+    let insert = inserts.last().and_then(|fact| trace.writer(relation, fact));
     let is_delete = |statement: &Statement| matches!(statement, Statement::Delete(delete) if delete.table == table);
     let mut requests = trace.program.services.iter().flat_map(|service| service.requests());
     let is_deleted = requests.any(|(.., request)| {

@@ -81,6 +81,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Rests, |case| {
         is_final_result(case.finding, case.promise, case.trace.program).then(|| wrong_value::outdated_read(case))?
     }),
+    (JourneyShape::Rests, wrong_value::overwritten_meanwhile),
     (JourneyShape::Rests, leftover::row),
     (JourneyShape::Rests, leftover::message),
     (JourneyShape::Rests, |case| LostItem::of(case).read_too_early()),

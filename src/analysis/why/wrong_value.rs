@@ -16,7 +16,7 @@ use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::value::Value;
-use crate::engine::simulation::BranchRead;
+use crate::engine::simulation::{BranchRead, PassOutcome};
 use crate::model::program::PromiseKind;
 use crate::model::sql::Statement;
 
@@ -188,13 +188,18 @@ pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
     })
 }
 
+/// The same, by a pass that had begun before the other write and came to its end.
+pub(super) fn overwritten_meanwhile(case: &Case<'_, '_>) -> Option<Reason> {
+    let reason = overwritten(case)?;
+    let pass = case.trace.pass_at(reason.events[0])?;
+    (pass.end == PassOutcome::Done && pass.began_at() < reason.events[1]).then_some(reason)
+}
+
 /// The last change of a row took its value from a variable in memory, which is local to one process and lost on restart.
 pub(super) fn from_memory(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, step) = (case.trace, writes(case).last()?.step);
-    let (who, reads) = (
-        trace.who(step)?,
-        trace.trace.decisions().parameters(trace.lookup(step)?),
-    );
+    let (who, lookup) = (trace.who(step)?, trace.lookup(step)?);
+    let reads = trace.trace.decisions().parameters(lookup);
     let (read, slot) = reads.iter().flatten().find_map(|read| match read {
         BranchRead::Memory { slot, .. } => Some((read, *slot)),
         BranchRead::Result(_) => None,
