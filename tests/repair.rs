@@ -271,7 +271,10 @@ fn steps_lead_from_the_dual_write_to_the_outbox_and_on_to_the_inbox() {
     assert_eq!(names(&offers), ["step outbox", "sibling O10"]);
     assert_eq!(
         offers[0].caveats(Language::En),
-        ["Nothing is lost now, but 1 crash point sends twice."]
+        [
+            "Nothing is lost now, but 1 crash point sends twice.",
+            "It can end as “Duplicate” under other faults: lose request, lose reply, refuse request, other party down, connection cut."
+        ]
     );
     assert_eq!(offers[0].counts(Language::En), "4 of 5 → 7 of 8");
     let (next, _) = searched(&offers[0].text);

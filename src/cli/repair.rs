@@ -7,8 +7,10 @@ use super::terminal::{ADDED, REMOVED, STRONG, painted, print_note};
 use super::{CliError, faults, output, progress, status};
 use crate::analysis::edits::{DiffLine, LineChange, Offer, OfferSearch};
 use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, PointCount, spelling_notes};
-use crate::analysis::verdict::Verdict;
+use crate::analysis::verdict::{Verdict, assess};
+use crate::base::limits::REPAIR_EVENTS;
 use crate::base::texts::Language;
+use crate::engine::simulation::end_of;
 use crate::model::program::Scenario;
 use clap::Args;
 use serde_json::{Value, json};
@@ -95,6 +97,13 @@ pub(super) fn print_summary(out: &mut impl Write, lead: &str, offer: &Offer) -> 
     sentences.try_for_each(|sentence| writeln!(out, "{:width$}{sentence}", "", width = lead.len().max(4)))
 }
 
+/// The verdict with the fault lines of the text.
+fn own_verdict(scenario: &Scenario) -> Verdict {
+    let faults = faults(scenario);
+    let (end, ended) = end_of(&scenario.program, &faults, REPAIR_EVENTS);
+    assess(scenario, &faults, &end, ended).verdict
+}
+
 fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> io::Result<()> {
     let state = match (check.count(), check.verdict()) {
         (None, _) if let Some(reason) = endless(scenario) => format!("{}. {reason}", check.verdict().word(LANGUAGE)),
@@ -109,17 +118,25 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
         (None, _) => "The design is too large, or its run has no end; `crashpoint sweep` says more.".to_owned(),
         (Some(PointCount { points, .. }), Verdict::Healthy) => format!("All {points} crash points hold."),
         (Some(PointCount { holding, points }), verdict) => {
-            let own = check
-                .own_failure()
-                .filter(|own| *own != verdict && own.kind().is_some());
+            let own = Some(own_verdict(scenario)).filter(|own| *own != verdict && own.kind().is_some());
             let own = own.map(|own| {
                 format!(
                     " That is the worst result; the text's own run is “{}”.",
                     own.word(LANGUAGE)
                 )
             });
+            let swept = check.sweep().into_iter().flat_map(|sweep| &sweep.points);
+            let unchecked = match swept
+                .filter(|own| own.verdict == Some(Verdict::NothingPromised))
+                .count()
+            {
+                count if count == 0 || verdict.kind().is_none() => String::new(),
+                count => {
+                    format!(" At {count} of the others no promise breaks, but the promises leave something unchecked.")
+                }
+            };
             format!(
-                "{}. {holding} of {points} crash points hold.{}",
+                "{}. {holding} of {points} crash points hold.{unchecked}{}",
                 verdict.word(LANGUAGE),
                 own.unwrap_or_default()
             )

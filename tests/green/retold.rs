@@ -114,7 +114,7 @@ fn a_result_says_what_its_run_shows() {
         ("crash-behind-heartbeat", "Worker crashed", "another pass"),
         (
             "rejected-without-dead-queue",
-            "Listener rejected the message for good",
+            "Listener rejected the message in the queue “granted” for good",
             "gave the message up",
         ),
         ("cursor-ties-at-limit", "a position that has moved past", "so Connect"),

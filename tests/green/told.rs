@@ -94,7 +94,7 @@ fn a_run_is_told_as_it_happened() {
             "went on with its work",
         ),
         (
-            "finish-overwrites-cancel",
+            "../public-reports/93",
             "Api had written 'cancelled'",
             "no service looks",
         ),
@@ -131,6 +131,7 @@ fn an_edit_is_offered_only_for_the_shape_that_its_sentence_names() {
         ("slots-are-no-inbox", "inbox-key"),
         ("receiver-asks-for-mark", "mark-after-sending"),
         ("update-is-no-mark", "mark-after-sending"),
+        ("../public-reports/117", "one-transaction"),
     ] {
         let all = Vec::from_iter(offers(&text(name)).into_iter().map(|offer| offer.edits));
         assert!(!all.concat().contains(&edit), "{name}: {all:?}");
@@ -181,4 +182,15 @@ fn every_claim_of_a_table_stores_its_time() {
         "{}",
         offer.text
     );
+}
+
+#[test]
+fn repair_tells_unchecked_crash_points_from_broken_ones() {
+    let (_, out) = command(&["repair"], &text("../public-reports/113"));
+    assert!(
+        out.contains("0 of 8 crash points hold. At 7 of the others no promise breaks"),
+        "{out}"
+    );
+    let (_, out) = command(&["repair"], &text("../public-reports/120"));
+    assert!(out.contains("the text's own run is “Duplicate”"), "{out}");
 }

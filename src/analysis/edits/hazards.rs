@@ -1,7 +1,7 @@
 //! Shapes of code that fail with other data or timing than those of the text, so that no check of that text shows it.
 
 use super::reading::{
-    action, all_borders, assignments, does, exits, is_about, is_of_broker, leaves_pass, main_path, mentions, sends,
+    action, all_borders, assignments, does, is_about, is_inline, is_of_broker, leaves_pass, main_path, mentions, sends,
     table, transaction_at, writes,
 };
 use super::table::inbox::INBOX_INSERT;
@@ -59,11 +59,17 @@ fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
 /// Handlers that go on after a failed write within a transaction. PostgreSQL refuses the rest of that transaction.
 fn errors_swallowed_in_transaction(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let borders = all_borders(trigger);
-    usize::from(handled(trigger).into_iter().any(|(line, handler)| {
-        let mut lines = handler.descendants().into_iter();
-        let first = lines.find(|own| exits(own) || writes(own) || does(own, &["rollback", "fail"]));
-        writes(line) && transaction_at(&borders, line.line).is_some() && first.is_none_or(writes)
-    }))
+    let goes_on = |handler: &Block<'_>| {
+        let lines = handler.descendants();
+        let mut open = lines.iter().take_while(|own| !does(own, &["rollback"]));
+        let ends = |own: &Block<'_>| leaves_pass(own) || does(own, &["rollback"]);
+        let is_ended = ends(handler) || handler.children.iter().any(|own| ends(own) && !is_inline(own));
+        open.any(|own| writes(own) || does(own, &["select"])) || !is_ended
+    };
+    let is_it = |(line, handler): &(&Block<'_>, &Block<'_>)| {
+        writes(line) && transaction_at(&borders, line.line).is_some() && goes_on(handler)
+    };
+    usize::from(handled(trigger).iter().any(is_it))
 }
 
 /// Publishes within a database's transaction. Where nothing runs the block again, a rollback leaves the message without its cause.
