@@ -427,7 +427,11 @@ fn no_finding_invents_a_row_a_wait_or_a_missing_acknowledgement() {
             "“live_jobs” has 1",
         ),
         ("stale-count-written-back", "Sync 1 is still in", "does not acknowledge"),
-        ("../public-reports/24", "so Web repeated", "another pass of Runner"),
+        (
+            "../public-reports/24",
+            "so Web ran the call to partner, too",
+            "another pass of Runner",
+        ),
         (
             "../public-reports/30",
             "counts 2 entries in exporter",
