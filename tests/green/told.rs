@@ -113,7 +113,9 @@ fn a_run_is_told_as_it_happened() {
 }
 
 #[test]
-fn a_trace_shows_a_poll_that_fails_and_a_message_that_is_rejected() {
+fn a_trace_says_which_work_has_failed() {
+    let (_, out) = command(&["trace"], &text("heartbeat-refused"));
+    assert!(out.contains("Worker aborts this round of `keep` at line 11"), "{out}");
     let (_, out) = command(&["trace"], &text("requeue-breaks-index"));
     assert!(
         out.contains("until 18 min; at the end it fails in line 20: refused as a duplicate"),

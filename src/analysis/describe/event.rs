@@ -42,7 +42,7 @@ fn in_trace(
     let poll = trace
         .last
         .failing_poll(&trace.program)
-        .filter(|poll| Some(poll.instance) == event.instance);
+        .filter(|poll| Some(poll.instance) == event.instance && is_idle(&event));
     let is_last = |_: &_| {
         trace
             .events
