@@ -1,10 +1,17 @@
 //! A line before it has its place in the tree.
 
-use crate::language::lexer::Token;
+use crate::language::lexer::{Token, TokenKind};
 
 /// True for one of these words or signs.
 pub(super) fn is_among(token: &Token<'_>, list: &str) -> bool {
-    list.split(' ').any(|word| token.is_word(word) || token.is_symbol(word))
+    let own = match token.kind {
+        TokenKind::Word => token.text,
+        TokenKind::Symbol(sign) => sign,
+        _ => return false,
+    };
+    // Each token of each text comes here several times, and to split bytes is much faster than to split a `str`.
+    let mut words = list.as_bytes().split(|byte| *byte == b' ');
+    words.any(|word| word.eq_ignore_ascii_case(own.as_bytes()))
 }
 
 pub(super) struct FlatLine<'t> {
