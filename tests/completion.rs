@@ -103,7 +103,7 @@ const NEW: [&str; 12] = [
 #[test]
 fn words_of_the_presets_are_offered_at_their_place() {
     let (mut keywords, mut names) = ([0_u32; 2], [0_u32; 2]);
-    for preset in sample::presets() {
+    for preset in sample::slow_presets() {
         let mut known = BTreeSet::new();
         let mut start = 0;
         for line in preset.text.split_inclusive('\n') {

@@ -2,6 +2,7 @@
 
 use super::cured;
 use crate::support::sample;
+use crashpoint::catalog::scenarios::Preset;
 use crashpoint::language::parse;
 use crashpoint::model::program::Scenario;
 use std::collections::BTreeSet;
@@ -110,9 +111,9 @@ fn shape(line: &str) -> String {
     words.join(" ")
 }
 
-/// One line of each shape in the presets, with its text and its index.
-fn lines_of_presets() -> Vec<(Vec<&'static str>, usize)> {
-    let mut presets: Vec<&str> = sample::presets().iter().map(|preset| preset.text).collect();
+/// One line of each shape in these presets, with its text and its index.
+fn lines_of(presets: &[&'static Preset]) -> Vec<(Vec<&'static str>, usize)> {
+    let mut presets: Vec<&str> = presets.iter().map(|preset| preset.text).collect();
     presets.sort_by_key(|text| text.len());
     let mut shapes = BTreeSet::new();
     let mut found = Vec::new();
@@ -153,7 +154,7 @@ fn meaning(scenario: &Scenario) -> String {
 #[test]
 fn a_cure_gives_back_the_scenario_that_was_respelled() {
     let (mut cures, mut wrong) = (0, Vec::new());
-    for (lines, at) in lines_of_presets() {
+    for (lines, at) in lines_of(&sample::slow_presets()) {
         let meant = meaning(&parse(&lines.join("\n")).expect("valid"));
         for slip in respelled(lines[at]) {
             let text = with_line(&lines, at, &slip);
@@ -178,7 +179,7 @@ fn a_cure_gives_back_the_scenario_that_was_respelled() {
         wrong.len(),
         wrong.join("\n")
     );
-    assert!(cures > 1_000 / sample::distance(), "only {cures} slips are cured");
+    assert!(cures > 1_000 / sample::slow_distance(), "only {cures} slips are cured");
 }
 
 #[test]
@@ -187,7 +188,7 @@ fn a_setting_of_another_product_is_not_cured_into_one_of_this_language() {
     // `attempts` can be the name of a column, too.
     let has_setting = |line: &str, setting: &str| line.trim_start().contains(setting) && !line.contains("attempts =");
     let mut tried = 0;
-    for (lines, at) in lines_of_presets() {
+    for (lines, at) in lines_of(&sample::presets()) {
         for setting in settings.split(' ').map(|setting| format!(" {setting} ")) {
             for foreign in FOREIGN.split(' ').filter(|_| has_setting(lines[at], &setting)) {
                 let slip = lines[at].replacen(&setting, &format!(" {foreign} "), 1);

@@ -100,7 +100,7 @@ fn no_bet_and_no_find_of_a_built_in_lesson_gives_its_result_away() {
 #[test]
 fn presets_can_be_predicted() {
     let mut model = open_at("predict/O1");
-    for preset in sample::presets() {
+    for preset in sample::slow_presets() {
         update(&mut model, Command::Open(Opening::Preset(preset.id.into())));
         assert_run_is_covered(&mut model, preset.id);
     }

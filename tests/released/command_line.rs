@@ -110,21 +110,23 @@ fn the_plain_pages_of_released_links_are_still_written() {
         .filter_map(|[.., address]| address.split(['?', '#']).next());
     let paths: Vec<&str> = paths.filter(|path| !path.is_empty()).collect();
     assert_eq!(paths.len(), 2);
-    for release in ["7147834", "fc2d028"] {
-        let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("released-pages-{}", std::process::id()));
-        std::fs::create_dir_all(&out).expect("a temporary folder");
+    let [first, second] = ["7147834", "fc2d028"].map(|release| {
         let commands = rows::<3>(&format!("{release}/commands.txt"));
-        for row in commands.iter().filter(|[_, line, _]| line.contains(OUT)) {
-            assert_eq!(check(release, row, &out), Ok(()));
-        }
-        for path in &paths {
-            assert!(out.join(path).join("index.html").is_file(), "{path}");
-        }
-        // This page has moved with its title. Only the script takes a link's fragment along.
-        let moved = std::fs::read_to_string(out.join("de/visibility-timeout-kuerzer-als-die-zahlung/index.html"));
-        assert!(moved.is_ok_and(|page| page.contains("<script src=\"../../q/open.js\">")));
-        std::fs::remove_dir_all(&out).expect("the temporary folder can be removed");
+        Vec::from_iter(commands.into_iter().filter(|[_, line, _]| line.contains(OUT)))
+    });
+    assert_eq!(first, second, "one run serves both releases");
+    let out = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("released-pages-{}", std::process::id()));
+    std::fs::create_dir_all(&out).expect("a temporary folder");
+    for row in &first {
+        assert_eq!(check("7147834", row, &out), Ok(()));
     }
+    for path in &paths {
+        assert!(out.join(path).join("index.html").is_file(), "{path}");
+    }
+    // This page has moved with its title. Only the script takes a link's fragment along.
+    let moved = std::fs::read_to_string(out.join("de/visibility-timeout-kuerzer-als-die-zahlung/index.html"));
+    assert!(moved.is_ok_and(|page| page.contains("<script src=\"../../q/open.js\">")));
+    std::fs::remove_dir_all(&out).expect("the temporary folder can be removed");
 }
 
 #[test]

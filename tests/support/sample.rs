@@ -24,7 +24,7 @@ pub fn presets() -> Vec<&'static Preset> {
     with_distance(distance())
 }
 
-/// As [`distance`], for a test that takes about a second or more for each preset. All of them would exceed the time of CI.
+/// As [`distance`], for a test that is slow for each preset. On all of them, such tests would exceed the time of CI.
 pub fn slow_distance() -> usize {
     if is_whole() { SLOW_DISTANCE } else { DISTANCE }
 }

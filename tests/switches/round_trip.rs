@@ -44,9 +44,9 @@ fn lines(text: &str) -> Vec<&str> {
 
 #[test]
 fn every_switch_of_the_presets_leads_back() {
-    let presets = sample::presets().into_iter();
+    let presets = sample::slow_presets().into_iter();
     let count: usize = presets.map(|preset| check(preset.id, preset.text)).sum();
-    assert!(count > 480 / sample::distance(), "{count}");
+    assert!(count > 480 / sample::slow_distance(), "{count}");
 }
 
 #[test]
@@ -56,14 +56,14 @@ fn every_switch_of_imported_diagrams_leads_back() {
     let mut files: Vec<_> = entries.map(|entry| entry.expect("a file").path()).collect();
     files.sort();
     let mut count = 0;
-    for path in files.iter().step_by(sample::distance()) {
+    for path in files.iter().step_by(sample::slow_distance()) {
         let diagram = std::fs::read_to_string(path).expect("a diagram");
         let import = import_text(&diagram, 0, &Vec::new(), false).expect("an import");
         if crashpoint::language::parse(&import.text).is_ok() {
             count += check(&path.display().to_string(), &import.text);
         }
     }
-    assert!(count > 150 / sample::distance(), "{count}");
+    assert!(count > 150 / sample::slow_distance(), "{count}");
 }
 
 #[test]

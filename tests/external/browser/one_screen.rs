@@ -6,13 +6,14 @@ use serde_json::json;
 
 const FAULTS_OF_A_STORY: &str = include_str!("one_screen.js");
 
-fn assert_one_screen(width: u32, height: u32) {
+/// German has the longer words, so it alone is tried in the larger windows.
+fn assert_one_screen(width: u32, height: u32, languages: &[&str]) {
     let script = format!(
         "const [id, done] = arguments;
          (\n{FAULTS_OF_A_STORY})(id).then(done, (error) => done([String(error)]));"
     );
     let mut faults = Vec::new();
-    for language in ["en-US", "de-DE"] {
+    for language in languages {
         with_page(async |page| {
             page.resize(width, height).await;
             page.language(language).await;
@@ -46,15 +47,15 @@ fn the_answers_of_a_bet_get_room_before_its_program() {
 
 #[test]
 fn the_stories_fit_a_laptop() {
-    assert_one_screen(1366, 680);
+    assert_one_screen(1366, 680, &["en-US", "de-DE"]);
 }
 
 #[test]
 fn the_stories_fit_a_usual_window() {
-    assert_one_screen(1280, 860);
+    assert_one_screen(1280, 860, &["de-DE"]);
 }
 
 #[test]
 fn the_stories_fit_a_large_screen() {
-    assert_one_screen(1920, 950);
+    assert_one_screen(1920, 950, &["de-DE"]);
 }
