@@ -23,12 +23,12 @@ test: format ## formatter and native tests, on a sample of the presets; needs on
 	cargo test -q --locked -- $(ONLY)
 
 # The lanes of a phase run side by side. The first has the stages that wait for browsers and servers or use one core; the second fills
-# the idle time. The Java clients run in real time, and so alone.
+# the idle time. The Java clients run in real time, and so alone. The page is built once, optimised, as users get it.
 test-all: export CRASHPOINT_ALL := 1
 test-all: ## all tests and linters, on all presets; first names the browsers, servers and tools that it will install
 	@tools/setup --announce page $(TEST_JOBS)
-	@tools/stages format 'build-test-page install-tools | build-tests oracle action library' \
-		'wasm test-browser conformance $(RELEASE_STAGES) | scripts test-tools diagrams parts native check-native check-wasm' \
+	@tools/stages format 'install-tools build-optimised-page | build-tests oracle action library check-native' \
+		'$(RELEASE_STAGES) conformance | native scripts test-tools diagrams parts check-wasm' \
 		conformance-java
 
 test-browser: tools-browser build-program $(PAGE)/index.html ## the page in Chromium; ONLY=dragging::, RELEASE=1 for the optimised module

@@ -147,9 +147,9 @@ parts: tools-binaryen
 wasm-optimised: RELEASE := 1
 wasm-optimised: wasm
 
-# `test-browser` has run all browser tests. These run again on the optimised module: its start, its worker, its engine and stored data.
+# All browser tests, on the optimised module.
 browser-optimised: tools-browser build-program build-optimised-page
-	CRASHPOINT_DIST=$(OPTIMISED_PAGE) $(EXTERNAL_TEST) browser -- start:: dragging:: endless_runs:: fault_search:: links:: released::
+	CRASHPOINT_DIST=$(OPTIMISED_PAGE) $(EXTERNAL_TEST) browser
 
 # The page in two parts on a slow or broken network, and its service worker.
 loading: tools-release build-optimised-page

@@ -90,6 +90,8 @@ test("GitHub's jobs have every check of `make test-all`", () => {
   const recipe = spawnSync('make', ['--no-print-directory', '-n', 'test-all'], { encoding: 'utf8' }).stdout.split('tools/stages')[1];
   // The stages that check depend on the formatter, and on their builds and tools.
   const checks = recipe.match(/[a-z-]+/g).filter((stage) => !/^(format$|build-|install-)/.test(stage));
+  // `make test-all` builds only the optimised page. GitHub has a job to spare for that of `make serve`.
+  const onServedPage = ['wasm', 'test-browser'];
   const jobs = [...readFileSync('.github/workflows/test.yml', 'utf8').matchAll(/ stages: (.*) }/g)];
-  assert.deepEqual(jobs.flatMap(([, stages]) => stages.split(' ')).sort(), checks.sort());
+  assert.deepEqual(jobs.flatMap(([, stages]) => stages.split(' ')).sort(), [...checks, ...onServedPage].sort());
 });
