@@ -126,6 +126,11 @@ fn unknown(context: &ErrorContext<'_, '_>, thing: NameKind, text: &str) -> Optio
     if let Some(constant) = surely_meant(text, ["true", "false", "null"]).filter(|_| is_name(found)) {
         return Some(context.guess_instead(place, constant));
     }
+    // `waiting in inbox where message_id = id`
+    let of_cause = format!("cause.{text}");
+    if is_compared && has("waiting") && context.is_clean(&write(place.clone(), of_cause.clone())) {
+        return Some(context.guess_instead(place, &of_cause));
+    }
     // A text without quotes, or in double ones.
     let is_text = matches!(found.kind, TokenKind::Quoted(_)) || (is_compared && !super::among(next, ". ("));
     let wanted = format!("'{}'", text.trim_matches('"'));
