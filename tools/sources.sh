@@ -27,11 +27,12 @@ download() {
     fi
 }
 
-# from_host URL COMMAND...: runs a package manager. These retry for minutes, so it gets little time if its usual host does not answer:
-# enough for a cache or a mirror.
-from_host() {
-    local limit=180
-    if have curl && ! curl -sI --max-time "$SILENCE_SECONDS" -o /dev/null "$1"; then limit=8; fi
+# The status that `timeout` has for this. macOS lacks that program.
+OUT_OF_TIME=124
+
+# within SECONDS COMMAND...: ends the command after this time.
+within() {
+    local limit=$1
     shift
     "$@" </dev/null &
     local job=$! end=$((SECONDS + limit))
@@ -39,12 +40,33 @@ from_host() {
         if [ "$SECONDS" -ge "$end" ]; then
             kill -KILL "$job"
             wait "$job" 2>/dev/null
-            echo "no result after $limit s"
-            return 1
+            echo "$1: no result after $limit s"
+            return "$OUT_OF_TIME"
         fi
         sleep 0.2
     done
     wait "$job"
+}
+
+# from_host URL COMMAND...: runs a package manager. These retry for minutes, so it gets little time if its usual host does not answer:
+# enough for a cache or a mirror.
+from_host() {
+    local limit=180
+    if have curl && ! curl -sI --max-time "$SILENCE_SECONDS" -o /dev/null "$1"; then limit=8; fi
+    within "$limit" "${@:2}"
+}
+
+# with_retries COMMAND...: runs npm or Maven, which can wait an hour for a download that has stalled. Their caches keep what has
+# arrived, and each try has twice the time, so a slow network gets there, too. Cargo, rustup and apt notice a stall by themselves.
+with_retries() {
+    local seconds=${CRASHPOINT_DOWNLOAD_SECONDS:-90} factor status
+    [[ $seconds =~ ^[1-9][0-9]*$ ]] || fail "CRASHPOINT_DOWNLOAD_SECONDS is '$seconds'. Please give a number of seconds, such as 90."
+    for factor in 1 2 4; do
+        status=0
+        within $((seconds * factor)) "$@" >&2 || status=$?
+        [ "$status" = "$OUT_OF_TIME" ] || return "$status"
+    done
+    fail "$1 did not finish in three tries. Please check the network; if it is only slow, raise CRASHPOINT_DOWNLOAD_SECONDS (now $seconds)."
 }
 
 from_binstall() {

@@ -89,6 +89,7 @@ async function machine(context, programs, host) {
   });
   const address = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}`;
   const env = { HOME: home, PATH: bin, CRASHPOINT_TOOLS: tools, CRASHPOINT_RELEASES: address, CONDA_CHANNEL_ALIAS: address };
+  env.CRASHPOINT_DOWNLOAD_SECONDS = '2';
   /** @type {(words?: string[]) => Promise<{ failed: boolean, log: string, sources: string[] }>} */
   const setUp = (words = ['page']) => new Promise((resolve) => execFile('tools/setup', words, { env }, (error, _, log) => {
     resolve({ failed: Boolean(error), log, sources: [...log.matchAll(/installed from (.*) in \d+ s/g)].map(([, source]) => source) });
@@ -154,3 +155,33 @@ test('if no source has a tool, set-up fails and leaves nothing', async (context)
   assert.match(log, /could not install trunk/);
   assert.ok(!existsSync(join(tools, `trunk-${TRUNK}`)));
 });
+
+/** Returns a mock that writes a part of its download into the folder, and then stalls, in so many of its first calls. */
+const stalling = (calls, folder) => `folder=${folder}; mkdir -p "$folder"; echo >>"$HOME/calls"
+  if [ "$(grep -c '' "$HOME/calls")" -le ${calls} ]; then exec sleep 100 >"$folder/part"; fi
+  : >"$folder/whole"`;
+const DOWNLOADS = [
+  ['binaryen', 'npm', '$(after --prefix "$@")/node_modules/binaryen'],
+  ['java', 'mvn', '${!#}; folder=${folder#*=}'],
+];
+
+for (const [job, program, folder] of DOWNLOADS) {
+  const programs = (calls) => ({ node: 'echo 20', npm: 'echo 10', java: '', javac: '', [program]: `[ "$1" != --version ] || exit 0\n${stalling(calls, folder)}` });
+
+  test(`${program} starts again if its download stalls`, { timeout: 60_000 }, async (context) => {
+    const { setUp, tools } = await machine(context, programs(1), EMPTY_HOST);
+    const { failed, log } = await setUp([job]);
+    assert.deepEqual([failed, log.match(/no result after \d+ s/g)], [false, ['no result after 2 s']], log);
+    assert.equal(shell(`find '${tools}' -name whole -not -path '*.new/*' | wc -l`), '1');
+    assert.equal((await setUp([job])).log, '', 'a second run does nothing');
+  });
+
+  test(`${program} is given up after three stalls, and its part does not count as installed`, { timeout: 60_000 }, async (context) => {
+    const { setUp } = await machine(context, programs(3), EMPTY_HOST);
+    const { failed, log } = await setUp([job]);
+    assert.deepEqual([failed, log.match(/(?<=no result after )\d+/g)], [true, ['2', '4', '8']], log);
+    assert.match(log, /did not finish in three tries.*CRASHPOINT_DOWNLOAD_SECONDS/);
+    const next = await setUp([job]);
+    assert.deepEqual([next.failed, next.log.startsWith('setup: installing')], [false, true], next.log);
+  });
+}
