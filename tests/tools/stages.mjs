@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
 
-/** The stage `waits` ends only after `signals` has started. */
+/** The stage `waits` ends only after `signals` has started. `hangs` has the run ended from outside, as a time limit would. */
 const MAKE = `#!/bin/sh
 echo "output of $2"
 case $2 in
@@ -15,6 +15,7 @@ case $2 in
   leaves) echo 'skipped: no NATS'; echo 'skipped: no RabbitMQ' ;;
   disagrees) echo 'setup: not found: nats-server.'; echo 'skipped: no NATS'; echo 'make: *** [Makefile:9: conformance] Error 1'; exit 2 ;;
   breaks) echo 'npm error'; echo 'make: *** [Makefile:9: tools-lint] Error 1'; exit 2 ;;
+  hangs) echo 'downloading'; kill -TERM "$(cat "$0.pid")"; sleep 50 ;;
   signals) touch "$0.signal" ;;
   waits) until [ -e "$0.signal" ]; do sleep 0.1; done ;;
 esac`;
@@ -28,7 +29,8 @@ function runWith(variables, phases) {
   const folder = mkdtempSync(join(tmpdir(), 'crashpoint-'));
   writeFileSync(join(folder, 'make'), MAKE, { mode: 0o755 });
   const env = { ...process.env, MAKE: join(folder, 'make'), STAGE_LOGS: join(folder, 'logs'), CI: '', ...variables };
-  const { status, stdout } = spawnSync('tools/stages', phases, { env, encoding: 'utf8', timeout: 60_000 });
+  const script = `echo $$ >'${folder}/make.pid'; exec tools/stages "$@"`;
+  const { status, stdout } = spawnSync('bash', ['-c', script, 'bash', ...phases], { env, encoding: 'utf8', timeout: 60_000 });
   rmSync(folder, { recursive: true });
   return { status, stdout, rows: [...stdout.matchAll(/^(\w+) +\d+:\d\d {2}(\w+)$/gm)].map(([, stage, result]) => `${stage} ${result}`) };
 }
@@ -49,6 +51,12 @@ for (const phase of ['fails next', 'fails next | other', 'other | fails next']) 
     assert.deepEqual(rows.filter((row) => row !== 'other passed'), ['fails FAILED']);
   });
 }
+
+test('an interrupted run names the stage that had not ended, with its last lines', () => {
+  const { status, stdout } = run('first', 'hangs next');
+  assert.equal(status, 130);
+  assert.equal(stdout.slice(stdout.search(/== \w+ was interrupted/)), '== hangs was interrupted. Its last lines:\noutput of hangs\ndownloading\n');
+});
 
 const MISSING = 'lacks (not found: chromium. Please install it.); leaves (no NATS, no RabbitMQ)';
 
