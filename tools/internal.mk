@@ -148,8 +148,8 @@ wasm-optimised: RELEASE := 1
 wasm-optimised: wasm
 
 # All browser tests, on the optimised module.
-browser-optimised: tools-browser build-program build-optimised-page
-	CRASHPOINT_DIST=$(OPTIMISED_PAGE) $(EXTERNAL_TEST) browser
+browser-optimised:
+	@$(MAKE) --no-print-directory test-browser RELEASE=1
 
 # The page in two parts on a slow or broken network, and its service worker.
 loading: tools-release build-optimised-page
