@@ -55,6 +55,30 @@ fn a_cure_keeps_the_value() {
 }
 
 #[test]
+fn a_bare_column_of_the_cause_is_not_taken_for_a_text() {
+    let text = |condition: &str| {
+        format!(
+            "scenario s\ndatabase d\n  table orders (id text primary key)\n  table inbox (message text, state text)\noutside mail (id text)\n\
+             service Shop on d\n  start\n    insert into orders (id) values ('a')\n\
+             promise one mail for each d.orders matching effect.id = cause.id\n  waiting in d.inbox where {condition}\n"
+        )
+    };
+    for (written, meant) in [
+        ("message = id", "message = cause.id"),
+        (
+            "state = 'new'\n    and message = id",
+            "state = 'new'\n    and message = cause.id",
+        ),
+        (
+            "message = cause.id and state = fresh_one",
+            "message = cause.id and state = 'fresh_one'",
+        ),
+    ] {
+        assert_eq!(cured(&text(written)), Some(text(meant)));
+    }
+}
+
+#[test]
 fn a_name_with_dots_stays_and_a_use_in_another_spelling_is_cured() {
     let text = |declared: &str, used: &str| {
         format!(

@@ -35,17 +35,10 @@ pub fn rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
             }];
         }
         Problem::NoRow(name) => {
-            let writes = |row: &str| write(place.clone(), format!("{row}.{name}"));
-            let mut rows: Vec<&str> = vec!["effect", "cause"];
-            rows.retain(|row| context.is_clean(&writes(row)));
-            // If both rows have the column, it is the row that the line does not name yet.
-            if rows.len() > 1 {
-                rows.retain(|row| !context.tokens().iter().any(|token| token.is_word(row)));
-            }
-            let rows = rows.first().filter(|_| rows.len() == 1).map(|row| writes(row));
+            let fix = column_of_promise(context, name).map(|column| write(place, column));
             return vec![Correction {
                 is_guess: true,
-                ..Correction::edit(rows)
+                ..Correction::edit(fix)
             }];
         }
         Problem::ReturnOutsideHandler | Problem::BreakOutsideLoop => {
@@ -67,6 +60,20 @@ pub fn syntax_rule(context: &ErrorContext<'_, '_>) -> Vec<Correction> {
         _ => None,
     };
     advice.into_iter().collect()
+}
+
+/// Returns `effect.NAME` or `cause.NAME`, whichever compiles in place of the bare name.
+fn column_of_promise(context: &ErrorContext<'_, '_>, name: &str) -> Option<String> {
+    let mut rows = vec!["effect", "cause"];
+    rows.retain(|row| context.is_clean(&write(context.place(), format!("{row}.{name}"))));
+    // If both rows have the column, it is the row that the line does not name yet.
+    if rows.len() > 1 {
+        rows.retain(|row| !context.tokens().iter().any(|token| token.is_word(row)));
+    }
+    match rows[..] {
+        [row] => Some(format!("{row}.{name}")),
+        _ => None,
+    }
 }
 
 /// A name without a similar one.
@@ -127,9 +134,8 @@ fn unknown(context: &ErrorContext<'_, '_>, thing: NameKind, text: &str) -> Optio
         return Some(context.guess_instead(place, constant));
     }
     // `waiting in inbox where message_id = id`
-    let of_cause = format!("cause.{text}");
-    if is_compared && has("waiting") && context.is_clean(&write(place.clone(), of_cause.clone())) {
-        return Some(context.guess_instead(place, &of_cause));
+    if is_compared && let Some(column) = column_of_promise(context, text) {
+        return Some(context.guess_instead(place, &column));
     }
     // A text without quotes, or in double ones.
     let is_text = matches!(found.kind, TokenKind::Quoted(_)) || (is_compared && !super::among(next, ". ("));
