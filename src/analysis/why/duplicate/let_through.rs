@@ -125,8 +125,9 @@ impl<'s> Fork<'_, 's> {
         let (trace, (looked, row)) = (self.trace, self.shared_row(attempts)?);
         let mut writes = trace.writes_of(row, &trace.columns_of_condition(looked, row), looked);
         let (last, mark) = (writes.next()?, writes.next()?.event?);
-        let is_storer = trace.is_same_step(last.event?, trace.inserter(row)?);
-        Some(last).filter(|_| is_storer && attempts.first.steps.contains(&mark))
+        let (again, stored, own) = (last.event?, trace.inserter(row)?, &attempts.first.steps);
+        let is_mark = own.contains(&mark) && !trace.is_same_step(mark, stored);
+        Some(last).filter(|_| is_mark && trace.is_same_step(again, stored) && !own.contains(&again))
     }
 
     /// Why the second attempt got its message or call. `None` for a poller, which only needs to find the row.
