@@ -196,3 +196,47 @@ fn repair_tells_unchecked_crash_points_from_broken_ones() {
     let (_, out) = command(&["repair"], &text("../public-reports/120"));
     assert!(out.contains("the text's own run is “Duplicate”"), "{out}");
 }
+
+#[test]
+fn an_upsert_of_the_same_batch_is_not_blamed_for_the_redelivery() {
+    let (_, said) = command(&["run"], &text("upserts-in-one-batch"));
+    assert!(said.contains("why: Meter crashed after the commit"), "{said}");
+    assert!(!said.contains("set units"), "{said}");
+}
+
+#[test]
+fn an_inbox_stores_no_amount() {
+    let with_id = text("upserts-in-one-batch");
+    let without = with_id
+        .replace("request_id = 'r1', ", "")
+        .replace("request_id = 'r2', ", "");
+    let has_inbox = |text: &str| offers(text).iter().any(|offer| offer.edits.contains(&"inbox"));
+    assert_eq!([has_inbox(&with_id), has_inbox(&without)], [true, false]);
+}
+
+#[test]
+fn a_longer_wait_is_offered_for_a_slow_reply_and_not_for_a_lost_one() {
+    let lost = text("timeout-taken-for-decline");
+    let slow = lost
+        .replace("lose reply Saga.call-bank.1\n", "")
+        .replace("takes 2s", "takes 8s");
+    let has_number = |text: &str| offers(text).iter().any(|offer| offer.edits == ["number"]);
+    assert_eq!([has_number(&slow), has_number(&lost)], [true, false]);
+}
+
+#[test]
+fn a_new_key_for_each_try_becomes_that_of_the_promised_item() {
+    let in_variable = text("new-key-for-each-try");
+    let inline = in_variable
+        .replace("    k = fresh('idem')\n", "")
+        .replace("idem_key = k", "idem_key = fresh('idem')");
+    for text in [in_variable, inline] {
+        let first = offers(&text).into_iter().next().expect("an offer");
+        assert_eq!(first.edits, ["stable-key"]);
+        assert!(
+            first.after.holding == first.after.points && first.text.contains("= 'idem' || '-' || m.refund_id"),
+            "{}",
+            first.text
+        );
+    }
+}

@@ -4,14 +4,15 @@ use super::reading::{
     action, all_borders, assignments, does, is_about, is_inline, is_of_broker, leaves_pass, main_path, mentions, sends,
     table, transaction_at, writes,
 };
-use super::table::inbox::INBOX_INSERT;
-use crate::language::outline::{Block, Outline, Words};
+use super::table::inbox::{INBOX_INSERT, is_message_id, stored_field};
+use crate::language::outline::{Block, Outline, Word, Words};
 
 /// Counts the places of a trigger that have a shape.
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 5] = [
+const HAZARDS: [Shape; 6] = [
+    amounts_as_ids,
     uncommitted_branches,
     publishes_before_commit,
     publishes_before_state,
@@ -54,6 +55,28 @@ fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
         }
     }
     found
+}
+
+/// Inboxes that store a field which is added or subtracted. Two different messages often have the same amount.
+fn amounts_as_ids(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let lines = trigger.descendants();
+    let is_term = |field: &str| {
+        let has_term = |line: &&Block<'_>| {
+            // `total + :m.amount` becomes `total + amount`.
+            let mut words = Vec::from_iter(line.words.iter().filter(|word| !word.is(":")));
+            while let Some(dot) = words.iter().position(|word| word.is(".")) {
+                words.drain(dot.saturating_sub(1)..=dot);
+            }
+            let is_sign = |word: &Word<'_>| ["+", "-", "+=", "-="].iter().any(|sign| word.is(sign));
+            let mut pairs = words.windows(2);
+            pairs.any(|two| is_sign(two[0]) && two[1].is(field) || two[0].is(field) && is_sign(two[1]))
+        };
+        lines.iter().any(has_term)
+    };
+    let is_it = |line: &&&Block<'_>| {
+        stored_field(&outline.code(&line.words)).is_some_and(|field| !is_message_id(field) && is_term(field))
+    };
+    lines.iter().filter(is_it).count()
 }
 
 /// Handlers that go on after a failed write within a transaction. PostgreSQL refuses the rest of that transaction.

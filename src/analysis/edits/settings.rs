@@ -2,7 +2,7 @@
 
 use crate::analysis::bound::{NumberKind, all_numbers};
 use crate::analysis::translated::Translated;
-use crate::model::program::Scenario;
+use crate::model::program::{FaultKind, Scenario};
 
 /// Limit of numbers that are varied. The most relevant ones are taken.
 const NUMBERS_MAX: usize = 4;
@@ -30,6 +30,8 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
             .nth(line as usize - 1)
             .is_some_and(|own| own.trim_start().starts_with("at "))
     };
+    let mut faults = scenario.faults.iter().map(|line| line.fault.kind());
+    let has_loss = faults.any(|kind| matches!(kind, FaultKind::LoseRequest | FaultKind::LoseReply));
     for number in numbers
         .iter()
         .filter(|number| is_set(number.kind) && !(number.kind == NumberKind::Every && is_input(number.line)))
@@ -39,6 +41,8 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
         let may_cure = |value: &i64| match number.kind {
             NumberKind::Every => Some(*value) < number.value,
             NumberKind::Lease => number.value.is_some_and(|own| *value > own),
+            // No wait brings back what is lost. A longer one only lets a lease or another timer end first.
+            NumberKind::Within if has_loss && Some(*value) > number.value => false,
             // A time limit behind the end of the run only hides what follows it.
             NumberKind::Within => scenario.program.until.is_none_or(|until| *value < until),
             kind => !kind.is_count() || Some(*value) > number.value,

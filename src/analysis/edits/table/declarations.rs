@@ -1,7 +1,8 @@
 //! Edits that change a few words of a declaration or of a request.
 
-use super::super::reading::{action, counted_columns, does, exits, main_path, table, writes};
-use super::editable::Editable;
+use super::super::reading::{action, counted_columns, does, exits, main_path, table, variable, writes};
+use super::editable::{Editable, name_before_columns};
+use super::messages::field;
 use super::promises::takes_no_key;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
 use crate::model::program::product::{self, Clause};
@@ -123,6 +124,18 @@ pub fn with_key(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Optio
     if takes_no_key(party.name()) || !outside.record.uniques.is_empty() {
         return None;
     }
+    let columns = party.words.inside().unwrap_or_default().items();
+    let keys = identifying_columns(editable, index, party);
+    let names: Vec<&str> = keys.iter().map(|column| column[0].text).collect();
+    match (&*keys, columns.last()) {
+        ([key], _) => Some(editable.appended(key, " unique")),
+        ([_, ..], Some(last)) => Some(editable.appended(last, &format!(", unique ({})", names.join(", ")))),
+        _ => None,
+    }
+}
+
+/// The columns of the outside party at this index by which a promise finds its calls.
+fn identifying_columns<'p>(editable: &Editable<'_>, index: u16, party: &'p Block<'p>) -> Vec<&'p [Word<'p>]> {
     let is_about_it = |promise: &&Block<'_>| {
         let mut compiled = editable.scenario.promises.iter();
         compiled.any(|other| other.line == promise.line && other.relations().get(1) == Some(&Relation::Outside(index)))
@@ -133,16 +146,10 @@ pub fn with_key(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Optio
         let field = format!("effect . {}", column[0].text);
         promises.iter().any(|promise| promise.words.has(&field))
     };
-    let keys: Vec<&[Word<'_>]> = columns.iter().copied().filter(identifies).collect();
-    let names: Vec<&str> = keys.iter().map(|column| column[0].text).collect();
-    match (&*keys, columns.last()) {
-        ([key], _) => Some(editable.appended(key, " unique")),
-        ([_, ..], Some(last)) => Some(editable.appended(last, &format!(", unique ({})", names.join(", ")))),
-        _ => None,
-    }
+    columns.into_iter().filter(identifies).collect()
 }
 
-/// A repeated attempt has the key of the first one: the id of the message or row, or a key that is made before the attempts.
+/// A repeated attempt has the key of the first one: the id of the message or row, what a promise finds the call by, or a key that is made before the attempts.
 pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for block in editable.service_blocks() {
@@ -152,6 +159,12 @@ pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
             let at = editable.lines(block).start;
             let first = editable.new_lines(at, at, &editable.code(&made.words));
             changes.push(vec![first, (editable.lines(made), String::new())]);
+        }
+    }
+    for (index, party) in (0..).zip(editable.declared("outside")) {
+        let columns = identifying_columns(editable, index, party);
+        for trigger in editable.declared("service").flat_map(|service| &service.children) {
+            changes.extend(promised_fields_for_fresh(editable, trigger, party, &columns).map(|splice| vec![splice]));
         }
     }
     editable.texts(changes)
@@ -165,6 +178,46 @@ fn known_id_for_fresh(editable: &Editable<'_>, words: &[Word<'_>]) -> Option<Spl
     let start = field.start.checked_sub(1)?;
     let colon = start.checked_sub(1).filter(|before| words[*before].is(":"));
     Some((call.span(), editable.code(&words[colon.unwrap_or(start)..field.end])))
+}
+
+/// Replaces the `fresh(…)` that a call sends as its unique key, directly or in a variable, by the call's values for these columns.
+fn promised_fields_for_fresh(
+    editable: &Editable<'_>,
+    trigger: &Block<'_>,
+    party: &Block<'_>,
+    columns: &[&[Word<'_>]],
+) -> Option<Splice> {
+    let lines = trigger.descendants();
+    let mut calls = lines
+        .iter()
+        .filter(|line| does(line, &["call"]))
+        .map(|line| action(line));
+    let fields = calls
+        .find(|call| name_before_columns(call) == Some(party.name()))?
+        .inside()?;
+    let declared = party.words.inside()?.items();
+    let key = field(fields, declared.iter().find(|column| column.has("unique"))?[0].text)?;
+    let made = match key {
+        [name] => lines
+            .iter()
+            .find(|line| variable(line) == Some(name.text))?
+            .words
+            .behind("=")?,
+        _ => key,
+    };
+    let values = columns
+        .iter()
+        .map(|column| Some(editable.code(field(fields, column[0].text)?)));
+    let values: Vec<String> = values.collect::<Option<_>>()?;
+    // The prefix keeps the key apart from those of other calls for the same item.
+    let prefix = editable.code(made.inside().filter(|inside| made.len() == inside.len() + 3)?);
+    let is_new_key = made.begins("fresh (") && !values.is_empty() && !values.contains(&editable.code(key));
+    is_new_key.then(|| {
+        (
+            made.span(),
+            format!("{prefix} || '-' || {}", values.join(" || '-' || ")),
+        )
+    })
 }
 
 /// The service waits until the broker has the message.

@@ -24,7 +24,8 @@ fn publishes<'e>(editable: &'e Editable<'e>, queue: &str) -> Vec<&'e [Word<'e>]>
         .collect()
 }
 
-fn field<'w>(fields: &'w [Word<'w>], name: &str) -> Option<&'w [Word<'w>]> {
+/// The value of a field of a message or a call.
+pub(super) fn field<'w>(fields: &'w [Word<'w>], name: &str) -> Option<&'w [Word<'w>]> {
     fields.items().into_iter().find(|item| item[0].is(name))?.get(2..)
 }
 
