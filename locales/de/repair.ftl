@@ -134,7 +134,7 @@ assumes-client = { $rule ->
 }
 assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.
 
-offer-weaker-promise = Alle Absturzstellen halten nur, weil das schwächere Versprechen einen Fehler zulässt.
+offer-weaker-promise = Der Entwurf hält nur, weil das schwächere Versprechen einen Fehler zulässt.
 offer-holds-without-crash = Ohne Absturz wird jetzt kein Versprechen gebrochen.
 offer-points-fail = { $points ->
     [one] 1 Absturzstelle führt

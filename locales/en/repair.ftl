@@ -140,7 +140,7 @@ assumes-client = { $rule ->
 }
 assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.
 
-offer-weaker-promise = All crash points hold only because the weaker promise accepts a failure.
+offer-weaker-promise = The design holds only because the weaker promise accepts a failure.
 offer-holds-without-crash = Without a crash no promise is broken now.
 # Arguments: $points, $verdict
 offer-points-fail = { $points ->

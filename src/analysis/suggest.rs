@@ -201,7 +201,7 @@ fn waiting(
     let sets = holders.filter_map(|holder| {
         let open: Option<Expr> = match holder {
             Relation::Table { .. } => open_condition(program, world, holder)?,
-            Relation::Queue(_) if flow.is_received(holder) => None,
+            Relation::Queue(_) if flow.blocks.passes_on(holder, effect) => None,
             _ => return None,
         };
         let condition = flow.holds(holder, cause, key)?.condition(OWN);

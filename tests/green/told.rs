@@ -240,3 +240,37 @@ fn a_new_key_for_each_try_becomes_that_of_the_promised_item() {
         );
     }
 }
+
+#[test]
+fn no_transaction_is_offered_whose_rollback_repeats_a_count_in_another_database() {
+    let all = offers(&text("delta-zeroed-first"));
+    assert!(
+        all.iter().all(|offer| !offer.text.contains("begin on redis")),
+        "{all:?}"
+    );
+}
+
+#[test]
+fn a_cause_or_a_suggestion_names_only_what_has_to_do_with_the_item() {
+    for (name, said, wrong) in [
+        ("batch-complete-too-early", "Parent was paused", "still working with it"),
+        (
+            "failed-refund-made-again",
+            "Merchant failed at the call",
+            "Cron processed it",
+        ),
+        (
+            "credit-without-reference",
+            "effect.wallet = cause.wallet",
+            "effect.wallet = cause.id",
+        ),
+        (
+            "stock-given-back-untaken",
+            "promise one bus.placed for each",
+            "waiting in",
+        ),
+    ] {
+        let (_, found) = command(&["run"], &text(name));
+        assert!(found.contains(said) && !found.contains(wrong), "{name}: {found}");
+    }
+}

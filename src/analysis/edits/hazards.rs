@@ -1,9 +1,10 @@
 //! Shapes of code that fail with other data or timing than those of the text, so that no check of that text shows it.
 
 use super::reading::{
-    action, all_borders, assignments, does, is_about, is_inline, is_of_broker, leaves_pass, main_path, mentions, sends,
-    table, transaction_at, writes,
+    action, all_borders, assignments, borders, counted_columns, does, is_about, is_inline, is_of_broker, leaves_pass,
+    main_path, mentions, sends, table, transaction_at, writes,
 };
+use super::table::editable::tables;
 use super::table::inbox::{INBOX_INSERT, is_message_id, stored_field};
 use crate::language::outline::{Block, Outline, Word, Words};
 
@@ -11,7 +12,8 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 6] = [
+const HAZARDS: [Shape; 7] = [
+    counts_beside_transaction,
     amounts_as_ids,
     uncommitted_branches,
     publishes_before_commit,
@@ -55,6 +57,19 @@ fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
         }
     }
     found
+}
+
+/// Updates that count in one database while a transaction of another is open. Its rollback leaves the count, and the next try adds again.
+fn counts_beside_transaction(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let is_beside = |line: &&Block<'_>| {
+        let mut others = outline.declared("database").filter(|own| {
+            let is_named = |begin: &Block<'_>| action(begin).has("on");
+            transaction_at(&borders(trigger, own), line.line).is_some_and(is_named)
+        });
+        let counts = writes(line) && counted_columns(&line.words).iter().any(Option::is_some);
+        counts && others.any(|own| tables(own).all(|(name, _)| table(action(line)) != Some(name)))
+    };
+    trigger.descendants().into_iter().filter(is_beside).count()
 }
 
 /// Inboxes that store a field which is added or subtracted. Two different messages often have the same amount.

@@ -22,6 +22,9 @@ pub(super) struct Blocks {
     pub read: BTreeSet<Relation>,
     /// Relations that only requests from outside write.
     pub requested: BTreeSet<Relation>,
+    /// What the readers of a relation write.
+    by_readers: BTreeMap<Relation, BTreeSet<Relation>>,
+    /// That, and what is written together with it.
     later: BTreeMap<Relation, BTreeSet<Relation>>,
 }
 
@@ -50,7 +53,7 @@ impl Blocks {
         }
         let mut later: BTreeMap<Relation, BTreeSet<Relation>> = BTreeMap::new();
         for block in blocks.values() {
-            for relation in block.reads.iter().chain(&block.writes) {
+            for relation in &block.reads {
                 later.entry(*relation).or_default().extend(&block.writes);
             }
         }
@@ -67,6 +70,12 @@ impl Blocks {
                     .extend(of_service().flat_map(|block| &block.writes));
             }
         }
+        let by_readers = later.clone();
+        for block in blocks.values() {
+            for relation in &block.writes {
+                later.entry(*relation).or_default().extend(&block.writes);
+            }
+        }
         let written_by = |is_request: bool| {
             let blocks = blocks.values().filter(move |block| block.is_request == is_request);
             blocks
@@ -76,6 +85,7 @@ impl Blocks {
         Blocks {
             read: blocks.values().flat_map(|block| block.reads.iter().copied()).inserted(),
             requested: &written_by(true) - &written_by(false),
+            by_readers,
             later,
         }
     }
@@ -84,6 +94,12 @@ impl Blocks {
     pub fn are_together(&self, one: Relation, other: Relation) -> bool {
         let writes_after = |one, other| self.later.get(&one).is_some_and(|later| later.contains(&other));
         writes_after(one, other) && writes_after(other, one)
+    }
+
+    /// Returns true if the receiver of a queue can bring about the effect.
+    pub fn passes_on(&self, queue: Relation, effect: Relation) -> bool {
+        let mut written = self.by_readers.get(&queue).into_iter().flatten();
+        written.any(|next| *next == effect || self.leads(*next, effect))
     }
 
     /// Returns true if a row of `cause` can bring about one of `effect`, perhaps by way of others.

@@ -164,9 +164,12 @@ impl KeyPart {
     fn names(&self, effects: &Observed, causes: &Observed) -> u32 {
         let is_same = self.effect == self.cause;
         let is_named_after = causes.is_named_by(&self.effect);
+        // A serial number is 1 by chance, so `wallet` is the cause's `wallet`, and not its `id`.
+        let has_namesake = |row: &ObservedRow| !is_same && row.row.get(&self.effect).is_some();
+        let is_chance = causes.is_numbered(&self.cause) && causes.rows.first().is_some_and(has_namesake);
         u32::from(is_same)
             + 2 * u32::from(is_named_after)
-            + 2 * u32::from(causes.is_key(&self.cause))
+            + 2 * u32::from(causes.is_key(&self.cause) && !is_chance)
             + u32::from(effects.is_key(&self.effect) && is_same)
     }
 }

@@ -234,10 +234,7 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
     // A pass that only changes the row has released it for the next one.
     let (released, work) = match (work, later.find_map(|(_, other, work)| work.filter(|_| other == row))) {
         (None, Some(work)) if trace.changes_row(look, row) => (look, work),
-        _ => {
-            let work = work.or(Some(look).filter(|look| trace.changes_row(*look, row)))?;
-            return say!(trace, [work] => survived_row_still_open(place(table), who(work)));
-        }
+        _ => return work.and_then(|work| say!(trace, [work] => survived_row_still_open(place(table), who(work)))),
     };
     let write = trace.last_write(row, &[], trace.took_effect_at(released) + 1)?;
     say!(trace, [released, work] => survived_row_released(who(work), write(&write)))

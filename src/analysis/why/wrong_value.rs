@@ -16,6 +16,7 @@ use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::value::Value;
+use crate::engine::simulation::Pass;
 use crate::engine::simulation::{BranchRead, PassOutcome};
 use crate::model::program::PromiseKind;
 use crate::model::sql::Statement;
@@ -146,7 +147,8 @@ pub(super) fn changed_at_work(case: &Case<'_, '_>) -> Option<Reason> {
     let mut changes = steps.flat_map(|by| trace.changed(by).map(move |row| (by, row)));
     let (by, holder, table) = changes.find_map(|(by, row)| {
         let claim = trace.commit_before(row, by)?;
-        let holder = trace.pass_at(claim).filter(|pass| pass.outlasts(by))?;
+        let has_row = |pass: &&Pass| pass.outlasts(by) && pass.has_step(|id| trace.finds(id, row));
+        let holder = trace.pass_at(claim).filter(has_row)?;
         (!trace.is_same_service(holder.instance, trace.who(by)?)).then_some((by, claim, row.relation))
     })?;
     say!(trace, [by, holder] => why_changed_at_work(who(holder), place(table), who(by)))
