@@ -69,7 +69,8 @@ fn single_faults(scenario: &Scenario) -> Vec<Fault> {
 fn occurs(finding: &Finding, findings: &[Finding]) -> bool {
     let is_same = |other: &Finding| {
         let is_same_shape = match (&finding.details, &other.details) {
-            (FindingDetails::Values { .. }, _) => finding.details == other.details,
+            // The promised value can be a count, which a fault changes, too.
+            (FindingDetails::Values { found, .. }, FindingDetails::Values { found: again, .. }) => found == again,
             (FindingDetails::Pairing { cause, .. }, FindingDetails::Pairing { cause: again, .. }) => {
                 cause.is_some() == again.is_some()
             }
@@ -86,6 +87,8 @@ fn occurs(finding: &Finding, findings: &[Finding]) -> bool {
 struct Design {
     findings: Vec<Finding>,
     said: String,
+    /// The run was stopped at the limit, so its findings may be unfinished work.
+    is_cut: bool,
 }
 
 impl Design {
@@ -98,6 +101,7 @@ impl Design {
             .map(|finding| explainer.why(finding).conclusion(&scenario.program, Language::En));
         Design {
             said: said.collect(),
+            is_cut: trace.events.len() >= EVENTS_MAX as usize,
             findings,
         }
     }
@@ -199,6 +203,7 @@ fn false_claim(scenario: &Scenario, design: &Design, faults: &[Fault]) -> Option
         None if said.contains("Nothing failed") => "denies the fault",
         None if said.contains("rolled back") && !has_open_transaction(&trace) => "invents a rollback",
         None => return None,
+        Some(_) if design.is_cut && said.contains("too long to find out") => return None,
         Some(worst) => {
             let named = services_named(&said, &scenario.program);
             let is_design = occurs(worst, &design.findings);
