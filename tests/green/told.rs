@@ -274,3 +274,34 @@ fn a_cause_or_a_suggestion_names_only_what_has_to_do_with_the_item() {
         assert!(found.contains(said) && !found.contains(wrong), "{name}: {found}");
     }
 }
+
+#[test]
+fn an_inbox_commits_also_if_the_branch_with_the_work_is_skipped() {
+    let all = offers(&text("commit-inside-branch"));
+    let inbox = all.iter().find(|offer| offer.edits == ["inbox"]).expect("an inbox");
+    let second = "  at 9s publish hooks (id = 'evt-2', topup = 't1')\nservice Api";
+    let logged = "promise one app.hooklog for each stripe.hooks matching effect.event = cause.id\n";
+    let (status, said) = command(&["run"], &(inbox.text.replace("service Api", second) + logged));
+    assert_eq!(status, 0, "{said}");
+}
+
+#[test]
+fn a_stable_key_keeps_two_requests_about_one_order_apart() {
+    let first = offers(&text("refund-with-request-id"))
+        .into_iter()
+        .next()
+        .expect("an offer");
+    assert!(
+        first.text.contains("key = 'rf' || '-' || m.order_id || '-' || m.id"),
+        "{}",
+        first.text
+    );
+}
+
+#[test]
+fn a_promise_that_excuses_interrupted_work_is_not_called_impossible() {
+    let excused = text("interrupted-job-excused");
+    let strict = excused.split("  unless").next().expect("a promise");
+    let says_so = |text: &str| command(&["repair"], text).1.contains("Nothing can give exactly once");
+    assert_eq!([says_so(strict), says_so(&excused)], [true, false]);
+}

@@ -12,7 +12,8 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 7] = [
+const HAZARDS: [Shape; 8] = [
+    commits_only_in_branches,
     counts_beside_transaction,
     amounts_as_ids,
     uncommitted_branches,
@@ -57,6 +58,15 @@ fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
         }
     }
     found
+}
+
+/// Blocks that begin a transaction and leave its commit to a branch. A pass that skips the branch loses all its writes.
+fn commits_only_in_branches(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let has = |owner: &Block<'_>, verb| owner.children.iter().any(|line| does(line, &[verb]));
+    let owners = trigger.descendants().into_iter();
+    owners
+        .filter(|owner| has(owner, "begin") && !has(owner, "commit"))
+        .count()
 }
 
 /// Updates that count in one database while a transaction of another is open. Its rollback leaves the count, and the next try adds again.

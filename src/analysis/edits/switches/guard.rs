@@ -175,8 +175,13 @@ impl<'d> Guard<'d> {
         for border in inner {
             splices.push((self.statement(border)?.lines.clone(), String::new()));
         }
+        let outer = around(body, last)?;
+        let is_in_branch =
+            |border: &&&Block<'_>| border.line > last.line && outer.lines.contains(&border.words.span().start);
         if transaction_at(&borders, last.line).is_none() {
-            splices.push(self.closed(around(body, last)?, last, &span)?);
+            splices.push(self.closed(outer, last, &span)?);
+        } else if let Some(commit) = borders.iter().find(is_in_branch) {
+            splices.extend(self.moved_behind(outer, commit)?);
         }
         let joining =
             statements(self.place.bodies).filter(|statement| (first.line..=last.line).contains(&statement.block.line));
@@ -184,6 +189,17 @@ impl<'d> Guard<'d> {
             splices.extend(statement.handlers.iter().filter_map(|handler| self.committed(handler)));
         }
         Some(self.editable.spliced(splices))
+    }
+
+    /// Moves the `commit` that ends a branch behind it, because a pass that skips the branch must commit, too.
+    fn moved_behind(&self, branch: &Statement<'_>, commit: &Block<'_>) -> Option<[Splice; 2]> {
+        let is_last =
+            |own: &&Statement<'_>| own.lines.end == branch.lines.end && own.handlers.is_empty() && !is_inline(commit);
+        let lines = self.statement(commit).filter(is_last)?.lines.clone();
+        let behind = self
+            .editable
+            .new_lines(lines.end, branch.lines.start, &self.editable.code(action(commit)));
+        Some([(lines, String::new()), behind])
     }
 
     /// Adds `commit` to an error handler that writes and exits. Before the join, that write was autocommitted.

@@ -2,6 +2,7 @@
 
 use super::super::reading::{action, counted_columns, does, exits, main_path, table, variable, writes};
 use super::editable::{Editable, name_before_columns};
+use super::inbox::{identity, is_message_id};
 use super::messages::field;
 use super::promises::takes_no_key;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
@@ -164,7 +165,16 @@ pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
     for (index, party) in (0..).zip(editable.declared("outside")) {
         let columns = identifying_columns(editable, index, party);
         for trigger in editable.declared("service").flat_map(|service| &service.children) {
-            changes.extend(promised_fields_for_fresh(editable, trigger, party, &columns).map(|splice| vec![splice]));
+            let Some((made, key)) = promised_fields_for_fresh(editable, trigger, party, &columns) else {
+                continue;
+            };
+            // Two messages about one item can be two requests, so the id of the message is tried first.
+            let with_id = message_id(editable, trigger).filter(|id| !key.contains(id));
+            let keys = with_id
+                .map(|id| format!("{key} || '-' || {id}"))
+                .into_iter()
+                .chain([key]);
+            changes.extend(keys.map(|key| vec![(made.clone(), key)]));
         }
     }
     editable.texts(changes)
@@ -178,6 +188,17 @@ fn known_id_for_fresh(editable: &Editable<'_>, words: &[Word<'_>]) -> Option<Spl
     let start = field.start.checked_sub(1)?;
     let colon = start.checked_sub(1).filter(|before| words[*before].is(":"));
     Some((call.span(), editable.code(&words[colon.unwrap_or(start)..field.end])))
+}
+
+/// `m.id` within `receive … as m`, if the message has an id.
+fn message_id(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
+    let bodies = editable.bodies();
+    let (queue, message) = bodies
+        .iter()
+        .find(|body| body.trigger.line == trigger.line)?
+        .message()?;
+    let id = identity(&editable.scenario.program, queue);
+    is_message_id(id).then(|| format!("{message}.{id}"))
 }
 
 /// Replaces the `fresh(…)` that a call sends as its unique key, directly or in a variable, by the call's values for these columns.

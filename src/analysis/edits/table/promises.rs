@@ -56,9 +56,10 @@ fn exactly_one(promise: &Promise) -> Option<Relation> {
     }
 }
 
-/// Returns the outside party if this promise wants exactly one effect there and the party has no idempotency key.
+/// Returns the outside party if this promise wants exactly one effect there, excuses nothing, and the party has no idempotency key.
 pub fn exactly_once_at(scenario: &Scenario, promise: usize) -> Option<&Name> {
-    let Relation::Outside(index) = exactly_one(scenario.promises.get(promise)?)? else {
+    let promise = scenario.promises.get(promise).filter(|own| own.unless.is_empty())?;
+    let Relation::Outside(index) = exactly_one(promise)? else {
         return None;
     };
     let record = &scenario.program.outsides.get(usize::from(index))?.record;
