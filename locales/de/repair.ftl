@@ -135,7 +135,7 @@ assumes-client = { $rule ->
 assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.
 
 offer-weaker-promise = Der Entwurf hält nur, weil das schwächere Versprechen einen Fehler zulässt.
-offer-holds-without-crash = Ohne Absturz wird jetzt kein Versprechen gebrochen.
+offer-holds-without-crash = Der Lauf ohne Absturz bricht jetzt kein Versprechen mehr.
 offer-points-fail = { $points ->
     [one] 1 Absturzstelle führt
    *[other] { $points } Absturzstellen führen

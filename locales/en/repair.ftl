@@ -141,7 +141,7 @@ assumes-client = { $rule ->
 assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.
 
 offer-weaker-promise = The design holds only because the weaker promise accepts a failure.
-offer-holds-without-crash = Without a crash no promise is broken now.
+offer-holds-without-crash = The run without a crash breaks no promise now.
 # Arguments: $points, $verdict
 offer-points-fail = { $points ->
     [one] 1 crash point { $verdict ->

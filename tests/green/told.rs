@@ -305,3 +305,13 @@ fn a_promise_that_excuses_interrupted_work_is_not_called_impossible() {
     let says_so = |text: &str| command(&["repair"], text).1.contains("Nothing can give exactly once");
     assert_eq!([says_so(strict), says_so(&excused)], [true, false]);
 }
+
+#[test]
+fn a_check_before_an_insert_is_no_read_that_came_too_early() {
+    let two_requests = fixture("../public-reports/141");
+    for text in [two_requests.replace("  at 200s ask(2)\n", ""), two_requests] {
+        let (_, said) = command(&["run"], &text);
+        assert!(said.contains("Worker was asked to stop"), "{said}");
+        assert!(!said.contains("Web ran the select"), "{said}");
+    }
+}

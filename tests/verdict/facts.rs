@@ -305,14 +305,17 @@ fn no_cause_of_a_fixture_states_a_false_fact() {
         if trace.events.len() < EVENTS_MAX as usize {
             let (journeys, findings) = (Journeys::of(&scenario, &trace), judge(&scenario, &trace.last));
             let explainer = Explainer::new(&scenario, &trace).with_journeys(&journeys);
-            let why = findings
-                .first()
-                .map_or_else(|| explainer.why_healthy(), |worst| explainer.why(worst));
-            let said = why.conclusion(&scenario.program, Language::En);
-            claims.extend(
-                false_fact(&said, &why.events, &trace, findings.first().zip(Some(&journeys)))
-                    .map(|phrase| format!("{} `{phrase}`: {said}", path.display())),
-            );
+            let healthy = findings.is_empty().then_some(None);
+            for (index, finding) in findings.iter().take(3).map(Some).chain(healthy).enumerate() {
+                // The later items of a batch are lost by a step of another item, so their causes are compared with the whole run.
+                let item = finding.filter(|_| index == 0).zip(Some(&journeys));
+                let why = finding.map_or_else(|| explainer.why_healthy(), |own| explainer.why(own));
+                let said = why.conclusion(&scenario.program, Language::En);
+                claims.extend(
+                    false_fact(&said, &why.events, &trace, item)
+                        .map(|phrase| format!("{} `{phrase}`: {said}", path.display())),
+                );
+            }
             count += 1;
         }
     }

@@ -272,9 +272,9 @@ impl<'a> TraceQuery<'a> {
             asked.any(|used| used.unmet.is_empty() && used.at < fact.stamp.at)
         })?;
         let (events, by) = ([id, wanted.stamp.event], self.last_change(entry_of(table, wanted))?);
-        let is_other_block = self.block_at(id) != self.block_at(by);
+        let is_rival = |other| self.block_at(id) != self.block_at(other);
         match wanted.change {
-            Change::Insert if is_read && is_other_block => {
+            Change::Insert if is_read && is_rival(by) && is_rival(events[1]) => {
                 say!(self, events => why_read_too_early(place(table), step(id), who(id)))
             }
             _ if is_read => None,

@@ -139,6 +139,8 @@ impl<'a> TraceQuery<'a> {
         // A poller that the end of the run has cut off would look again.
         let block = TriggerBlock::at(self.program, self.program.process(step.0)?.0, self.lookup_of(used)?.pc)?;
         let is_over = self.trace.ended == Ended::Rest || !block.polls(self.program);
+        // A check before the insert is meant to find nothing.
+        let is_over = is_over && self.inserter(row).and_then(|id| self.block_at(id)) != Some(block);
         let is_late = |event: EventId| is_over && self.event(event).is_some_and(|event| used.at < event.at);
         if self.inserter(row).is_some() && first.is_some_and(is_late) {
             return say!(self, self.last_change(row) => why_read_before(place(row.relation), step(step), who(step.0)));

@@ -171,6 +171,7 @@ impl RunHistory {
         let used = self.statements.iter().filter_map(|((instance, pc), (parameters, at))| {
             let Instruction::Step {
                 step,
+                line,
                 request:
                     Request::Sql {
                         database: of,
@@ -187,14 +188,22 @@ impl RunHistory {
                 last.database(database)
                     .unmet_conditions(statement, parameters, last.now, row)
             })??;
-            Some(UsedStatement {
+            let used = UsedStatement {
                 instance: *instance,
                 step: *step,
                 statement,
                 at: *at,
                 unmet,
-            })
+            };
+            Some(((*instance, *line), used))
         });
-        used.collect()
+        // Each call of a service's own handler has a copy of its code. The last use of any copy is that of the statement.
+        let copies = Vec::from_iter(used);
+        let is_last = |(place, own): &&(_, UsedStatement<'_>)| {
+            copies
+                .iter()
+                .all(|(other, used)| other != place || used.step != own.step || used.at <= own.at)
+        };
+        copies.iter().filter(is_last).map(|(_, used)| used.clone()).collect()
     }
 }
