@@ -255,6 +255,11 @@ fn a_cause_or_a_suggestion_names_only_what_has_to_do_with_the_item() {
     for (name, said, wrong) in [
         ("batch-complete-too-early", "Parent was paused", "still working with it"),
         (
+            "retry-overwrites-with-zero",
+            "The request of Flusher was lost",
+            "nothing does the rest",
+        ),
+        (
             "failed-refund-made-again",
             "Merchant failed at the call",
             "Cron processed it",

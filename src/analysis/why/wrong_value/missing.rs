@@ -5,7 +5,7 @@ use super::super::finding_journey::FindingJourney;
 use super::super::lost::LostItem;
 use super::super::reason::Reason;
 use super::super::trace_query::TableAccess;
-use super::{COMPARED_MAX, CommittedChange, writes, wrong_rows};
+use super::{COMPARED_MAX, writes, wrong_rows};
 use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
 use crate::engine::simulation::PassOutcome;
@@ -45,9 +45,12 @@ pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
         let is_over = pass.end == PassOutcome::ProcessEnded(end.event) && trace.failures(pass).next().is_none();
         (!is_over || trace.trace.next_step(last).is_some()).then_some(())?;
         let items = trace.items_of(pass.steps.iter().copied());
+        // The next poll takes up single items of a batch, and rows that belong to no item.
+        let polls = trace.block(pass)?.polls(trace.program);
+        let is_part = |own: &[ItemId]| own.iter().all(|id| items.contains(id));
+        let is_its_work = |own: &[ItemId]| polls && is_part(own) || !items.is_empty() && own == items;
         let is_done_later = |later: &EventId| {
-            let is_own =
-                trace.is_same_pass(*later, last) || !items.is_empty() && trace.journeys.of_event(*later) == items;
+            let is_own = trace.is_same_pass(*later, last) || is_its_work(trace.journeys.of_event(*later));
             let is_same_message =
                 pass.message.is_some() && trace.pass_at(*later).is_some_and(|other| other.message == pass.message);
             let is_retried = pass.end == PassOutcome::ProcessEnded(end.event);
@@ -56,13 +59,9 @@ pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
                 && (is_retried || trace.failure(*later).is_none())
         };
         let is_open = !trace.ids_from(end.event.max(last) + 1).any(|id| is_done_later(&id));
-        let reason = match writes(case)
-            .iter()
-            .find(|write| write.step > end.event && trace.is_same_pass(write.step, last))
-        {
-            Some(&CommittedChange { step, .. }) => {
-                say!(trace, [end.event, step] => why_went_on(clause(end), step(step), who(step)))
-            }
+        let mut steps = writes(case).into_iter().map(|write| write.step);
+        let reason = match steps.find(|step| *step > end.event && trace.is_same_pass(*step, last)) {
+            Some(step) => say!(trace, [end.event, step] => why_went_on(clause(end), step(step), who(step))),
             None => say!(trace, [end.event, last] => why_unfinished(clause(end))),
         };
         reason.filter(|_| is_open)
