@@ -82,6 +82,7 @@ edit-clause = { $edit ->
 }
 edit-cost = { $edit ->
     [resend-failed] Ein dauerhaft abgelehnter Eintrag hält alle spätere Arbeit auf; wenn das vorkommen kann, braucht die Schleife ein Limit.
+    [more-attempts] Ein längerer Ausfall verbraucht trotzdem alle Versuche, und dann tritt derselbe Fehler auf.
     [unlimited-attempts] Eine Nachricht, die immer fehlschlägt, kommt endlos wieder.
     [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen.
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
@@ -93,7 +94,7 @@ edit-cost = { $edit ->
     [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
     [reclaim] Der Sweeper unterscheidet langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen.
     [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
-    [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung, auch wenn sie neu ist.
+    [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung und wird verworfen, auch wenn sie neu ist oder andere Werte hat.
     [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet.
     [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.

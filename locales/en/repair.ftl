@@ -84,6 +84,7 @@ edit-clause = { $edit ->
 }
 edit-cost = { $edit ->
     [resend-failed] An entry that is refused for good holds up all later work; give the loop a limit if that can happen.
+    [more-attempts] A longer outage still uses up all attempts, and then the failure is the same.
     [unlimited-attempts] A message that always fails comes back for ever.
     [idempotency-key] Another call with the same key is dropped, too.
     [perhaps-never] A call that fails can be lost without a crash, too.
@@ -95,7 +96,7 @@ edit-cost = { $edit ->
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
     [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
-    [stable-key] Work that gets the same key counts as a retry, even if it is new.
+    [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.
     [mark-after-sending] After a crash or a failure, all requests before the mark are sent again.
     [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch.
     [park-row] A parked row waits until somebody resets its count.

@@ -83,7 +83,12 @@ impl Exploration {
                 continue;
             }
             for text in (edit.propose)(&editable) {
-                if self.seen.len() < TEXTS_MAX && self.seen.insert(text.clone()) {
+                // One edit can undo another. The offer names the fewest edits that give its text.
+                let is_detour =
+                    |known: &&mut Proposal| known.edits.len() > proposal.edits.len() + 1 && known.text == text;
+                if let Some(known) = self.open.iter_mut().find(is_detour) {
+                    *known = proposal.edited(original, index, text);
+                } else if self.seen.len() < TEXTS_MAX && self.seen.insert(text.clone()) {
                     self.open.push(proposal.edited(original, index, text));
                 }
             }
