@@ -260,6 +260,21 @@ fn a_cause_or_a_suggestion_names_only_what_has_to_do_with_the_item() {
             "nothing does the rest",
         ),
         (
+            "retry-dropped-by-own-lock",
+            "Scheduler deleted the row",
+            "acknowledged all the same",
+        ),
+        (
+            "callback-of-wrong-kind",
+            "that met the condition of the promise",
+            "had nothing with id",
+        ),
+        (
+            "callback-of-wrong-kind",
+            "Worker failed at the call",
+            "without a matching entry",
+        ),
+        (
             "failed-refund-made-again",
             "Merchant failed at the call",
             "Cron processed it",
@@ -319,4 +334,11 @@ fn a_check_before_an_insert_is_no_read_that_came_too_early() {
         assert!(said.contains("Worker was asked to stop"), "{said}");
         assert!(!said.contains("Web ran the select"), "{said}");
     }
+}
+
+#[test]
+fn an_offer_names_no_edit_that_a_later_one_has_undone() {
+    let all = offers(&text("task-before-its-row"));
+    assert_eq!(all[0].edits, ["outbox", "acknowledge-last", "idempotency-key"]);
+    assert_eq!(all[1].edits, ["outbox", "acknowledge-last"]);
 }

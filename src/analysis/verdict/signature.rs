@@ -146,7 +146,7 @@ impl SignatureWriter<'_> {
         let wanted = effect.row.as_ref().and_then(|row| wanted(matching, EFFECT, row, CAUSE));
         // A queued message may precede its cause, so here the cause is still missing at the end.
         let missing = match (wanted, effect.relation) {
-            _ if cause.filter.is_some() => texts::sign_missing_by_condition(language, place),
+            _ if is_narrow(cause, matching) => texts::sign_missing_by_condition(language, place),
             (Some((column, value)), Relation::Queue(_) | Relation::Dead(_)) => {
                 texts::sign_missing_with(language, &column, place, &quoted(&value))
             }

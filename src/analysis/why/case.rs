@@ -91,10 +91,8 @@ pub(super) fn items(trace: &TraceQuery<'_>, finding: &Finding, scenario: &Scenar
     let own = trace.items_of_subject(&finding.subject);
     let mut events = attempts_at_effect(trace, finding, scenario);
     // One statement can make the causes of many items.
-    let is_single = matches!(
-        finding.details,
-        FindingDetails::Pairing { .. } | FindingDetails::Left(_)
-    );
+    let details = &finding.details;
+    let is_single = matches!(details, FindingDetails::Pairing { .. } | FindingDetails::Left(_));
     events.extend(finding.facts.iter().filter(|_| own.is_empty() || !is_single));
     [own, &trace.items_of(events.into_iter())].concat()
 }

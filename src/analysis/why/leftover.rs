@@ -72,11 +72,9 @@ pub(super) fn dead_letter(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
     is_dead(trace, held(case)?.relation).then_some(())?;
     case.finding.messages.iter().find_map(|message| {
-        let ends = trace.events_of(*message).filter(|(id, kind)| {
-            matches!(
-                kind,
-                EventKind::Expired { .. } | EventKind::Exhausted { .. } | EventKind::Overflowed { .. }
-            ) || trace.is_rejection(*id)
+        let ends = trace.events_of(*message).filter(|(id, kind)| match kind {
+            EventKind::Expired { .. } | EventKind::Exhausted { .. } | EventKind::Overflowed { .. } => true,
+            _ => trace.is_rejection(*id),
         });
         let (end, kind) = ends.min_by_key(|(_, kind)| matches!(kind, EventKind::Exhausted { .. }))?;
         match kind {

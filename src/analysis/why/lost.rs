@@ -75,6 +75,12 @@ impl<'a, 's> LostItem<'a, 's> {
         promised.is_none_or(|(cause, matching)| self.trace.is_pair(matching, cause, row))
     }
 
+    /// True if a step has failed, and its pass has then stored the row in which the item waited last.
+    fn is_kept_for_retry(&self, id: EventId) -> bool {
+        let stored = self.closed().and_then(|(_, row)| self.trace.inserter(row));
+        self.trace.failure(id).is_some() && stored.is_some_and(|by| by > id && self.trace.is_same_pass(by, id))
+    }
+
     /// A receiver acknowledged a message that it held only in memory, and then its process ended.
     pub fn acked_into_memory(&self) -> Option<Reason> {
         let trace = self.trace;

@@ -4,10 +4,10 @@ use super::case::Case;
 use super::changes::{changed_entry, entry_of};
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
-use crate::analysis::verdict::{FindingDetails, Subject};
+use crate::analysis::verdict::{FindingDetails, Subject, join::flatten};
 use crate::base::fact::{EventId, Fact, INITIAL};
 use crate::base::value::Row;
-use crate::model::expression::Expr;
+use crate::model::expression::{Expr, Operator};
 use crate::model::program::routes::Routes;
 use crate::model::program::{PromiseKind, Relation};
 
@@ -147,6 +147,10 @@ impl<'a, 's> Phantom<'a, 's> {
     /// The journey begins at a step that has no cause behind it.
     pub fn no_cause(&self) -> Option<Reason> {
         let (trace, origin) = (self.trace, self.first_step());
+        // A row that meets a part of the condition can be the cause, of an effect that has the wrong value.
+        let parts = flatten(self.conditions.1, Operator::And);
+        let is_near = |fact: &Fact| parts.iter().any(|part| trace.is_pair(part, &fact.row, self.effect));
+        (parts.len() == 1 || !trace.facts(self.cause).any(is_near)).then_some(())?;
         say!(trace, [origin, self.made] => why_no_cause(place(self.cause), step(origin), who(origin)))
     }
 }

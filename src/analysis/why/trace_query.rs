@@ -336,11 +336,10 @@ impl<'a> TraceQuery<'a> {
     /// The crash or exit of a process that is not running at the end.
     pub fn final_end(&self, who: InstanceId) -> Option<EventId> {
         let end = self.last_before(EventId::MAX, |event| event.instance == Some(who) && is_end(event))?;
-        let is_final = matches!(
-            self.kind(end)?,
-            EventKind::Crash { restart_at: None, .. } | EventKind::Exit { restart_at: None, .. }
-        );
-        is_final.then_some(end)
+        match self.kind(end)? {
+            EventKind::Crash { restart_at: None, .. } | EventKind::Exit { restart_at: None, .. } => Some(end),
+            _ => None,
+        }
     }
 
     pub fn pause_between(&self, who: InstanceId, after: EventId, before: EventId) -> Option<EventId> {

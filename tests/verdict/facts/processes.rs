@@ -245,7 +245,7 @@ fn is_interrupted(s: &Stated<'_>) -> bool {
             .any(|pass| matches!(pass.end, PassOutcome::ProcessEnded(_) | PassOutcome::Failed(_)))
 }
 
-/// True if the process has a branch, and a pass or a round of its loop lacks some step of its code.
+/// True if the process has a branch or meets a duplicate, and a pass or a round of its loop lacks some step of its code.
 fn leaves_out(s: &Stated<'_>) -> bool {
     let is_step = |own: &&Instruction| matches!(own, Instruction::Step { .. });
     let count = s.code().filter(is_step).count();
@@ -253,7 +253,8 @@ fn leaves_out(s: &Stated<'_>) -> bool {
         std::collections::BTreeSet::from_iter(pass.steps.iter().filter_map(|id| Some(s.trace.history().step(*id)?.pc)))
     };
     let is_short = |pass: &Pass| steps(pass).len() < count || pass.steps.len() > count;
-    s.has_branch() && (s.passes().any(is_short) || s.has(|e| matches!(e, Kind::Idle { .. })))
+    (s.has_branch() || fails_with(s, &[ErrorClass::Duplicate]))
+        && (s.passes().any(is_short) || s.has(|e| matches!(e, Kind::Idle { .. })))
 }
 
 fn fails_with(s: &Stated<'_>, classes: &[ErrorClass]) -> bool {

@@ -44,6 +44,7 @@ impl LostItem<'_, '_> {
     fn sent_without_effect(&self, pass: &Pass, step: EventId) -> Option<Reason> {
         match self.trace.outcome(step)? {
             _ if let Some(reason) = self.discarded(step) => Some(reason),
+            _ if self.is_kept_for_retry(step) => None,
             StepOutcome::Held if !self.succeeded_on_retry(step) && !self.is_stored(step) => self
                 .commit_refused(pass, step)
                 .or_else(|| self.transaction_lost(pass, step)),

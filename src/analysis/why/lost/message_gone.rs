@@ -125,12 +125,9 @@ impl LostItem<'_, '_> {
     fn acknowledged(&self, ack: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
         let before = || trace.before(ack).rev().filter(|id| trace.concerns(*id, message));
-        let has_failed = |id: &EventId| {
-            matches!(
-                trace.outcome(*id),
-                Some(StepOutcome::Failed(_) | StepOutcome::RequestLost { .. })
-            ) && !self.succeeded_on_retry(*id)
-        };
+        let is_failure = |own: &StepOutcome| matches!(own, StepOutcome::Failed(_) | StepOutcome::RequestLost { .. });
+        let has_failed = |id: &EventId| trace.outcome(*id).is_some_and(is_failure) && !self.succeeded_on_retry(*id);
+        (!before().any(|id| self.is_kept_for_retry(id))).then_some(())?;
         if let Some(reason) = self.stale_ack(ack, message) {
             return Some(reason);
         }

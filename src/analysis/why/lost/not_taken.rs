@@ -39,10 +39,8 @@ impl<'s> LostItem<'_, 's> {
         let used = statements
             .iter()
             .find(|used| Some((used.instance, used.step)) == reader);
-        let is_state = matches!(
-            trace.excluding_cell(row, used),
-            Some((_, Value::Text(_) | Value::Bool(_)))
-        );
+        let cell = trace.excluding_cell(row, used);
+        let is_state = matches!(cell, Some((_, Value::Text(_) | Value::Bool(_))));
         used.is_some_and(|used| !used.unmet.is_empty()) && !is_state && !self.is_found_by(read, row)
     }
 
