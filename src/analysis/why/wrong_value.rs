@@ -16,8 +16,7 @@ use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::value::Value;
-use crate::engine::simulation::Pass;
-use crate::engine::simulation::{BranchRead, PassOutcome};
+use crate::engine::simulation::{BranchRead, Pass, PassOutcome};
 use crate::model::program::PromiseKind;
 use crate::model::sql::Statement;
 
