@@ -1,7 +1,7 @@
 //! Sentences and offers that were false or harmful for variations of retold reports. The results are model-labelled.
 
 use super::offers::offers;
-use super::{command, fixture};
+use super::{command, fixture, replaced};
 use crashpoint::base::texts::Language;
 
 fn text(name: &str) -> String {
@@ -207,9 +207,8 @@ fn an_upsert_of_the_same_batch_is_not_blamed_for_the_redelivery() {
 #[test]
 fn an_inbox_stores_no_amount() {
     let with_id = text("upserts-in-one-batch");
-    let without = with_id
-        .replace("request_id = 'r1', ", "")
-        .replace("request_id = 'r2', ", "");
+    let without = replaced(&with_id, "request_id = 'r1', ", "");
+    let without = replaced(&without, "request_id = 'r2', ", "");
     let has_inbox = |text: &str| offers(text).iter().any(|offer| offer.edits.contains(&"inbox"));
     assert_eq!([has_inbox(&with_id), has_inbox(&without)], [true, false]);
 }
@@ -217,9 +216,8 @@ fn an_inbox_stores_no_amount() {
 #[test]
 fn a_longer_wait_is_offered_for_a_slow_reply_and_not_for_a_lost_one() {
     let lost = text("timeout-taken-for-decline");
-    let slow = lost
-        .replace("lose reply Saga.call-bank.1\n", "")
-        .replace("takes 2s", "takes 8s");
+    let slow = replaced(&lost, "lose reply Saga.call-bank.1\n", "");
+    let slow = replaced(&slow, "takes 2s", "takes 8s");
     let has_number = |text: &str| offers(text).iter().any(|offer| offer.edits == ["number"]);
     assert_eq!([has_number(&slow), has_number(&lost)], [true, false]);
 }
@@ -227,9 +225,8 @@ fn a_longer_wait_is_offered_for_a_slow_reply_and_not_for_a_lost_one() {
 #[test]
 fn a_new_key_for_each_try_becomes_that_of_the_promised_item() {
     let in_variable = text("new-key-for-each-try");
-    let inline = in_variable
-        .replace("    k = fresh('idem')\n", "")
-        .replace("idem_key = k", "idem_key = fresh('idem')");
+    let inline = replaced(&in_variable, "    k = fresh('idem')\n", "");
+    let inline = replaced(&inline, "idem_key = k", "idem_key = fresh('idem')");
     for text in [in_variable, inline] {
         let first = offers(&text).into_iter().next().expect("an offer");
         assert_eq!(first.edits, ["stable-key"]);
@@ -301,7 +298,7 @@ fn an_inbox_commits_also_if_the_branch_with_the_work_is_skipped() {
     let inbox = all.iter().find(|offer| offer.edits == ["inbox"]).expect("an inbox");
     let second = "  at 9s publish hooks (id = 'evt-2', topup = 't1')\nservice Api";
     let logged = "promise one app.hooklog for each stripe.hooks matching effect.event = cause.id\n";
-    let (status, said) = command(&["run"], &(inbox.text.replace("service Api", second) + logged));
+    let (status, said) = command(&["run"], &(replaced(&inbox.text, "service Api", second) + logged));
     assert_eq!(status, 0, "{said}");
 }
 
@@ -329,7 +326,7 @@ fn a_promise_that_excuses_interrupted_work_is_not_called_impossible() {
 #[test]
 fn a_check_before_an_insert_is_no_read_that_came_too_early() {
     let two_requests = fixture("../public-reports/141");
-    for text in [two_requests.replace("  at 200s ask(2)\n", ""), two_requests] {
+    for text in [replaced(&two_requests, "  at 200s ask(2)\n", ""), two_requests] {
         let (_, said) = command(&["run"], &text);
         assert!(said.contains("Worker was asked to stop"), "{said}");
         assert!(!said.contains("Web ran the select"), "{said}");

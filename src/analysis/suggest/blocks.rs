@@ -22,9 +22,9 @@ pub(super) struct Blocks {
     pub read: BTreeSet<Relation>,
     /// Relations that only requests from outside write.
     pub requested: BTreeSet<Relation>,
-    /// What the readers of a relation write.
+    /// Maps each table or queue to the relations that its consumers write.
     by_readers: BTreeMap<Relation, BTreeSet<Relation>>,
-    /// That, and what is written together with it.
+    /// Extends `by_readers` by the relations that one trigger writes together.
     later: BTreeMap<Relation, BTreeSet<Relation>>,
 }
 

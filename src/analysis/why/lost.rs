@@ -77,8 +77,8 @@ impl<'a, 's> LostItem<'a, 's> {
 
     /// True if a step has failed, and its pass has then stored the row in which the item waited last.
     fn is_kept_for_retry(&self, id: EventId) -> bool {
-        let stored = self.closed().and_then(|(_, row)| self.trace.inserter(row));
-        self.trace.failure(id).is_some() && stored.is_some_and(|by| by > id && self.trace.is_same_pass(by, id))
+        let stored = || self.closed().and_then(|(_, row)| self.trace.inserter(row));
+        self.trace.failure(id).is_some() && stored().is_some_and(|by| by > id && self.trace.is_same_pass(by, id))
     }
 
     /// A receiver acknowledged a message that it held only in memory, and then its process ended.

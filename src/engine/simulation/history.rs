@@ -195,14 +195,12 @@ impl RunHistory {
                 at: *at,
                 unmet,
             };
-            Some(((*instance, *line), used))
+            Some(((*instance, *line, *step), used))
         });
         // Each call of a service's own handler has a copy of its code. The last use of any copy is that of the statement.
         let copies = Vec::from_iter(used);
         let is_last = |(place, own): &&(_, UsedStatement<'_>)| {
-            copies
-                .iter()
-                .all(|(other, used)| other != place || used.step != own.step || used.at <= own.at)
+            copies.iter().all(|(other, used)| other != place || used.at <= own.at)
         };
         copies.iter().filter(is_last).map(|(_, used)| used.clone()).collect()
     }

@@ -150,7 +150,8 @@ fn identifying_columns<'p>(editable: &Editable<'_>, index: u16, party: &'p Block
     columns.into_iter().filter(identifies).collect()
 }
 
-/// A repeated attempt has the key of the first one: the id of the message or row, what a promise finds the call by, or a key that is made before the attempts.
+/// Gives a retry the idempotency key of the first attempt. The key is the id of the message or row, is built from the fields in the
+/// `matching` of a promise, or is made before the retry loop.
 pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for block in editable.service_blocks() {
@@ -162,14 +163,15 @@ pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
             changes.push(vec![first, (editable.lines(made), String::new())]);
         }
     }
+    let bodies = editable.bodies();
     for (index, party) in (0..).zip(editable.declared("outside")) {
         let columns = identifying_columns(editable, index, party);
-        for trigger in editable.declared("service").flat_map(|service| &service.children) {
-            let Some((made, key)) = promised_fields_for_fresh(editable, trigger, party, &columns) else {
+        for body in bodies.iter().filter(|body| body.is_outermost()) {
+            let Some((made, key)) = promised_fields_for_fresh(editable, body.trigger, party, &columns) else {
                 continue;
             };
             // Two messages about one item can be two requests, so the id of the message is tried first.
-            let with_id = message_id(editable, trigger).filter(|id| !key.contains(id));
+            let with_id = message_id(editable, body).filter(|id| !key.contains(id));
             let keys = with_id
                 .map(|id| format!("{key} || '-' || {id}"))
                 .into_iter()
@@ -191,12 +193,8 @@ fn known_id_for_fresh(editable: &Editable<'_>, words: &[Word<'_>]) -> Option<Spl
 }
 
 /// `m.id` within `receive … as m`, if the message has an id.
-fn message_id(editable: &Editable<'_>, trigger: &Block<'_>) -> Option<String> {
-    let bodies = editable.bodies();
-    let (queue, message) = bodies
-        .iter()
-        .find(|body| body.trigger.line == trigger.line)?
-        .message()?;
+fn message_id(editable: &Editable<'_>, body: &Body<'_>) -> Option<String> {
+    let (queue, message) = body.message()?;
     let id = identity(&editable.scenario.program, queue);
     is_message_id(id).then(|| format!("{message}.{id}"))
 }
