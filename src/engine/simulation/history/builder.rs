@@ -2,7 +2,7 @@
 
 use super::super::kernel::{Budget, Kernel};
 use super::super::run::Trace;
-use super::super::trace::{EventKind, InstanceId};
+use super::super::trace::{Event, EventKind, InstanceId};
 use super::super::world::{Payload, RunningTask, SentRequest, TaskId, World};
 use super::used_statements::{StatementRecorder, UsedNow};
 use super::{ChangedRow, Pass, PassOutcome, RunHistory, StepDetail};
@@ -110,6 +110,7 @@ impl HistoryBuilder<'_> {
                 }
                 let is_kept = self.is_kept(instance, *step, *line);
                 self.attach(id, instance, event.cause, is_kept);
+                self.end_begun_in_flight(id, event);
                 let found = task_of(id, instance, (*step, *visit), before, world);
                 if let Some((session, request)) = found {
                     self.add_step(id, session, &request, world, used);
@@ -151,6 +152,21 @@ impl HistoryBuilder<'_> {
         };
         for pass in self.history.passes.iter_mut().filter(just_begun) {
             pass.end = PassOutcome::ProcessEnded(crash);
+        }
+    }
+
+    /// The first request of a pass can take effect after its process has crashed. The pass then had no event at the crash.
+    fn end_begun_in_flight(&mut self, id: EventId, event: &Event) {
+        let pass = self.history.pass_of(id).map(|pass| &mut self.history.passes[pass]);
+        let is_orphan = matches!(event.kind, EventKind::Step { orphan: true, .. });
+        let Some(pass) = pass.filter(|pass| is_orphan && pass.steps == [id] && pass.end == PassOutcome::Done) else {
+            return;
+        };
+        let is_crash = |own: &Event| {
+            own.instance == event.instance && own.at >= event.sent_at && matches!(own.kind, EventKind::Crash { .. })
+        };
+        if let Some(crash) = self.trace.events[..id as usize].iter().position(is_crash) {
+            pass.end = PassOutcome::ProcessEnded(crash as EventId);
         }
     }
 
@@ -230,7 +246,10 @@ impl HistoryBuilder<'_> {
                 continue;
             };
             let pass = &mut self.history.passes[pass];
-            (pass.caller, pass.call) = (Some(own), Some(id));
+            // The task of a crashed process stays until its last request has taken effect, which can be after the call has ended.
+            if pass.call.is_none() {
+                (pass.caller, pass.call) = (Some(own), Some(id));
+            }
         }
     }
 
