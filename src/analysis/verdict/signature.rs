@@ -170,7 +170,9 @@ impl SignatureWriter<'_> {
                 place,
             ));
         }
-        if effects.iter().all(|effect| effect.shown_key() == first.shown_key()) {
+        // A row or call without a key is shown by its first value, which the entries of other items can have, too.
+        let is_own = matches!(first.relation, Relation::Queue(_)) || first.shown_key() == cause.shown_key();
+        if is_own && effects.iter().all(|effect| effect.shown_key() == first.shown_key()) {
             return Some(texts::sign_duplicate(
                 self.language,
                 count,

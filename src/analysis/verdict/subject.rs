@@ -5,7 +5,7 @@ use super::items::SetItem;
 use super::{CheckContext, Subject};
 pub(in crate::analysis) use crate::analysis::describe::message_key;
 use crate::base::value::{Name, Row, Value};
-use crate::model::expression::Expr;
+use crate::model::expression::{Expr, SqlType};
 use crate::model::program::{Instruction, Program, Relation, Request};
 use crate::model::sql::{Default, Statement, TableSchema};
 use std::cell::RefCell;
@@ -148,8 +148,14 @@ fn varying(program: &Program, relation: Relation, key: &[u16]) -> Vec<u16> {
         }
         _ => false,
     };
-    let varying: Vec<u16> = key.iter().copied().filter(|column| !constant(*column)).collect();
-    if varying.is_empty() { key.to_vec() } else { varying }
+    // A time names a row only if nothing else does.
+    let columns = program.table_schema(relation).map_or(&[][..], |schema| &schema.columns);
+    let is_time = |column: u16| columns.get(usize::from(column)).map(|own| own.kind) == Some(SqlType::Timestamptz);
+    let without = |key: &[u16], is_it: &dyn Fn(u16) -> bool| {
+        let others = Vec::from_iter(key.iter().copied().filter(|column| !is_it(*column)));
+        if others.is_empty() { key.to_vec() } else { others }
+    };
+    without(&without(key, &is_time), &constant)
 }
 
 /// Returns the subject for a whole relation.
