@@ -87,7 +87,7 @@ edit-cost = { $edit ->
     [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen.
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
     [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen.
-    [acknowledge-last] Nach einem Absturz kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt.
+    [acknowledge-last] Nach einem Absturz kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt. Eine Nachricht, die immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann die späteren aufhalten.
     [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler. Ein Prozess, der in der Transaktion hängt, hält alle ihre Zeilen gesperrt.
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
@@ -95,9 +95,10 @@ edit-cost = { $edit ->
     [reclaim] Der Sweeper unterscheidet langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen.
     [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung und wird verworfen, auch wenn sie neu ist oder andere Werte hat.
-    [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet.
-    [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches.
+    [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet. Eine Zeile, die immer fehlschlägt, kann die späteren aufhalten.
+    [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches. Was zurückgerollt wird, holt niemand nach, auch nicht den Vermerk über einen erfolgten Aufruf.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
+    [commit-after-work] Nach einem Absturz geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
     [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf.
     [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.
     [renew-lease] Ein hängender Consumer behält seine Nachricht für immer.

@@ -89,7 +89,7 @@ edit-cost = { $edit ->
     [idempotency-key] Another call with the same key is dropped, too.
     [perhaps-never] A call that fails can be lost without a crash, too.
     [inbox] Another message with the same id is skipped, too.
-    [acknowledge-last] After a crash the message comes again, and unguarded work is done twice.
+    [acknowledge-last] After a crash the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
     [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. A process that hangs in the transaction keeps all its rows locked.
     [deduplication] Another message with the same id is dropped, too.
     [no-deduplication] A message that is sent again now arrives twice.
@@ -97,11 +97,12 @@ edit-cost = { $edit ->
     [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
     [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.
-    [mark-after-sending] After a crash or a failure, all requests before the mark are sent again.
-    [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch.
+    [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones.
+    [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch. What it rolls back stays undone, even the record of a call that was made.
     [park-row] A parked row waits until somebody resets its count.
     [stop-batch] A message that always fails holds up the later ones.
     [group-by-key] A message that always fails holds up the later ones of its key.
+    [commit-after-work] After a crash, unguarded work is done twice. A message that always fails can hold up its partition.
     [renew-lease] A consumer that hangs keeps its message for ever.
     [delete-processed] The table no longer shows what was processed.
     [start-at-beginning] A new group processes all old messages of the topic.
