@@ -5,7 +5,7 @@
 //! | `value` | values of cells, variables and message fields |
 //! | `fact` | a committed row, an accepted message, an outside call |
 //! | `texts` | the sentences of `locales`, as functions |
-//! | `sentences` | splits a text into its sentences |
+//! | `sentences` | splits a text into its sentences, and joins them |
 //! | `limits` | every limit of size, nesting and work |
 //! | `fingerprint` | the hash by which a search recognises a state |
 //! | `copy_on_write` | a value that clones share until one changes it |

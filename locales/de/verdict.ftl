@@ -169,7 +169,6 @@ sign-not-processed = nichts verarbeitet es
 sign-sequence = Reihenfolge { $sequence } in { $place }
 sign-value = der Wert aus { $place } ist { $found } statt { $promised }
 sign-size = { $place } hat { $found } Einträge, höchstens { $allowed } erlaubt
-sign-copies = { $first } und { $second } in { $place } unterscheiden sich nur in ihren Ids
 sign-deleted = { $key } wurde bei { $at } aus { $place } gelöscht, { $before } vor der zweiten Wirkung
 sign-acknowledged = { $key } wurde bei { $at } bestätigt, vor jeder Wirkung
 sign-behind-head = { $key } steht davor, { $count }-mal zugestellt

@@ -55,8 +55,6 @@ why-changed-variable = { $who } changed { $name } in its memory (line { $line })
 why-written-earlier = Earlier, { $write }.
 why-written-then = Then { $write }.
 why-written-later = { $write } only after that.
-# Arguments: $time, $write
-why-last-written = { $write }, { $time } before that.
 # Arguments: $step, $who, $write
 why-never-reset = { $write }, and nothing undid that. So { $who } leaves out { $step } in later passes.
 # Arguments: $column, $value
@@ -70,7 +68,7 @@ why-went-on-unchanged = { $who } went on although { $step } had changed no row.
 why-did-again = { $write }, so { $who } repeated { $step }.
 # Arguments: $step, $who, $write
 why-did-too = { $write }, so { $who } ran { $step }, too.
-why-still-at-work = The first attempt of { $who } was still in progress at that change.
+why-still-at-work = The first pass of { $who } was still in progress at that change.
 # Arguments: $item, $who, $write
 why-no-longer-found = { $write }, so { $who } does not find { $item } any more.
 # Arguments: $item, $who, $write
@@ -86,6 +84,7 @@ why-for-good = { $cause }, and did not restart.
 # Arguments: $time, $who
 why-delayed = The request of { $who } was delayed by { $time }.
 why-not-without = Without that, this does not happen.
+why-other-value-without-faults = Without that, the value is different, but wrong too.
 why-also-without-faults = The promise also breaks without any fault.
 why-without-faults = Another run, without any fault, breaks the promise too: { $reason }
 why-with-fewer-faults = Another run, with fewer faults, breaks the promise too: { $reason }
@@ -175,8 +174,8 @@ why-lock-not-held = { $who } locked the row in { $place } outside a transaction,
 # Arguments: $place, $who
 why-closed-unread = { $who } also closed a row in { $place } that was committed after its read. The statement is not limited to the rows that were read.
 why-closed-after-change = { $write }, although the row had changed since its read.
-# Arguments: $cause, $place, $step
-why-closed-after-failure = { $cause }, and { $step } closed the row in { $place } anyway.
+# Arguments: $cause, $write
+why-closed-after-failure = { $cause }; then { $write }, and nothing tried again.
 # Arguments: $place, $who
 why-checked-too-early = { $who } checked { $place } before the first attempt had committed its change there.
 why-checked-once = Both came after one check of { $place }.
@@ -189,6 +188,7 @@ why-record-missed = { $who } did not find the row of the first attempt in { $pla
 # Arguments: $place, $who
 why-effect-not-rolled-back = The row in { $place } was rolled back, but the effect of { $who } outside the database was not.
 why-no-record = { $who } did not recognise the duplicate before it took effect.
+why-no-record-anywhere = Nothing recognised the duplicate before it took effect.
 why-memory-lost = Only the memory of { $who } knew of the first attempt, and a restart clears the memory.
 # Arguments: $other, $who
 why-memory-of-other = Only the memory of { $other } knew of the first attempt, and { $who } has its own.
@@ -196,11 +196,11 @@ why-memory-too-late = { $who } began the second attempt before it had noted the 
 # Something was never done.
 # Arguments: $cause, $count
 why-not-retried = { $count ->
-    [one] { $cause }, and nothing ever tried again.
+    [one] { $cause }, and nothing tried again after that.
    *[other] { $cause } { $count } times, and then nothing tried again.
 }
 # Arguments: $cause, $who
-why-retry-forgotten = Only the memory of { $who } knew that it had to try again, and a crash clears the memory. { $cause }.
+why-retry-forgotten = Only the memory of { $who } knew that it had to try again, and a crash or stop clears the memory. { $cause }.
 why-nobody-listened = Nobody was listening to { $place } when the message was sent, and { $place } does not store messages.
 # Arguments: $cause, $place
 why-only-copy-lost = { $place } does not store messages, so the receiver had the only copy. { $cause }.
@@ -232,7 +232,7 @@ why-acked-into-memory = { $who } acknowledged the message and kept its work only
 why-never-committed = { $who } ran { $step } in a transaction and ended without a commit, so it was rolled back.
 # Arguments: $place, $step, $who
 why-read-too-early = { $who } ran { $step } before the row in { $place } was committed. That statement found nothing, and never ran for this row again.
-why-left-in-memory = { $who } kept the rest of the work only in its memory, and a crash clears the memory.
+why-left-in-memory = { $who } kept the rest of the work only in its memory, and a crash or stop clears the memory.
 why-only-in-memory = Only its memory knows what else is to do.
 # Arguments: $cause, $write
 why-closed-before = { $write } before the work was done. { $cause }, and nothing makes up for it.
@@ -249,7 +249,7 @@ why-stale-ack = { $who } acknowledged the message after its { $lease } had ended
 # Arguments: $other, $who
 why-ack-of-duplicate = { $who } took the message for a duplicate and acknowledged it while { $other } was still working on it.
 # Arguments: $cause, $place, $who
-why-recorded-alone = { $who } committed the row in { $place } before the work was done. { $cause }, so the next delivery was taken for a duplicate.
+why-recorded-alone = { $who } committed the row in { $place } before the work was done. { $cause }, so a later delivery was taken for a duplicate.
 # Arguments: $other, $place, $who
 why-key-taken = { $other } had stored the same key in { $place }, so { $who } took its message for a duplicate.
 # Arguments: $place, $who
@@ -443,8 +443,6 @@ survived-delivered-again = The message was not acknowledged, so it came again.
 survived-given-up = { $place } gave the message up after its last attempt, which the promises allow.
 # Arguments: $place, $who
 survived-row-still-open = The row was still safe in { $place }, and { $who } processed it later.
-# Arguments: $place, $who
-survived-position-kept = The position in { $place } had not moved past the unfinished work, so { $who } read that again.
 survived-read-again = { $who } read the change again.
 # Arguments: $step, $who
 survived-tried-again = { $who } tried { $step } again.
@@ -456,21 +454,18 @@ survived-waited = { $place } kept the messages until a receiver was back.
 survived-waited-for-lock = { $who } waited for the lock of { $other } on { $place }.
 survived-rolled-back = The whole transaction was rolled back, so nothing was left half done.
 survived-finished = { $who } had already finished its work, so nothing was left half done.
-survived-not-begun = { $who } had not yet begun its work, so nothing was left half done.
+survived-finished-before-stop = { $who } finished the work that it had begun before it stopped.
 survived-no-request-lost = That interrupted no work that had begun.
 survived-lease-ended = The { $lease } of a message ended before its acknowledgement, and no promise broke by that.
 # Arguments: $who, $write
 survived-row-released = { $write }, so { $who } processed the row after all.
 # Arguments: $place, $who
 survived-condition-not-met = The row in { $place } no longer met the condition of { $who }, so it changed nothing.
-survived-finished-before-stop = { $who } had no unfinished work when it stopped.
 # Arguments: $place, $step, $who
 survived-row-not-added = { $place } already had the row, so { $step } added no second one, and { $who } went on with its work.
 survived-copy-refused = The key of the copy was already in { $place }, so the work was skipped.
 # Arguments: $place, $who
 survived-copy-found = { $who } found the row in { $place } and did not do the work again.
-# Arguments: $place, $who
-survived-same-values = { $who } wrote the same values to { $place } again, so the repetition changed nothing.
 survived-call-recognised = { $place } recognised the key of the repeated call and did not carry it out.
 survived-copy-discarded = { $place } already knew the id and discarded the copy.
 # Arguments: $place, $who

@@ -262,8 +262,6 @@ sign-sequence = sequence { $sequence } in { $place }
 sign-value = the value from { $place } is { $found } instead of { $promised }
 # Arguments: $allowed, $found, $place
 sign-size = { $place } has { $found } entries, at most { $allowed } allowed
-# Arguments: $first, $place, $second
-sign-copies = { $first } and { $second } in { $place } differ only in their ids
 # Arguments: $at, $before, $key, $place
 sign-deleted = { $key } was deleted from { $place } at { $at }, { $before } before the second effect
 # Arguments: $at, $key

@@ -4,9 +4,10 @@
 //!
 //! The cause is read off the journey of the finding's item (`finding_journey`): where it ends, forks, crosses another or rests. `deciding` finds
 //! the read that made a process act there as it did, and the last write of what it read. `table` ranks the reasons. A reason is given
-//! only if it passes two checks:
+//! only if it passes three checks:
 //! 1. each fault that it names is in a smallest set of faults that gives this finding (`counterfactual`);
-//! 2. each service that it names is on the journey, should by the program have taken the item next, or made the deciding write.
+//! 2. each service that it names is on the journey, should by the program have taken the item next, or made the deciding write;
+//! 3. if the finding needs a fault, the reason names a fault, or its passes differ from those of the run without faults.
 //!
 //! If none passes, the explanation says so and shows the last step of the item. Reasons must not depend on a scenario's names.
 
@@ -32,7 +33,6 @@ mod order;
 mod phantom;
 mod symptom;
 mod table;
-mod table_access;
 mod trace_query;
 mod unread_row;
 mod wrong_value;
@@ -151,15 +151,18 @@ impl<'a> Explainer<'a> {
                 .unwrap_or_else(|| case.how_far())
                 .and(say!(trace, [] => why_too_long_to_compare()));
         };
-        let best = table::reasons(case).next();
-        if let Some(reason) = best
+        let is_of_fault = |reason: &Reason| !trace.faults_behind(reason).is_empty() || !case.is_routine(reason);
+        if let Some(reason) = table::reasons(case).find(|reason| blame.smallest().is_empty() || is_of_fault(reason))
             && let Some(needed) = blame.set_with(&trace.faults_behind(&reason))
         {
             let others = trace.other_faults(needed, &blame);
             return trace.led_by_faults(reason, needed).and(others);
         }
-        self.with_fewer_faults(case, &blame)
-            .unwrap_or_else(|| trace.only_faults(case.how_far(), &blame))
+        self.with_fewer_faults(case, &blame).unwrap_or_else(|| {
+            let others = (!blame.smallest().is_empty()).then(|| self.counterfactuals.findings_with(&[]));
+            let is_wrong_anyway = others.flatten().iter().flatten().any(|own| case.is_other_value(own));
+            trace.only_faults(case.how_far(), &blame, is_wrong_anyway)
+        })
     }
 
     /// Explains the finding from a run with only the faults that it needs, because the other faults hide the reason in this run.

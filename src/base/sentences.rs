@@ -1,4 +1,4 @@
-//! Splits a text into its sentences.
+//! Splits a text into its sentences, and joins them.
 
 /// Words that end with a full stop within a sentence.
 const ABBREVIATIONS: [&str; 7] = ["e.g", "i.e", "no", "vs", "Nr", "bzw", "ca"];
@@ -21,6 +21,18 @@ pub fn sentences(mut text: &str) -> Vec<&str> {
         text = rest;
     }
     all
+}
+
+/// Joins two sentences by a semicolon. A name keeps its capital.
+pub fn joined(first: &str, second: &str) -> String {
+    const WORDS: &str =
+        "A The No Nothing Nobody Only Each Both Earlier, Der Die Das Eine Kein Keine Nichts Nur Jeder Beide Zuvor:";
+    let (word, rest) = second.split_once(' ').unwrap_or((second, ""));
+    let word = match WORDS.split(' ').any(|own| own == word) {
+        true => word.to_lowercase(),
+        false => word.to_owned(),
+    };
+    format!("{}; {word} {rest}", first.trim_end_matches('.'))
 }
 
 fn is_end(before: &str) -> bool {

@@ -18,6 +18,7 @@ mod reading;
 pub(crate) mod routes;
 mod service;
 pub mod settings;
+pub(crate) mod table_access;
 pub(crate) mod value_flow;
 
 use crate::base::value::{Millis, Name};

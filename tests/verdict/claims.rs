@@ -10,7 +10,7 @@ use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
 use crashpoint::engine::simulation::{FaultFilter, Trace, run};
 use crashpoint::language;
 use crashpoint::model::program::{
-    Fault, FaultKind, Instruction, Program, Relation, Request, Scenario, Service, TriggerKind,
+    Fault, FaultKind, FindingKind, Instruction, Program, Relation, Request, Scenario, Service, TriggerKind,
 };
 use std::collections::BTreeSet;
 
@@ -76,9 +76,10 @@ fn occurs(finding: &Finding, findings: &[Finding]) -> bool {
             }
             _ => true,
         };
+        let is_left = |own: &Finding| matches!(own.kind, FindingKind::Stuck | FindingKind::Blocked);
         is_same_shape
-            && (other.promise, other.kind, &other.subject.keys)
-                == (finding.promise, finding.kind, &finding.subject.keys)
+            && (other.kind == finding.kind || is_left(other) && is_left(finding))
+            && (other.promise, &other.subject.keys) == (finding.promise, &finding.subject.keys)
     };
     findings.iter().any(is_same)
 }

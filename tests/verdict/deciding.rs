@@ -106,7 +106,7 @@ service Worker on app
       call target (job = job.id)
       on refused update jobs set state = 'retry' where id = :job.id
 refuse Worker.call-target.1
-promise no app.jobs
+promise no app.jobs where state = 'retry'
 ";
     let said = explanation(text, Language::En);
     assert!(

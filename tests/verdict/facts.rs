@@ -29,7 +29,7 @@ type FactTest = fn(&Stated<'_>) -> bool;
 const GAPS: [&str; 6] = ["WHO", "OTHER", "PLACE", "STEP", "NUMBER", "…"];
 
 /// Messages that only join, date or count the sentences of others, that say what is unknown, or that compare runs, which `claims` checks.
-const WITHOUT_PHRASE: &str = "other-pass for-other written-earlier written-then written-later last-written incident not-without also-without-faults \
+const WITHOUT_PHRASE: &str = "other-pass for-other written-earlier written-then written-later incident not-without other-value-without-faults also-without-faults \
     without-faults with-fewer-faults others-play-no-part also-enough too-long-to-compare unknown journey-cut fails-often";
 
 /// Phrases that say themselves that they speak of another item, or of none in particular.
@@ -337,8 +337,8 @@ fn a_false_fact_is_found() {
     let shown = [failed.expect("the refusal") as u32];
     for (said, phrase) in [
         (
-            "Orders failed at the publish (refused), and nothing ever tried again.",
-            Some("nothing ever tried again"),
+            "Orders failed at the publish (refused), and nothing tried again after that.",
+            Some("nothing tried again"),
         ),
         (
             "Billing deleted the row in the table “orders”.",

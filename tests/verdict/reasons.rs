@@ -84,7 +84,7 @@ fn an_inbox_row_committed_without_its_effect_loses_the_message() {
     assert_eq!(
         found.conclusion,
         "Reader committed the row in the table “seen” before the work was done. Reader crashed after the commit and before the \
-         start of the transaction, so the next delivery was taken for a duplicate."
+         start of the transaction, so a later delivery was taken for a duplicate."
     );
     assert_eq!(
         found.signature,
@@ -256,13 +256,6 @@ fn a_retry_with_a_new_message_id_defeats_deduplication() {
         found.conclusion,
         "The second entry in the queue “q” has a new id, so no check of that key catches it. The reply to Source was lost at the publish, so \
          Source repeated the publish."
-    );
-    assert!(
-        found
-            .signature
-            .starts_with("'m-1' and 'm-2' in the queue “q” differ only in their ids; "),
-        "{}",
-        found.signature
     );
     let found = explained(&sender("fresh('m')"));
     assert!(

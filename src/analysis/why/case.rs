@@ -1,13 +1,13 @@
 //! A finding with its run and its journey: the input of every reason.
 
-use super::counterfactual::Counterfactuals;
+use super::counterfactual::{Counterfactuals, is_same};
 use super::deciding::DecidingWrite;
 use super::finding_journey::FindingJourney;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::analysis::journey::ItemId;
 use crate::analysis::verdict::{Finding, FindingDetails};
-use crate::base::fact::{Change, EventId};
+use crate::base::fact::EventId;
 use crate::model::program::{FindingKind, PromiseKind, Relation, Scenario};
 
 /// A finding with its run and its journey.
@@ -53,11 +53,36 @@ impl<'a, 's> Case<'a, 's> {
         (effect.as_ref().and_then(|copy| copy.made) < Some(last)).then_some(last)
     }
 
-    /// True if the finding disappears without the instruction of this write. If the run cannot be tried, true for a deletion.
-    pub fn needs(&self, write: &DecidingWrite) -> bool {
-        let service = self.trace.program.process(write.instance).map(|(service, ..)| service);
-        let stays = service.and_then(|service| self.counterfactuals.occurs_without((service, write.pc), self.finding));
-        stays.map_or(write.is(Change::Delete), |stays| !stays)
+    /// True if the finding disappears without the instruction of this write. `None` if that run cannot be tried.
+    pub fn needs(&self, write: &DecidingWrite) -> Option<bool> {
+        let findings = self.counterfactuals.findings_without(write.instance, write.pc)?;
+        let stays = |other| is_same(other, self.finding) || self.is_other_value(other);
+        Some(!findings.iter().any(stays))
+    }
+
+    /// True if both findings are wrong values of one promise.
+    pub fn is_other_value(&self, other: &Finding) -> bool {
+        other.promise == self.finding.promise && matches!(other.details, FindingDetails::Values { .. })
+    }
+
+    /// True if a reason is no less true of the run without faults, and the promise also breaks without its decisive update or deletion.
+    pub fn is_routine(&self, reason: &Reason) -> bool {
+        let change = reason.events.first().filter(|id| self.trace.is_closing(**id));
+        let step = change.and_then(|id| self.trace.lookup(*id));
+        let findings = || self.counterfactuals.findings_without(step?.instance, step?.pc);
+        self.counterfactuals.happen_without_faults(&reason.events)
+            && findings().is_none_or(|all| all.iter().any(|other| other.promise == self.finding.promise))
+    }
+
+    /// The last process of a service has ended for good, and a restart would prevent the finding.
+    pub fn not_restarted(&self) -> Option<Reason> {
+        let trace = self.trace;
+        trace.program.processes().find_map(|(.., instances)| {
+            let end = trace.last_final_end(instances)?;
+            let findings = self.counterfactuals.findings_with_restart(trace.fault_behind(end)?)?;
+            let stays = findings.iter().any(|other| is_same(other, self.finding));
+            say!(trace, [end] => why_not_restarted(clause(trace.incident(end)))).filter(|_| !stays)
+        })
     }
 
     /// The relation of the missing or wrong effect.

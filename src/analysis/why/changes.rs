@@ -7,11 +7,11 @@ use crate::analysis::journey::{Entry, HopKind};
 use crate::analysis::verdict::{PromiseRows, Subject, subject::shown_key};
 use crate::base::fact::{Change, EventId, Fact, INITIAL};
 use crate::base::value::{Name, Row, Value};
-use crate::engine::simulation::{ChangedRow, Pass, PassOutcome, UnmetCondition, UsedStatement};
+use crate::engine::simulation::{ChangedRow, Pass, PassOutcome, UsedStatement};
 use crate::model::expression::{ErrorClass, Expr, is_true};
 use crate::model::program::conditions::condition_columns;
 use crate::model::program::routes::is_begun_before;
-use crate::model::program::{CAUSE, EFFECT, FollowStart, Relation, Request, TransactionAction, TriggerKind};
+use crate::model::program::{CAUSE, EFFECT, Relation, Request, TransactionAction};
 use crate::model::sql::Statement;
 
 impl<'a> TraceQuery<'a> {
@@ -205,21 +205,6 @@ impl<'a> TraceQuery<'a> {
         in_trace.or_else(in_code) == Some(true)
     }
 
-    /// The table in which a follower stores its position.
-    pub fn position_of(&self, pass: &Pass) -> Option<Relation> {
-        match *self.block(pass)?.kind(self.program) {
-            TriggerKind::Follow {
-                database,
-                after: Some(FollowStart::Select(ref select)),
-                ..
-            } => Some(Relation::Table {
-                database,
-                table: select.source_table()?,
-            }),
-            _ => None,
-        }
-    }
-
     /// See [`crate::engine::simulation::RunHistory::statements_on`].
     pub fn statements_on(&self, row: Entry) -> Vec<UsedStatement<'a>> {
         self.history
@@ -236,13 +221,13 @@ impl<'a> TraceQuery<'a> {
         // A value that a statement has asked for since then is not what keeps the row from all.
         let is_asked_for = |column: u16| {
             let tests = |used: &&&UsedStatement<'_>| condition_columns(used.statement, row.relation).contains(&column);
-            let accepts = |used: &&UsedStatement<'_>| unmet_columns(used).all(|own| own != column);
+            let accepts = |used: &&UsedStatement<'_>| used.unmet_columns().all(|own| own != column);
             statements
                 .iter()
                 .filter(tests)
                 .any(|own| own.at > stamp.at && accepts(own))
         };
-        let columns = statements.iter().flat_map(|used| unmet_columns(used));
+        let columns = statements.iter().flat_map(|used| used.unmet_columns());
         let cells = columns.filter_map(|column| Some((column, last.fields().nth(usize::from(column))?)));
         let (_, (name, value)) =
             cells.min_by_key(|(column, (_, value))| (is_asked_for(*column), rank_of_value(value)))?;
@@ -271,6 +256,9 @@ impl<'a> TraceQuery<'a> {
             // Skip a statement that ran again after the commit, as in a poller.
             asked.any(|used| used.unmet.is_empty() && used.at < fact.stamp.at)
         })?;
+        // A pass that then inserts the row itself has expected to miss it.
+        let inserts = |own| self.changes_row(own, entry_of(table, wanted));
+        let wanted = Some(wanted).filter(|_| !self.pass(id).into_iter().any(inserts))?;
         let (events, by) = ([id, wanted.stamp.event], self.last_change(entry_of(table, wanted))?);
         let is_rival = |other| self.block_at(id) != self.block_at(other);
         match wanted.change {
@@ -301,17 +289,4 @@ pub(super) fn rank_of_value(value: &Value) -> u8 {
         Value::Null => 2,
         _ => 3,
     }
-}
-
-/// The columns of a row that fail the conditions of a statement.
-pub(super) fn unmet_columns<'u>(used: &'u UsedStatement<'u>) -> impl Iterator<Item = u16> {
-    columns_in(&used.unmet)
-}
-
-pub(super) fn columns_in(unmet: &[UnmetCondition]) -> impl Iterator<Item = u16> {
-    let columns = unmet.iter().filter_map(|condition| match condition {
-        UnmetCondition::Columns(columns) => Some(columns),
-        _ => None,
-    });
-    columns.flatten().copied()
 }

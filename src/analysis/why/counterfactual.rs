@@ -3,11 +3,12 @@
 //! It compares one finding about one item, not the verdict: another item may break for another reason.
 
 use crate::analysis::verdict::{Finding, FindingDetails, judge};
+use crate::base::fact::EventId;
 use crate::base::limits::COUNTERFACTUAL_EVENTS;
-use crate::engine::simulation::trace::Ended;
+use crate::engine::simulation::trace::{Ended, InstanceId};
 use crate::engine::simulation::{self, Trace};
-use crate::model::program::{Fault, Instruction, Pc, Program, Scenario};
-use std::cell::RefCell;
+use crate::model::program::{Fault, FindingKind, Instruction, Pc, Program, RESTART_DEFAULT, Scenario};
+use std::cell::{OnceCell, RefCell};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
@@ -45,6 +46,7 @@ pub(super) struct Counterfactuals<'a> {
     findings: RefCell<BTreeMap<FaultSet, RunFindings>>,
     /// By the service and the place of the instruction that was left out.
     without: RefCell<BTreeMap<(u16, Pc), RunFindings>>,
+    undisturbed: OnceCell<Trace>,
 }
 
 impl<'a> Counterfactuals<'a> {
@@ -55,6 +57,7 @@ impl<'a> Counterfactuals<'a> {
             struck: struck(trace),
             findings: RefCell::default(),
             without: RefCell::default(),
+            undisturbed: OnceCell::new(),
         }
     }
 
@@ -99,17 +102,19 @@ impl<'a> Counterfactuals<'a> {
     }
 
     fn gives(&self, set: &[usize], finding: &Finding) -> Option<bool> {
-        if set == self.struck {
-            return Some(true);
-        }
-        let mut known = self.findings.borrow_mut();
-        let findings = known.entry(set.to_vec());
-        let findings = findings.or_insert_with(|| self.findings_of(&self.trace.program, &faults(self.trace, set)));
-        Some(findings.as_ref()?.iter().any(|other| is_same(other, finding)))
+        Some(set == self.struck || self.findings_with(set)?.iter().any(|other| is_same(other, finding)))
     }
 
-    /// True if the finding also occurs when a service skips an instruction. `None` if that cannot be tried.
-    pub fn occurs_without(&self, (service, pc): (u16, Pc), finding: &Finding) -> Option<bool> {
+    /// The findings of the run with only these faults.
+    pub fn findings_with(&self, set: &[usize]) -> RunFindings {
+        let mut known = self.findings.borrow_mut();
+        let run = || self.findings_of(&self.trace.program, &faults(self.trace, set));
+        known.entry(set.to_vec()).or_insert_with(run).clone()
+    }
+
+    /// The findings of a run in which a service skips an instruction.
+    pub fn findings_without(&self, instance: InstanceId, pc: Pc) -> RunFindings {
+        let (service, ..) = self.trace.program.process(instance)?;
         let mut known = self.without.borrow_mut();
         let has_room = self.trace.cost() * (known.len() + 1) <= COUNTERFACTUAL_EVENTS;
         let findings = known.entry((service, pc)).or_insert_with(|| {
@@ -119,7 +124,24 @@ impl<'a> Counterfactuals<'a> {
             changed.code[pc as usize] = Instruction::Jump(pc + 1);
             self.findings_of(&Rc::new(program), self.trace.faults())
         });
-        Some(findings.as_ref()?.iter().any(|other| is_same(other, finding)))
+        findings.clone()
+    }
+
+    /// True if the run without faults has these events in the same order, and their passes do the same there.
+    pub fn happen_without_faults(&self, events: &[EventId]) -> bool {
+        let other = self.undisturbed.get_or_init(|| run_with(self.trace, &[]));
+        let mut later = 0..other.events.len() as EventId;
+        let mut own = (0..self.trace.events.len() as EventId).filter(|id| events.contains(id));
+        !events.is_empty() && own.all(|id| later.any(|same| deeds(self.trace, id).eq(deeds(other, same))))
+    }
+
+    /// The findings of a run in which a process that a fault has ended for good restarts.
+    pub fn findings_with_restart(&self, fault: usize) -> RunFindings {
+        let mut faults = self.trace.faults().to_vec();
+        if let Fault::Crash(_, restart) | Fault::Stop(.., restart) = &mut faults[fault] {
+            *restart = Some(RESTART_DEFAULT);
+        }
+        (self.trace.cost() <= COUNTERFACTUAL_EVENTS).then(|| self.findings_of(&self.trace.program, &faults))?
     }
 
     fn findings_of(&self, program: &Rc<Program>, faults: &[Fault]) -> RunFindings {
@@ -136,6 +158,14 @@ impl<'a> Counterfactuals<'a> {
         let same = findings.find(|other| is_same(other, finding))?;
         Some((other, same))
     }
+}
+
+/// An event and the steps of its pass, without their times.
+fn deeds(run: &Trace, id: EventId) -> impl Iterator<Item = impl PartialEq> {
+    let pass = run.history().pass_of(id).map(|pass| &run.history().passes[pass].steps);
+    let ids = [id].into_iter().chain(pass.into_iter().flatten().copied());
+    let events = ids.filter_map(|id| Some((id, run.events.get(id as usize)?)));
+    events.map(|(id, own)| (own.instance, &own.kind, run.history().step(id)))
 }
 
 pub(super) fn struck(trace: &Trace) -> FaultSet {
@@ -172,7 +202,7 @@ fn includes(set: &[usize], part: &[usize]) -> bool {
     part.iter().all(|fault| set.contains(fault))
 }
 
-fn is_same(one: &Finding, other: &Finding) -> bool {
+pub(super) fn is_same(one: &Finding, other: &Finding) -> bool {
     let is_same_subject = match (&one.details, &other.details) {
         (FindingDetails::Values { found, .. }, FindingDetails::Values { found: again, .. }) => found == again,
         // A late cause and a missing cause are different findings.
@@ -183,5 +213,7 @@ fn is_same(one: &Finding, other: &Finding) -> bool {
         }
         _ => one.subject.keys == other.subject.keys,
     };
-    (one.promise, one.kind) == (other.promise, other.kind) && is_same_subject
+    // An item is left over in both, whether or not a process still tries it.
+    let is_left = |own: &Finding| matches!(own.kind, FindingKind::Stuck | FindingKind::Blocked);
+    one.promise == other.promise && (one.kind == other.kind || is_left(one) && is_left(other)) && is_same_subject
 }

@@ -6,7 +6,6 @@ mod redelivery;
 mod unrecognised;
 
 pub(super) use redelivery::redelivered;
-pub(super) use unrecognised::equal_but_for_id;
 
 use super::case::Case;
 use super::hand_over::HAND_OVERS_MAX;
@@ -53,7 +52,12 @@ pub(super) fn first_two(finding: &Finding) -> Option<(&Subject, &Subject)> {
 
 impl<'a, 's> Fork<'a, 's> {
     pub fn of(case: &'a Case<'a, 's>) -> Option<Fork<'a, 's>> {
-        let (first, second) = first_two(case.finding)?;
+        let (mut first, mut second) = first_two(case.finding)?;
+        // The effect of a later attempt can come first.
+        let began = |effect| Some(case.trace.pass_at(case.trace.maker(effect)?)?.received_at());
+        if began(first).zip(began(second)).is_some_and(|(one, other)| one > other) {
+            (first, second) = (second, first);
+        }
         Some(Fork {
             case,
             trace: case.trace,
@@ -141,7 +145,6 @@ impl<'a, 's> Fork<'a, 's> {
     /// Why the step at the fork was executed again.
     fn repeated(&self) -> Option<Reason> {
         let (trace, (mut one, mut other)) = (self.trace, self.top());
-        // The effect of a later attempt can come first.
         if trace.pass_at(one)?.received_at() > trace.pass_at(other)?.received_at() {
             (one, other) = (other, one);
         }
@@ -194,7 +197,7 @@ impl<'a, 's> Fork<'a, 's> {
         {
             Some(failure) if let Some(reason) = trace.repeated_by_client(failure) => Some(reason.and_shows(other)),
             Some(failure) => Some(self.again_after(failure, other)?.and_shows(other)),
-            None if trace.is_same_step(one, other) => {
+            None if trace.is_same_step(one, other) && !self.are_different_inputs() => {
                 say!(trace, [one, other] => why_twice_in_pass(step(other), who(other)))
             }
             None => None,
@@ -225,7 +228,7 @@ impl<'a, 's> Fork<'a, 's> {
         let has_origin = trace.handed_by(one).is_some() && trace.handed_by(one) == trace.handed_by(other);
         match (trace.is_same_step(one, other), trace.who(one) == trace.who(other)) {
             _ if one == other => None,
-            (true, _) if has_origin => None,
+            (true, _) if has_origin || trace.is_same_pass(one, other) && self.are_different_inputs() => None,
             (true, true) => say!(trace, [one, other] => why_executed_twice(step(one), who(one))),
             (true, false) => say!(trace, [one, other] => why_done_by_each(who(other), step(one), who(one))),
             (false, _) if trace.is_same_pass(one, other) => {

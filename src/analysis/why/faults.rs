@@ -67,7 +67,9 @@ impl TraceQuery<'_> {
                 Some(ErrorClass::Unreachable | ErrorClass::Timeout)
             ) =>
             {
-                self.program.party_of(self.request(id)?)?
+                let of_message = |(queue, _)| Party::Broker(self.program.queues[usize::from(queue)].broker);
+                let of_ack = self.message_at(id).filter(|_| self.is_ack(id)).map(of_message);
+                self.program.party_of(self.request(id)?).or(of_ack)?
             }
             _ => return None,
         };
@@ -118,9 +120,10 @@ impl TraceQuery<'_> {
     }
 
     /// Lists the faults that a finding needs. Used if no reason explains how they led to it.
-    pub fn only_faults(&self, how_far: Reason, blame: &Blame) -> Reason {
+    pub fn only_faults(&self, how_far: Reason, blame: &Blame, is_wrong_anyway: bool) -> Reason {
         let needed = blame.smallest();
         let lead = match self.state_faults(needed) {
+            Some(faults) if is_wrong_anyway => faults.and(say!(self, [] => why_other_value_without_faults())),
             Some(faults) => faults.and(say!(self, [] => why_not_without())),
             None => say!(self, [] => why_unknown())
                 .unwrap_or_default()

@@ -4,17 +4,16 @@ mod absorbed;
 
 use super::Explanation;
 use super::counterfactual::{run_without, struck};
+use super::deciding::DecidingWrite;
 use super::incident::Incident;
 use super::reason::{Reason, Sign};
-use super::trace_query::{TableAccess, TraceQuery};
-use crate::analysis::journey::Entry;
-use crate::base::fact::EventId;
+use super::trace_query::TraceQuery;
+use crate::base::fact::{Change, EventId};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{BranchRead, Lookup, Pass, PassOutcome};
-use crate::model::program::conditions::reads_behind;
-use crate::model::program::{FaultKind, Party, Relation, TriggerKind};
+use crate::model::program::{FaultKind, Party, Relation};
 use std::cmp::Reverse;
 
 /// A statement that takes longer has waited for a lock.
@@ -77,7 +76,7 @@ fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
         },
         (None, _) if absorbed.is_some() => [trace.state(Some(strike)), None, absorbed],
         (None, EventKind::Copied { .. } | EventKind::HeldBack { .. }) => [trace.state(Some(strike)), None, None],
-        (None, EventKind::Down { .. } | EventKind::StopRequested { .. }) => [harmless(trace, strike), None, None],
+        (None, EventKind::Down { .. }) => [harmless(trace, strike), None, None],
         (None, _) => [trace.state(Some(strike)), harmless(trace, strike), None],
     };
     Some(parts.into_iter().flatten().collect::<Vec<_>>()).filter(|parts| !parts.is_empty())
@@ -124,42 +123,39 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
 /// A fault that interrupted no pass.
 fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
     let (id, event) = (strike.event, trace.event(strike.event)?);
+    let is_at_work =
+        |pass: &Pass| Some(pass.instance) == event.instance && pass.received_at() < id && pass.outlasts(id);
     match event.kind {
-        EventKind::Crash { .. } if trace.first_step_prevented(id).is_some() => {
-            say!(trace, [id] => survived_not_begun(who(id)))
+        EventKind::StopRequested { .. } if trace.passes().any(is_at_work) => {
+            say!(trace, [id] => survived_finished_before_stop(who(id)))
         }
-        EventKind::StopRequested { .. } => say!(trace, [id] => survived_finished_before_stop(who(id))),
         EventKind::Down {
-            party: party @ Party::Service(service),
+            party: Party::Service(service),
             until,
             ..
-        } => {
-            let mut triggers = trace.program.services[usize::from(service)].triggers.iter();
-            let queue = triggers.find_map(|trigger| match trigger.kind {
-                TriggerKind::Receive { queue, .. } => Some(queue),
-                _ => None,
-            });
-            let delivery = trace.first_between(id, EventId::MAX, |later| {
-                later.at >= until
-                    && matches!(later.kind, EventKind::Delivery { queue: from, .. } if Some(from) == queue)
-            });
-            let sent = delivery.and_then(|delivery| trace.event(trace.message(trace.handled(delivery)?)?.0?));
-            match queue.filter(|_| sent.is_some_and(|sent| sent.at < until)) {
-                Some(queue) => say!(trace, delivery => survived_waited(place(Relation::Queue(queue)))),
-                None => say!(trace, [id] => survived_not_needed(party(party))),
-            }
-        }
+        } if let Some(reason) = kept_in_queue(trace, service, id, until) => Some(reason),
         EventKind::Down { party, .. } => say!(trace, [id] => survived_not_needed(party(party))),
         _ => say!(trace, [] => survived_no_request_lost()),
     }
+}
+
+/// A message that was sent before the end of an outage reached its receiver afterwards.
+fn kept_in_queue(trace: &TraceQuery<'_>, service: u16, down: EventId, until: Millis) -> Option<Reason> {
+    let mut later = trace.passes().filter(|pass| pass.began_by > Some(down));
+    later.find_map(|pass| {
+        let (message, own) = (pass.message?, trace.program.process(pass.instance)?.0);
+        let has_waited = own == service && trace.event(trace.message(message)?.0?)?.at < until;
+        say!(trace, pass.began_by => survived_waited(place(Relation::Queue(message.0)))).filter(|_| has_waited)
+    })
 }
 
 /// The attempt that finished the work of an interrupted pass.
 fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reason> {
     let (at, pass) = (incident.event, trace.pass_at(incident.pass?)?);
     let row_of = |step| trace.row_taken(step).map(|(_, row)| row);
-    // A request that its caller gave up on has a second event when it arrives.
-    let is_later = |id| id > at && trace.gave_up_on(id) != Some(at);
+    // A request has further events if it has several entries, or arrives after its caller gave up.
+    let sent_at = |id| trace.event(id).map(|own| own.sent_at);
+    let is_later = |id| id > at && sent_at(id) > sent_at(at);
     let is_again = |id: &EventId| {
         let is_same_item = row_of(*id) == row_of(at) && trace.journeys.of_event(*id) == trace.journeys.of_event(at);
         is_later(*id) && trace.is_same_step(*id, at) && is_same_item && trace.failure(*id).is_none()
@@ -197,66 +193,41 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
     row_still_open(trace, pass, at).filter(|_| is_redone)
 }
 
-/// A later pass took a row that the interrupted one had found or written.
+/// A later pass worked on a row that the interrupted one had stored, or had taken and not finished.
 fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Reason> {
-    let steps = pass.steps.iter().copied();
-    let mut touched: Vec<Entry> = steps.flat_map(|id| trace.found(id).chain(trace.changed(id))).collect();
     // The rest of a batch says nothing about the row that was at work.
-    let taken = pass
-        .last_event()
-        .and_then(|last| trace.row_taken(last))
-        .map(|(_, row)| row);
-    touched.retain(|row| taken.is_none_or(|own| own == *row || own.relation != row.relation));
-    let takes = |other: &Pass| {
-        let looks = other.steps.iter().copied();
-        let looks = looks.filter(|id| trace.access(*id) != Some(TableAccess::Inserts));
-        let (look, row) = looks
-            .flat_map(|id| trace.found(id).map(move |row| (id, row)))
-            .find(|(_, row)| touched.contains(row))?;
-        Some((look, row, other.first_step(|id| *id > look)))
-    };
-    // The pass of another message has work of its own, and may only look at the row.
-    // So has the same code for another input.
-    let is_other_input = |other: &Pass| {
-        let polls = trace.block(other).is_some_and(|own| own.polls(trace.program));
-        !polls && pass.has_step(|own| trace.is_same_step(own, other.began_at()))
-    };
+    let taken = trace.row_taken(pass.last_event()?).map(|(_, row)| row);
+    let steps = || pass.steps.iter().copied();
+    let is_open = !trace.is_finished(pass) || trace.failures(pass).any(|own| !trace.is_unanswered(own.event));
+    let found = steps().flat_map(|id| trace.found(id)).filter(|_| is_open);
+    let mut rows = Vec::from_iter(found.filter(|row| taken.is_none_or(|own| own == *row)));
+    rows.extend(steps().flat_map(|id| trace.changed(id).filter(move |row| trace.inserter(*row) == Some(id))));
+    // The pass of another message has work of its own, and may only look at the row. So has the same code for another input.
     let may_resume = |other: &&Pass| {
-        other.began_at() > at && (other.message.is_none() || pass.message.is_none()) && !is_other_input(other)
+        let first = other.began_at();
+        let is_other_input = !trace.is_poll(first) && pass.has_step(|own| trace.is_same_step(own, first));
+        first > at && (other.message.is_none() || pass.message.is_none()) && !is_other_input
     };
-    let mut resuming = trace.passes().filter(may_resume);
-    if let Some(reason) = resuming.find_map(|later| position_kept(trace, later, &touched)) {
-        return Some(reason);
-    }
-    let mut later = trace.passes().filter(may_resume).filter_map(takes);
-    let (look, row, work) = later.next()?;
-    let table = row.relation;
-    // A pass that only changes the row has released it for the next one.
-    let (released, work) = match (work, later.find_map(|(_, other, work)| work.filter(|_| other == row))) {
-        (None, Some(work)) if trace.changes_row(look, row) => (look, work),
-        _ => return work.and_then(|work| say!(trace, [work] => survived_row_still_open(place(table), who(work)))),
-    };
-    let write = trace.last_write(row, &[], trace.took_effect_at(released) + 1)?;
-    say!(trace, [released, work] => survived_row_released(who(work), write(&write)))
-}
-
-/// A pass found one of these rows behind a position that its block keeps in another table.
-fn position_kept(trace: &TraceQuery<'_>, pass: &Pass, rows: &[Entry]) -> Option<Reason> {
-    let (block, program) = (trace.block(pass)?, trace.program);
-    let (steps, inputs) = (block.steps(program), block.inputs(program));
-    let written = Vec::from_iter(steps.flat_map(|(.., request)| program.written_by(request)));
-    let position = inputs.into_iter().find(|table| written.contains(table))?;
-    let is_behind = |id, row: Entry| trace.statement(id).is_some_and(|own| reads_behind(own, row.relation));
-    let is_read = |id, row: Entry| rows.contains(&row) && !written.contains(&row.relation) && is_behind(id, row);
-    let look = pass.first_step(|id| trace.found(*id).any(|row| is_read(*id, row)))?;
-    say!(trace, [look] => survived_position_kept(place(position), who(look)))
+    trace.passes().filter(may_resume).find_map(|later| {
+        let is_retry = trace.block(later) == trace.block(pass);
+        let (look, row, work) = later.steps.iter().find_map(|&id| {
+            let (look, row) = trace.row_taken(id).filter(|(_, row)| rows.contains(row))?;
+            (absorbed::is_work(trace, id) && (is_retry || !trace.changes_row(id, row))).then_some((look, row, id))
+        })?;
+        let asked = trace.columns_of_condition(look, row);
+        let is_release = |own: &DecidingWrite| own.after > at && own.is(Change::Update) && !asked.is_empty();
+        let release = trace.last_write(row, &asked, look).filter(is_release);
+        match release.filter(|own| trace.block_at(own.after) != trace.block(later)) {
+            Some(write) => say!(trace, [write.after, work] => survived_row_released(who(work), write(&write))),
+            None => say!(trace, [work] => survived_row_still_open(place(row.relation), who(work))),
+        }
+    })
 }
 
 fn finished(trace: &TraceQuery<'_>, end: Incident) -> Option<Reason> {
-    let last = end
-        .pass
-        .filter(|last| *last < end.event && trace.trace.next_step(*last).is_none())?;
-    say!(trace, [] => survived_finished(who(last)))
+    let pass = trace.pass_at(end.pass?)?;
+    let is_over = pass.end == PassOutcome::ProcessEnded(end.event) && trace.is_finished(pass);
+    say!(trace, [] => survived_finished(who(pass.instance))).filter(|_| is_over)
 }
 
 /// The pass had made changes in a transaction, and none of them stayed.

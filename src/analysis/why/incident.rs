@@ -143,7 +143,7 @@ impl TraceQuery<'_> {
             _ => Some((None, self.step_of(id), Some((self.rows(id), self.error_class(id))))),
         };
         let work = |id| (self.journeys.of_event(id), self.message_at(id));
-        let is_own = |id| self.who(failure).is_some_and(|who| self.is_by(id, who));
+        let is_own = |id| self.who(failure) == self.who(id);
         let mut like = Vec::from_iter(self.since(0).map(|(id, _)| id));
         like.retain(|id| is_own(*id) && manner(*id).is_some() && manner(*id) == manner(failure));
         let is_followed = like.last().is_none_or(|last| !self.ids_from(*last).is_empty());
@@ -201,9 +201,20 @@ impl TraceQuery<'_> {
         Some(failure.unwrap_or(Incident { event, pass }))
     }
 
-    /// As [`TraceQuery::interruption`], if it came after the event.
+    /// As [`TraceQuery::interruption`], unless the event itself is the incident. A request in flight takes effect after it.
     pub fn interruption_after(&self, id: EventId) -> Option<Incident> {
-        self.interruption(id).filter(|incident| incident.event > id)
+        self.interruption(id).filter(|incident| incident.event != id)
+    }
+
+    /// True if a pass had no step left. A request without an answer has no next step, so the code decides then.
+    pub fn is_finished(&self, pass: &Pass) -> bool {
+        let Some(last) = pass.steps.iter().copied().rfind(|id| self.step_of(*id).is_some()) else {
+            return false;
+        };
+        match matches!(pass.end, PassOutcome::ProcessEnded(end) if end < last) || self.is_unanswered(last) {
+            true => self.is_last_in_code(last),
+            false => self.failure(last).is_none() && self.trace.next_step(last).is_none(),
+        }
     }
 
     /// The incident of an event, with the pass that it interrupted if there is one.
@@ -255,10 +266,12 @@ impl TraceQuery<'_> {
             Some(last) => self.trace.next_step(last),
             None => self.first_step_prevented(end),
         };
+        let is_late = is_late && before != self.first_step_prevented(end);
+        // In a loop, the next item has the same step. The side of the subject is named.
+        let after = after.filter(|_| before != after || last.is_none_or(|last| self.other_item(last).is_none()));
         SurroundingSteps {
             after,
             during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_late || struck.is_some()),
-            // In a loop, the next item has the same step.
             before: before.filter(|before| Some(*before) != after),
         }
     }

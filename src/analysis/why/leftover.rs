@@ -15,7 +15,7 @@ use crate::analysis::verdict::{FindingDetails, Subject, subject};
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
-use crate::model::program::{InstanceId, Relation, TriggerKind};
+use crate::model::program::{Relation, TriggerKind};
 use crate::model::sql::Statement;
 
 /// A pass that began less than this before the end of the run may not have had its answer.
@@ -110,6 +110,7 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
         PassOutcome::Running(step) if !is_given_up => obstacle::old_snapshot(trace, last)
             .or_else(|| outlasts_lease(trace, message))
             .or_else(|| waits(trace, last, step)),
+        _ if !is_given_up && let Some(reason) = receivers_gone(trace, message) => Some(reason),
         // With a lease, the message returns later, and the earlier attempts say why it is still there.
         PassOutcome::ProcessEnded(_) if !is_released => {
             let has_lease = trace.program.queues[usize::from(message.0)].rules.lease.is_some();
@@ -118,8 +119,7 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
                 attempts_in_vain(trace, message).filter(|_| has_lease && trace.attempts(message).nth(1).is_some());
             earlier.or_else(|| say!(trace, [end.event] => why_held_by_dead(clause(end))))
         }
-        _ if is_given_up => attempts_in_vain(trace, message),
-        _ => receivers_gone(trace, message).or_else(|| attempts_in_vain(trace, message)),
+        _ => attempts_in_vain(trace, message),
     }
 }
 
@@ -182,12 +182,11 @@ fn receivers_gone(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason>
     let receives = |kind: &TriggerKind| matches!(*kind, TriggerKind::Receive { queue, .. } if queue == message.0);
     let processes = trace.program.processes();
     let receivers = processes.filter(|(_, service, _)| service.triggers.iter().any(|trigger| receives(&trigger.kind)));
-    let receivers: Vec<InstanceId> = receivers.flat_map(|(.., instances)| instances).collect();
-    let ends = receivers.iter().map(|who| trace.final_end(*who));
-    let ends: Vec<EventId> = ends.collect::<Option<_>>()?;
+    let mut receivers = receivers.flat_map(|(.., instances)| instances).peekable();
     let queue = Relation::Queue(message.0);
-    match ends.into_iter().max() {
-        Some(end) => say!(trace, [end] => why_receiver_ended(clause(trace.incident(end)), place(queue))),
-        None => say!(trace, trace.message(message)?.0 => why_no_receiver(place(queue))),
+    if receivers.peek().is_none() {
+        return say!(trace, trace.message(message)?.0 => why_no_receiver(place(queue)));
     }
+    let end = trace.last_final_end(receivers)?;
+    say!(trace, [end] => why_receiver_ended(clause(trace.incident(end)), place(queue)))
 }

@@ -13,10 +13,11 @@ use super::incident::Incident;
 use super::leftover::{fails, waits};
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
+use crate::analysis::journey::Entry;
 use crate::analysis::verdict::Subject;
 use crate::base::fact::EventId;
 use crate::base::value::Row;
-use crate::engine::simulation::PassOutcome;
+use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::{ErrorClass, Expr};
 use crate::model::program::routes::Routes;
 use crate::model::program::{PromiseKind, Relation, Request, Service};
@@ -130,7 +131,7 @@ impl<'a, 's> LostItem<'a, 's> {
     /// A poller that has failed several times may go on trying after the end of the run.
     fn keeps_failing(&self, failure: Incident) -> Option<Reason> {
         let (trace, id) = (self.trace, failure.event);
-        let is_repeated = trace.block_at(id)?.polls(trace.program) && trace.times_failed(id) != Some(1);
+        let is_repeated = trace.is_poll(id) && trace.times_failed(id) != Some(1);
         fails(trace, id).filter(|_| is_repeated)
     }
 
@@ -185,19 +186,23 @@ impl<'a, 's> LostItem<'a, 's> {
             };
             // The interruption is not the cause if the pass had no work left, or if the work succeeded later.
             let is_open = |step| !self.journey.succeeded_later((pass.instance, step), end.event);
-            (pending.is_some_and(is_open) || pending.is_none() && matches!(pass.end, PassOutcome::Failed(_)))
-                .then_some(())?;
-            let finds_row_again = trace.block(pass).is_some_and(|block| block.polls(trace.program))
-                && self.open_rows().any(|row| pass.has_step(|id| trace.finds(id, row)));
-            let resumes_after_restart = pass.message.is_some() || trace.followed(pass).is_some() || finds_row_again;
-            match pass.end {
-                _ if resumes_after_restart && trace.final_end(pass.instance).is_some() => {
-                    say!(trace, [end.event] => why_not_restarted(clause(end)))
-                }
-                PassOutcome::ProcessEnded(_) => say!(trace, [end.event] => why_forgotten(clause(end))),
-                _ => say!(trace, [end.event] => why_unfinished(clause(end))),
-            }
+            let is_cut_short =
+                matches!(pass.end, PassOutcome::Failed(_)) || end.event < last && !trace.is_finished(pass);
+            pending.map_or(is_cut_short, is_open).then_some(())?;
+            self.cut_short(pass, end)
         })
+    }
+
+    /// The work was only in memory if the process has ended, and no message and no row other than the cause tells of it.
+    fn cut_short(&self, pass: &Pass, end: Incident) -> Option<Reason> {
+        let (trace, cause) = (self.trace, self.cause().map(|own| own.relation.source()));
+        let is_record = |row: Entry| trace.is_stored(row) && Some(row.relation) != cause;
+        let is_recorded = |id| trace.found(id).next().is_some() || trace.changed(id).any(is_record);
+        match pass.end == PassOutcome::ProcessEnded(end.event) && pass.message.is_none() && !pass.has_step(is_recorded)
+        {
+            true => say!(trace, [end.event] => why_forgotten(clause(end))),
+            false => say!(trace, [end.event] => why_unfinished(clause(end))),
+        }
     }
 
     fn left_in_memory(&self) -> Option<Reason> {

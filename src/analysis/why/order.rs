@@ -185,7 +185,10 @@ impl Crossing<'_, '_> {
     fn overtaken(&self) -> Option<Reason> {
         let trace = self.trace;
         let first = trace.event(*self.slow.steps.first()?)?.sent_at;
-        let is_at_work = !std::ptr::eq(self.slow, self.fast) && first <= trace.event(self.early)?.at;
+        let is_at_work = !std::ptr::eq(self.slow, self.fast)
+            && !self.slow.is_kept
+            && !self.fast.is_kept
+            && first <= trace.event(self.early)?.at;
         let until = trace.took_effect_at(self.late);
         let steps = self.slow.steps.iter().copied().filter(|id| *id <= until);
         let longest = steps.max_by_key(|id| self.duration(*id)).filter(|_| is_at_work)?;

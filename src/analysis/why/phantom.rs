@@ -116,7 +116,7 @@ impl<'a, 's> Phantom<'a, 's> {
                         why_effect_after_failure(clause(end), place(table), step(sent), who(sent)))
                 }
                 (Some(end), _) => say!(trace, [end.event, sent] => why_cause_missing(clause(end), place(table), step(sent), who(sent))),
-                (None, Some(id)) if trace.rows(id) == Some(0) => {
+                (None, Some(id)) if id < sent && trace.rows(id) == Some(0) => {
                     let reason = say!(trace, [id, sent] => why_effect_without_row(place(table), step(sent), who(sent)))?;
                     Some(reason.and(trace.state_miss(trace.miss(trace.lookup(id)?, None))))
                 }
@@ -125,28 +125,30 @@ impl<'a, 's> Phantom<'a, 's> {
         })
     }
 
-    /// The first step that led to the effect, after those that only wrote the table of the causes.
-    fn first_step(&self) -> EventId {
-        let is_cause = |id: &EventId| self.trace.changed(*id).any(|row| row.relation == self.cause.source());
-        let steps = self.trace.upstream(self.made).take_while(|id| !is_cause(id));
-        steps.last().unwrap_or(self.made)
-    }
-
     /// A row for the effect exists, and the promise does not count it as a cause.
     pub fn not_a_cause(&self) -> Option<Reason> {
-        let (trace, table) = (self.trace, self.cause.source());
+        let (trace, table, made) = (self.trace, self.cause.source(), self.made);
         self.conditions.0?;
         let row = trace.facts(table).filter(|fact| self.matches(&fact.row)).last()?;
-        let origin = self.first_step();
-        let reason =
-            say!(trace, [origin, self.made] => why_cause_outside_promise(place(table), step(origin), who(origin)))?;
+        let reason = say!(trace, [made] => why_cause_outside_promise(place(table), step(made), who(made)))?;
         let write = trace.last_write(entry_of(table, row), &[], EventId::MAX);
         Some(reason.and(write.and_then(|write| say!(trace, write.event => why_incident(write(&write))))))
     }
 
     /// The journey begins at a step that has no cause behind it.
     pub fn no_cause(&self) -> Option<Reason> {
-        let (trace, origin) = (self.trace, self.first_step());
+        let trace = self.trace;
+        // A pass that wrote a cause has not invented the item.
+        let is_cause = |id| {
+            trace
+                .request(id)
+                .is_some_and(|own| trace.program.written_by(own).contains(&self.cause.source()))
+        };
+        let origin = trace
+            .upstream(self.made)
+            .take_while(|id| !trace.up_to(*id).any(is_cause))
+            .last()
+            .unwrap_or(self.made);
         // A row that meets a part of the condition can be the cause, of an effect that has the wrong value.
         let parts = flatten(self.conditions.1, Operator::And);
         let is_near = |fact: &Fact| parts.iter().any(|part| trace.is_pair(part, &fact.row, self.effect));

@@ -7,7 +7,7 @@ use crate::analysis::describe::{self, StepWords};
 use crate::analysis::journey::{Entry, ItemId};
 use crate::analysis::verdict::label::{entry_name, quoted};
 use crate::base::fact::EventId;
-use crate::base::sentences::split_first;
+use crate::base::sentences::{joined, split_first};
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Value};
 use crate::model::expression::Failure;
@@ -151,18 +151,6 @@ impl Reason {
         self.signs.push(sign);
         self
     }
-}
-
-/// Joins two sentences by a semicolon. A name keeps its capital.
-fn joined(first: &str, second: &str) -> String {
-    const WORDS: &str =
-        "A The No Nothing Nobody Only Each Both Earlier, Der Die Das Eine Kein Keine Nichts Nur Jeder Beide Zuvor:";
-    let (word, rest) = second.split_once(' ').unwrap_or((second, ""));
-    let word = match WORDS.split(' ').any(|own| own == word) {
-        true => word.to_lowercase(),
-        false => word.to_owned(),
-    };
-    format!("{}; {word} {rest}", first.trim_end_matches('.'))
 }
 
 /// An event, an instance, or a step that has no event.

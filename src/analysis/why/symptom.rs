@@ -1,8 +1,8 @@
 //! Symptoms that an operator sees afterwards in tables, queues and logs, beyond the rows that the promise is about: a row marked as done,
-//! an acknowledgement before any effect, two messages that differ only in their ids.
+//! an acknowledgement before any effect, a message that holds up others.
 
 use super::case::Case;
-use super::duplicate::{equal_but_for_id, first_two};
+use super::duplicate::first_two;
 use super::reason::{Sentences, Sign};
 use super::trace_query::TraceQuery;
 use crate::analysis::describe;
@@ -27,7 +27,7 @@ pub(super) fn symptoms(case: &Case<'_, '_>, signs: &[Sign]) -> Vec<Sentences> {
             Vec::from_iter(about_held(trace, finding, held))
         }
         FindingDetails::Pairing { effects, .. } if effects.is_empty() => rows_about(case),
-        _ => Vec::from_iter(copies(trace, finding)),
+        _ => Vec::new(),
     };
     symptoms.extend(signs.iter().filter_map(|sign| of_sign(trace, finding, *sign)));
     symptoms
@@ -74,17 +74,6 @@ fn row_symptom(trace: &TraceQuery<'_>, entry: Entry, needs_change: bool) -> Opti
     (!needs_change || !columns.is_empty()).then(|| note(trace, entry.relation, text))
 }
 
-/// Two effects that come from two messages with equal content.
-fn copies(trace: &TraceQuery<'_>, finding: &Finding) -> Option<Sentences> {
-    let (first, second) = first_two(finding)?;
-    let (one, other) = (trace.delivery(first.made?)?.1, trace.delivery(second.made?)?.1);
-    let (one_row, other_row) = (trace.message(one)?.1, trace.message(other)?.1);
-    let ids = (quoted(one_row.get("id")?), quoted(other_row.get("id")?));
-    let copies = one != other && one.0 == other.0 && ids.0 != ids.1 && equal_but_for_id(one_row, other_row);
-    let text = |own, place: &str| texts::sign_copies(own, &ids.0, &place, &ids.1);
-    copies.then(|| note(trace, Relation::Queue(one.0), text))
-}
-
 fn about_held(trace: &TraceQuery<'_>, finding: &Finding, held: &Leftover) -> Option<Sentences> {
     match held.subject.relation {
         Relation::Table { .. } => row_symptom(trace, trace.journeys.entry_of(&held.subject, trace.trace)?, true),
@@ -121,6 +110,9 @@ fn blocked_by(trace: &TraceQuery<'_>, finding: &Finding, queue: u16) -> Option<S
     let itself = own_message(&queued, finding, queue)?;
     let mut before = queued.iter().filter(|message| message.identity < itself.identity);
     let head = before.rfind(|message| message.deliveries > 1)?;
-    let key = quoted(&subject::message_key(&head.row));
+    let key = quoted(&describe::key_or_first_value(
+        &subject::message_key(&head.row),
+        &head.row,
+    ));
     Some(Language::ALL.map(|own| texts::sign_behind_head(own, &head.deliveries, &key)))
 }

@@ -35,6 +35,8 @@ type ReasonRule = fn(&Case<'_, '_>) -> Option<Reason>;
 
 /// A rule ranks above rules that fit the same run but are less specific or describe only a consequence.
 const TABLE: &[(JourneyShape, ReasonRule)] = &[
+    // A run with a restart proves this one.
+    (JourneyShape::Ends, |case| case.not_restarted()),
     // The caller took a success for a failure. All its later actions follow from that.
     (JourneyShape::Ends, lost::taken_for_failed),
     // A reader that has passed the row never touches it, so no later rule sees that reader.
@@ -52,7 +54,9 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     // A failed attempt explains more than the acknowledgement or mark that followed it.
     (JourneyShape::Ends, |case| LostItem::of(case).attempt_failed()),
     // In the order of the journey: a marked or deleted row, then a message that is gone, then an unfinished pass.
-    (JourneyShape::Ends, |case| LostItem::of(case).row_marked_or_deleted()),
+    (JourneyShape::Ends, |case| {
+        LostItem::of(case).row_marked_or_deleted(case)
+    }),
     (JourneyShape::Ends, |case| LostItem::of(case).message_gone()),
     // A copy that got an old value last looks complete to every later pass.
     (JourneyShape::Ends, wrong_value::outdated_copy),
@@ -78,12 +82,13 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     // A prepared transaction holds everything else up.
     (JourneyShape::Rests, leftover::in_doubt),
     (JourneyShape::Rests, leftover::dead_letter),
+    (JourneyShape::Rests, leftover::message),
+    (JourneyShape::Rests, |case| case.not_restarted()),
     (JourneyShape::Rests, |case| {
         is_final_result(case.finding, case.promise, case.trace.program).then(|| wrong_value::outdated_read(case))?
     }),
     (JourneyShape::Rests, wrong_value::overwritten_meanwhile),
     (JourneyShape::Rests, leftover::row),
-    (JourneyShape::Rests, leftover::message),
     (JourneyShape::Rests, |case| LostItem::of(case).read_too_early()),
     (JourneyShape::Rests, wrong_value::overwritten),
     // Ordered by how far the cause got: committed late, rolled back, attempted, never written.
@@ -93,6 +98,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Unfounded, lost::taken_for_failed),
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.not_a_cause()),
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.no_cause()),
+    (JourneyShape::WrongSum, |case| case.not_restarted()),
     // The trace proves a repetition by the same message or call. A race is inferred only from timing, so it ranks lower.
     (JourneyShape::WrongSum, wrong_value::repeated_insert),
     (JourneyShape::WrongSum, wrong_value::lost_update),
@@ -100,7 +106,6 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::WrongSum, wrong_value::write_skew),
     (JourneyShape::WrongSum, wrong_value::old_value),
     (JourneyShape::WrongSum, wrong_value::changed_nothing),
-    (JourneyShape::WrongSum, wrong_value::changed_at_work),
     (JourneyShape::WrongSum, wrong_value::overtaken),
     // Missing changes come before changes that should not have happened.
     (JourneyShape::WrongSum, wrong_value::unfinished),

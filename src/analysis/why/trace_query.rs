@@ -3,7 +3,7 @@
 //! A *pass* is one run of a handler or of another trigger's block: the steps of an instance, linked by their causes, from the
 //! delivery that began it to its end.
 
-pub(super) use super::table_access::TableAccess;
+pub(super) use crate::model::program::table_access::TableAccess;
 
 use crate::analysis::journey::{Entry, ItemId, Journeys};
 use crate::analysis::verdict::Evidence;
@@ -85,9 +85,16 @@ impl<'a> TraceQuery<'a> {
         self.who(id).is_some_and(|who| self.is_same_service(who, instance))
     }
 
-    /// True if two events are the same step of one service.
+    /// True if two events are the same step of one service. Different statements can have one step name.
     pub fn is_same_step(&self, one: EventId, other: EventId) -> bool {
-        self.step_of(one) == self.step_of(other) && self.who(other).is_some_and(|who| self.is_by(one, who))
+        let is_alike = || {
+            self.statement(one)
+                .zip(self.statement(other))
+                .is_none_or(|(a, b)| a == b)
+        };
+        self.step_of(one) == self.step_of(other)
+            && self.who(other).is_some_and(|who| self.is_by(one, who))
+            && is_alike()
     }
 
     /// Events from `from` on, with their numbers.
@@ -273,6 +280,10 @@ impl<'a> TraceQuery<'a> {
         self.block(self.pass_at(id)?)
     }
 
+    pub fn is_poll(&self, step: EventId) -> bool {
+        self.block_at(step).is_some_and(|block| block.polls(self.program))
+    }
+
     pub fn writes_memory(&self, pass: &Pass) -> bool {
         self.block(pass).is_some_and(|block| block.writes_memory(self.program))
     }
@@ -340,6 +351,12 @@ impl<'a> TraceQuery<'a> {
             EventKind::Crash { restart_at: None, .. } | EventKind::Exit { restart_at: None, .. } => Some(end),
             _ => None,
         }
+    }
+
+    /// The last end of these processes, if none of them is running at the end.
+    pub fn last_final_end(&self, processes: impl Iterator<Item = InstanceId>) -> Option<EventId> {
+        let ends: Vec<EventId> = processes.map(|who| self.final_end(who)).collect::<Option<_>>()?;
+        ends.into_iter().max()
     }
 
     pub fn pause_between(&self, who: InstanceId, after: EventId, before: EventId) -> Option<EventId> {

@@ -1,6 +1,5 @@
 //! Reasons why an existing row is not read: a branch skips the reading statement, or the reader's position has moved past it.
 
-use super::changes::unmet_columns;
 use super::deciding::{DecidingWrite, reads_memory};
 use super::reason::Reason;
 use super::trace_query::{TableAccess, TraceQuery};
@@ -72,7 +71,7 @@ impl<'a> TraceQuery<'a> {
 
     /// The row is as it was, but the value that a statement compares it with has moved past it.
     pub fn behind_reader_position(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
-        let columns: Vec<u16> = unmet_columns(used).collect();
+        let columns: Vec<u16> = used.unmet_columns().collect();
         let last_write = self.last_write(row, &columns, EventId::MAX);
         let is_mark =
             |write: DecidingWrite| write.is(Change::Update) && self.is_same_service(write.instance, used.instance);
@@ -106,7 +105,7 @@ impl<'a> TraceQuery<'a> {
         let (asking, table) = (self.asking(row), row.relation);
         let ((column, value), write) = (&self.excluding_cell(row, &asking)?, self.excluding_write(row, &asking));
         let names = &self.program.table_schema(table)?.names;
-        let is_excluded = |used| unmet_columns(used).any(|own| names[usize::from(own)] == *column);
+        let is_excluded = |used: &UsedStatement<'_>| used.unmet_columns().any(|own| names[usize::from(own)] == *column);
         // A statement can ask for that value in a branch that the run does not reach. The writer's own look-ups by key do not count.
         let writer = write.as_ref().and_then(|write| self.block_at(write.event?));
         let asks =
@@ -129,8 +128,11 @@ impl<'a> TraceQuery<'a> {
 
     pub fn condition_misses(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let ((column, value), step) = (&self.excluding_cell(row, [used])?, (used.instance, used.step));
+        // A statement that names another id is meant for another row.
+        let is_for_other = &**column == "id" && !reads_behind(used.statement, row.relation);
         say!(self, self.last_change(row) =>
             why_condition_misses(plain(column), place(row.relation), value(value), who(step.0)))
+        .filter(|_| !is_for_other)
     }
 
     /// The row began to meet the condition of a statement only after the statement last ran.

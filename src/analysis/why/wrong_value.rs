@@ -16,7 +16,7 @@ use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::value::Value;
-use crate::engine::simulation::{BranchRead, Pass, PassOutcome};
+use crate::engine::simulation::{BranchRead, PassOutcome};
 use crate::model::program::PromiseKind;
 use crate::model::sql::Statement;
 
@@ -139,20 +139,6 @@ pub(super) fn changed_nothing(case: &Case<'_, '_>) -> Option<Reason> {
     steps.find_map(|(id, _)| case.trace.changed_too_early(id, case.effect(), None))
 }
 
-/// An instance changed a row that another one had changed and was still working with.
-pub(super) fn changed_at_work(case: &Case<'_, '_>) -> Option<Reason> {
-    let trace = case.trace;
-    let steps = writes(case).into_iter().flat_map(|write| trace.pass(write.step));
-    let mut changes = steps.flat_map(|by| trace.changed(by).map(move |row| (by, row)));
-    let (by, holder, table) = changes.find_map(|(by, row)| {
-        let claim = trace.commit_before(row, by)?;
-        let has_row = |pass: &&Pass| pass.outlasts(by) && pass.has_step(|id| trace.finds(id, row));
-        let holder = trace.pass_at(claim).filter(has_row)?;
-        (!trace.is_same_service(holder.instance, trace.who(by)?)).then_some((by, claim, row.relation))
-    })?;
-    say!(trace, [by, holder] => why_changed_at_work(who(holder), place(table), who(by)))
-}
-
 /// The last change of a row began its journey before the change that it overwrote.
 pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
@@ -166,9 +152,15 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
     let is_older = |one: &_, other: &_| {
         sent(one).is_some() == sent(other).is_some() && (began(one) < began(other) || sent(one) < sent(other))
     };
-    let mut crossed = pairs(case)
-        .into_iter()
-        .filter(|(first, second)| first.row == second.row && is_last(second) && is_older(second, first));
+    // If the wrong value is the one that came last, the overwritten one must be the promised value.
+    let is_wrong = |write: &CommittedChange<'_>| {
+        let has = |fact: &Fact, value| fact.row.values().contains(value);
+        matches!(&case.finding.details, FindingDetails::Values { found, promised }
+            if trace.left(write.row).is_some_and(|last| has(last, found)) && !has(write.fact, promised))
+    };
+    let mut crossed = pairs(case).into_iter().filter(|(first, second)| {
+        first.row == second.row && is_last(second) && is_older(second, first) && !is_wrong(first)
+    });
     crossed.find_map(|(first, second)| out_of_order(trace, second.step, first.step))
 }
 

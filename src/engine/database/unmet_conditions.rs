@@ -20,6 +20,15 @@ pub enum UnmetCondition {
     NoRows(u16),
 }
 
+impl UnmetCondition {
+    pub(crate) fn columns(&self) -> impl Iterator<Item = u16> {
+        match self {
+            UnmetCondition::Columns(columns) => columns.iter().copied(),
+            _ => [].iter().copied(),
+        }
+    }
+}
+
 impl Database {
     /// Returns the parts of the condition of a statement that keep a committed row of `table` from it. Also looks into sub-selects that
     /// choose the rows. `None` if the statement does not ask for rows of this table.

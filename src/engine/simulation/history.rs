@@ -133,6 +133,13 @@ pub struct UsedStatement<'a> {
     pub unmet: Vec<UnmetCondition>,
 }
 
+impl UsedStatement<'_> {
+    /// The columns of the row that fail its conditions.
+    pub(crate) fn unmet_columns(&self) -> impl Iterator<Item = u16> {
+        self.unmet.iter().flat_map(UnmetCondition::columns)
+    }
+}
+
 impl RunHistory {
     /// Events that are run again at most. Of a longer run, the history has the beginning.
     pub const EVENTS_MAX: u32 = crate::base::limits::HISTORY_EVENTS;

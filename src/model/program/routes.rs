@@ -1,6 +1,7 @@
 //! The routes of a program to one relation: the blocks and relations from which an item can get there.
 
-use super::{AssignTarget, Instruction, Pc, Program, Relation, Request, Service, TriggerKind};
+use super::{AssignTarget, FollowStart, Instruction, Pc, Program, Relation, Request, Service, TriggerKind};
+use crate::model::expression::Expr;
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -79,6 +80,48 @@ impl TriggerBlock {
             }
             _ => false,
         })
+    }
+
+    /// True if no other step can follow that at `pc`, except after an error.
+    pub(crate) fn ends_with(self, program: &Program, pc: Pc) -> bool {
+        let follows = |(other, _, _)| leads_to(self.service(program), pc + 1, other);
+        !self.repeats(program, pc) && !self.steps(program).any(follows)
+    }
+
+    /// The columns of a table that the condition of the branch at `pc` names, other than as fields of the message.
+    pub(crate) fn columns_asked(self, program: &Program, pc: Pc, table: Relation) -> Vec<u16> {
+        let (instruction, mut columns) = (self.service(program).code.get(pc as usize), Vec::new());
+        let message = match self.kind(program) {
+            TriggerKind::Receive { message: slot, .. } | TriggerKind::Follow { change: slot, .. } => Some(*slot),
+            _ => None,
+        };
+        if let (Some(Instruction::Unless { condition, .. }), Some(schema)) = (instruction, program.table_schema(table))
+        {
+            condition.visit(&mut |part| {
+                let Expr::Field(of, name) = part else { return };
+                if matches!(**of, Expr::Local(slot) if Some(slot) == message) {
+                    return;
+                }
+                let named = (0..).zip(schema.names.iter()).find(|(_, other)| *other == name);
+                columns.extend(named.map(|own| own.0).filter(|column| !columns.contains(column)));
+            });
+        }
+        columns
+    }
+
+    /// The table in which a follower stores its position.
+    pub(crate) fn position_table(self, program: &Program) -> Option<Relation> {
+        match *self.kind(program) {
+            TriggerKind::Follow {
+                database,
+                after: Some(FollowStart::Select(ref select)),
+                ..
+            } => Some(Relation::Table {
+                database,
+                table: select.source_table()?,
+            }),
+            _ => None,
+        }
     }
 
     /// The queue that it receives from, the table that it follows, and the tables that it reads.
@@ -201,4 +244,24 @@ pub(crate) fn is_begun_before(service: &Service, pc: Pc) -> bool {
         _ => None,
     });
     is_begin == Some(true)
+}
+
+/// True if `wanted` can follow `from` without an error and without another round of a loop.
+pub(crate) fn leads_to(service: &Service, from: Pc, wanted: Pc) -> bool {
+    let mut is_reached = vec![false; wanted as usize + 1];
+    let mut next = vec![from];
+    while let Some(pc) = next.pop() {
+        if pc > wanted || std::mem::replace(&mut is_reached[pc as usize], true) {
+            continue;
+        }
+        match &service.code[pc as usize] {
+            Instruction::Unless { otherwise: other, .. } | Instruction::ForNext { end: other, .. } => {
+                next.extend([pc + 1, *other].into_iter().filter(|to| *to > pc));
+            }
+            Instruction::Jump(to) => next.extend(Some(*to).filter(|to| *to > pc)),
+            Instruction::Done | Instruction::Fail { .. } | Instruction::Return { .. } | Instruction::Exit { .. } => {}
+            _ => next.push(pc + 1),
+        }
+    }
+    is_reached[wanted as usize]
 }

@@ -1,10 +1,10 @@
 //! The table that a statement is about.
 
-use crate::model::program::{Relation, Request};
+use super::{Relation, Request};
 use crate::model::sql::Statement;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum TableAccess {
+pub(crate) enum TableAccess {
     Reads,
     Inserts,
     Changes,

@@ -7,7 +7,7 @@ use crashpoint::engine::simulation::trace::{
     DisconnectReason, EventKind as Kind, RecordChange, StepOutcome as Outcome,
 };
 use crashpoint::engine::simulation::{Pass, PassOutcome};
-use crashpoint::model::program::{Destination, QueueSchema, Relation, Request, TriggerKind};
+use crashpoint::model::program::{Destination, Instruction, QueueSchema, Relation, Request, TriggerKind};
 
 pub const FACTS: &[(&str, FactTest)] = &[
     ("delivered it again", is_redelivered),
@@ -17,7 +17,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("delivered this one again", is_redelivered),
     ("was delivered again", is_redelivered),
     ("so it came again", is_redelivered),
-    ("next delivery was taken for a duplicate", |s| {
+    ("later delivery was taken for a duplicate", |s| {
         is_redelivered(s) || has_twins(s)
     }),
     ("message a second time", |s| {
@@ -43,9 +43,10 @@ pub const FACTS: &[(&str, FactTest)] = &[
         })
     }),
     ("WHO acknowledged the message before its work", |s| {
-        acks(s)
-            .iter()
-            .any(|(id, _)| s.pass_of(*id).is_some_and(|pass| spans(pass, *id)))
+        acks(s).iter().any(|(id, _)| {
+            s.pass_of(*id)
+                .is_some_and(|pass| spans(pass, *id) || is_cut_before_work(s, pass, *id))
+        })
     }),
     ("WHO acknowledged a later message", |s| {
         acks(s).iter().any(|(_, own)| own.1 > 1)
@@ -235,10 +236,8 @@ pub const FACTS: &[(&str, FactTest)] = &[
     }),
     ("PLACE took the call of WHO for a repetition", drops_call),
     ("PLACE recognised the key of the repeated call", drops_call),
-    ("WHO did not recognise the duplicate", |s| {
-        s.passes()
-            .any(|pass| (pass.message.is_some() || pass.caller.is_some()) && !pass.steps.is_empty())
-    }),
+    ("WHO did not recognise the duplicate", handles),
+    ("Nothing recognised the duplicate", handles),
     ("WHO read the change again", |s| {
         s.pairs(|one, other| followed(s, one).is_some() && followed(s, one) == followed(s, other))
     }),
@@ -439,4 +438,16 @@ fn overlaps(s: &Stated<'_>) -> bool {
             .iter()
             .any(|id| spans(slow, *id) || slow.began_at() > *id && s.event(slow.began_at()).sent_at <= s.event(*id).at)
     })
+}
+
+/// True for an acknowledgement that was on its way at a crash, and has a further step behind it in the code.
+fn is_cut_before_work(s: &Stated<'_>, pass: &Pass, ack: u32) -> bool {
+    let place = s.trace.history().step(ack).map_or(usize::MAX, |step| step.pc as usize);
+    let mut later = s.code().skip(place.saturating_add(1));
+    matches!(pass.end, PassOutcome::ProcessEnded(_)) && later.any(|own| matches!(own, Instruction::Step { .. }))
+}
+
+fn handles(s: &Stated<'_>) -> bool {
+    s.passes()
+        .any(|pass| (pass.message.is_some() || pass.caller.is_some()) && !pass.steps.is_empty())
 }

@@ -65,10 +65,9 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.steps().filter(|(.., own)| has_failed(own)).count() > 1 || s.has(|e| matches!(e, Kind::PassFailed { .. }))
     }),
     ("nothing tried again", is_last_attempt),
-    ("nothing ever tried again", is_last_attempt),
     ("rolled back, and nothing did it again", is_not_done_again),
-    ("nothing does the rest of the work", is_interrupted),
-    ("and nothing makes up for it", is_interrupted),
+    ("nothing does the rest of the work", is_never_resumed),
+    ("and nothing makes up for it", is_never_resumed),
     ("its memory knew what was still to do", |s| {
         s.passes().any(|pass| matches!(pass.end, PassOutcome::ProcessEnded(_))) || s.uses_memory() && has_ended(s)
     }),
@@ -136,13 +135,8 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.ends(has_failed) && has_ended(s)
     }),
     ("memory of WHO knew how far it had got", has_ended),
-    ("WHO had already finished its work", |s| {
-        has_ended(s) || s.ends(has_failed)
-    }),
-    ("WHO had not yet begun its work", |s| {
-        crashes(s) && !s.passes().any(|pass| is_cut_short(pass) && !s.commits(pass).is_empty())
-    }),
-    ("WHO had no unfinished work when it stopped", |s| {
+    ("WHO had already finished its work", has_ended),
+    ("WHO finished the work that it had begun", |s| {
         !s.passes().any(|pass| is_cut_short(pass) && is_shown_stop(s, pass))
     }),
     ("interrupted no work that had begun", |s| {
@@ -243,6 +237,29 @@ fn is_interrupted(s: &Stated<'_>) -> bool {
     s.ends(has_failed)
         || s.passes()
             .any(|pass| matches!(pass.end, PassOutcome::ProcessEnded(_) | PassOutcome::Failed(_)))
+}
+
+/// True if the pass that ended at the decisive event has no successor for its message or rows that gets further and comes to its end.
+fn is_never_resumed(s: &Stated<'_>) -> bool {
+    let is_hit = |pass: &&Pass| {
+        let decisive = s.shown.first().copied();
+        decisive.is_some_and(|id| pass.end == PassOutcome::ProcessEnded(id) || pass.steps.contains(&id))
+    };
+    let places = |pass: &Pass| {
+        let done = s.steps_of(pass).filter(|(.., own)| !has_failed(own));
+        Vec::from_iter(done.filter_map(|(id, ..)| Some(s.trace.history().step(id)?.pc)))
+    };
+    let resumes = |pass: &Pass, later: &Pass| {
+        let is_same_work = pass.message == later.message && (pass.message.is_some() || s.share_row(pass, later));
+        let (done, again) = (places(pass), places(later));
+        let gets_further = again.len() > done.len() && again.starts_with(&done) && !s.commits(later).is_empty();
+        later.began_at() > pass.began_at() && later.end == PassOutcome::Done && is_same_work && gets_further
+    };
+    let all = s.trace.history().passes.iter();
+    is_interrupted(s)
+        && !all
+            .filter(is_hit)
+            .any(|pass| s.passes().any(|later| resumes(pass, later)))
 }
 
 /// True if the process has a branch or meets a duplicate, and a pass or a round of its loop lacks some step of its code.

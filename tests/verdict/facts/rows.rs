@@ -64,9 +64,6 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO also closed a row in PLACE", |s| {
         s.has_written(Change::Update) || s.has_written(Change::Delete)
     }),
-    ("closed the row in PLACE anyway", |s| {
-        s.ends(has_failed) && (s.has_written(Change::Update) || s.has_written(Change::Delete))
-    }),
     ("WHO set ", |s| {
         s.rest
             .split('.')
@@ -80,9 +77,6 @@ pub const FACTS: &[(&str, FactTest)] = &[
                 .written()
                 .any(|other| one.identity == other.identity && one.stamp.event < other.stamp.event)
         })
-    }),
-    ("WHO wrote the same values to PLACE again", |s| {
-        s.passes().flat_map(|pass| &pass.steps).any(|id| rewrites(s, *id))
     }),
     ("WHO renews a row in PLACE again and again", |s| s.written().count() > 2),
     ("WHO reads from a position that has moved past", |s| {
@@ -116,7 +110,9 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.facts().all(|fact| fact.stamp == INITIAL)
     }),
     ("Nothing changed PLACE", |s| s.facts().all(|fact| fact.stamp == INITIAL)),
-    ("still safe in PLACE", is_read_twice),
+    ("still safe in PLACE", |s| {
+        is_read_twice(s) || s.has(|e| matches!(e, EventKind::Followed { .. }))
+    }),
     ("processed the row after all", is_read_twice),
     ("stayed open, so", is_read_twice),
     ("Nothing marks the row in PLACE", is_read_twice),
@@ -125,9 +121,6 @@ pub const FACTS: &[(&str, FactTest)] = &[
         "WHO found the row in PLACE and did not do the work again",
         is_read_twice,
     ),
-    ("position in PLACE had not moved", |s| {
-        is_read_twice(&Stated { place: None, ..*s })
-    }),
     ("before the latest position was stored in PLACE", |s| {
         s.facts().next().is_some() || s.passes().nth(1).is_some()
     }),
@@ -170,7 +163,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO took over the row in PLACE while OTHER", works_beside_other),
     ("WHO changed the row in PLACE while OTHER", works_beside_other),
     ("WHO deleted the row in PLACE while OTHER", works_beside_other),
-    ("first attempt of WHO was still in progress", |s| {
+    ("first pass of WHO was still in progress", |s| {
         s.passes().any(|pass| s.shown.iter().any(|id| spans(pass, *id)))
     }),
     ("WHO had not recorded the first attempt in PLACE", |s| {
@@ -337,14 +330,6 @@ fn is_refused_by_row(s: &Stated<'_>) -> bool {
                 s.facts().any(|fact| fact.stamp == INITIAL || fact.stamp.event < id) || !s.rows_of(id).is_empty();
             inserts && is_refused && has_row
         })
-}
-
-fn rewrites(s: &Stated<'_>, id: u32) -> bool {
-    let mut changed = s.trace.history().step(id).into_iter().flat_map(|step| &step.changed);
-    changed.any(|row| {
-        s.facts()
-            .any(|fact| fact.stamp.event < id && Some(&fact.row) == row.row.as_ref())
-    })
 }
 
 fn is_read_twice(s: &Stated<'_>) -> bool {

@@ -6,9 +6,9 @@ use super::writes::DecidingWrite;
 use crate::analysis::journey::{Entry, ItemId};
 use crate::base::fact::{Change, EventId};
 use crate::engine::simulation::{Branch, BranchRead, Lookup, MemoryContent, Pass};
-use crate::model::expression::{ErrorClass, Expr};
-use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{InstanceId, Instruction, Pc, Request, Service, TriggerKind};
+use crate::model::expression::ErrorClass;
+use crate::model::program::routes::{TriggerBlock, leads_to};
+use crate::model::program::{InstanceId, Instruction, Pc, Request};
 
 /// A step that a branch left out.
 pub(in super::super) struct Skip {
@@ -37,6 +37,12 @@ impl<'a> TraceQuery<'a> {
     /// True if only the side that was taken leads to an instruction.
     pub fn guards(&self, branch: &Branch, wanted: Pc) -> bool {
         self.sides_towards(branch, wanted) == (true, false)
+    }
+
+    /// True if no other step can follow this one, except after an error.
+    pub fn is_last_in_code(&self, id: EventId) -> bool {
+        let place = self.block_at(id).zip(self.history.step(id));
+        place.is_some_and(|(block, step)| block.ends_with(self.program, step.pc))
     }
 
     fn sides_towards(&self, branch: &Branch, wanted: Pc) -> (bool, bool) {
@@ -154,7 +160,8 @@ impl<'a> TraceQuery<'a> {
         let row = *of_item.or(found.first())?;
         // A statement that changes the row returns its own values.
         let before = read.event.map_or(EventId::MAX, |event| event + 1);
-        let columns = self.columns_asked(branch, row);
+        let block = self.block_of_branch(branch)?;
+        let columns = block.columns_asked(self.program, branch.execution.pc, row.relation);
         // With several columns, or several rows and none of these items, the trace does not show which value decided.
         (columns.is_empty() || columns.len() == 1 && (of_item.is_some() || found.len() == 1)).then_some(())?;
         // If the branch only asks whether there is a row, the update that made it meet the condition decided.
@@ -172,27 +179,6 @@ impl<'a> TraceQuery<'a> {
         };
         let reason = reason?.and(self.state_write(write.clone()));
         Some(Skip { reason, write })
-    }
-
-    /// The columns of a row that the condition of a branch names.
-    fn columns_asked(&self, branch: &Branch, row: Entry) -> Vec<u16> {
-        let instruction = self.instruction(branch.execution.instance, branch.execution.pc);
-        let (schema, mut columns) = (self.program.table_schema(row.relation), Vec::new());
-        let message = match self.block_of_branch(branch).map(|block| block.kind(self.program)) {
-            Some(TriggerKind::Receive { message: slot, .. } | TriggerKind::Follow { change: slot, .. }) => Some(*slot),
-            _ => None,
-        };
-        if let (Some(Instruction::Unless { condition, .. }), Some(schema)) = (instruction, schema) {
-            condition.visit(&mut |part| {
-                let Expr::Field(of, name) = part else { return };
-                if matches!(**of, Expr::Local(slot) if Some(slot) == message) {
-                    return;
-                }
-                let named = (0..).zip(schema.names.iter()).find(|(_, other)| *other == name);
-                columns.extend(named.map(|own| own.0).filter(|column| !columns.contains(column)));
-            });
-        }
-        columns
     }
 
     /// The pass that found a row left its loop before it had executed a step for that row.
@@ -215,24 +201,4 @@ impl<'a> TraceQuery<'a> {
 
 pub(in super::super) fn reads_memory(branch: &Branch) -> bool {
     (branch.reads.iter()).any(|read| matches!(read, BranchRead::Memory { .. }))
-}
-
-/// True if `wanted` can follow `from` without an error and without another round of a loop.
-fn leads_to(service: &Service, from: Pc, wanted: Pc) -> bool {
-    let mut is_reached = vec![false; wanted as usize + 1];
-    let mut next = vec![from];
-    while let Some(pc) = next.pop() {
-        if pc > wanted || std::mem::replace(&mut is_reached[pc as usize], true) {
-            continue;
-        }
-        match &service.code[pc as usize] {
-            Instruction::Unless { otherwise: other, .. } | Instruction::ForNext { end: other, .. } => {
-                next.extend([pc + 1, *other].into_iter().filter(|to| *to > pc));
-            }
-            Instruction::Jump(to) => next.extend(Some(*to).filter(|to| *to > pc)),
-            Instruction::Done | Instruction::Fail { .. } | Instruction::Return { .. } | Instruction::Exit { .. } => {}
-            _ => next.push(pc + 1),
-        }
-    }
-    is_reached[wanted as usize]
 }

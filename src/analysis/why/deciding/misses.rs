@@ -1,13 +1,13 @@
 //! Explains why a statement missed a row: the column that fails its condition, and the last write of it or of the compared value.
 
-use super::super::changes::{columns_in, entry_of, rank_of_value};
+use super::super::changes::{entry_of, rank_of_value};
 use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
 use super::writes::DecidingWrite;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Value};
-use crate::engine::simulation::{BranchRead, Lookup, Pass, World};
+use crate::engine::simulation::{BranchRead, Lookup, Pass, UnmetCondition, World};
 use crate::model::expression::Expr;
 use crate::model::program::conditions::visit_conditions;
 use crate::model::program::{Instruction, Relation, Request};
@@ -112,7 +112,7 @@ impl<'a> TraceQuery<'a> {
         };
         let (database, parameters) = (world.database(database), self.history.parameters(lookup)?);
         let unmet = database.unmet_conditions(statement, parameters, world.now(), (table, row.identity))?;
-        let columns = Vec::from_iter(columns_in(&unmet));
+        let columns = Vec::from_iter(unmet.iter().flat_map(UnmetCondition::columns));
         let cells = columns
             .iter()
             .filter_map(|column| last.row.fields().nth(usize::from(*column)));

@@ -1,5 +1,6 @@
 //! Reasons why two passes found the same row, or followed the same change.
 
+use super::super::incident::Incident;
 use super::super::reason::Reason;
 use super::super::trace_query::TableAccess;
 use super::{Fork, TwoAttempts};
@@ -21,8 +22,8 @@ impl<'s> Fork<'_, 's> {
         // A request that the pass has stopped waiting for can take effect after the pass has ended.
         let is_late = |id, end| trace.event(id).map(|own| own.sent_at) < trace.event(end).map(|own| own.at);
         let is_abandoned = |id| first.has_step(|own| own < id && trace.has_given_up(own) && is_late(id, own));
-        let is_at_work =
-            first.has_step(|id| id > looked && !is_abandoned(id)) || matches!(first.end, PassOutcome::Running(_));
+        let goes_on = first.has_step(|id| id > looked && trace.step_of(id).is_some() && !is_abandoned(id));
+        let is_at_work = goes_on && first.outlasts(looked) || matches!(first.end, PassOutcome::Running(_));
         if let Some((_, row)) = shared.filter(|_| is_at_work) {
             return self.found_at_work(attempts, row, looked);
         }
@@ -30,13 +31,17 @@ impl<'s> Fork<'_, 's> {
             trace.interruption(one),
             trace.failures(first).find(|own| own.event >= one),
         );
-        if let (None, Some(failure)) = (interruption, failure) {
+        // A later failure in the handler of the first one is only its consequence.
+        let fault = |own: Incident| trace.fault_behind(own.event);
+        let is_first =
+            |own: &Incident| interruption.is_none_or(|end| end.event > own.event && fault(end) == fault(*own));
+        if let Some(failure) = failure.filter(is_first) {
             return self.again_after(failure, other);
         }
         // The process may also have ended after the pass, before the position was stored.
         let end = interruption.or_else(|| Some(trace.incident(trace.process_end(first.instance, one, other)?)));
         let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
-        match (end, trace.position_of(second), shared) {
+        match (end, trace.block(second)?.position_table(trace.program), shared) {
             (Some(end), Some(position), _) => say!(trace, [end.event] =>
                 why_position_not_stored(clause(end), place(position), again(other), who(other))),
             (Some(end), ..) if interruption.is_some() => match mark {
@@ -74,9 +79,11 @@ impl<'s> Fork<'_, 's> {
             .writes_of(row, &[], looked)
             .filter(|write| write.is(Change::Update));
         let is_same_poll = trace.block(first) == trace.block_at(again);
+        let is_work = trace.row_taken(again).is_none_or(|(_, taken)| taken == row);
         match updates.filter_map(|write| write.event).find(is_own) {
             Some(mark)
                 if is_same_poll
+                    && is_work
                     && reopening.as_ref().is_none_or(|own| own.after <= mark)
                     && first.steps.contains(&mark) =>
             {
@@ -100,10 +107,11 @@ impl<'s> Fork<'_, 's> {
         let marks = trace
             .writes_of(row, &asked, EventId::MAX)
             .filter_map(|write| write.event);
+        let is_mark = |id| trace.touches(id) == Some((table, TableAccess::Changes));
         match marks.filter(|mark| trace.took_effect_at(*mark) > looked).last() {
             Some(mark) if !trace.is_same_pass(mark, looked) => self.found_before_mark(looked, mark, row),
             Some(_) => say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again))),
-            None if trace.block(first) != trace.block_at(looked) => None,
+            None if trace.block(first) != trace.block_at(looked) || trace.ids_from(0).any(is_mark) => None,
             None => say!(trace, [looked] => why_never_marked(place(table), again(again), who(again))),
         }
     }
@@ -124,8 +132,7 @@ impl<'s> Fork<'_, 's> {
         let events = [looked, one];
         match (self.taken_over(attempts, looked), mark) {
             (Some((at, row)), _) => {
-                let reason = say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))?;
-                Some(reason.and(self.age_of_claim(at, row)))
+                say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))
             }
             (_, None) => say!(trace, events => why_found_at_work(rival(holder, by), place(table), who(by))),
             (_, Some(mark)) => Some(self.found_before_mark(looked, mark, row)?.and_shows(one)),
@@ -140,14 +147,6 @@ impl<'s> Fork<'_, 's> {
             .writes_of(row, &[], EventId::MAX)
             .find(|write| write.event == Some(mark));
         Some(reason.and(write.and_then(|write| say!(trace, [mark] => why_written_later(write(&write))))))
-    }
-
-    /// States the age of a row's last write when a step took it over, because a lease in a table expires by age.
-    fn age_of_claim(&self, taken: EventId, row: Entry) -> Option<Reason> {
-        let trace = self.trace;
-        let write = trace.last_write(row, &trace.columns_of_condition(taken, row), taken)?;
-        let age = trace.event(taken)?.at - trace.event(write.event?)?.at;
-        say!(trace, write.event => why_last_written(duration(age), write(&write)))
     }
 
     /// A `select … for update` of a table outside a transaction.

@@ -96,7 +96,8 @@ impl<'s> Fork<'_, 's> {
         let mut writes = self.writes_read_by(attempts);
         writes.retain(|write| self.is_foreign(write, first));
         writes.dedup_by_key(|write| (write.instance, write.pc));
-        let needed = writes.into_iter().take(WRITES_MAX).find(|write| self.case.needs(write));
+        let is_needed = |write: &DecidingWrite| self.case.needs(write).unwrap_or(write.is(Change::Delete));
+        let needed = writes.into_iter().take(WRITES_MAX).find(is_needed);
         let write = &needed.or_else(|| self.mark_undone(attempts))?;
         let events = || write.event.into_iter().chain([other]);
         let mut reason = say!(trace, events() => why_did_again(again(other), who(other), write(write)))

@@ -11,10 +11,10 @@ use crate::model::program::{Relation, Request};
 
 type RedeliveryRule = fn(&EndedDelivery<'_, '_>) -> Option<Reason>;
 
-/// `deliver again` comes first: the first delivery is still open. A pass without an `ack` is next, whatever ended its delivery later.
+/// A copy and another group come first: they need no end of the delivery. A pass without an `ack` is next, whatever ended its delivery later.
 /// Then come immediate ends, the causes of a lease expiry, and the expiry itself.
 const RULES: [RedeliveryRule; 12] = [
-    |delivery| delivery.copied(),
+    |delivery| delivery.copied().or_else(|| delivery.other_group()),
     |delivery| delivery.left_unacknowledged(),
     |delivery| delivery.process_ended(),
     |delivery| delivery.acknowledgement_lost(),
@@ -25,7 +25,7 @@ const RULES: [RedeliveryRule; 12] = [
     |delivery| delivery.disconnected().or_else(|| delivery.unanswered()),
     |delivery| delivery.renewal_failed(),
     |delivery| delivery.lease_expired(),
-    |delivery| delivery.other_group(),
+    |delivery| delivery.rebalanced(),
 ];
 
 /// A message that waits longer than this for its first step was fetched in advance.
@@ -53,7 +53,7 @@ pub(in super::super) fn redelivered(
     let by_offset = trace.offset_went_back(message, delivery.pass, again);
     let by_offset = by_offset.or_else(|| trace.before_auto_commit(message.0, delivery.pass, delivery.until));
     let mut reason = by_offset.or_else(|| RULES.iter().find_map(|rule| rule(&delivery)))?;
-    reason.events.extend(released);
+    reason.events.extend(released.into_iter().chain([again]));
     Some(reason)
 }
 
@@ -80,8 +80,7 @@ impl EndedDelivery<'_, '_> {
     /// The pass came to its end on a branch without `ack`.
     fn left_unacknowledged(&self) -> Option<Reason> {
         let (trace, pass) = (self.trace, self.pass);
-        let answers = |id| (trace.is_ack(id) || trace.is_nack(id)) && trace.concerns(id, self.message);
-        (pass.end == PassOutcome::Done && !pass.outlasts(self.until) && !pass.has_step(answers)).then_some(())?;
+        (pass.end == PassOutcome::Done && !pass.outlasts(self.until) && !self.is_answered()).then_some(())?;
         let (branch, ack) = trace.branch_without(pass, &[], |_, request| matches!(request, Request::Ack(_)))?;
         // A counter in memory leaves the acknowledgement to a later pass.
         (!reads_memory(branch)).then_some(())?;
@@ -96,7 +95,7 @@ impl EndedDelivery<'_, '_> {
         let end = trace.process_end(self.pass.instance, self.one, self.until + 1)?;
         match trace.interruption(self.one).filter(|incident| incident.event == end) {
             Some(crash) => say!(trace, [end] => why_redelivered(clause(crash))),
-            None if self.is_acked() => None,
+            None if self.is_answered() => None,
             None => Some(say!(trace, [end] => why_stopped_before_ack(who(end)))?.naming(end)),
         }
     }
@@ -139,10 +138,9 @@ impl EndedDelivery<'_, '_> {
         Some(say!(trace, [down] => why_broker_down(party(broker), who(self.one)))?.naming(down))
     }
 
-    fn is_acked(&self) -> bool {
-        let trace = self.trace;
-        self.pass
-            .has_step(|id| trace.is_ack(id) && trace.concerns(id, self.message))
+    fn is_answered(&self) -> bool {
+        let answers = |id| (self.trace.is_ack(id) || self.trace.is_nack(id)) && self.trace.concerns(id, self.message);
+        self.pass.has_step(answers)
     }
 
     /// A frozen process keeps its connection, its lease or its partitions only for a time.
@@ -197,8 +195,10 @@ impl EndedDelivery<'_, '_> {
         let begun = self.pass.steps.first().and_then(|id| trace.event(*id));
         let begun = begun.map(|event| event.sent_at);
         let reason = match begun {
-            _ if !self.pass.outlasts(expired) && self.is_acked() => None,
-            _ if !self.pass.outlasts(expired) => return say!(trace, [expired] => why_not_acknowledged(who(who))),
+            _ if self.pass.end == PassOutcome::Done && !self.is_answered() => {
+                return say!(trace, [expired] => why_not_acknowledged(who(who)));
+            }
+            _ if !self.pass.outlasts(expired) => None,
             _ if !matches!(trace.kind(expired)?, EventKind::LeaseEnded { .. }) => None,
             Some(begun) if begun > ended_at => {
                 say!(trace, [expired] => why_lease_expired_prefetched(lease(), who(who)))
@@ -211,14 +211,20 @@ impl EndedDelivery<'_, '_> {
         Some(reason?.and(trace.leases_of_batch(self.pass)))
     }
 
-    /// Deliveries are counted per consumer group. If the second one also has the count 1, it went to another group.
+    /// Deliveries are counted per consumer group, so a second one with the count 1 went to another group.
     fn other_group(&self) -> Option<Reason> {
         let (trace, again, queue) = (self.trace, self.again, Relation::Queue(self.message.0));
-        trace.is_partitioned(self.message.0).then_some(())?;
-        if matches!(trace.kind(again)?, EventKind::Delivery { deliveries: 1, .. }) {
-            return say!(trace, [again] => why_other_group(who(self.one), place(queue), who(again)));
-        }
-        let rebalance = trace.last_before(again, |event| matches!(event.kind, EventKind::Rebalanced { .. }))?;
-        say!(trace, [rebalance] => why_rebalanced(place(queue), who(self.one))).filter(|_| rebalance > self.one)
+        let is_own = |id| id > self.one && trace.block_at(id) == trace.block_at(again);
+        let mut later = trace.events_of(self.message).filter(|(id, _)| is_own(*id));
+        let is_first = later.any(|(_, kind)| matches!(kind, EventKind::Delivery { deliveries: 1, .. }));
+        let reason = say!(trace, [again] => why_other_group(who(self.one), place(queue), who(again)));
+        reason.filter(|_| is_first && trace.is_partitioned(self.message.0))
+    }
+
+    fn rebalanced(&self) -> Option<Reason> {
+        let (trace, queue) = (self.trace, Relation::Queue(self.message.0));
+        let rebalance = trace.last_before(self.again, |event| matches!(event.kind, EventKind::Rebalanced { .. }))?;
+        let is_cause = rebalance > self.one && trace.is_partitioned(self.message.0);
+        say!(trace, [rebalance] => why_rebalanced(place(queue), who(self.one))).filter(|_| is_cause)
     }
 }

@@ -28,7 +28,9 @@ impl Fork<'_, '_> {
         }
         // Only handlers are expected to detect duplicates. For a sender or poller, the repetition is the whole reason.
         let handles = |id| trace.is_in_handler(id);
-        (handles(self.first) && handles(self.second)).then_some(())?;
+        if !handles(self.first) || !handles(self.second) {
+            return None;
+        }
         let (checked, is_one_pass) = (self.checked(), trace.is_same_pass(self.first, self.second));
         match checked[..] {
             // One check cannot tell two effects of its own pass apart.
@@ -36,9 +38,11 @@ impl Fork<'_, '_> {
                 say!(trace, [check] => why_checked_once(place(table)))
             }
             [] if is_one_pass && trace.received(self.first) == trace.received(self.second) => None,
-            [] => self
-                .not_remembered()
-                .or_else(|| say!(trace, [self.first] => why_no_record(who(self.second)))),
+            [] if self.are_different_inputs() => self.not_remembered(),
+            [] => self.not_remembered().or_else(|| match self.first < self.second {
+                true => say!(trace, [self.first] => why_no_record(who(self.second))),
+                false => say!(trace, [self.first] => why_no_record_anywhere()),
+            }),
             ref checked => self.record_not_found(checked),
         }
     }
@@ -138,8 +142,19 @@ impl Fork<'_, '_> {
         });
         let message = |id| Some(trace.message(trace.delivery(id)?.1)?.1);
         let queue = || Some(Relation::Queue(trace.delivery(self.second)?.1.0));
-        let are_twins = || Some(equal_but_for_id(message(self.first)?, message(self.second)?));
-        of_effects.or_else(|| are_twins()?.then_some(("id".into(), queue()?)))
+        let are_twins = || Some(equal_but_for(message(self.first)?, message(self.second)?, "id"));
+        // Two inputs with equal fields are copies only for a receiver that compares ids.
+        let is_inbox = |(_, check): &(Relation, EventId)| trace.access(*check) == Some(TableAccess::Inserts);
+        let has_filter = |(_, (queue, _))| trace.program.queues[usize::from(queue)].rules.dedupe.is_some();
+        let is_compared = || self.checked().iter().any(is_inbox) || trace.delivery(self.second).is_some_and(has_filter);
+        let are_copies = || Some(are_twins()? && (!self.are_different_inputs() || is_compared()));
+        of_effects.or_else(|| are_copies()?.then_some(("id".into(), queue()?)))
+    }
+
+    /// True if the two effects come from messages with different ids, of which neither repeats the other.
+    pub(super) fn are_different_inputs(&self) -> bool {
+        let id = |step| self.trace.message(self.trace.delivery(step)?.1)?.1.get("id");
+        id(self.first) != id(self.second) && !self.is_repetition()
     }
 
     /// The queue that accepted a second message with the same id, although it discards duplicates for a time.
@@ -197,11 +212,6 @@ impl Fork<'_, '_> {
             false => say!(trace, [first] => why_record_missing(place(table), who(first))),
         }
     }
-}
-
-/// True if two messages are equal in all fields that their sender set, except the id.
-pub(in super::super) fn equal_but_for_id(one: &Row, other: &Row) -> bool {
-    equal_but_for(one, other, "id")
 }
 
 fn equal_but_for(one: &Row, other: &Row, key: &str) -> bool {

@@ -7,7 +7,7 @@ use super::super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
-use crate::engine::simulation::{Branch, ChangedRow, PassOutcome, Trace};
+use crate::engine::simulation::{Branch, PassOutcome, Trace};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{Destination, Program, Relation, Request, TransactionAction};
 use std::collections::BTreeMap;
@@ -41,11 +41,32 @@ pub(super) fn after(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>
 
 /// Explains a refused step that did not stop its pass from doing the work.
 fn goes_on(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
-    if trace.is_ack(id) && trace.error_class(id) == Some(ErrorClass::Refused) && trace.fault_behind(id).is_none() {
+    let is_late = trace.error_class(id) == Some(ErrorClass::Refused) && trace.fault_behind(id).is_none();
+    if trace.is_ack(id) && is_late && !trace.is_last_in_code(id) {
         return say!(trace, [id] => survived_late_ack_refused(who(id)));
     }
-    let (table, _) = trace.touches(id).filter(|_| is_refused_insert(trace, id))?;
+    let is_it = is_refused_copy(trace, id) && goes_on_working(trace, id);
+    let (table, _) = trace.touches(id).filter(|_| is_it)?;
     say!(trace, [id] => survived_row_not_added(place(table), noun(id), who(id)))
+}
+
+/// True for a step that writes or sends something.
+pub(super) fn is_work(trace: &TraceQuery<'_>, id: EventId) -> bool {
+    let has_target =
+        |own: &Request| matches!(own, Request::CallService { .. }) || !trace.program.written_by(own).is_empty();
+    trace.request(id).is_some_and(has_target) && trace.rows(id) != Some(0) && trace.failure(id).is_none()
+}
+
+fn goes_on_working(trace: &TraceQuery<'_>, id: EventId) -> bool {
+    let is_alike = |step| step > id && trace.message_at(step) == trace.message_at(id);
+    trace.pass(id).iter().any(|own| is_alike(*own) && is_work(trace, *own))
+}
+
+/// True if the passes of two steps had a message or an item in common.
+fn is_same_work(trace: &TraceQuery<'_>, one: EventId, other: EventId) -> bool {
+    let [own, others] = [one, other].map(|id| trace.items_of(trace.up_to(id)));
+    let is_same_message = trace.message_at(one).is_some() && trace.message_at(one) == trace.message_at(other);
+    is_same_message || own.iter().any(|item| others.contains(item))
 }
 
 /// A branch skipped the work because of another pass's write: a write for the same item, or one that came first due to the fault.
@@ -77,7 +98,10 @@ fn skipped(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>) -> Opti
         let skip = trace.skip_alone(branch, work, items)?;
         let write = skip.write?.event.filter(|write| !trace.is_same_pass(*write, event))?;
         let is_repetition = || trace.is_in_handler(event) && trace.journeys.of_event(write) == items;
-        Some(skip.reason).filter(|_| is_new(branch).unwrap_or_else(is_repetition))
+        let is_again = |(id, _)| !matches!(trace.kind(id), Some(EventKind::Delivery { deliveries: 1, .. }));
+        let is_related = |own: EventId| is_same_work(trace, own, event);
+        let is_related = is_related(write) || is_related(from) || trace.received(event).is_some_and(is_again);
+        Some(skip.reason).filter(|_| is_related && is_new(branch).unwrap_or_else(is_repetition))
     })
 }
 
@@ -134,17 +158,15 @@ fn is_outdated_transaction(trace: &TraceQuery<'_>, id: EventId) -> bool {
 
 /// The step had no effect because its row already existed, or no longer belonged to the pass.
 fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Option<Reason> {
-    let ((table, access), pass) = (trace.touches(id)?, trace.pass_at(id)?);
+    let (table, access) = trace.touches(id)?;
     let row = trace
         .found(id)
         .next()
         .filter(|row| trace.commits(*row).next().is_some());
     let is_empty = trace.rows(id) == Some(0);
-    let works = |step: &EventId| *step > id && !trace.is_ack(*step) && !trace.facts_of(*step).is_empty();
-    let is_alike = |step: &&EventId| trace.message_at(**step) == trace.message_at(id);
-    let goes_on_working = pass.steps.iter().filter(is_alike).any(works);
+    let goes_on_working = goes_on_working(trace, id);
     match access {
-        TableAccess::Inserts if is_refused_insert(trace, id) && !goes_on_working => {
+        TableAccess::Inserts if is_refused_copy(trace, id) && !goes_on_working => {
             failing_for_good(trace, id).or_else(|| say!(trace, [id] => survived_copy_refused(place(table))))
         }
         // The handler found the record of an earlier attempt and did nothing else.
@@ -155,25 +177,22 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
             let miss = trace.miss(trace.lookup(id)?, None)?;
             let write = miss.write.filter(|write| !trace.is_same_pass(write.after, id))?;
             // Without the other run, a guard that worked looks the same as a poll that found no work.
-            let is_guard = is_compared && trace.handed_by(id).is_some();
+            let is_guard = is_compared && trace.handed_by(id).is_some() && !goes_on_working;
             let reason = match trace.before(id).any(|claim| trace.changes_row(claim, miss.row)) {
                 true => say!(trace, [id] => survived_claim_outdated(place(table), who(id))),
                 false => say!(trace, [id] => survived_condition_not_met(place(table), who(id))).filter(|_| is_guard),
             };
             Some(reason?.and(trace.state_write(Some(write))))
         }
-        TableAccess::Changes if is_compared && writes_same_values(trace, id) => {
-            say!(trace, [id] => survived_same_values(place(table), who(id)))
-        }
         _ => None,
     }
 }
 
-/// True for an insert whose row an earlier step had committed.
-fn is_refused_insert(trace: &TraceQuery<'_>, id: EventId) -> bool {
-    trace
-        .row_that_refused(id)
-        .is_some_and(|row| trace.commit_before(row, id).is_some())
+/// True for an insert whose row an earlier attempt had committed. The row of an interrupted poll is rather a lock that was left behind.
+fn is_refused_copy(trace: &TraceQuery<'_>, id: EventId) -> bool {
+    let commit = trace.row_that_refused(id).and_then(|row| trace.commit_before(row, id));
+    let is_left = |first| trace.is_poll(first) && trace.interruption(first).is_some();
+    commit.is_some_and(|commit| is_same_work(trace, commit, id) && !is_left(commit))
 }
 
 /// Explains a step that fails its pass on every attempt. Such a step is not a protection.
@@ -189,19 +208,6 @@ fn failing_for_good(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
     let is_failure = |event: &EventId| trace.error_class(*event) == trace.error_class(id);
     (attempts.len() > 1 && attempts.iter().all(is_failure)).then_some(())?;
     fails(trace, id)
-}
-
-/// True for an update in a redelivery that set a row to the values which the same step had given it before.
-fn writes_same_values(trace: &TraceQuery<'_>, id: EventId) -> bool {
-    let mut changed = trace.history.step(id).into_iter().flat_map(|step| &step.changed);
-    let is_same = |changed: &ChangedRow| {
-        let (relation, identity) = (changed.relation, changed.identity);
-        let last = trace.versions_before(Entry { relation, identity }, id).pop();
-        let last = last.filter(|last| Some(&last.row) == changed.row.as_ref());
-        last.and_then(|last| trace.writer(relation, last))
-            .is_some_and(|by| trace.is_same_step(by, id))
-    };
-    trace.is_in_handler(id) && changed.next().is_some_and(is_same)
 }
 
 /// True if another pass of the same block wrote the row for the same message or item.

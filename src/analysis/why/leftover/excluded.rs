@@ -9,7 +9,7 @@ use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
-use crate::engine::simulation::{UnmetCondition, UsedStatement};
+use crate::engine::simulation::{Pass, PassOutcome, UnmetCondition, UsedStatement};
 use crate::model::expression::Function;
 use crate::model::program::Relation;
 use crate::model::program::conditions::is_by_key;
@@ -63,9 +63,10 @@ impl LeftRow<'_, '_> {
         match (&trace.excluding_cell(self.row, asking.iter().copied()), end) {
             // A statement does ask for such rows. Another condition keeps this one out, or the statement did not run.
             (Some(cell), _) => {
+                let changed_at = trace.left(self.row).map(|last| last.stamp.at);
                 let nearness = |used: &&&UsedStatement<'_>| {
                     let own = trace.excluding_cell(self.row, [**used]);
-                    own.map(|own| (rank_of_value(&own.1), own != *cell))
+                    own.map(|own| (Some(used.at) > changed_at, rank_of_value(&own.1), own != *cell))
                 };
                 let used = asking.iter().rev().max_by_key(nearness)?;
                 let (reason, write) = (
@@ -75,11 +76,8 @@ impl LeftRow<'_, '_> {
                 Some(reason.and(trace.state_write(write)).after(trace.state(end)))
             }
             (None, Some(end)) => say!(trace, [end.event, change?] => why_no_recovery(clause(end), place(table))),
-            (None, None) => {
-                let is_read =
-                    TriggerBlock::all(trace.program).any(|block| block.inputs(trace.program).contains(&table));
-                say!(trace, change => why_no_service(place(table))).filter(|_| !is_read)
-            }
+            _ if TriggerBlock::all(trace.program).any(|block| block.inputs(trace.program).contains(&table)) => None,
+            (None, None) => say!(trace, change => why_no_service(place(table))),
         }
     }
 
@@ -90,9 +88,10 @@ impl LeftRow<'_, '_> {
             return say!(trace, [end] => why_not_restarted(clause(trace.incident(end))));
         }
         let table = self.row.relation;
+        let is_interrupted = |pass: &Pass| pass.instance == used.instance && pass.end != PassOutcome::Done;
         match used.statement {
             _ if let Some(reason) = trace.written_too_late(used, self.row) => Some(reason),
-            Statement::Select(select) if select.offset.is_some() => {
+            Statement::Select(select) if select.offset.is_some() && !trace.passes().any(is_interrupted) => {
                 say!(trace, change => why_offset_skips(place(table), who(used.instance)))
             }
             _ => None,

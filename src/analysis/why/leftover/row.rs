@@ -114,29 +114,27 @@ impl<'s> LeftRow<'_, 's> {
         }
         match (pass.end, trace.interruption(look)) {
             (PassOutcome::Running(step), _) => waits(trace, pass, step),
-            // No later pass has found the row again.
-            (_, Some(end)) if trace.final_end(pass.instance).is_some() => {
-                say!(trace, [end.event] => why_not_restarted(clause(end)))
-            }
             (_, Some(end)) => say!(trace, [end.event] => why_unfinished(clause(end))),
             (_, None) if pass.has_step(|id| trace.changes_row(id, self.row)) => None,
-            (_, None) => {
-                let (left, gap) = (self.left_as_it_is(pass, look)?, self.gap());
-                Some(gap.map_or(left.clone(), |gap| gap.led_by(Some(left))))
-            }
+            (_, None) => Some(
+                self.gap()
+                    .unwrap_or_default()
+                    .led_by(Some(self.left_as_it_is(pass, look)?)),
+            ),
         }
     }
 
-    /// The row at which a pass failed, if that came before the turn of this one.
+    /// The row at which a poll failed, if that came before the turn of this one.
     fn failed_before(&self, pass: &Pass, look: EventId) -> Option<Entry> {
-        let (trace, last) = (self.trace, *pass.steps.last()?);
+        let (trace, last) = (self.trace, self.trace.interruption(look)?.event);
         let mut earlier = trace.found(look).take_while(|row| *row != self.row);
         let is_about = |id: EventId, row: Entry| id > look && trace.journeys.sources_of(id).contains(&row);
         let head = earlier.find(|row| match trace.failure(last) {
             Some(_) => is_about(last, *row),
             None => !pass.has_step(|id| trace.changes_row(id, *row)),
         });
-        head.filter(|_| matches!(pass.end, PassOutcome::Failed(_)) && !pass.has_step(|id| is_about(id, self.row)))
+        let is_failed_poll = matches!(pass.end, PassOutcome::Failed(_)) && trace.is_poll(look);
+        head.filter(|_| is_failed_poll && !pass.has_step(|id| is_about(id, self.row)))
     }
 
     fn behind_row(&self, head: Entry, obstacle: &Reason) -> Option<Reason> {
@@ -195,7 +193,7 @@ impl<'s> LeftRow<'_, 's> {
         let (trace, table) = (self.trace, self.row.relation);
         let pages = |used: &UsedStatement<'_>| matches!(used.statement, Statement::Select(own) if own.offset.is_some());
         let mut asking = self.statements.iter().filter(|used| used.unmet.is_empty());
-        let used = asking.find(|used| !pages(used))?;
+        let used = asking.find(|used| !pages(used) && trace.final_end(used.instance).is_none())?;
         let mut passes = trace.passes().rev().filter(|pass| pass.instance == used.instance);
         let (pass, look) = passes.find_map(|pass| {
             let look = pass.first_step(|id| trace.step_of(*id) == Some(used.step))?;

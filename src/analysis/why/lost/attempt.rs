@@ -95,8 +95,12 @@ impl LostItem<'_, '_> {
         {
             return say!(trace, [step, ack] => why_acked_after_failure(clause(failure)));
         }
-        if let Some((by, row)) = self.closed().filter(|(by, _)| *by > step && pass.steps.contains(by)) {
-            return say!(trace, [step, by] => why_closed_after_failure(clause(failure), place(row.relation), noun(by)));
+        if let Some((by, row)) = self.closed().filter(|(by, _)| pass.steps.contains(by)) {
+            let write = trace.last_write(row, &[], by + 1)?;
+            return match by > step {
+                true => say!(trace, [step, by] => why_closed_after_failure(clause(failure), write(&write))),
+                false => say!(trace, [step, by] => why_closed_before(clause(failure), write(&write))),
+            };
         }
         // In a partition, the next acknowledgement counts for this message, too.
         let is_failed = matches!(pass.end, PassOutcome::Failed(_));
@@ -118,7 +122,7 @@ impl LostItem<'_, '_> {
                 Some(say!(trace, [end, step] => why_retry_forgotten(clause(failure), who(step)))?.naming(end))
             }
             Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end && !is_noted) => {
-                say!(trace, [end, step] => why_forgotten(clause(crash)))
+                Some(self.cut_short(pass, crash)?.and_shows(step))
             }
             _ => self.not_retried(failure, false),
         }
@@ -234,7 +238,7 @@ impl LostItem<'_, '_> {
         let is_early = |id: &EventId| trace.is_closing(*id) && awaited.is_none_or(|awaited| *id < awaited);
         pass.first_step(|id| *id > from && is_early(id)).or_else(|| {
             // A follower stores its position for several changes at once.
-            let position = trace.position_of(pass)?;
+            let position = trace.block(pass)?.position_table(trace.program)?;
             let mut later = trace.since(from).map(|(id, _)| id).filter(is_early);
             later.find(|id| {
                 trace.who(*id) == Some(pass.instance)

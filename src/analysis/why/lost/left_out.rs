@@ -12,16 +12,22 @@ use crate::model::program::Request;
 use crate::model::program::routes::TriggerBlock;
 
 impl<'s> LostItem<'_, 's> {
-    /// The statement that should have made the effect was executed, and changed no row.
+    /// The statement that should have made the effect, or a row on the way to it, was executed, and changed no row.
     pub fn wrote_nothing(&self) -> Option<Reason> {
-        let (trace, table) = (self.trace, self.effect.source());
+        let trace = self.trace;
+        let is_insert =
+            |id, own| trace.row_that_refused(id).is_some() && self.routes.leads_on(own) && self.is_new_place(own);
         let mut steps = self.journey.steps_backwards().map(|(_, step)| step);
-        let step = steps.find(|step| trace.request(*step).is_some_and(|request| self.routes.reaches(request)))?;
+        let step = steps.find(|id| {
+            trace
+                .request(*id)
+                .is_some_and(|own| self.routes.reaches(own) || is_insert(*id, own))
+        })?;
         (trace.rows(step) == Some(0) || trace.error_class(step) == Some(ErrorClass::Duplicate)).then_some(())?;
         let Some(row) = trace.row_that_refused(step) else {
             return trace.changed_no_row(step, trace.miss(trace.lookup(step)?, None));
         };
-        let reason = say!(trace, [step] => why_key_exists(place(table), step(step), who(step)))?;
+        let reason = say!(trace, [step] => why_key_exists(place(row.relation), step(step), who(step)))?;
         Some(reason.and(trace.state_write(trace.last_write(row, &[], step))))
     }
 
@@ -104,7 +110,9 @@ impl<'s> LostItem<'_, 's> {
     /// The position of a reader has moved past the item's row.
     pub fn behind_reader_position(&self) -> Option<Reason> {
         let trace = self.trace;
-        self.open_rows().find_map(|row| {
+        // The reader may have copied the row to another table, from which it was then lost.
+        let is_last = |row: &Entry| self.closed().is_none_or(|(_, closed)| closed == *row);
+        self.open_rows().filter(is_last).find_map(|row| {
             let mut asking = trace.asking(row);
             let block_of = |used: &UsedStatement<'_>| {
                 let service = trace.program.process(used.instance)?.0;

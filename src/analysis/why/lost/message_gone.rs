@@ -8,8 +8,7 @@ use super::LostItem;
 use crate::base::fact::EventId;
 use crate::base::value::Value;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
-use crate::model::program::{Party, Relation, Request};
-use crate::model::sql::Statement;
+use crate::model::program::{Party, Relation};
 
 impl LostItem<'_, '_> {
     /// Explains the end of the last message on the route to the effect that no receiver forwarded.
@@ -139,7 +138,9 @@ impl LostItem<'_, '_> {
         }
         let caught = || trace.failure(trace.pass_at(ack)?.first_step(|id| *id > ack && has_failed(id))?);
         let end = trace.interruption_after(ack).or_else(caught);
-        if let Some(end) = end.filter(|end| self.had_work_left(ack, end.event)) {
+        if let Some(end) = end.filter(|end| {
+            !trace.event(end.event).is_some_and(is_end) || !trace.pass_at(ack).is_some_and(|own| trace.is_finished(own))
+        }) {
             let reason = say!(trace, [end.event, ack] => why_acked_before(clause(end), who(ack)))?;
             let has_given_up = matches!(trace.kind(end.event), Some(EventKind::PassFailed { .. }));
             let reason = reason.led_by(self.read_too_early().filter(|_| has_given_up));
@@ -158,13 +159,6 @@ impl LostItem<'_, '_> {
         Some(skip.reason).filter(|_| is_earlier)
     }
 
-    /// False if the process ended when the pass of a step had done all its work.
-    fn had_work_left(&self, step: EventId, end: EventId) -> bool {
-        let last = self.trace.pass(step).into_iter().rfind(|id| *id < end);
-        !self.trace.event(end).is_some_and(is_end)
-            || last.is_some_and(|last| self.trace.trace.next_step(last).is_some())
-    }
-
     /// The acknowledgement came after its delivery had ended, when another instance had the message.
     fn stale_ack(&self, ack: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
@@ -181,7 +175,13 @@ impl LostItem<'_, '_> {
         let trace = self.trace;
         let (table, access) = trace.touches(id)?;
         let row = match access {
-            TableAccess::Reads if self.is_record(id, table) => trace.found(id).find(|row| row.relation == table)?,
+            TableAccess::Reads
+                if self.is_record(id, table)
+                    && trace.rows(id) == Some(1)
+                    && trace.statement(id)?.tables_read().len() == 1 =>
+            {
+                trace.found(id).find(|row| row.relation == table)?
+            }
             _ => trace.row_that_refused(id)?,
         };
         // A handler that went on to its work has not taken the message for a duplicate.
@@ -226,14 +226,9 @@ impl LostItem<'_, '_> {
 
     /// True if the block of a select inserts into its table, too: it keeps a record of its work there.
     fn is_record(&self, select: EventId, table: Relation) -> bool {
-        let (trace, program) = (self.trace, self.trace.program);
-        let block = trace.block_at(select);
-        let mut steps = block.into_iter().flat_map(|block| block.steps(program));
-        steps.any(|(.., request)| {
-            let is_insert =
-                matches!(request, Request::Sql { statement, .. } if matches!(statement.main(), Statement::Insert(_)));
-            is_insert && program.written_by(request).contains(&table)
-        })
+        let block = self.trace.block_at(select);
+        let mut steps = block.into_iter().flat_map(|block| block.steps(self.trace.program));
+        steps.any(|(.., request)| TableAccess::of(request) == Some((table, TableAccess::Inserts)))
     }
 
     /// The id of two different messages of one queue, if they have the same.

@@ -1,6 +1,5 @@
 //! Why the next service did not take the item: it started after the item, read too early, had ended, or its condition excludes the row.
 
-use super::super::changes::unmet_columns;
 use super::super::leftover;
 use super::super::reason::Reason;
 use super::LostItem;
@@ -90,8 +89,7 @@ impl<'s> LostItem<'_, 's> {
         if passes.any(|pass| trace.had_row(pass, row)) {
             return None;
         }
-        let ends: Option<Vec<EventId>> = instances.clone().map(|who| trace.final_end(who)).collect();
-        if let Some(end) = ends.and_then(|ends| ends.into_iter().max()) {
+        if let Some(end) = trace.last_final_end(instances.clone()) {
             return say!(trace, [end] => why_not_restarted(clause(trace.incident(end))));
         }
         match *block.kind(trace.program) {
@@ -130,7 +128,7 @@ impl<'s> LostItem<'_, 's> {
         if let Some(reason) = trace.written_too_late(used, row) {
             return Some(reason);
         }
-        if unmet_columns(used).next().is_none() {
+        if used.unmet_columns().next().is_none() {
             return leftover::row_left(trace, row);
         }
         let Some(write) = trace.excluding_update(row, used) else {

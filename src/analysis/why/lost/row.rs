@@ -1,15 +1,16 @@
 //! The end of a row that held the item: marked or deleted without the effect.
 
-use super::super::changes::unmet_columns;
+use super::super::case::Case;
 use super::super::reason::Reason;
 use super::LostItem;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId, Fact};
-use crate::model::program::Request;
+use crate::engine::simulation::UsedStatement;
+use crate::model::program::{Instruction, Request};
 
 impl LostItem<'_, '_> {
     /// A commit deleted the row that held the item, or hid it from its readers.
-    pub fn row_marked_or_deleted(&self) -> Option<Reason> {
+    pub fn row_marked_or_deleted(&self, case: &Case<'_, '_>) -> Option<Reason> {
         let (trace, (by, row)) = (self.trace, self.closed()?);
         let (table, mark) = (row.relation, trace.changer(by, row).unwrap_or(by));
         let is_deleted = trace.versions(row).last()?.change == Change::Delete;
@@ -17,11 +18,17 @@ impl LostItem<'_, '_> {
         if is_deleted && let Some(reason) = self.message_gone() {
             return Some(reason);
         }
-        let is_taker = self.is_taker(mark, row);
+        let last = trace.last_write(row, &[], by + 1)?;
+        // A run without a write proves nothing if the pass goes on with its result.
+        let has_result = matches!(
+            trace.instruction(last.instance, last.pc),
+            Some(Instruction::Step { into: Some(_), .. })
+        );
+        let is_taker = self.is_taker(mark, row) && (has_result || case.needs(&last) != Some(false));
         if let Some(end) = trace.interruption_after(by).filter(|_| is_taker) {
-            let hiding = Vec::from_iter(trace.statements_on(row).iter().flat_map(unmet_columns));
+            let hiding = Vec::from_iter(trace.statements_on(row).iter().flat_map(UsedStatement::unmet_columns));
             let write = trace.last_write(row, &hiding, by + 1).filter(|own| own.after == mark);
-            let write = write.or_else(|| trace.last_write(row, &[], by + 1))?;
+            let write = write.unwrap_or(last);
             return say!(trace, [end.event, by] => why_closed_before(clause(end), write(&write)));
         }
         let updates = trace.versions(row).filter(|fact| fact.change == Change::Update);
@@ -32,8 +39,7 @@ impl LostItem<'_, '_> {
                 return Some(reason.and(trace.state(trace.interruption(claim))));
             }
             if let Some(read) = trace.before(mark).find(|id| *id < claim && trace.finds(*id, row)) {
-                let write = trace.last_write(row, &[], by + 1)?;
-                let reason = say!(trace, [by, claim, read] => why_closed_after_change(write(&write)))?;
+                let reason = say!(trace, [by, claim, read] => why_closed_after_change(write(&last)))?;
                 return Some(reason.and(trace.state_write(trace.last_write(row, &[], claim + 1))));
             }
             if let Some((reason, Some(_))) = trace.unwanted_state(row) {
@@ -49,8 +55,7 @@ impl LostItem<'_, '_> {
             // Leave this to `error_not_retried`, which is more specific.
             None if self.error_not_retried().is_some() => None,
             None if is_taker => {
-                let write = trace.last_write(row, &[], by + 1)?;
-                Some(say!(trace, [by] => why_closed_without_effect(write(&write)))?.and(self.left_out()))
+                Some(say!(trace, [by] => why_closed_without_effect(write(&last)))?.and(self.left_out()))
             }
             None => None,
         }
@@ -95,7 +100,7 @@ impl LostItem<'_, '_> {
         self.trace
             .statements_on(row)
             .iter()
-            .flat_map(unmet_columns)
+            .flat_map(UsedStatement::unmet_columns)
             .any(differs)
     }
 

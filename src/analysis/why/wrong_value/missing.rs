@@ -43,12 +43,11 @@ pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
         routes.has_block(trace.block(pass)?).then_some(())?;
         // A process that ends after the last step of a pass has left nothing undone.
         let is_over = pass.end == PassOutcome::ProcessEnded(end.event) && trace.failures(pass).next().is_none();
-        (!is_over || trace.trace.next_step(last).is_some()).then_some(())?;
+        (!is_over || !trace.is_finished(pass)).then_some(())?;
         let items = trace.items_of(pass.steps.iter().copied());
         // The next poll takes up single items of a batch, and rows that belong to no item.
-        let polls = trace.block(pass)?.polls(trace.program);
         let is_part = |own: &[ItemId]| own.iter().all(|id| items.contains(id));
-        let is_its_work = |own: &[ItemId]| polls && is_part(own) || !items.is_empty() && own == items;
+        let is_its_work = |own: &[ItemId]| trace.is_poll(last) && is_part(own) || !items.is_empty() && own == items;
         let is_done_later = |later: &EventId| {
             let is_own = trace.is_same_pass(*later, last) || is_its_work(trace.journeys.of_event(*later));
             let is_same_message =
@@ -61,8 +60,10 @@ pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
         let is_open = !trace.ids_from(end.event.max(last) + 1).any(|id| is_done_later(&id));
         let mut steps = writes(case).into_iter().map(|write| write.step);
         let reason = match steps.find(|step| *step > end.event && trace.is_same_pass(*step, last)) {
-            Some(step) => say!(trace, [end.event, step] => why_went_on(clause(end), step(step), who(step))),
-            None => say!(trace, [end.event, last] => why_unfinished(clause(end))),
+            Some(step) if trace.failure(end.event).is_some() => {
+                say!(trace, [end.event, step] => why_went_on(clause(end), step(step), who(step)))
+            }
+            _ => say!(trace, [end.event, last] => why_unfinished(clause(end))),
         };
         reason.filter(|_| is_open)
     })

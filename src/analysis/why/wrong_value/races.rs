@@ -23,7 +23,9 @@ fn races<'a>(trace: &'a TraceQuery<'_>, acts: Vec<EventId>) -> impl Iterator<Ite
         .into_iter()
         .flat_map(|act| trace.before(act).rev().map(move |read| (read, act)));
     reads.flat_map(move |(read, act)| {
-        let table = trace.touches(read).filter(|(_, access)| *access == TableAccess::Reads);
+        let table = trace
+            .touches(read)
+            .filter(|(_, access)| *access != TableAccess::Inserts);
         let facts = table
             .into_iter()
             .flat_map(|(table, _)| trace.written(table).map(move |fact| (table, fact)));
@@ -57,7 +59,7 @@ fn both_looked(case: &Case<'_, '_>, is_it: fn(Entry, Entry) -> bool) -> Option<R
         let (commit, own) = (trace.took_effect_at(by), trace.took_effect_at(act));
         let mut others = trace.pass(by).into_iter().flat_map(|id| trace.changed(id));
         let collides = others.any(|other| trace.changed(act).any(|own| is_it(other, own)));
-        let has_looked = trace.before(by).any(|id| trace.reads(id, row.relation));
+        let has_looked = trace.reads(read, row.relation) && trace.before(by).any(|id| trace.reads(id, row.relation));
         say!(trace, [read, commit, own] => why_race(rival(act, by), place(row.relation), who(by)))
             .filter(|_| commit < own && collides && has_looked)
     })
@@ -96,6 +98,7 @@ pub(in super::super) fn outdated_read(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, own) = (case.trace, case.journey.events.iter().copied());
     let effects = own.filter(|id| trace.changed(*id).next().is_some() || !trace.facts_of(*id).is_empty());
     let acts = effects.chain(writing_steps(case)).rev().take(COMPARED_MAX);
-    let Race { read, act, by, row } = races(trace, acts.collect()).next()?;
+    let Race { read, act, by, row } =
+        races(trace, acts.collect()).find(|race| trace.reads(race.read, race.row.relation))?;
     say!(trace, [read, by, act] => why_outdated_read(rival(by, act), place(row.relation), step(act), who(act)))
 }
