@@ -88,7 +88,7 @@ edit-cost = { $edit ->
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
     [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen.
     [acknowledge-last] Nach einem Absturz kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt. Eine Nachricht, die immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann die späteren aufhalten.
-    [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler. Ein Prozess, der in der Transaktion hängt, hält alle ihre Zeilen gesperrt.
+    [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler. Andere Prozesse sehen die Zeilen erst nach dem Commit, und ein hängender Prozess hält sie gesperrt.
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
     [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
@@ -99,6 +99,7 @@ edit-cost = { $edit ->
     [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches. Was zurückgerollt wird, holt niemand nach, auch nicht den Vermerk über einen erfolgten Aufruf.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
     [commit-after-work] Nach einem Absturz geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
+    [mark-before-sending] Die Zeile meldet dann eine Anfrage, die fehlschlagen oder ganz ausbleiben kann.
     [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf.
     [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.
     [renew-lease] Ein hängender Consumer behält seine Nachricht für immer.
@@ -173,7 +174,7 @@ offer-no-second-item = Nur mit den Vorgängen dieses Textes geprüft. Ergänze e
 offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Produkts.
 offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
 offer-longer-faults = Ein anderes Timing, eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
-offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen.
+offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen. Ein Fehler oder Timeout des Aufrufs rollt sie zurück; er kann sich dann endlos wiederholen und spätere Arbeit aufhalten.
 offer-shared-transaction = Ein Fehler bei einer Zeile rollt auch die Zeilen davor zurück, deren Nachrichten und Aufrufe sich dann wiederholen.
 offer-allowed-repeats = Nach einem Absturz oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
 offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }. Andere Transaktionen, die diese Zeilen ändern, müssen warten.

@@ -90,7 +90,7 @@ edit-cost = { $edit ->
     [perhaps-never] A call that fails can be lost without a crash, too.
     [inbox] Another message with the same id is skipped, too.
     [acknowledge-last] After a crash the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
-    [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. A process that hangs in the transaction keeps all its rows locked.
+    [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. Other processes see none of the rows before the commit, and a process that hangs keeps them locked.
     [deduplication] Another message with the same id is dropped, too.
     [no-deduplication] A message that is sent again now arrives twice.
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
@@ -99,6 +99,7 @@ edit-cost = { $edit ->
     [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.
     [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones.
     [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch. What it rolls back stays undone, even the record of a call that was made.
+    [mark-before-sending] The row then reports a request that may fail or never be sent.
     [park-row] A parked row waits until somebody resets its count.
     [stop-batch] A message that always fails holds up the later ones.
     [group-by-key] A message that always fails holds up the later ones of its key.
@@ -194,7 +195,7 @@ offer-no-second-item = Checked only with the items of this text; add another one
 offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
 offer-longer-faults = Other timing, or a longer pause or outage, may bring the failure back.
-offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes.
+offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A call that fails or times out rolls them back, so it can be repeated for ever and hold up later work.
 offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
 offer-allowed-repeats = A message or call can be repeated after a crash or a failure, which “at least one” allows.
 # Arguments: $holder, $time

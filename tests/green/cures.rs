@@ -43,7 +43,7 @@ fn the_cause_is_true_and_names_the_other_item() {
         ),
         ("refused-publish-after-delete", "Orders deleted the row"),
         ("claim-in-with", "Worker crashed after the update of jobs"),
-        ("cursor-not-moved", "The position in the table “position” had not moved"),
+        ("cursor-not-moved", "The row was still safe in the table “events”"),
         ("row-that-always-fails", "The item waits behind"),
         (
             "job-not-added-again",

@@ -30,7 +30,11 @@ fn a_result_says_what_its_run_shows() {
     let wrong = [
         ("unblocking-not-reached", "state = 'blocked'", "no service looks"),
         ("release-by-key", "state = 'ACQUIRED'", "no service looks"),
-        ("three-children-in-loop", "more than once in one pass", "new id"),
+        (
+            "three-children-in-loop",
+            "3 calls for batch 1",
+            "more than once in one pass",
+        ),
         ("given-up-and-kept", "still waits in the queue", "dead-letter"),
         (
             "refund-after-lost-race",

@@ -339,3 +339,70 @@ fn an_offer_names_no_edit_that_a_later_one_has_undone() {
     assert_eq!(all[0].edits, ["outbox", "acknowledge-last", "idempotency-key"]);
     assert_eq!(all[1].edits, ["outbox", "acknowledge-last"]);
 }
+
+#[test]
+fn no_offer_locks_rows_outside_a_transaction() {
+    let all = offers(&text("task-before-commit"));
+    assert_eq!(all[0].edits, ["outbox"]);
+    assert!(all.iter().all(|offer| !offer.text.contains("for update")), "{all:?}");
+}
+
+#[test]
+fn an_offer_names_a_call_in_a_transaction_that_no_run_has_reached() {
+    let all = offers(&text("two-services-mail"));
+    let locking = Vec::from_iter(all.iter().filter(|offer| offer.edits.contains(&"lock-rows")));
+    assert!(!locking.is_empty());
+    for offer in locking {
+        let caveats = offer.caveats(Language::En).join(" ");
+        assert!(
+            caveats.contains("stays open while mail works") && !caveats.contains("committed before mail"),
+            "{caveats}"
+        );
+    }
+}
+
+#[test]
+fn no_offer_moves_the_time_of_an_input() {
+    let all = offers(&text("late-return-page"));
+    assert!(all.iter().all(|offer| offer.text.contains("after 5s")), "{all:?}");
+}
+
+#[test]
+fn messages_are_grouped_by_the_keys_that_they_have() {
+    let first = offers(&text("keys-without-groups")).remove(0);
+    assert_eq!(first.edits, ["group-by-key"]);
+    assert_eq!(first.text.matches("key = 'a'").count(), 3, "{}", first.text);
+}
+
+#[test]
+fn no_choice_gives_up_work_that_it_does_not_name() {
+    let all = offers(&text("slot-before-start"));
+    let twice = all.iter().find(|offer| offer.edits.contains(&"perhaps-twice"));
+    assert!(
+        twice.is_some_and(|offer| !offer.edits.contains(&"mark-before-sending")),
+        "{all:?}"
+    );
+    // The handler returns its message if no slot is free.
+    assert!(
+        all.iter().all(|offer| !offer.edits.contains(&"acknowledge-first")),
+        "{all:?}"
+    );
+}
+
+#[test]
+fn an_item_is_named_by_what_identifies_it() {
+    for (name, said) in [
+        ("time-in-primary-key", "the call for que_job 1 twice"),
+        (
+            "refunds-of-one-payment",
+            "gateway got 2 entries (50, 50) for 1 of the table “refunds”",
+        ),
+        (
+            "digest-ends-at-refusal",
+            "why: Worker failed at the call to smtp for user 2",
+        ),
+    ] {
+        let (_, out) = command(&["run"], &text(name));
+        assert!(out.contains(said), "{out}");
+    }
+}

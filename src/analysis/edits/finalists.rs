@@ -163,7 +163,9 @@ fn is_choice(design: &Swept, weaker: Weaker) -> bool {
         exactly_once_at(design.scenario(), *promise).is_some()
             || may_repeat && is_once_in_unread_queue(design.scenario(), *promise)
     };
-    design.candidate.undisturbed.is_healthy()
+    // An edit that accepts losses has no place in a choice that promises none.
+    (weaker == Weaker::AtMostOne || !design.proposal().has(EditRole::AtMostOnce))
+        && design.candidate.undisturbed.is_healthy()
         && design.verdicts().into_iter().eq([Verdict::Broken(weaker.accepts())])
         && !design.broken.is_empty()
         && design.broken.iter().all(is_elsewhere)

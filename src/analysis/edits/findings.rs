@@ -11,7 +11,7 @@ use crate::analysis::search::{Assumption, DesignCheck, DesignFailure};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
-use crate::model::program::{EffectCount, Program, Promise, PromiseKind, Request, Service};
+use crate::model::program::{EffectCount, Outside, Program, Promise, PromiseKind, Request, Service};
 use std::rc::Rc;
 
 pub(super) struct Findings {
@@ -245,17 +245,17 @@ impl Findings {
     }
 }
 
+/// An outside party that only new services call.
 fn called_by_new_service(original: &Program, edited: &Program) -> Option<Name> {
-    let added = edited
-        .services
-        .iter()
-        .filter(|own| original.instance(&own.name, 1).is_none());
-    added
-        .flat_map(Service::requests)
-        .find_map(|(.., request)| match request {
-            Request::CallOutside { outside, .. } => Some(edited.outsides[usize::from(*outside)].record.name.clone()),
-            _ => None,
-        })
+    let is_new = |service: &&Service| original.instance(&service.name, 1).is_none();
+    let is_relayed = |party: &(u16, &Outside)| {
+        let is_call =
+            |request: &Request| matches!(request, Request::CallOutside { outside, .. } if *outside == party.0);
+        let calls = |service: &&Service| service.requests().any(|(.., request)| is_call(request));
+        let mut callers = edited.services.iter().filter(calls).peekable();
+        callers.peek().is_some() && callers.all(|service| is_new(&service))
+    };
+    Some((0..).zip(&edited.outsides).find(is_relayed)?.1.record.name.clone())
 }
 
 fn holds(offered: &Candidate, check: &DesignCheck) -> bool {

@@ -94,7 +94,10 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
         || before.iter().any(|(name, lines)| {
             let same = after.iter().find(|(other, _)| other == name);
             same.is_some_and(|(_, others)| {
-                crosses_exit(lines, others) || leaves_transaction(lines, others) || undoes_attempt(lines, others)
+                crosses_exit(lines, others)
+                    || acknowledges_before_exit(lines, others)
+                    || leaves_transaction(lines, others)
+                    || undoes_attempt(lines, others)
             })
         })
 }
@@ -103,6 +106,7 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
 struct Line {
     code: String,
     role: LineRole,
+    is_send: bool,
     is_in_transaction: bool,
 }
 
@@ -150,6 +154,7 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
         Some(Line {
             code: outline.code(&block.words),
             role,
+            is_send: sends(block),
             is_in_transaction: transaction_at(borders, block.line).is_some() && !does(block, &["call"]),
         })
     };
@@ -172,6 +177,20 @@ fn crosses_exit(before: &[Line], after: &[Line]) -> bool {
         effects
     };
     order(before, after) != order(after, before)
+}
+
+/// True if a branch that ended the pass before any work, and left the message in its queue, now comes after the acknowledgement.
+/// It would drop the message without any fault.
+fn acknowledges_before_exit(before: &[Line], after: &[Line]) -> bool {
+    let exits = |lines: &[Line]| {
+        let earlier = lines
+            .iter()
+            .take_while(|line| !line.is_send && line.role != LineRole::Acknowledgement);
+        earlier.filter(|line| line.role == LineRole::Exit).count()
+    };
+    let count = |lines: &[Line], role| lines.iter().filter(|line| line.role == role).count();
+    let is_moved = [LineRole::Acknowledgement, LineRole::Exit].map(|role| count(after, role) == count(before, role));
+    is_moved == [true; 2] && exits(after) < exits(before)
 }
 
 /// True if a count of attempts has got into a transaction. Each failure would roll it back, and its limit would never be reached.

@@ -12,7 +12,8 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 8] = [
+const HAZARDS: [Shape; 9] = [
+    locks_outside_transaction,
     commits_only_in_branches,
     counts_beside_transaction,
     amounts_as_ids,
@@ -58,6 +59,16 @@ fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
         }
     }
     found
+}
+
+/// Selects that lock their rows outside a transaction. Such a lock ends with the select.
+fn locks_outside_transaction(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let borders = all_borders(trigger);
+    let locks = |line: &&Block<'_>| does(line, &["select"]) && line.words.has("for update");
+    let lines = trigger.descendants().into_iter().filter(locks);
+    lines
+        .filter(|line| transaction_at(&borders, line.line).is_none())
+        .count()
 }
 
 /// Blocks that begin a transaction and leave its commit to a branch. A pass that skips the branch loses all its writes.

@@ -2,6 +2,7 @@
 
 use crate::analysis::bound::{NumberKind, all_numbers};
 use crate::analysis::translated::Translated;
+use crate::language::outline::Outline;
 use crate::model::program::{FaultKind, Scenario};
 
 /// Limit of numbers that are varied. The most relevant ones are taken.
@@ -24,17 +25,23 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
     let numbers = all_numbers(text, scenario);
     // The user cannot configure how long work takes.
     let is_set = |kind| !matches!(kind, NumberKind::Takes | NumberKind::Sleep | NumberKind::Circumstance);
-    // Nor can the user decide how often inputs come.
-    let is_input = |line: u32| {
-        text.lines()
-            .nth(line as usize - 1)
-            .is_some_and(|own| own.trim_start().starts_with("at "))
+    // Nor can the user decide when inputs come.
+    let outline = Outline::new(text);
+    let triggers = outline.declared("service").flat_map(|service| &service.children);
+    let inputs = Vec::from_iter(triggers.filter(|trigger| trigger.is("at")));
+    let is_input = |kind, line: u32| match kind {
+        NumberKind::Every => inputs.iter().any(|input| input.line == line),
+        NumberKind::Delay => inputs
+            .iter()
+            .flat_map(|input| input.descendants())
+            .any(|own| own.line == line),
+        _ => false,
     };
     let mut faults = scenario.faults.iter().map(|line| line.fault.kind());
     let has_loss = faults.any(|kind| matches!(kind, FaultKind::LoseRequest | FaultKind::LoseReply));
     for number in numbers
         .iter()
-        .filter(|number| is_set(number.kind) && !(number.kind == NumberKind::Every && is_input(number.line)))
+        .filter(|number| is_set(number.kind) && !is_input(number.kind, number.line))
         .take(NUMBERS_MAX)
     {
         // Rarer polls and fewer attempts only make a failure less likely, and a shorter lease can end during any work.

@@ -5,7 +5,7 @@ use crate::base::value::{Millis, Name};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::model::program::conditions::is_by_key;
-use crate::model::program::routes::is_begun_before;
+use crate::model::program::routes::{TriggerBlock, is_begun_before};
 use crate::model::program::{Party, Program, Relation, Request, Service};
 use crate::model::sql::Statement;
 
@@ -44,6 +44,7 @@ impl SideEffects {
     pub fn of(traces: &[&Trace]) -> SideEffects {
         let mut found = SideEffects::default();
         for trace in traces {
+            found.spanned.extend(calls_in_transaction(&trace.program));
             trace.history().passes.iter().for_each(|pass| found.add(pass, trace));
         }
         found
@@ -123,6 +124,18 @@ impl SideEffects {
             time,
         });
     }
+}
+
+/// The outside parties that are called between `begin` and `commit`, also on a branch that no run takes.
+fn calls_in_transaction(program: &Program) -> impl Iterator<Item = Name> {
+    TriggerBlock::all(program).flat_map(move |block| {
+        block.steps(program).filter_map(move |(pc, _, request)| match *request {
+            Request::CallOutside { outside, .. } if is_begun_before(block.service(program), pc) => {
+                Some(program.party_name(Party::Outside(outside)).clone())
+            }
+            _ => None,
+        })
+    })
 }
 
 /// The tables in which a statement locks the rows that it finds.

@@ -34,7 +34,7 @@ pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
     let ordered_by = editable
         .declared("promise")
         .find_map(|promise| Some(promise.words.behind("per")?.last()?.text));
-    let grouped = editable.queues().map(|(block, queue)| {
+    let grouped = editable.queues().flat_map(|(block, queue)| {
         let sent = publishes(editable, block.name());
         let keyed = |fields: &&[Word<'_>]| {
             let value = editable.code(field(fields, ordered_by?)?);
@@ -43,12 +43,14 @@ pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
                 None => editable.appended(fields, &format!(", key = {value}")),
             })
         };
-        let mut splices: Vec<Splice> = sent.iter().filter_map(keyed).collect();
-        let has_key = !splices.is_empty() || sent.iter().any(|fields| field(fields, "key").is_some());
-        if has_key && !queue.rules.grouped && queue.rules.partitions.is_none() {
-            splices.push(editable.appended(&block.words, " grouped"));
-        }
-        splices
+        let is_ungrouped = !queue.rules.grouped && queue.rules.partitions.is_none();
+        let group = is_ungrouped.then(|| editable.appended(&block.words, " grouped"));
+        let rekeyed = Vec::from_iter(sent.iter().filter_map(keyed));
+        // The keys that the messages have may be the right ones, although the promise names a column like another field.
+        let has_key = sent.iter().any(|fields| field(fields, "key").is_some());
+        let variants = [has_key.then(Vec::new), Some(rekeyed).filter(|own| !own.is_empty())];
+        let with_group = move |own: Vec<Splice>| Vec::from_iter(own.into_iter().chain(group.clone()));
+        variants.into_iter().flatten().map(with_group)
     });
     editable.texts(grouped.filter(|splices| !splices.is_empty()))
 }
