@@ -173,7 +173,7 @@ why-renewal-failed = { $who } could not renew the { $lease } of the message whil
 why-lock-not-held = { $who } locked the row in { $place } outside a transaction, so the lock ended at once and { $other } read the same row.
 # Arguments: $place, $who
 why-closed-unread = { $who } also closed a row in { $place } that was committed after its read. The statement is not limited to the rows that were read.
-why-closed-after-change = { $write }, although the row had changed since its read.
+why-closed-after-change = { $write }, although another pass had changed the row in the meantime.
 # Arguments: $cause, $write
 why-closed-after-failure = { $cause }; then { $write }, and nothing tried again.
 # Arguments: $place, $who
@@ -414,9 +414,9 @@ why-no-receiver = No process receives messages from { $place }.
 # Arguments: $cause, $place
 why-receiver-ended = { $cause }, and does not restart. No other process receives from { $place }.
 # Arguments: $lease, $who
-why-last-lease-expired = The { $lease } of the message ended while { $who } was still working on it, and no delivery attempt was left.
+why-last-lease-expired = The { $lease } of the message ended before { $who } had finished it, and no delivery attempt was left.
 # Arguments: $lease, $who
-why-lease-too-short = The { $lease } of the message ends while { $who } is still working on it. So the queue refuses its acknowledgement and delivers it again.
+why-lease-too-short = The { $lease } of the message ends before { $who } has finished it. So the queue refuses its acknowledgement and delivers it again.
 # Arguments: $place, $who
 why-lock-held = The transaction of { $who } on { $place } is still open, and others wait for its lock.
 why-in-doubt = A prepared transaction keeps its locks, because nothing commits it or rolls it back. { $cause }.

@@ -45,7 +45,7 @@ fn words_of(kind: FaultKind) -> &'static [&'static str] {
 }
 
 /// Each kind of fault at each step of the run without faults.
-fn single_faults(scenario: &Scenario) -> Vec<Fault> {
+pub fn single_faults(scenario: &Scenario) -> Vec<Fault> {
     let (program, trace) = (&scenario.program, run(&scenario.program, &[], EVENTS_MAX));
     let crashes = trace
         .crash_points

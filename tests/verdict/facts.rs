@@ -9,7 +9,7 @@ mod processes;
 mod rows;
 mod stated;
 
-use super::claims::EVENTS_MAX;
+use super::claims::{EVENTS_MAX, single_faults};
 use crate::support;
 use crashpoint::analysis::describe::StepWords;
 use crashpoint::analysis::journey::Journeys;
@@ -320,6 +320,42 @@ fn no_cause_of_a_fixture_states_a_false_fact() {
         }
     }
     assert!(claims.is_empty() && count > 200, "{count} texts\n{}", claims.join("\n"));
+}
+
+/// The retold reports, each with a sample of single faults in place of its own.
+#[test]
+#[ignore = "slow: make test-all"]
+fn no_cause_of_a_report_with_another_fault_states_a_false_fact() {
+    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/public-reports");
+    let paths = std::fs::read_dir(folder)
+        .expect("the folder exists")
+        .map(|file| file.expect("a file").path());
+    let (mut count, mut claims) = (0, Vec::new());
+    for path in paths {
+        let Ok(scenario) = language::parse(&std::fs::read_to_string(&path).expect("a text")) else {
+            continue;
+        };
+        let faults = single_faults(&scenario);
+        for fault in faults.iter().step_by(faults.len() / 20 + 1) {
+            let trace = run(&scenario.program, std::slice::from_ref(fault), EVENTS_MAX);
+            if trace.events.len() >= EVENTS_MAX as usize {
+                continue;
+            }
+            let (findings, explainer) = (judge(&scenario, &trace.last), Explainer::new(&scenario, &trace));
+            let why = findings
+                .first()
+                .map_or_else(|| explainer.why_healthy(), |own| explainer.why(own));
+            let said = why.conclusion(&scenario.program, Language::En);
+            let phrase = false_fact(&said, &why.events, &trace, None);
+            claims.extend(phrase.map(|phrase| format!("{} with `{fault}`, `{phrase}`: {said}", path.display())));
+            count += 1;
+        }
+    }
+    assert!(
+        claims.is_empty() && count > 2_000,
+        "{count} runs\n{}",
+        claims.join("\n")
+    );
 }
 
 #[test]

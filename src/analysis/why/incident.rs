@@ -3,6 +3,7 @@
 use super::reason::{Reason, ReasonWords};
 use super::trace_query::TraceQuery;
 use crate::analysis::describe::{self, beside_noun};
+use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
 use crate::base::texts;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
@@ -26,6 +27,8 @@ struct SurroundingSteps {
     before: Option<u16>,
     /// A request that was in flight, and took effect later.
     during: Option<u16>,
+    /// The item of the step before, if that is not the subject.
+    other: Option<ItemId>,
 }
 
 impl ReasonWords<'_, '_> {
@@ -85,7 +88,7 @@ impl Incident {
                 }
                 texts::place_between(language, &after, &before)
             }
-            (None, Some(after), None) => beside_noun(Side::After, &after, language),
+            (None, Some(after), None) => beside_noun(Side::After, &words.for_other(around.other, after), language),
             (None, None, Some(before)) => beside_noun(Side::Before, &before, language),
             (None, None, None) => String::new(),
         };
@@ -106,10 +109,8 @@ impl Incident {
 
 fn step_clause(words: &ReasonWords<'_, '_>, id: EventId, outcome: &StepOutcome) -> Option<String> {
     let (trace, language) = (words.trace, words.language);
-    let (mut step, who) = (words.noun(id), words.who(id));
-    if let Some(item) = trace.other_item(id).filter(|_| trace.end_of_callee(id).is_none()) {
-        step = texts::why_for_other(language, &words.item(item), &step);
-    }
+    let other = trace.other_item(id).filter(|_| trace.end_of_callee(id).is_none());
+    let (step, who) = (words.for_other(other, words.noun(id)), words.who(id));
     Some(match outcome {
         StepOutcome::RequestLost { .. } => texts::why_request_lost(language, &step, &who),
         StepOutcome::ReplyLost { .. } => texts::why_reply_lost(language, &step, &who),
@@ -267,12 +268,12 @@ impl TraceQuery<'_> {
             None => self.first_step_prevented(end),
         };
         let is_late = is_late && before != self.first_step_prevented(end);
-        // In a loop, the next item has the same step. The side of the subject is named.
-        let after = after.filter(|_| before != after || last.is_none_or(|last| self.other_item(last).is_none()));
         SurroundingSteps {
             after,
             during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_late || struck.is_some()),
+            // In a loop, the next item has the same step.
             before: before.filter(|before| Some(*before) != after),
+            other: last.and_then(|last| self.other_item(last)).filter(|_| before == after),
         }
     }
 

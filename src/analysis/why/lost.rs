@@ -230,7 +230,7 @@ impl<'a, 's> LostItem<'a, 's> {
     pub fn no_service_makes_effect(&self) -> Option<Reason> {
         let trace = self.trace;
         let mut services = trace.program.services.iter();
-        let is_made = services.any(|service| trace.makes(service, self.effect));
+        let is_made = services.any(|service| trace.program.is_made_by(self.effect, service));
         say!(trace, self.made() => why_no_maker(place(self.effect))).filter(|_| !is_made)
     }
 }

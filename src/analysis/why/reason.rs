@@ -209,8 +209,10 @@ impl ReasonWords<'_, '_> {
         self.aside(|| self.who(event))
     }
 
-    pub fn item(&self, item: ItemId) -> String {
-        self.trace.journeys.name(item, self.language)
+    /// Adds the item that these words are about, if there is one.
+    pub fn for_other(&self, item: Option<ItemId>, words: String) -> String {
+        let name = item.map(|item| self.trace.journeys.name(item, self.language));
+        name.map_or(words.clone(), |name| texts::why_for_other(self.language, &name, &words))
     }
 
     pub fn place(&self, relation: Relation) -> String {

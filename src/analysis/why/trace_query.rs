@@ -365,12 +365,6 @@ impl<'a> TraceQuery<'a> {
         })
     }
 
-    /// True if the service has code that writes to a relation.
-    pub fn makes(&self, service: &Service, relation: Relation) -> bool {
-        let mut requests = service.requests();
-        requests.any(|(.., request)| self.program.written_by(request).contains(&relation.source()))
-    }
-
     pub fn items_of(&self, events: impl Iterator<Item = EventId>) -> Vec<ItemId> {
         let mut items: Vec<ItemId> = events.flat_map(|id| self.journeys.of_event(id)).copied().collect();
         items.sort_shared();

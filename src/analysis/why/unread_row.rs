@@ -5,6 +5,7 @@ use super::reason::Reason;
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
+use crate::base::value::Value;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Branch, Lookup, UsedStatement};
 use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, reads_behind};
@@ -115,7 +116,9 @@ impl<'a> TraceQuery<'a> {
             statements.any(|(_, own)| asks(block, own))
         });
         let reason = match &write {
-            _ if is_named || &**column == "id" || !asking.iter().all(is_excluded) => None,
+            // A number that the row has always had is its place in a sequence, and no state.
+            _ if matches!(value, Value::Int(_)) && write.as_ref().is_none_or(|own| own.is(Change::Insert)) => None,
+            _ if is_named || !asking.iter().all(is_excluded) => None,
             Some(write) => say!(self, write.event => why_nobody_asks_since(write(write))),
             None => say!(self, [] => why_nobody_asks(plain(column), place(table), value(value))),
         };

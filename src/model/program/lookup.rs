@@ -126,6 +126,12 @@ impl Program {
         }
     }
 
+    /// True if a service has code that writes to a relation.
+    pub(crate) fn is_made_by(&self, relation: Relation, service: &Service) -> bool {
+        let mut requests = service.requests();
+        requests.any(|(.., request)| self.written_by(request).contains(&relation.source()))
+    }
+
     // --- Parties
 
     /// Databases, brokers, outside parties and services: their names are unique over all four.

@@ -96,7 +96,8 @@ pub const FACTS: &[(&str, FactTest)] = &[
             .any(|(_, request, own)| matches!(request, Request::Redrive { .. }) && took_effect(own))
     }),
     ("message ended while WHO was still working", lease_ends_at_work),
-    ("message ends while WHO is still working", lease_ends_at_work),
+    ("message ended before WHO had finished it", lease_ends_at_work),
+    ("message ends before WHO has finished it", lease_ends_at_work),
     ("WHO was paused when the", lease_ends_at_work),
     ("WHO had already fetched the message, and its", lease_ends_at_work),
     (

@@ -144,7 +144,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
         "WHO ran … before OTHER had prepared the row in PLACE",
         reads_before_other,
     ),
-    ("although the row had changed since its read", reads_before_other),
+    ("although another pass had changed the row", reads_before_other),
     ("WHO ran … before the row in PLACE was committed", acts_before_commit),
     (
         "WHO ran … while the row in PLACE still had its earlier state",

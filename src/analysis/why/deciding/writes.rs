@@ -70,10 +70,8 @@ impl DecidingWrite {
 impl ReasonWords<'_, '_> {
     /// A write as a main clause: "Rescuer set state = 'ready' in the table “jobs”". Its process is exempt from the journey check.
     pub fn write(&self, write: &DecidingWrite) -> String {
-        match write.event.and_then(|id| self.trace.other_item(id)) {
-            Some(item) => texts::why_for_other(self.language, &self.item(item), &self.write_alone(write)),
-            None => self.write_alone(write),
-        }
+        let other = write.event.and_then(|id| self.trace.other_item(id));
+        self.for_other(other, self.write_alone(write))
     }
 
     pub fn write_alone(&self, write: &DecidingWrite) -> String {

@@ -185,7 +185,7 @@ impl Fork<'_, '_> {
                 TableAccess::Changes => false,
             };
             // A table that the service never writes has no record of its work.
-            (asks && trace.makes(trace.service(trace.who(id)?)?, table)).then_some((table, id))
+            (asks && trace.program.is_made_by(table, trace.service(trace.who(id)?)?)).then_some((table, id))
         });
         touched.collect()
     }

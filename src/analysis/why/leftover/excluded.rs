@@ -10,9 +10,8 @@ use crate::base::fact::{Change, EventId};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::engine::simulation::{Pass, PassOutcome, UnmetCondition, UsedStatement};
-use crate::model::expression::Function;
 use crate::model::program::Relation;
-use crate::model::program::conditions::is_by_key;
+use crate::model::program::conditions::{compares_time, is_by_key};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::sql::Statement;
 
@@ -43,10 +42,8 @@ impl LeftRow<'_, '_> {
         }
         let waits_for_time = |used: &&&UsedStatement<'_>| {
             let is_time = matches!(trace.excluding_cell(self.row, [**used]), Some((_, Value::Time(_))));
-            is_time
-                && used.unmet.len() == 1
-                && trace.trace.last.instance(used.instance).up
-                && used.statement.calls(&|function| function == Function::Now)
+            let is_up = trace.trace.last.instance(used.instance).up;
+            is_time && is_up && used.unmet.len() == 1 && compares_time(used.statement, table)
         };
         if let Some(used) = asking.iter().find(waits_for_time) {
             let reason = say!(trace, change => why_not_due(place(table), who(used.instance)))?;
@@ -117,7 +114,9 @@ impl LeftRow<'_, '_> {
         used.unmet.iter().find_map(|condition| match *condition {
             UnmetCondition::RowsInTheWay(table, ref rows) => {
                 let (relation, identity) = (Relation::Table { database, table }, *rows.first()?);
-                let mut reason = row_reason(trace, step, Entry { relation, identity })?;
+                // A row that excludes itself is kept out by its state.
+                let row = Some(Entry { relation, identity }).filter(|row| *row != self.row)?;
+                let mut reason = row_reason(trace, step, row)?;
                 reason.events.extend(change);
                 Some(reason)
             }

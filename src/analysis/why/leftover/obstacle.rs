@@ -1,10 +1,11 @@
 //! Finds the obstacle that kept a pass from finishing its work: a step that fails, a row that is in the way, or an old snapshot.
 
-use super::super::deciding::Skip;
+use super::super::deciding::{DecidingWrite, Skip};
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
+use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
@@ -138,12 +139,12 @@ pub(super) fn row_reason(trace: &TraceQuery<'_>, step: (InstanceId, u16), row: E
     };
     let end = trace.interruption_after(change).or_else(|| trace.failure(change));
     let writers = trace.versions(row).filter_map(|fact| trace.writer(table, fact));
-    if end.is_none() && writers.filter(|id| trace.is_same_step(*id, change)).count() > 2 {
+    let write = trace.last_write(row, &[], EventId::MAX);
+    let is_time = matches!(write.as_ref().and_then(DecidingWrite::value), Some((_, Value::Time(_))));
+    if end.is_none() && is_time && writers.filter(|id| trace.is_same_step(*id, change)).count() > 2 {
         return say!(trace, [change] => why_renewed_row_in_the_way(place(table), who(change)));
     }
-    let first = end.map_or(change, |end| end.event);
-    let reason = say!(trace, [first] => why_row_in_the_way(place(table), who(who)))?;
-    let write = trace.last_write(row, &[], EventId::MAX);
+    let reason = say!(trace, [end.map_or(change, |end| end.event)] => why_row_in_the_way(place(table), who(who)))?;
     Some(reason.and(trace.state_write(write)).and(trace.state(end)))
 }
 

@@ -8,6 +8,7 @@ use crate::base::fact::EventId;
 use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{Pass, UsedStatement};
+use crate::model::program::conditions::reads_behind;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{InstanceId, Relation, TriggerKind};
 
@@ -35,12 +36,12 @@ impl<'s> LostItem<'_, 's> {
         let trace = self.trace;
         let reader = trace.who(read).zip(trace.step_of(read));
         let statements = trace.asking(row);
-        let used = statements
-            .iter()
-            .find(|used| Some((used.instance, used.step)) == reader);
+        let is_own = |used: &&UsedStatement<'_>| Some((used.instance, used.step)) == reader;
+        let used = statements.iter().find(is_own);
         let cell = trace.excluding_cell(row, used);
         let is_state = matches!(cell, Some((_, Value::Text(_) | Value::Bool(_))));
-        used.is_some_and(|used| !used.unmet.is_empty()) && !is_state && !self.is_found_by(read, row)
+        let is_past = |used: &UsedStatement<'_>| !used.unmet.is_empty() && reads_behind(used.statement, row.relation);
+        used.is_some_and(is_past) && !is_state && !self.is_found_by(read, row)
     }
 
     fn is_found_by(&self, read: EventId, row: Entry) -> bool {
