@@ -97,7 +97,7 @@ edit-cost = { $edit ->
     [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
     [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.
-    [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones.
+    [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones, and a mark without a condition overwrites what changed during the request.
     [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch. What it rolls back stays undone, even the record of a call that was made.
     [mark-before-sending] The row then reports a request that may fail or never be sent.
     [park-row] A parked row waits until somebody resets its count.

@@ -71,7 +71,7 @@ impl<'s> LostItem<'_, 's> {
         let mut open = stored.filter(|entry| self.trace.is_stored(**entry) && !self.was_sent_on(**entry));
         let takers = |entry: &Entry| self.routes.takers(entry.relation);
         open.find_map(|entry| match entry.relation {
-            Relation::Queue(queue) if self.routes.has(entry.relation) => {
+            Relation::Queue(queue) if self.routes.has(entry.relation) && entry.relation != self.effect => {
                 let queued = self.trace.evidence.messages(queue);
                 let is_left = queued.iter().any(|left| left.identity == entry.identity);
                 leftover::message_left(self.trace, (queue, entry.identity)).filter(|_| is_left)
