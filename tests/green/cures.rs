@@ -429,7 +429,7 @@ fn no_finding_invents_a_row_a_wait_or_a_missing_acknowledgement() {
         ("stale-count-written-back", "Sync 1 is still in", "does not acknowledge"),
         (
             "../public-reports/24",
-            "so Web ran the call to partner, too",
+            "Web checked the table “jobs” before the first attempt had committed",
             "another pass of Runner",
         ),
         (
