@@ -41,7 +41,7 @@ why-did-again = { $write }, deshalb wiederholte { $who } { $step }.
 why-did-too = { $write }, deshalb führte auch { $who } { $step } aus.
 why-still-at-work = Der erste Durchlauf von { $who } lief bei dieser Änderung noch.
 why-no-longer-found = { $write }, deshalb findet { $who } { $item } nicht mehr.
-why-behind-position = { $who } liest ab einer Position, die schon hinter { $item } liegt. Zuletzt: { $write }.
+why-behind-position = { $who } liest ab einer Position, die schon hinter { $item } liegt.
 why-written-too-late = { $write }, und danach suchte nichts mehr nach solchen Zeilen.
 why-last-looked = { $who } hatte { $step } schon vorher zum letzten Mal ausgeführt.
 # Welche Störungen ein Befund braucht.
@@ -90,7 +90,7 @@ why-executed-twice = { $who } führte { $step } mehrmals aus.
 why-twice-in-pass = { $who } führte { $step } in einem Durchlauf mehrmals aus.
 why-both-in-pass = { $who } führte in einem Durchlauf { $step } und { $again } aus.
 why-done-by-each = { $who } und { $other } führten beide { $step } aus.
-why-done-by-both = { $who } führte { $step } aus, und { $other } führte zur selben Ursache { $again } aus.
+why-done-by-both = { $who } führte { $step } aus, und { $other } führte { $again } aus. Beides führte zur Wirkung.
 why-taken-over = { $who } übernahm die Zeile in { $place }, während { $other } noch arbeitete.
 why-found-before-mark = { $who } las die Zeile in { $place }, bevor { $other } sie markiert hatte.
 why-found-at-work = { $who } las die Zeile in { $place }, während { $other } noch daran arbeitete.
@@ -108,7 +108,7 @@ why-renewal-failed = { $who } konnte die { $lease } der Nachricht während der A
 why-lock-not-held = { $who } sperrte die Zeile in { $place } außerhalb einer Transaktion. Die Sperre endete sofort, und { $other } las dieselbe Zeile.
 why-closed-unread = { $who } schloss in { $place } auch eine Zeile ab, die erst nach dem Lesen committet wurde. Die Anweisung beschränkt sich nicht auf die gelesenen Zeilen.
 why-closed-after-change = { $write }, obwohl ein anderer Durchlauf die Zeile inzwischen geändert hatte.
-why-closed-after-failure = { $cause }; { $write }, und niemand versuchte es erneut.
+why-closed-after-failure = { $cause }; { $write }.
 why-checked-too-early = { $who } prüfte { $place }, bevor der erste Versuch seine Änderung dort committet hatte.
 why-checked-once = Beides geschah nach einer einzigen Prüfung von { $place }.
 why-race = { $who } und { $other } sahen beide in { $place } nach, bevor einer seine Änderung committet hatte.
@@ -157,7 +157,7 @@ why-stale-ack = { $who } bestätigte die Nachricht, als ihre { $lease } schon ab
 why-ack-of-duplicate = { $who } hielt die Nachricht für ein Duplikat und bestätigte sie, während { $other } noch daran arbeitete.
 why-recorded-alone = { $who } schrieb die Zeile in { $place } fest, bevor die Arbeit getan war. { $cause }, deshalb galt eine spätere Zustellung als Duplikat.
 why-key-taken = { $other } hatte denselben Schlüssel in { $place } gespeichert, deshalb hielt { $who } seine Nachricht für ein Duplikat.
-why-key-of-other-message = { $who } hatte denselben Schlüssel schon für eine andere Nachricht in { $place } gespeichert und hielt diese deshalb für ein Duplikat.
+why-key-of-other-message = { $who } hatte denselben Schlüssel schon für eine frühere Nachricht in { $place } gespeichert und hielt eine spätere deshalb für ein Duplikat.
 why-same-id = Beide Nachrichten haben die ID { $key }.
 why-other-receiver = { $place } gibt jede Nachricht nur einem Empfänger, und diese bekam { $who }.
 why-offset-passed = { $who } bestätigte eine spätere Nachricht, und in einer Partition bestätigt das auch alle früheren.
@@ -172,6 +172,7 @@ why-left-out = { $who } ließ { $step } wegen des `if` in Zeile { $line } aus.
 why-left-out-without-row = { $who } fand keine passende Zeile in { $place } und ließ deshalb { $step } aus.
 why-left-out-for-row = { $who } fand eine Zeile in { $place } und ließ deshalb { $step } aus.
 why-left-out-for-cell = { $who } ließ { $step } aus, weil die Zeile in { $place } { $column } = { $value } hatte.
+why-left-out-for-old-read = { $who } las { $place }, bevor { $other } dort eine Änderung committet hatte, und ließ { $step } wegen des alten Werts aus.
 why-left-out-unchanged = { $who } ließ { $step } aus, weil beim { $look } 0 Zeilen geändert wurden.
 why-left-out-for-value = { $who } ließ { $step } aus, weil im Arbeitsspeicher { $name } = { $value } stand.
 why-left-out-for-member = { $who } ließ { $step } aus, weil { $value } schon in { $name } im Arbeitsspeicher stand.
@@ -208,7 +209,7 @@ why-fetched-in-advance = { $who } hatte das frühere Element im Voraus geholt un
 why-other-partition = Das frühere Element wartete noch in seiner Partition von { $place }, während { $who } das spätere aus einer anderen Partition verarbeitete.
 why-placed-by-send = { $who } sendete das spätere Element zuerst, in einer Transaktion. Seinen Platz in { $place } bestimmt das Senden, nicht der Commit.
 why-other-queue = Das frühere Element wartete noch in { $place }, während { $who } das spätere aus { $other } verarbeitete.
-why-old-value = { $who } hatte { $place } gelesen, bevor { $other } dort eine Änderung committete, und schrieb einen Wert aus diesem alten Stand.
+why-old-value = { $who } hatte { $place } gelesen, bevor { $other } dort eine Änderung committete, und handelte nach diesem alten Stand.
 why-outdated-read = { $who } las { $place }, bevor { $other } dort eine Änderung committet hatte, und führte danach { $step } aus.
 why-changed-too-early = { $who } führte { $step } aus, bevor die Zeile in { $place } festgeschrieben war, deshalb änderte es nichts.
 why-changed-before-state = { $who } führte { $step } aus, bevor { $other } die Zeile in { $place } dafür vorbereitet hatte, und änderte deshalb nichts.
@@ -253,9 +254,6 @@ why-never-deleted = Nichts löscht Zeilen aus { $place }.
 why-not-yet-deleted = { $who } löscht keine Zeilen von { $place } mit { $column } = { $value }.
 why-changed-at-work = { $who } änderte die Zeile in { $place }, während { $other } noch damit arbeitete.
 why-overwritten = { $who } hatte { $promised } in { $place } geschrieben, und dann änderte { $other } es auf { $found }.
-why-wrote-from-memory = { $who } schrieb einen Wert in { $place }, der aus { $name } im Arbeitsspeicher stammte.
-why-last-change = { $who } änderte { $place } zuletzt.
-why-never-changed = In diesem Lauf hat nichts { $place } geändert.
 
 ## Warum eine Störung kein Versprechen brach
 
@@ -263,7 +261,7 @@ survived-nothing-failed = In diesem Lauf ist nichts ausgefallen.
 survived-refused-message = { $who } beantwortete eine Nachricht mit `nack`, und das brach kein Versprechen.
 survived-paused = { $who } war angehalten und machte dann weiter.
 survived-delivered-again = Die Nachricht war nicht bestätigt und kam deshalb noch einmal.
-survived-given-up = { $place } gab die Nachricht nach dem letzten Versuch auf, und das lassen die Versprechen zu.
+survived-given-up = { $place } gab die Nachricht auf, und das lassen die Versprechen zu.
 survived-row-still-open = Die Zeile lag noch sicher in { $place }, und { $who } verarbeitete sie später.
 survived-read-again = { $who } las die Änderung noch einmal.
 survived-tried-again = { $who } versuchte { $step } noch einmal.

@@ -71,8 +71,8 @@ why-did-too = { $write }, so { $who } ran { $step }, too.
 why-still-at-work = The first pass of { $who } was still in progress at that change.
 # Arguments: $item, $who, $write
 why-no-longer-found = { $write }, so { $who } does not find { $item } any more.
-# Arguments: $item, $who, $write
-why-behind-position = { $who } reads from a position that has moved past { $item }. Last, { $write }.
+# Arguments: $item, $who
+why-behind-position = { $who } reads from a position that has moved past { $item }.
 why-written-too-late = { $write }, and nothing looked for such rows after that.
 # Arguments: $step, $who
 why-last-looked = { $who } had run { $step } for the last time before that.
@@ -142,7 +142,7 @@ why-both-in-pass = { $who } ran both { $step } and { $again } in one pass.
 # Arguments: $other, $step, $who
 why-done-by-each = { $who } and { $other } both ran { $step }.
 # Arguments: $again, $other, $step, $who
-why-done-by-both = { $who } ran { $step }, and { $other } ran { $again } for the same cause.
+why-done-by-both = { $who } ran { $step }, and { $other } ran { $again }. Each of the two led to the effect.
 # Arguments: $other, $place, $who
 why-taken-over = { $who } took over the row in { $place } while { $other } was still at work.
 # Arguments: $other, $place, $who
@@ -175,7 +175,7 @@ why-lock-not-held = { $who } locked the row in { $place } outside a transaction,
 why-closed-unread = { $who } also closed a row in { $place } that was committed after its read. The statement is not limited to the rows that were read.
 why-closed-after-change = { $write }, although another pass had changed the row in the meantime.
 # Arguments: $cause, $write
-why-closed-after-failure = { $cause }; then { $write }, and nothing tried again.
+why-closed-after-failure = { $cause }; then { $write }.
 # Arguments: $place, $who
 why-checked-too-early = { $who } checked { $place } before the first attempt had committed its change there.
 why-checked-once = Both came after one check of { $place }.
@@ -253,7 +253,7 @@ why-recorded-alone = { $who } committed the row in { $place } before the work wa
 # Arguments: $other, $place, $who
 why-key-taken = { $other } had stored the same key in { $place }, so { $who } took its message for a duplicate.
 # Arguments: $place, $who
-why-key-of-other-message = { $who } had stored the same key in { $place } for another message, so it took this one for a duplicate.
+why-key-of-other-message = { $who } had stored the same key in { $place } for an earlier message, so it took a later one for a duplicate.
 why-same-id = Both messages have the id { $key }.
 # Arguments: $place, $who
 why-other-receiver = { $place } gives each message to only one receiver, and { $who } got this one.
@@ -277,6 +277,8 @@ why-left-out-without-row = { $who } found no matching row in { $place }, so it l
 why-left-out-for-row = { $who } found a row in { $place }, so it left out { $step }.
 # Arguments: $column, $place, $step, $value, $who
 why-left-out-for-cell = { $who } left out { $step }, because the row in { $place } had { $column } = { $value }.
+# Arguments: $other, $place, $step, $who
+why-left-out-for-old-read = { $who } read { $place } before { $other } had committed a change there, and left out { $step } because of that old value.
 # Arguments: $look, $step, $who
 why-left-out-unchanged = { $who } left out { $step }, because { $look } changed 0 rows.
 # Arguments: $name, $step, $value, $who
@@ -344,7 +346,7 @@ why-placed-by-send = { $who } sent the later item first, in a transaction. The s
 # Arguments: $other, $place, $who
 why-other-queue = The earlier item still waited in { $place } while { $who } processed the later one from { $other }.
 # Arguments: $other, $place, $who
-why-old-value = { $who } had read { $place } before { $other } committed a change there, and wrote a value from that old read.
+why-old-value = { $who } had read { $place } before { $other } committed a change there, and acted on that old read.
 # Arguments: $other, $place, $step, $who
 why-outdated-read = { $who } read { $place } before { $other } had committed a change there, and went on with { $step }.
 # Arguments: $place, $step, $who
@@ -428,11 +430,6 @@ why-not-yet-deleted = { $who } does not delete rows of { $place } with { $column
 why-changed-at-work = { $who } changed the row in { $place } while { $other } was still working with it.
 # Arguments: $found, $other, $place, $promised, $who
 why-overwritten = { $who } had written { $promised } to { $place }, and then { $other } changed it to { $found }.
-# Arguments: $name, $place, $who
-why-wrote-from-memory = { $who } wrote a value to { $place } that came from { $name } in its memory.
-# Arguments: $place, $who
-why-last-change = { $who } changed { $place } last.
-why-never-changed = Nothing changed { $place } in this run.
 
 ## Why a fault broke no promise
 
@@ -440,7 +437,7 @@ survived-nothing-failed = Nothing failed in this run.
 survived-refused-message = { $who } answered a message with `nack`, and that broke no promise.
 survived-paused = { $who } was paused and then went on.
 survived-delivered-again = The message was not acknowledged, so it came again.
-survived-given-up = { $place } gave the message up after its last attempt, which the promises allow.
+survived-given-up = { $place } gave the message up, which the promises allow.
 # Arguments: $place, $who
 survived-row-still-open = The row was still safe in { $place }, and { $who } processed it later.
 survived-read-again = { $who } read the change again.

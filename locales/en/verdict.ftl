@@ -162,6 +162,7 @@ repeats-for-ever = every { $every }, for ever
 # Arguments: $every, $until
 repeats-so-far = every { $every }, and has not stopped after { $until }
 repeats-often = and again, and has not stopped after { $until }
+repeats-often-for-ever = and again, for ever
 # Arguments: $how, $item, $service
 repeats-delivery = { $service } gets { $item } again { $how }.
 # Arguments: $how, $item, $service
@@ -255,17 +256,12 @@ sign-deliveries = delivered { $count ->
 }
 sign-given-up = given up
 sign-no-progress = no progress
-sign-not-processed = nothing processes it
 # Arguments: $place, $sequence
 sign-sequence = sequence { $sequence } in { $place }
 # Arguments: $found, $place, $promised
 sign-value = the value from { $place } is { $found } instead of { $promised }
 # Arguments: $allowed, $found, $place
 sign-size = { $place } has { $found } entries, at most { $allowed } allowed
-# Arguments: $at, $before, $key, $place
-sign-deleted = { $key } was deleted from { $place } at { $at }, { $before } before the second effect
-# Arguments: $at, $key
-sign-acknowledged = { $key } was acknowledged at { $at }, before any effect
 # Arguments: $count, $key
 sign-behind-head = { $key } is in front of it, delivered { $count } times
 sign-blocks = { $count ->

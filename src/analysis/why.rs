@@ -136,7 +136,7 @@ impl<'a> Explainer<'a> {
         Explanation {
             events: decisive.into_iter().chain(others).collect(),
             is_unknown: reason.signs.contains(&Sign::Unknown),
-            symptoms: symptom::symptoms(&case, &reason.signs),
+            symptoms: symptom::symptoms(&case),
             sentences: reason.sentences,
             names_interrupted_step: reason.names_interrupted_step,
         }

@@ -75,15 +75,15 @@ fn explaining(out: &mut impl Write, scenario: &Scenario, trace: &Trace, why: &Ex
     let mut sorted = why.events.clone();
     sorted.sort_unstable();
     let is_long = sorted.len() > SHOWN_FIRST + SHOWN_LAST + 1;
-    let mut left_out = 0;
+    let mut has_gap = false;
     for (index, &id) in sorted.iter().enumerate() {
         let is_decisive = Some(id) == decisive;
         if is_long && !is_decisive && (SHOWN_FIRST..sorted.len() - SHOWN_LAST).contains(&index) {
-            left_out += 1;
+            has_gap = true;
             continue;
         }
-        if left_out > 0 {
-            writeln!(out, "{:>8} {} more: see `trace`", "…", std::mem::take(&mut left_out))?;
+        if std::mem::take(&mut has_gap) {
+            writeln!(out, "{:>8} `trace` shows the events between", "…")?;
         }
         events(
             out,

@@ -287,6 +287,9 @@ pub struct Failure {
 }
 
 impl Failure {
+    /// The detail of the failure that the statement `fail` raises.
+    pub(crate) const OF_FAIL: &str = "the program says fail";
+
     pub fn new(class: ErrorClass, detail: impl AsRef<str>) -> Failure {
         Failure {
             class,

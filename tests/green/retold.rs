@@ -56,7 +56,7 @@ fn a_result_says_what_its_run_shows() {
             "meets the promise for it",
             "has nothing for it",
         ),
-        ("cache-filled-before-commit", "a value from that old read", "left out"),
+        ("cache-filled-before-commit", "acted on that old read", "left out"),
         (
             "stop-before-position",
             "before the latest position was stored",

@@ -168,7 +168,7 @@ fn the_run_report_has_its_documented_shape() {
     // The insert takes effect at 1 ms, the publish at 3 ms.
     let expected = r#"{"scenario":"T","verdict":"stuck","numbers":"1 left in the queue “events”; 1 order → 1 call to bank.","expectation":null,"survived":null,"findings":[{"kind":"stuck","subject":"event evt-7",
 "message":"Event evt-7 is still in the queue “events”, and nothing will process it.",
-"signature":"'evt-7' in the queue “events”, accepted at 0.003 s, nothing processes it","why":"No process receives messages from the queue “events”.","events":[1,0,2]}],
+"signature":"'evt-7' in the queue “events”, accepted at 0.003 s","why":"No process receives messages from the queue “events”.","events":[1,0,2]}],
 "notes":["`crash after Shop.publish-events.9 restart 5s` did not happen. The run never gets there."],
 "suggestions":[],
 "not_reached":["crash after Shop.publish-events.9 restart 5s"],

@@ -156,10 +156,7 @@ service Relay on shop
 refuse Relay.publish-q.1
 promise one mq.q for each shop.outbox matching effect.id = cause.id
 ";
-    assert_says(
-        text,
-        "then Relay marked the row in the outbox as “sent”, and nothing tried again",
-    );
+    assert_says(text, "then Relay marked the row in the outbox as “sent”.");
 }
 
 #[test]

@@ -103,14 +103,6 @@ fn an_inbox_clean_up_between_two_deliveries_allows_a_duplicate() {
          was lost, so the queue delivered the message again."
     );
     assert!(found.steps().contains(&"Sweeper.delete-seen.1".to_string()));
-    // Deleted at 20.001 s; the lease ends at 30.001 s, and the second commit is four steps later.
-    assert!(
-        found
-            .signature
-            .starts_with("'m1' was deleted from the table “seen” at 20.001 s, 10.008 s before the second effect; "),
-        "{}",
-        found.signature
-    );
 }
 
 #[test]
@@ -170,14 +162,6 @@ service Reader on d
         found.conclusion,
         "Reader acknowledged the message before its work was done. Reader crashed after the acknowledgement and before the \
          insert into deeds, and the queue does not deliver it again."
-    );
-    // Published at 1 ms, delivered at 2 ms, acknowledged at 3 ms.
-    assert!(
-        found
-            .signature
-            .starts_with("'m1' was acknowledged at 0.003 s, before any effect; "),
-        "{}",
-        found.signature
     );
 }
 

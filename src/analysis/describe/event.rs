@@ -355,6 +355,7 @@ fn failure_text(failure: &Failure, language: Language) -> String {
     let class = error(failure.class, language);
     match error(failure.class, Language::En).starts_with(&*failure.detail) {
         true => class.to_owned(),
+        false if &*failure.detail == Failure::OF_FAIL => "`fail`".to_owned(),
         false => format!("{class} ({})", failure.detail),
     }
 }

@@ -20,7 +20,10 @@ pub(crate) fn relation(program: &Program, relation: Relation, language: Language
     };
     match relation {
         Relation::Table { .. } | Relation::Changes { .. } => texts::named_table(language, &name),
-        Relation::Dead(queue) if program.queues[usize::from(queue)].exhausted != Exhausted::Keep => {
+        Relation::Dead(queue)
+            if let schema = &program.queues[usize::from(queue)]
+                && (schema.exhausted != Exhausted::Keep || schema.rules.own_dead_letters) =>
+        {
             texts::named_dead_letters(language, &name)
         }
         Relation::Queue(_) | Relation::Dead(_) => texts::named_queue(language, &name),

@@ -17,7 +17,8 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
     let item = |relation, row: &Row| entry_name(program, relation, &key(row), language);
     let time = |time| texts::duration(rounded(time), language);
     let how = match (repetition.every, repetition.lasts_until) {
-        (every, None) => texts::repeats_for_ever(language, &time(every.unwrap_or_default())),
+        (Some(every), None) => texts::repeats_for_ever(language, &time(every)),
+        (None, None) => texts::repeats_often_for_ever(language).to_owned(),
         (Some(every), Some(until)) => texts::repeats_so_far(language, &time(every), &time(until)),
         (None, Some(until)) => texts::repeats_often(language, &time(until)),
     };
@@ -47,6 +48,11 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
                 .then(|| texts::repeats_unacknowledged(language).to_owned()),
         );
         let lease = program.queues[usize::from(queue)].rules.lease;
+        let mut requests = program
+            .service_of(repetition.instance)
+            .into_iter()
+            .flat_map(Service::requests);
+        let lease = lease.filter(|_| !requests.any(|(.., request)| matches!(request, Request::Nack { .. })));
         sentences.extend(
             lease
                 .filter(|lease| repetition.every.is_none_or(|every| every >= *lease))

@@ -266,8 +266,9 @@ impl SentenceWriter<'_> {
         let PromiseKind::No(set) = self.promise? else {
             return None;
         };
-        let is_read = |(name, value): &(&Name, &Value)| set.reads(name) && **value != subject.key;
-        let cells = subject.row.as_ref()?.fields().filter(is_read);
+        let row = subject.row.as_ref()?;
+        let key = row.fields().find(|(_, value)| **value == subject.key);
+        let cells = row.fields().filter(|cell| set.reads(cell.0) && Some(*cell) != key);
         let cells = Vec::from_iter(cells.map(|(name, value)| format!("{name} = {}", quoted(value))));
         (!cells.is_empty()).then(|| cells.join(", "))
     }

@@ -206,12 +206,11 @@ impl SignatureWriter<'_> {
         if held.deliveries > 0 {
             notes.push(texts::sign_deliveries(language, &held.deliveries));
         }
-        let fate = match kind {
-            FindingKind::DeadLettered => texts::sign_given_up(language),
-            FindingKind::Blocked => texts::sign_no_progress(language),
-            _ => texts::sign_not_processed(language),
-        };
-        notes.push(fate.to_owned());
+        notes.extend(match kind {
+            FindingKind::DeadLettered => Some(texts::sign_given_up(language).to_owned()),
+            FindingKind::Blocked => Some(texts::sign_no_progress(language).to_owned()),
+            _ => None,
+        });
         notes.join(", ")
     }
 

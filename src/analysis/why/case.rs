@@ -3,12 +3,14 @@
 use super::counterfactual::{Counterfactuals, is_same};
 use super::deciding::DecidingWrite;
 use super::finding_journey::FindingJourney;
+use super::lost::LostItem;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::analysis::journey::ItemId;
 use crate::analysis::verdict::{Finding, FindingDetails};
 use crate::base::fact::EventId;
-use crate::model::program::{FindingKind, PromiseKind, Relation, Scenario};
+use crate::engine::simulation::trace::EventKind;
+use crate::model::program::{Destination, FindingKind, PromiseKind, Relation, Scenario};
 
 /// A finding with its run and its journey.
 pub(super) struct Case<'a, 's> {
@@ -85,6 +87,20 @@ impl<'a, 's> Case<'a, 's> {
         })
     }
 
+    /// A queue took a message for a copy, and the promise holds if it accepts every id.
+    pub fn dropped_as_copy(&self) -> Option<Reason> {
+        let (id, queue) = self.trace.since(0).find_map(|(id, event)| match event.kind {
+            EventKind::Discarded {
+                destination: Destination::Queue(queue),
+                ..
+            } => Some((id, queue)),
+            _ => None,
+        })?;
+        let findings = self.counterfactuals.findings_without_filter(queue)?;
+        let step = self.trace.event(id)?.cause.filter(|_| findings.is_empty())?;
+        Some(LostItem::of(self).dropped(step, queue)?.and_shows(id))
+    }
+
     /// The relation of the missing or wrong effect.
     pub fn effect(&self) -> Relation {
         match self.promise {
@@ -97,11 +113,8 @@ impl<'a, 's> Case<'a, 's> {
     pub fn how_far(&self) -> Reason {
         let (trace, whole) = (self.trace, self.finding.subject.relation);
         if self.finding.subject.row.is_none() {
-            let last = trace.written(whole).last();
-            let step = last.and_then(|fact| trace.writer(whole, fact));
-            let reason = step.and_then(|step| say!(trace, [step] => why_last_change(place(whole), who(step))));
-            let never = say!(trace, [] => why_never_changed(place(whole))).filter(|_| last.is_none());
-            return reason.or(never).unwrap_or_default();
+            let step = trace.written(whole).last().and_then(|fact| trace.writer(whole, fact));
+            return step.into_iter().fold(Reason::default(), Reason::and_shows);
         }
         let last = self.journey.events.iter().rfind(|id| trace.request(**id).is_some());
         let cut = say!(trace, [] => why_journey_cut()).filter(|_| trace.journeys.is_cut());

@@ -11,7 +11,7 @@ use crate::engine::simulation::{ChangedRow, Pass, PassOutcome, UsedStatement};
 use crate::model::expression::{ErrorClass, Expr, is_true};
 use crate::model::program::conditions::condition_columns;
 use crate::model::program::routes::is_begun_before;
-use crate::model::program::{CAUSE, EFFECT, Relation, Request, TransactionAction};
+use crate::model::program::{CAUSE, EFFECT, Relation, Request, TransactionAction, TriggerKind};
 use crate::model::sql::Statement;
 
 impl<'a> TraceQuery<'a> {
@@ -265,8 +265,16 @@ impl<'a> TraceQuery<'a> {
             Change::Insert if is_read && is_rival(by) && is_rival(events[1]) => {
                 say!(self, events => why_read_too_early(place(table), step(id), who(id)))
             }
-            _ if is_read => None,
+            // A process that starts expects no work.
+            _ if is_read || matches!(self.block_at(id)?.kind(self.program), TriggerKind::Start) => None,
             Change::Insert => say!(self, events => why_changed_too_early(place(table), step(id), who(id))),
+            // The row was taken from this statement, not prepared for it.
+            _ if self
+                .last_write(entry_of(table, wanted), &[], id)
+                .is_some_and(|own| own.is(Change::Update)) =>
+            {
+                None
+            }
             _ => say!(self, events => why_changed_before_state(rival(by, id), place(table), step(id), who(id))),
         }
     }

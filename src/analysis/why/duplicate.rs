@@ -12,7 +12,7 @@ use super::hand_over::HAND_OVERS_MAX;
 use super::incident::Incident;
 use super::reason::{Reason, Sign};
 use super::trace_query::TraceQuery;
-use crate::analysis::verdict::{Finding, FindingDetails, Subject};
+use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Row;
@@ -40,19 +40,14 @@ struct TwoAttempts<'s> {
     other: EventId,
 }
 
-/// The first two effects that events of the run have made.
-pub(super) fn first_two(finding: &Finding) -> Option<(&Subject, &Subject)> {
-    let FindingDetails::Pairing { effects, .. } = &finding.details else {
-        return None;
-    };
-    let mut made: Vec<&Subject> = effects.iter().filter(|effect| effect.made.is_some()).collect();
-    made.sort_shared_by_key(|effect| effect.made);
-    Some((made.first()?, made.get(1)?))
-}
-
 impl<'a, 's> Fork<'a, 's> {
     pub fn of(case: &'a Case<'a, 's>) -> Option<Fork<'a, 's>> {
-        let (mut first, mut second) = first_two(case.finding)?;
+        let FindingDetails::Pairing { effects, .. } = &case.finding.details else {
+            return None;
+        };
+        let mut made = Vec::from_iter(effects.iter().filter(|effect| effect.made.is_some()));
+        made.sort_shared_by_key(|effect| effect.made);
+        let (mut first, mut second) = (*made.first()?, *made.get(1)?);
         // The effect of a later attempt can come first.
         let began = |effect| Some(case.trace.pass_at(case.trace.maker(effect)?)?.received_at());
         if began(first).zip(began(second)).is_some_and(|(one, other)| one > other) {

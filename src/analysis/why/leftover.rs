@@ -8,14 +8,14 @@ pub(super) use obstacle::fails;
 pub(super) use row::row_left;
 
 use super::case::Case;
-use super::reason::Reason;
+use super::reason::{Reason, Sign};
 use super::trace_query::{MessageRef, TraceQuery};
 use crate::analysis::describe;
-use crate::analysis::verdict::{FindingDetails, Subject, subject};
+use crate::analysis::verdict::{FindingDetails, Subject, is_final_result, subject};
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
-use crate::model::program::{Relation, TriggerKind};
+use crate::model::program::{PromiseKind, Relation, TriggerKind};
 use crate::model::sql::Statement;
 
 /// A pass that began less than this before the end of the run may not have had its answer.
@@ -49,7 +49,10 @@ pub(super) fn in_doubt(case: &Case<'_, '_>) -> Option<Reason> {
 
 pub(super) fn row(case: &Case<'_, '_>) -> Option<Reason> {
     let held = held(case).filter(|held| matches!(held.relation, Relation::Table { .. }))?;
-    row_left(case.trace, case.trace.journeys.entry_of(held, case.trace.trace)?)
+    let reason = row_left(case.trace, case.trace.journeys.entry_of(held, case.trace.trace)?)?;
+    let has_condition = matches!(case.promise, Some(PromiseKind::No(set)) if set.filter.is_some());
+    let is_result = has_condition && is_final_result(case.finding, case.promise, case.trace.program);
+    (!is_result || !reason.signs.contains(&Sign::Unread) || !reason.incidents.is_empty()).then_some(reason)
 }
 
 pub(super) fn message(case: &Case<'_, '_>) -> Option<Reason> {
@@ -152,8 +155,8 @@ fn outlasts_lease(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason>
     let has_failed = trace.failures(pass).any(|failure| failure.event < ended);
     let is_hanging = matches!(pass.end, PassOutcome::Running(_)) && trace.attempts(message).nth(1).is_none();
     (pass.outlasts(ended) && !has_failed && !is_hanging).then_some(())?;
-    let mut later = trace.events_of(message).filter(|(id, _)| *id > ended);
-    match later.any(|(_, kind)| matches!(kind, EventKind::Exhausted { .. })) {
+    match trace.is_given_up(message) {
+        true if trace.attempts(message).any(|later| later.began_by > Some(ended)) => None,
         true => say!(trace, [ended] => why_last_lease_expired(lease(), who(pass.instance))),
         false => {
             let mut events = trace.events_of(message);

@@ -14,7 +14,7 @@ use super::leftover::{fails, waits};
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::analysis::journey::Entry;
-use crate::analysis::verdict::Subject;
+use crate::analysis::verdict::{FindingDetails, Subject};
 use crate::base::fact::EventId;
 use crate::base::value::Row;
 use crate::engine::simulation::{Pass, PassOutcome};
@@ -32,6 +32,8 @@ pub(super) struct LostItem<'a, 's> {
     promised: Option<(&'a Subject, &'a Expr)>,
     /// Relations in which the promise lets the cause wait.
     waiting: Vec<Relation>,
+    /// A row is missing, so no deletion can be the missing effect.
+    lacks_row: bool,
 }
 
 impl<'a, 's> LostItem<'a, 's> {
@@ -41,6 +43,7 @@ impl<'a, 's> LostItem<'a, 's> {
             lost.promised = Some((&case.finding.subject, matching));
             lost.waiting = waiting.iter().map(|set| set.relation).collect();
         }
+        lost.lacks_row = matches!(case.finding.details, FindingDetails::Disagreement { effect: None, .. });
         lost
     }
 
@@ -56,6 +59,7 @@ impl<'a, 's> LostItem<'a, 's> {
             routes: Routes::to(trace.program, effect),
             promised: None,
             waiting: Vec::new(),
+            lacks_row: false,
         }
     }
 
@@ -117,7 +121,13 @@ impl<'a, 's> LostItem<'a, 's> {
 
     fn not_retried(&self, failure: Incident, is_rolled_back: bool) -> Option<Reason> {
         let (trace, id) = (self.trace, failure.event);
-        let times = trace.times_failed(id).filter(|_| !self.is_tried_again(id))?;
+        let is_repeated = trace.is_in_loop(id)
+            && trace
+                .pass_at(id)?
+                .has_step(|own| own > id && trace.is_same_step(own, id));
+        let times = trace
+            .times_failed(id)
+            .filter(|_| !is_repeated && !self.is_tried_again(id))?;
         let reason = self.keeps_failing(failure).or_else(|| match is_rolled_back {
             true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),
             false => say!(trace, [id] => why_not_retried(clause(failure), plain(times))),

@@ -40,20 +40,15 @@ pub(super) struct Reason {
     pub names_interrupted_step: bool,
 }
 
-/// A part of a reason that symptoms and other reasons build on.
+/// A part of a reason that other reasons build on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Sign {
-    RecordDeleted {
-        by: EventId,
-        row: Entry,
-    },
-    AcknowledgedBeforeWork {
-        ack: EventId,
-    },
     /// A step fails each time.
     Fails,
     /// The reason is the main cause, so it comes first when combined with others.
     Leads,
+    /// No service looks for a row, or changes it. That is normal for the result of finished work.
+    Unread,
     /// No cause is known.
     Unknown,
 }

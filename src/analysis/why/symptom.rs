@@ -1,16 +1,15 @@
 //! Symptoms that an operator sees afterwards in tables, queues and logs, beyond the rows that the promise is about: a row marked as done,
-//! an acknowledgement before any effect, a message that holds up others.
+//! or a message that holds up others.
 
 use super::case::Case;
-use super::duplicate::first_two;
-use super::reason::{Sentences, Sign};
+use super::reason::Sentences;
 use super::trace_query::TraceQuery;
 use crate::analysis::describe;
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::label::quoted;
 use crate::analysis::verdict::{Finding, FindingDetails, Leftover, QueuedMessage, subject};
-use crate::base::fact::{EventId, Fact};
-use crate::base::texts::{self, Language, duration, instant};
+use crate::base::fact::Fact;
+use crate::base::texts::{self, Language};
 use crate::base::value::{Row, Value};
 use crate::model::program::Relation;
 
@@ -20,34 +19,14 @@ fn note(trace: &TraceQuery<'_>, relation: Relation, text: impl Fn(Language, &str
 }
 
 /// The symptoms of a finding.
-pub(super) fn symptoms(case: &Case<'_, '_>, signs: &[Sign]) -> Vec<Sentences> {
+pub(super) fn symptoms(case: &Case<'_, '_>) -> Vec<Sentences> {
     let (trace, finding) = (case.trace, case.finding);
-    let mut symptoms = match &finding.details {
+    match &finding.details {
         FindingDetails::Pairing { held: Some(held), .. } | FindingDetails::Left(held) => {
             Vec::from_iter(about_held(trace, finding, held))
         }
         FindingDetails::Pairing { effects, .. } if effects.is_empty() => rows_about(case),
         _ => Vec::new(),
-    };
-    symptoms.extend(signs.iter().filter_map(|sign| of_sign(trace, finding, *sign)));
-    symptoms
-}
-
-fn of_sign(trace: &TraceQuery<'_>, finding: &Finding, sign: Sign) -> Option<Sentences> {
-    let time = |id: EventId| Some(trace.event(id)?.at);
-    match sign {
-        Sign::RecordDeleted { by, row } => {
-            let key = quoted(&trace.key(row)?);
-            let (at, again) = (time(by)?, time(first_two(finding)?.1.made?)?);
-            Some(note(trace, row.relation, |own, place| {
-                texts::sign_deleted(own, &instant(at, own), &duration(again - at, own), &key, &place)
-            }))
-        }
-        Sign::AcknowledgedBeforeWork { ack } => {
-            let (key, at) = (subject::message_key(trace.message(trace.handled(ack)?)?.1), time(ack)?);
-            Some(Language::ALL.map(|own| texts::sign_acknowledged(own, &instant(at, own), &quoted(&key))))
-        }
-        Sign::Fails | Sign::Leads | Sign::Unknown => None,
     }
 }
 

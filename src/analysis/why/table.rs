@@ -58,6 +58,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
         LostItem::of(case).row_marked_or_deleted(case)
     }),
     (JourneyShape::Ends, |case| LostItem::of(case).message_gone()),
+    (JourneyShape::Ends, |case| case.dropped_as_copy()),
     // A copy that got an old value last looks complete to every later pass.
     (JourneyShape::Ends, wrong_value::outdated_copy),
     // An interruption loses the item only if no message or row is left for a retry.
@@ -84,6 +85,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Rests, leftover::dead_letter),
     (JourneyShape::Rests, leftover::message),
     (JourneyShape::Rests, |case| case.not_restarted()),
+    (JourneyShape::Rests, |case| case.dropped_as_copy()),
     (JourneyShape::Rests, |case| {
         is_final_result(case.finding, case.promise, case.trace.program).then(|| wrong_value::outdated_read(case))?
     }),
@@ -99,6 +101,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.not_a_cause()),
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.no_cause()),
     (JourneyShape::WrongSum, |case| case.not_restarted()),
+    (JourneyShape::WrongSum, |case| case.dropped_as_copy()),
     // The trace proves a repetition by the same message or call. A race is inferred only from timing, so it ranks lower.
     (JourneyShape::WrongSum, wrong_value::repeated_insert),
     (JourneyShape::WrongSum, wrong_value::lost_update),
@@ -112,9 +115,8 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::WrongSum, wrong_value::item_lost),
     (JourneyShape::WrongSum, wrong_value::update_missed),
     (JourneyShape::WrongSum, wrong_value::overwritten),
-    // A correct design also skips items and keeps values in memory, so these rules rank last.
+    // A correct design also skips items, so these rules rank last.
     (JourneyShape::WrongSum, wrong_value::item_skipped),
-    (JourneyShape::WrongSum, wrong_value::from_memory),
     (JourneyShape::WrongSum, wrong_value::outdated_read),
     (JourneyShape::WrongSum, |case| {
         LostItem::of(case).no_service_makes_effect()

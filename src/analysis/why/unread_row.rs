@@ -1,16 +1,17 @@
 //! Reasons why an existing row is not read: a branch skips the reading statement, or the reader's position has moved past it.
 
-use super::deciding::{DecidingWrite, reads_memory};
-use super::reason::Reason;
+use super::deciding::{DecidingWrite, Written, reads_memory};
+use super::reason::{Reason, Sign};
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
-use crate::base::value::Value;
+use crate::base::value::{Name, Value};
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Branch, Lookup, UsedStatement};
 use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, reads_behind};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Pc, Request};
+use std::mem::discriminant;
 
 impl<'a> TraceQuery<'a> {
     /// The statements that search for rows like this one. Lookups by key are excluded: their pass already has the row.
@@ -60,6 +61,11 @@ impl<'a> TraceQuery<'a> {
     /// Explains a branch that is taken until the end of the run, if a write of the run decides it.
     pub fn never_again(&self, branch: &Branch, wanted: Pc) -> Option<Reason> {
         let write = self.skip_alone(branch, wanted, &[])?.write?;
+        if let Written::Row { row, cell, .. } = &write.written {
+            let stays =
+                |(name, value): &(Name, Value)| self.left(*row).is_some_and(|last| last.row.get(name) == Some(value));
+            cell.as_ref().is_none_or(stays).then_some(())?;
+        }
         let (instance, event, pc) = (branch.execution.instance, None, wanted);
         let (step, end) = (
             (instance, self.step_at(Lookup { instance, pc, event })?.0),
@@ -79,10 +85,26 @@ impl<'a> TraceQuery<'a> {
         (!columns.is_empty() && !last_write.is_some_and(is_mark)).then_some(())?;
         let bound = self.write_of_bound(self.lookup_of(used)?, row.relation, &columns)?;
         let reason = match reads_behind(used.statement, row.relation) {
-            true => say!(self, bound.event => why_behind_position(row(row), who(used.instance), write_alone(&bound)))?,
+            true => {
+                let moved = self.passing_write(&bound, &self.excluding_cell(row, [used])?.1);
+                let moved = moved.and_then(|write| say!(self, write.event => why_written_earlier(write_alone(&write))));
+                say!(self, [] => why_behind_position(row(row), who(used.instance)))?.and(moved)
+            }
             false => self.no_longer_found(&bound, used, row)?,
         };
         Some(reason.and(self.condition_misses(used, row)))
+    }
+
+    /// The write with which a stored position reached a value. `None` if several columns of its row could be that position.
+    fn passing_write(&self, last: &DecidingWrite, value: &Value) -> Option<DecidingWrite> {
+        let Written::Row { row, .. } = last.written else {
+            return None;
+        };
+        let is_at_least = |own: &Value| discriminant(own) == discriminant(value) && own >= value;
+        let is_past = |write: &DecidingWrite| write.value().is_some_and(|(_, own)| is_at_least(own));
+        let first = |column| self.writes_of(row, &[column], EventId::MAX).take_while(is_past).last();
+        let mut writes = (0..self.program.table_schema(row.relation)?.names.len() as u16).filter_map(first);
+        writes.next().filter(|_| writes.next().is_none())
     }
 
     /// The last write of the value that keeps a row from these statements.
@@ -122,11 +144,12 @@ impl<'a> TraceQuery<'a> {
             Some(write) => say!(self, write.event => why_nobody_asks_since(write(write))),
             None => say!(self, [] => why_nobody_asks(plain(column), place(table), value(value))),
         };
-        Some((reason?, write))
+        Some((reason?.showing(Sign::Unread), write))
     }
 
     pub fn no_longer_found(&self, write: &DecidingWrite, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
-        say!(self, write.event => why_no_longer_found(row(row), who(used.instance), write(write)))
+        let reason = say!(self, write.event => why_no_longer_found(row(row), who(used.instance), write(write)));
+        reason.filter(|_| used.unmet_columns().count() == 1)
     }
 
     pub fn condition_misses(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {

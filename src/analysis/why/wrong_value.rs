@@ -16,7 +16,7 @@ use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::value::Value;
-use crate::engine::simulation::{BranchRead, PassOutcome};
+use crate::engine::simulation::PassOutcome;
 use crate::model::program::PromiseKind;
 use crate::model::sql::Statement;
 
@@ -168,12 +168,16 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
 pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, last) = (case.trace, *writes(case).last()?);
     (0..).zip(last.fact.row.names().iter()).find_map(|(column, name)| {
-        let mut writes = trace.writes_of(last.row, &[column], EventId::MAX);
-        let (second, first) = (writes.next()?, writes.next()?);
+        let writes = Vec::from_iter(trace.writes_of(last.row, &[column], EventId::MAX));
+        let is_promised = |write: &DecidingWrite| {
+            matches!((&case.finding.details, write.value()), (FindingDetails::Values { promised, .. }, Some((_, own))) if own == promised)
+        };
+        let at = writes.iter().position(is_promised).unwrap_or(1);
+        let (second, first) = (writes.get(at.checked_sub(1)?)?, writes.get(at)?);
         let ((other, new), (one, old)) = (second.value()?, first.value()?);
         let is_it = match (&case.finding.details, case.promise?) {
-            (FindingDetails::Values { found, promised }, _) => (old, new) == (promised, found),
-            (_, PromiseKind::No(set)) => set.reads(name) && first.is(Change::Update) && !trace.is_same_pass(one, other),
+            (FindingDetails::Values { found, promised }, _) => old == promised && writes[0].value()?.1 == found && (at == 1 || matches!(old, Value::Text(_))),
+            (_, PromiseKind::No(set)) => set.reads(name) && first.is(Change::Update) && !trace.is_same_pass(one, other) && !matches!(old, Value::Int(_)),
             _ => false,
         };
         say!(trace, [other, one] => why_overwritten(value(new), who(other), place(last.row.relation), value(old), who(one)))
@@ -186,18 +190,4 @@ pub(super) fn overwritten_meanwhile(case: &Case<'_, '_>) -> Option<Reason> {
     let reason = overwritten(case)?;
     let pass = case.trace.pass_at(reason.events[0])?;
     (pass.end == PassOutcome::Done && pass.began_at() < reason.events[1]).then_some(reason)
-}
-
-/// The last change of a row took its value from a variable in memory, which is local to one process and lost on restart.
-pub(super) fn from_memory(case: &Case<'_, '_>) -> Option<Reason> {
-    let (trace, step) = (case.trace, writes(case).last()?.step);
-    let (who, lookup) = (trace.who(step)?, trace.lookup(step)?);
-    let reads = trace.trace.decisions().parameters(lookup);
-    let (read, slot) = reads.iter().flatten().find_map(|read| match read {
-        BranchRead::Memory { slot, .. } => Some((read, *slot)),
-        BranchRead::Result(_) => None,
-    })?;
-    let reason = say!(trace, [step] =>
-        why_wrote_from_memory(variable(who, slot), place(case.effect()), who(who)))?;
-    Some(reason.and(trace.state_write(DecidingWrite::of_memory(read))))
 }

@@ -200,6 +200,7 @@ impl World {
             rounds: known.map_or(1, |known| known.rounds.saturating_add(1)),
             every: known.map_or(0, |known| now - known.at),
             first: known.map_or(events, |known| known.first),
+            began: known.map_or(now, |known| known.began),
             at: now,
             instance,
             work,
@@ -372,10 +373,12 @@ impl World {
             RepeatedWork::Failed(line, failure) if service(other) == service(tally) => Some((*line, failure.clone())),
             _ => None,
         });
+        // Work that comes in bursts has no period.
+        let mean = (tally.at - tally.began) / i64::from(tally.rounds - 1);
         Some(Repetition {
             instance: tally.instance,
             work: work.clone(),
-            every: Some(tally.every),
+            every: Some(tally.every).filter(|last| *last >= mean / 2),
             failure,
             lasts_until: (!watch.is_endless).then_some(self.now),
         })

@@ -91,7 +91,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.steps()
             .any(|(_, one, _)| s.rival().steps().any(|(_, other, _)| one == other))
     }),
-    ("WHO ran … and OTHER ran … for the same cause", |s| {
+    ("WHO ran … and OTHER ran …. Each of the two led", |s| {
         s.pairs(|one, other| !one.steps.is_empty() && !other.steps.is_empty())
     }),
     ("The first request took effect, too", takes_effect_unanswered),

@@ -55,11 +55,6 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO marked the row in PLACE", has_written),
     ("WHO wrote the row in PLACE", has_written),
     ("WHO wrote it to PLACE", has_written),
-    ("WHO changed PLACE last", |s| {
-        s.written()
-            .last()
-            .is_some_and(|own| s.facts().last().is_some_and(|last| last.stamp == own.stamp))
-    }),
     ("WHO committed the row in PLACE", has_written),
     ("WHO also closed a row in PLACE", |s| {
         s.has_written(Change::Update) || s.has_written(Change::Delete)
@@ -109,7 +104,6 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("No service writes to PLACE", |s| {
         s.facts().all(|fact| fact.stamp == INITIAL)
     }),
-    ("Nothing changed PLACE", |s| s.facts().all(|fact| fact.stamp == INITIAL)),
     ("still safe in PLACE", |s| {
         is_read_twice(s) || s.has(|e| matches!(e, EventKind::Followed { .. }))
     }),

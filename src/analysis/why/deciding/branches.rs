@@ -9,6 +9,7 @@ use crate::engine::simulation::{Branch, BranchRead, Lookup, MemoryContent, Pass}
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::{TriggerBlock, leads_to};
 use crate::model::program::{InstanceId, Instruction, Pc, Request};
+use crate::model::sql::Statement;
 
 /// A step that a branch left out.
 pub(in super::super) struct Skip {
@@ -98,7 +99,14 @@ impl<'a> TraceQuery<'a> {
         let Instruction::Step { step, .. } = *self.instruction(instance, wanted)? else {
             return None;
         };
-        let skips = branch.reads.iter().filter_map(|read| match read {
+        // The one row of an aggregate is no row of the table.
+        let counts = |read: &BranchRead| {
+            let BranchRead::Result(lookup) = read else { return false };
+            let sql = self.step_at(*lookup).and_then(|(_, request)| request.sql());
+            matches!(sql, Some((_, Statement::Select(select))) if select.items.aggregates)
+        };
+        let reads = branch.reads.iter().filter(|_| !branch.reads.iter().any(counts));
+        let skips = reads.filter_map(|read| match read {
             BranchRead::Result(lookup) => self.skip_for_result(branch, *lookup, (instance, step), items),
             BranchRead::Memory { .. } => self.skip_for_memory(read, event, (instance, step)),
         });
@@ -177,6 +185,18 @@ impl<'a> TraceQuery<'a> {
                 why_left_out_for_cell(plain(column), place(table), step(step), value(value), who(who))),
             None => say!(self, read.event => why_left_out_for_row(place(table), step(step), who(who))),
         };
+        // If the value has changed since, it is the age of the read that decided.
+        let newer = self
+            .last_write(row, &columns, branch.execution.events)
+            .filter(|own| own.after >= before);
+        if let Some((look, by)) = read
+            .event
+            .zip(newer.and_then(|own| own.event).filter(|_| !columns.is_empty()))
+        {
+            let stale =
+                say!(self, [look, by] => why_left_out_for_old_read(writer(by), place(table), step(step), who(who)));
+            return stale.map(|reason| Skip { reason, write });
+        }
         let reason = reason?.and(self.state_write(write.clone()));
         Some(Skip { reason, write })
     }

@@ -134,6 +134,8 @@ impl<'s> Fork<'_, 's> {
             (Some((at, row)), _) => {
                 say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))
             }
+            // A handler has its work from its message or call, whatever rows it reads.
+            (_, None) if trace.is_in_handler(looked) && !first.has_step(|id| trace.changes_row(id, row)) => None,
             (_, None) => say!(trace, events => why_found_at_work(rival(holder, by), place(table), who(by))),
             (_, Some(mark)) => Some(self.found_before_mark(looked, mark, row)?.and_shows(one)),
         }

@@ -2,7 +2,7 @@
 //! another pass changed the first attempt's record.
 
 use super::super::deciding::{DecidingWrite, Written};
-use super::super::reason::{Reason, Sign};
+use super::super::reason::Reason;
 use super::super::trace_query::TableAccess;
 use super::{Fork, TwoAttempts};
 use crate::analysis::journey::Entry;
@@ -100,12 +100,8 @@ impl<'s> Fork<'_, 's> {
         let needed = writes.into_iter().take(WRITES_MAX).find(is_needed);
         let write = &needed.or_else(|| self.mark_undone(attempts))?;
         let events = || write.event.into_iter().chain([other]);
-        let mut reason = say!(trace, events() => why_did_again(again(other), who(other), write(write)))
+        let reason = say!(trace, events() => why_did_again(again(other), who(other), write(write)))
             .or_else(|| say!(trace, events() => why_did_too(step(other), who(other), write(write))))?;
-        if let (Written::Row { row, .. }, Some(by), true) = (&write.written, write.event, write.is(Change::Delete)) {
-            let by = trace.took_effect_at(by);
-            reason = reason.showing(Sign::RecordDeleted { by, row: *row });
-        }
         let at_work = say!(trace, [one] => why_still_at_work(who(one))).filter(|_| first.outlasts(write.after));
         let reason = reason.and(at_work);
         let is_sender = |step| write.event.is_some_and(|by| trace.is_same_pass(by, step));

@@ -1,6 +1,7 @@
 //! Reasons for a redelivery: how the previous delivery ended.
 
 use super::super::deciding::reads_memory;
+use super::super::incident::Incident;
 use super::super::reason::Reason;
 use super::super::trace_query::{MessageRef, TraceQuery};
 use crate::base::fact::EventId;
@@ -110,7 +111,9 @@ impl EndedDelivery<'_, '_> {
     }
 
     fn failed(&self) -> Option<Reason> {
-        let failure = self.trace.interruption(self.one);
+        let (trace, end) = (self.trace, self.trace.interruption(self.one)?);
+        let is_own_ack = |own: &Incident| trace.is_ack(end.event) && trace.handled(own.event) == Some(self.message);
+        let failure = trace.failures(self.pass).find(is_own_ack).or(Some(end));
         let failure = failure.filter(|end| end.event <= self.until)?;
         let whole = self.trace.failed_with_batch(self.one, failure.event);
         whole.or_else(|| say!(self.trace, [failure.event] => why_redelivered(clause(failure))))

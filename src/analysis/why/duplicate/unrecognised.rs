@@ -8,7 +8,7 @@ use super::Fork;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Row, Value};
-use crate::engine::simulation::{BranchRead, PassOutcome};
+use crate::engine::simulation::{BranchRead, MemoryContent, PassOutcome};
 use crate::model::program::{AssignTarget, Instruction, Relation};
 use crate::model::sql::{Default as ColumnDefault, Unique};
 
@@ -57,7 +57,8 @@ impl Fork<'_, '_> {
         checked.iter().find_map(
             |&(table, looked)| match recorded.iter().find(|(row, _)| row.relation == table) {
                 Some(&(row, written)) if written < looked => {
-                    self.is_guarded_by_absence(looked).then_some(())?;
+                    (self.is_guarded_by_absence(looked) && trace.is_same_pass(trace.inserter(row)?, written))
+                        .then_some(())?;
                     let miss = trace
                         .miss(trace.lookup(looked)?, Some(row))
                         .filter(|_| !trace.finds(looked, row));
@@ -115,9 +116,19 @@ impl Fork<'_, '_> {
         let is_between = |write: &DecidingWrite| {
             write.after > first && write.event.is_none_or(|event| !trace.is_same_pass(event, first))
         };
+        let is_number = matches!(
+            read,
+            BranchRead::Memory {
+                content: MemoryContent::Value(Value::Int(_)),
+                ..
+            }
+        );
+        let is_restarted = trace.process_end(who, first, self.second).is_some();
         let reason = match DecidingWrite::of_memory(read).filter(is_between) {
             _ if trace.who(first) != Some(who) => say!(trace, [first] => why_memory_of_other(who(first), who(who))),
-            _ if trace.process_end(who, first, self.second).is_some() => {
+            // A number that has been written since the restart counts attempts.
+            Some(_) if is_restarted && is_number => None,
+            _ if is_restarted => {
                 say!(trace, [first] => why_memory_lost(who(who)))
             }
             Some(write) => say!(trace, write.event => why_did_again(again(self.second), who(who), write(&write))),

@@ -9,6 +9,7 @@ use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::engine::simulation::{Branch, PassOutcome, Trace};
 use crate::model::expression::ErrorClass;
+use crate::model::program::conditions::is_by_key;
 use crate::model::program::{Destination, Program, Relation, Request, TransactionAction};
 use std::collections::BTreeMap;
 
@@ -179,6 +180,7 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
             // Without the other run, a guard that worked looks the same as a poll that found no work.
             let is_guard = is_compared && trace.handed_by(id).is_some() && !goes_on_working;
             let reason = match trace.before(id).any(|claim| trace.changes_row(claim, miss.row)) {
+                true if !is_by_key(trace.program, table, trace.statement(id)?) => None,
                 true => say!(trace, [id] => survived_claim_outdated(place(table), who(id))),
                 false => say!(trace, [id] => survived_condition_not_met(place(table), who(id))).filter(|_| is_guard),
             };

@@ -2,7 +2,7 @@
 
 use super::super::changes::{entry_of, rank_of_value};
 use super::super::incident::Incident;
-use super::super::reason::Reason;
+use super::super::reason::{Reason, Sign};
 use super::obstacle::row_reason;
 use super::row::LeftRow;
 use crate::analysis::journey::Entry;
@@ -58,6 +58,8 @@ impl LeftRow<'_, '_> {
             return Some(reason.and(trace.state(end)).after(failure));
         }
         match (&trace.excluding_cell(self.row, asking.iter().copied()), end) {
+            // A table without a key is a log, which needs no reader.
+            (None, _) if asking.is_empty() && trace.program.table_schema(table)?.uniques.is_empty() => None,
             // A statement does ask for such rows. Another condition keeps this one out, or the statement did not run.
             (Some(cell), _) => {
                 let changed_at = trace.left(self.row).map(|last| last.stamp.at);
@@ -74,7 +76,7 @@ impl LeftRow<'_, '_> {
             }
             (None, Some(end)) => say!(trace, [end.event, change?] => why_no_recovery(clause(end), place(table))),
             _ if TriggerBlock::all(trace.program).any(|block| block.inputs(trace.program).contains(&table)) => None,
-            (None, None) => say!(trace, change => why_no_service(place(table))),
+            (None, None) => Some(say!(trace, change => why_no_service(place(table)))?.showing(Sign::Unread)),
         }
     }
 

@@ -156,8 +156,9 @@ impl<'s> LeftRow<'_, 's> {
         let is_changed = self
             .finders()
             .any(|(pass, _)| pass.has_step(|id| trace.changes_row(id, self.row)));
-        let unchanged = || say!(trace, [look] => why_leaves_it(place(table), who(look))).filter(|_| !is_changed);
-        let reason = trace.left_loop(look, self.row).or_else(skip).or_else(unchanged);
+        let unchanged = say!(trace, [look] => why_leaves_it(place(table), who(look))).filter(|_| !is_changed);
+        let unchanged = unchanged.map(|reason| reason.showing(Sign::Unread));
+        let reason = trace.left_loop(look, self.row).or_else(skip).or(unchanged);
         Some(reason?.and_shows(look))
     }
 

@@ -145,15 +145,17 @@ impl LostItem<'_, '_> {
         let accepted = trace.message((queue, u64::from(first)))?.0?;
         (!self.journey.events.contains(&accepted) || trace.was_delivered((queue, u64::from(first)), id))
             .then_some(())?;
-        if self.sent(step)?.get("id") == Some(&Value::Null) {
-            return say!(trace, [step, id] => why_same_content(place(Relation::Queue(queue)), who(step)));
-        }
-        let (key, queue) = (
-            self.sent(step)?.get("id").unwrap_or(&Value::Null),
-            Relation::Queue(queue),
-        );
-        let reason = say!(trace, [step, id] => why_deduplicated(value(key), place(queue), who(step)))?;
+        let reason = self.dropped(step, queue)?.and_shows(id);
         Some(reason.and(say!(trace, [accepted] => why_id_used_by(writer(accepted)))))
+    }
+
+    /// Says that a queue knew the id or the content of a message.
+    pub fn dropped(&self, step: EventId, queue: u16) -> Option<Reason> {
+        let (trace, queue) = (self.trace, Relation::Queue(queue));
+        match self.sent(step)?.get("id")? {
+            Value::Null => say!(trace, [step] => why_same_content(place(queue), who(step))),
+            key => say!(trace, [step] => why_deduplicated(value(key), place(queue), who(step))),
+        }
     }
 
     /// An outside party answered without an effect, because an earlier call had the same idempotency key.

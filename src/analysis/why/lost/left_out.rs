@@ -10,6 +10,7 @@ use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::expression::ErrorClass;
 use crate::model::program::Request;
 use crate::model::program::routes::TriggerBlock;
+use crate::model::sql::Statement;
 
 impl<'s> LostItem<'_, 's> {
     /// The statement that should have made the effect, or a row on the way to it, was executed, and changed no row.
@@ -40,14 +41,17 @@ impl<'s> LostItem<'_, 's> {
 
     pub(super) fn left_out_in(&self, pass: &'s Pass) -> Option<Skip> {
         let (trace, items) = (self.trace, &self.journey.items);
-        let is_open = |step| !self.journey.succeeded_later((pass.instance, step), 0);
+        let since = self.made().unwrap_or(0);
+        let is_open = |step| !self.journey.succeeded_later((pass.instance, step), since);
         let is_handed_on = pass.has_step(|id| self.journey.is_about(id) && self.sends_on(id));
         let leads_on = |request: &Request| self.routes.leads_on(request) && !is_handed_on && self.is_new_place(request);
-        let (branch, wanted) = trace
-            .branch_without(pass, items, |step, request| {
-                self.routes.reaches(request) && is_open(step)
+        let deletes = |own: &Request| matches!(own.sql(), Some((_, Statement::Delete(_))));
+        let without = |is_it: &dyn Fn(&Request) -> bool| {
+            trace.branch_without(pass, items, |step, own| {
+                is_it(own) && is_open(step) && !(self.lacks_row && deletes(own))
             })
-            .or_else(|| trace.branch_without(pass, items, |step, request| leads_on(request) && is_open(step)))?;
+        };
+        let (branch, wanted) = without(&|request| self.routes.reaches(request)).or_else(|| without(&leads_on))?;
         trace.skip(branch, wanted, items)
     }
 

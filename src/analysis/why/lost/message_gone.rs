@@ -2,7 +2,7 @@
 
 use super::super::incident::Incident;
 use super::super::leftover;
-use super::super::reason::{Reason, Sign};
+use super::super::reason::Reason;
 use super::super::trace_query::{MessageRef, TableAccess, is_end};
 use super::LostItem;
 use crate::base::fact::EventId;
@@ -143,8 +143,7 @@ impl LostItem<'_, '_> {
         }) {
             let reason = say!(trace, [end.event, ack] => why_acked_before(clause(end), who(ack)))?;
             let has_given_up = matches!(trace.kind(end.event), Some(EventKind::PassFailed { .. }));
-            let reason = reason.led_by(self.read_too_early().filter(|_| has_given_up));
-            return Some(reason.showing(Sign::AcknowledgedBeforeWork { ack }));
+            return Some(reason.led_by(self.read_too_early().filter(|_| has_given_up)));
         }
         let (queue, block) = (Relation::Queue(message.0), trace.block_at(ack)?);
         if !trace.is_partitioned(message.0)

@@ -143,7 +143,9 @@ impl<'s> LostItem<'_, 's> {
     pub fn no_route(&self) -> Option<Reason> {
         let trace = self.trace;
         let last = *self.journey.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
-        let by = trace.last_change(last)?;
+        let by = trace
+            .last_change(last)
+            .filter(|by| Some(trace.took_effect_at(*by)) >= self.made())?;
         let (writing_block, pc) = (trace.block_at(by)?, trace.history.step(by)?.pc);
         let mut others = TriggerBlock::all(trace.program).filter(|block| *block != writing_block);
         let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != writing_block);

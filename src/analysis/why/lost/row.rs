@@ -25,7 +25,8 @@ impl LostItem<'_, '_> {
             Some(Instruction::Step { into: Some(_), .. })
         );
         let is_taker = self.is_taker(mark, row) && (has_result || case.needs(&last) != Some(false));
-        if let Some(end) = trace.interruption_after(by).filter(|_| is_taker) {
+        let is_mark = is_taker && self.made() != Some(by);
+        if let Some(end) = trace.interruption_after(by).filter(|_| is_mark) {
             let hiding = Vec::from_iter(trace.statements_on(row).iter().flat_map(UsedStatement::unmet_columns));
             let write = trace.last_write(row, &hiding, by + 1).filter(|own| own.after == mark);
             let write = write.unwrap_or(last);
@@ -42,7 +43,7 @@ impl LostItem<'_, '_> {
                 let reason = say!(trace, [by, claim, read] => why_closed_after_change(write(&last)))?;
                 return Some(reason.and(trace.state_write(trace.last_write(row, &[], claim + 1))));
             }
-            if let Some((reason, Some(_))) = trace.unwanted_state(row) {
+            if let Some((reason, Some(_))) = trace.unwanted_state(row).filter(|_| case.needs(&last) != Some(false)) {
                 return Some(reason.and_shows(claim));
             }
         }

@@ -33,7 +33,7 @@ pub(in super::super) fn update_missed(case: &Case<'_, '_>) -> Option<Reason> {
 /// A pass that would have changed the value failed or did not come to its end, and no later one did its work.
 pub(in super::super) fn unfinished(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, routes) = (case.trace, Routes::to(case.trace.program, case.effect()));
-    trace.passes().rev().find_map(|pass| {
+    trace.passes().rev().filter(|pass| !pass.is_kept).find_map(|pass| {
         let last = pass.last_event()?;
         let is_needed = |id: EventId| trace.request(id).is_some_and(|request| routes.leads_on(request));
         let handled = trace

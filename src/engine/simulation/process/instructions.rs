@@ -259,7 +259,7 @@ impl Kernel<'_> {
                 Ok(NextInstruction::Stop)
             }
             Instruction::Fail { line } => {
-                let failure = Failure::new(ErrorClass::Refused, "the program says fail");
+                let failure = Failure::new(ErrorClass::Refused, Failure::OF_FAIL);
                 self.end_pass(id, PassEnd::Failed { line: *line, failure });
                 Ok(NextInstruction::Stop)
             }

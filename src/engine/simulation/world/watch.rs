@@ -45,6 +45,7 @@ pub(in crate::engine::simulation) struct Tally {
     pub rounds: u32,
     /// Number of events before the first round.
     pub first: EventId,
+    pub began: Millis,
     /// Time of the last round, and its distance from the one before.
     pub at: Millis,
     pub every: Millis,
