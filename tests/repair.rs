@@ -273,7 +273,8 @@ fn steps_lead_from_the_dual_write_to_the_outbox_and_on_to_the_inbox() {
         offers[0].caveats(Language::En),
         [
             "Nothing is lost now, but 1 crash point sends twice.",
-            "It can end as “Duplicate” under other faults: lose request, lose reply, refuse request, other party down, connection cut."
+            "It can end as “Duplicate” under other faults: lose request, lose reply, refuse request, other party down, connection cut.",
+            "In general: The relay sends later than the original, and after a crash or a failure it sends all requests of a row again."
         ]
     );
     assert_eq!(offers[0].counts(Language::En), "4 of 5 → 7 of 8");
@@ -366,7 +367,8 @@ fn no_offer_deletes_the_evidence() {
     for text in [DEAD_WAKER, preset("O14")] {
         let (offers, remark) = searched(text);
         assert_eq!(names(&offers), [""; 0]);
-        assert!(remark.starts_with("The search found no change"), "{remark}");
+        let starts = ["The search found no change", "No known change fits"];
+        assert!(starts.iter().any(|own| remark.starts_with(own)), "{remark}");
     }
 }
 

@@ -38,6 +38,8 @@ repair-rule = { $rule ->
     [number] anderer Wert
     [perhaps-twice] vielleicht doppelt
     [perhaps-never] vielleicht nie
+    [raise-error] Fehler weitergeben
+    [fetch-one] einzeln abholen
    *[other] Outbox
 }
 
@@ -78,11 +80,13 @@ edit-clause = { $edit ->
     [own-id] jede Nachricht bekommt eine eigene ID
     [perhaps-twice] das Versprechen lautet dann „mindestens einmal“
     [perhaps-never] das Versprechen lautet dann „höchstens einmal“
+    [raise-error] eine Ablehnung, ein Ausfall oder ein Timeout beendet den Durchlauf, sodass die Nachricht oder Zeile erneut an die Reihe kommt
+    [fetch-one] der Consumer holt die Nachrichten einzeln ab
    *[other] Nachricht oder Aufruf wird in der Transaktion der Arbeit gespeichert und von einem Relay gesendet
 }
 edit-cost = { $edit ->
     [resend-failed] Ein dauerhaft abgelehnter Eintrag hält alle spätere Arbeit auf; wenn das vorkommen kann, braucht die Schleife ein Limit.
-    [more-attempts] Ein längerer Ausfall verbraucht trotzdem alle Versuche, und dann tritt derselbe Fehler auf.
+    [more-attempts] Ein Fehler, der länger anhält, verbraucht trotzdem alle Versuche.
     [unlimited-attempts] Eine Nachricht, die immer fehlschlägt, kommt endlos wieder.
     [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen.
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
@@ -100,11 +104,17 @@ edit-cost = { $edit ->
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
     [commit-after-work] Nach einem Absturz geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
     [mark-before-sending] Die Zeile meldet dann eine Anfrage, die fehlschlagen oder ganz ausbleiben kann.
-    [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf.
+    [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf und verbraucht deren Versuche, sodass sie mit ihr aufgegeben werden können.
     [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.
     [renew-lease] Ein hängender Consumer behält seine Nachricht für immer.
     [delete-processed] Die Tabelle zeigt nicht mehr, was verarbeitet wurde.
     [start-at-beginning] Eine neue Gruppe verarbeitet alle alten Nachrichten des Topics.
+    [raise-error] Die Arbeit vor dem Fehler geschieht erneut. Was immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann Späteres aufhalten.
+    [fetch-one] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
+    [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf.
+    [lock-rows] Andere Transaktionen warten auf diese Zeilen. Sperrt eine in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen.
+    [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
+    [outbox] Das Relay sendet später als das Original, und nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut.
    *[other] { "" }
 }
 
@@ -174,25 +184,25 @@ offer-no-second-item = Nur mit den Vorgängen dieses Textes geprüft. Ergänze e
 offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Produkts.
 offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
 offer-longer-faults = Ein anderes Timing, eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
-offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen. Ein Fehler oder Timeout des Aufrufs rollt sie zurück; er kann sich dann endlos wiederholen und spätere Arbeit aufhalten.
+offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen.
 offer-shared-transaction = Ein Fehler bei einer Zeile rollt auch die Zeilen davor zurück, deren Nachrichten und Aufrufe sich dann wiederholen.
 offer-allowed-repeats = Nach einem Absturz oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
-offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }. Andere Transaktionen, die diese Zeilen ändern, müssen warten.
-offer-borrowed-id = Die Nachricht hat keine ID, also verwendet die Inbox { $field }. Eine spätere Nachricht mit demselben Wert in { $field } wird übersprungen. Jede Nachricht braucht daher eine eigene ID.
+offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }. Andere Transaktionen, die diese Zeilen ändern, müssen warten, und keine sieht seine Änderungen vor dem Commit.
+offer-borrowed-id = Die Inbox verwendet { $field } als ID. Eine spätere Nachricht oder ein späterer Aufruf mit demselben Wert in { $field } wird übersprungen. Der Wert muss daher eindeutig sein.
 offer-relayed-call = Die Arbeit wird vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt. Ein Aufruf, der immer fehlschlägt, kann die späteren aufhalten.
-offer-slow-lock-waiter = { $holder } hält seine Zeilensperren jetzt während der Arbeit, sodass { $waiter } bis zu { $time } warten kann.
 offer-setting = „{ $label }“ wird auf { $value } gesetzt.
 offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.
 offer-new-dead-letters = Diese Störungen können einen Dead Letter hinterlassen: { $faults }.
+offer-dead-letter-without-fault = Eine Nachricht endet auch ohne Störung als Dead Letter.
 offer-repeats-in-queue = { $points ->
     [0] Die Queue kann eine Nachricht weiterhin doppelt erhalten.
     [one] An 1 Absturzstelle erhält die Queue eine Nachricht weiterhin doppelt.
    *[other] An { $points } Absturzstellen erhält die Queue eine Nachricht weiterhin doppelt.
 } Das Versprechen zählt jetzt stattdessen die Arbeit des Empfängers.
 
-offer-nothing = Die Suche fand keine Änderung, die den Fehler behebt oder sicher mildert. Versucht: { $tried }.
+offer-nothing = Die Suche fand keine Änderung, die alle ihre Prüfungen besteht. Eine andere Reparatur kann es trotzdem geben. Versucht: { $tried }.
 offer-nothing-fits = Keine bekannte Änderung passt auf diesen Entwurf, daher wurde keine versucht.
 offer-no-repair = Die Suche fand keine Änderung, die den Fehler vollständig behebt.
-offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen.
+offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen. Ein früheres `until` kann helfen.
 offer-never-once = „Genau einmal“ ist bei { $party } ohne Idempotenzschlüssel unmöglich, und Nachrichten an Menschen haben meist keinen. Es bleibt die Wahl: vielleicht doppelt oder vielleicht nie.
 offer-once-needs-key = „Genau einmal“ geht nur, wenn { $party } Wiederholungen am Schlüssel erkennt. Sonst bleibt die Wahl: vielleicht doppelt oder vielleicht nie.

@@ -39,6 +39,8 @@ repair-rule = { $rule ->
     [number] another value
     [perhaps-twice] perhaps twice
     [perhaps-never] perhaps never
+    [raise-error] pass the error on
+    [fetch-one] fetch one message
    *[other] outbox
 }
 
@@ -80,11 +82,13 @@ edit-clause = { $edit ->
     [own-id] each message gets an id of its own
     [perhaps-twice] the promise becomes “at least one”
     [perhaps-never] the promise becomes “at most one”
+    [raise-error] a refusal, an outage or a timeout ends the pass, so the message or row is tried again
+    [fetch-one] the consumer fetches one message at a time
    *[other] the message or call is stored in the transaction of the work, and a relay sends it
 }
 edit-cost = { $edit ->
     [resend-failed] An entry that is refused for good holds up all later work; give the loop a limit if that can happen.
-    [more-attempts] A longer outage still uses up all attempts, and then the failure is the same.
+    [more-attempts] A failure that lasts longer still uses up all attempts.
     [unlimited-attempts] A message that always fails comes back for ever.
     [idempotency-key] Another call with the same key is dropped, too.
     [perhaps-never] A call that fails can be lost without a crash, too.
@@ -101,12 +105,18 @@ edit-cost = { $edit ->
     [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch. What it rolls back stays undone, even the record of a call that was made.
     [mark-before-sending] The row then reports a request that may fail or never be sent.
     [park-row] A parked row waits until somebody resets its count.
-    [stop-batch] A message that always fails holds up the later ones.
+    [stop-batch] A message that always fails holds up the later ones and uses up their attempts, so they can be given up with it.
     [group-by-key] A message that always fails holds up the later ones of its key.
     [commit-after-work] After a crash, unguarded work is done twice. A message that always fails can hold up its partition.
     [renew-lease] A consumer that hangs keeps its message for ever.
     [delete-processed] The table no longer shows what was processed.
     [start-at-beginning] A new group processes all old messages of the topic.
+    [raise-error] Work before the error is done again. An item that always fails comes back until its attempts are used up, and can hold up the later ones.
+    [fetch-one] The consumer makes more requests, and its throughput falls.
+    [one-handler] Throughput falls, and a slow message holds up the later ones.
+    [lock-rows] Other transactions wait for these rows. One that locks rows in the opposite order can deadlock with this one, and one of them is then aborted.
+    [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
+    [outbox] The relay sends later than the original, and after a crash or a failure it sends all requests of a row again.
    *[other] { "" }
 }
 
@@ -195,29 +205,28 @@ offer-no-second-item = Checked only with the items of this text; add another one
 offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
 offer-longer-faults = Other timing, or a longer pause or outage, may bring the failure back.
-offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A call that fails or times out rolls them back, so it can be repeated for ever and hold up later work.
+offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes.
 offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
 offer-allowed-repeats = A message or call can be repeated after a crash or a failure, which “at least one” allows.
 # Arguments: $holder, $time
-offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Other transactions that change these rows must wait.
-offer-borrowed-id = The message has no id, so the inbox takes { $field } for it. A later message with the same { $field } is skipped: give each message an id of its own.
+offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Other transactions that change these rows must wait, and none sees its changes before the commit.
+offer-borrowed-id = The inbox takes { $field } for the id. A later message or call with the same { $field } is skipped, so each needs a value of its own there.
 offer-relayed-call = The work is committed before { $party } is called, and stays if { $party } refuses. A call that always fails can hold up the later ones.
-# Arguments: $holder, $time, $waiter
-offer-slow-lock-waiter = { $holder } now holds its row locks during its work, so { $waiter } can wait up to { $time }.
 # Arguments: $label, $value
 offer-setting = “{ $label }” is set to { $value }.
 # Arguments: $faults, $kind
 offer-other-faults = It can end as “{ $kind }” under other faults: { $faults }.
 offer-new-dead-letters = These faults can leave a dead letter: { $faults }.
+offer-dead-letter-without-fault = A message ends as a dead letter even without a fault.
 offer-repeats-in-queue = { $points ->
     [0] The queue can still get a message twice.
     [one] At 1 crash point the queue still gets a message twice.
    *[other] At { $points } crash points the queue still gets a message twice.
 } The promise now counts the receiver's work instead.
 
-offer-nothing = The search found no change that repairs this design or improves it safely. Tried: { $tried }.
+offer-nothing = The search found no change that passes all its checks. Another repair may still exist. Tried: { $tried }.
 offer-nothing-fits = No known change fits this design, so none was tried.
 offer-no-repair = The search found no change that repairs this design completely.
-offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes.
+offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes. An earlier `until` can help.
 offer-never-once = Nothing can give exactly once at { $party } if it takes no idempotency key, as is usual for messages to people. The choice is: perhaps twice, or perhaps never.
 offer-once-needs-key = Nothing can give exactly once unless { $party } drops repeats by key. Without that, the choice is: perhaps twice, or perhaps never.

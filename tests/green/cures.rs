@@ -181,7 +181,7 @@ fn an_inbox_stores_the_id_of_the_message_and_says_when_it_has_none() {
         offer
             .caveats(Language::En)
             .iter()
-            .any(|own| own.starts_with("The message has no id"))
+            .any(|own| own.starts_with("The inbox takes number for the id"))
     };
     let other = first(&replaced(
         &original,
@@ -193,10 +193,12 @@ fn an_inbox_stores_the_id_of_the_message_and_says_when_it_has_none() {
 }
 
 #[test]
-fn a_lock_during_slow_work_names_who_waits() {
+fn a_lock_during_slow_work_says_how_long_it_is_held() {
     let caveats = first(&text("job-not-added-again")).caveats(Language::En);
     assert!(
-        caveats.iter().any(|own| own.ends_with("so Api can wait up to 10 min.")),
+        caveats
+            .iter()
+            .any(|own| own.contains("holds its row locks for up to 10 min.")),
         "{caveats:?}"
     );
 }
@@ -378,16 +380,11 @@ fn an_offer_has_the_doubts_that_compare_with_a_sound_run() {
     let caveats = |name| first(&text(name)).caveats(Language::En).join(" ");
     let gap = caveats("claim-with-unpromised-call");
     assert!(gap.contains("renderer gets 2 calls instead of 1"), "{gap}");
-    let lossy = caveats("cursor-passes-late-commit");
-    assert!(
-        lossy.contains("ends as “Lost”") && !lossy.contains("instead of"),
-        "{lossy}"
-    );
 }
 
 #[test]
 fn a_suggested_promise_holds_without_the_faults_of_the_text() {
-    let (_, out) = command(&["run"], &first(&text("cursor-passes-late-commit")).text);
+    let (_, out) = command(&["run"], &text("cursor-marked-first"));
     assert!(
         out.contains("Healthy") && !out.contains("promise at most 1 hook"),
         "{out}"

@@ -4,6 +4,7 @@ mod clients;
 mod cures;
 mod doubts;
 mod endless;
+mod harms;
 mod mutations;
 mod offers;
 mod properties;

@@ -83,11 +83,7 @@ fn a_run_is_told_as_it_happened() {
             "Relay#1 crashed after marking the row",
             "still safe",
         ),
-        (
-            "retry-meets-own-row",
-            "Worker#2 changed the table",
-            "nothing does the rest",
-        ),
+        ("retry-meets-own-row", "Worker#1 crashed", "nothing does the rest"),
         (
             "inbox-in-batch-crashes",
             "so the work was skipped",
@@ -162,7 +158,7 @@ fn an_offer_names_a_fault_that_the_original_survived() {
         caveats.contains("“Duplicate” under other faults: ") && caveats.contains("lose reply"),
         "{caveats}"
     );
-    assert!(caveats.contains("In general: "), "{caveats}");
+    assert!(!caveats.contains("transaction stays open"), "{caveats}");
 }
 
 #[test]
@@ -349,7 +345,9 @@ fn no_offer_locks_rows_outside_a_transaction() {
 
 #[test]
 fn an_offer_names_a_call_in_a_transaction_that_no_run_has_reached() {
-    let all = offers(&text("two-services-mail"));
+    // The handler keeps the call out of an outbox.
+    let handler = "m.order_id)\n      on error update orders set status = 'unmailed' where id = 1\n    ack m";
+    let all = offers(&replaced(&text("two-services-mail"), "m.order_id)\n    ack m", handler));
     let locking = Vec::from_iter(all.iter().filter(|offer| offer.edits.contains(&"lock-rows")));
     assert!(!locking.is_empty());
     for offer in locking {

@@ -94,6 +94,8 @@ pub fn edit_names() -> Vec<&'static str> {
             "park-row",
             "group-by-key",
             "own-id",
+            "raise-error",
+            "fetch-one",
         ])
         .collect()
 }

@@ -1,6 +1,6 @@
 //! The original text or an edited one, with what its runs show.
 
-use super::own_faults::OwnRun;
+use super::own_faults::{OwnRun, struck_blocks};
 use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock};
 use super::table::{ALL_EDITS, EditRole};
@@ -27,6 +27,10 @@ pub(super) const LIMITS: CheckLimits = CheckLimits {
 const GROWTH_MAX: u32 = 5;
 const EVENTS_ADDED_MAX: u32 = 200;
 
+/// Edits that take a feature out of the design, or only outlast a failure, count as this many more lines, so that other cures come first.
+const BLUNT: [&str; 4] = ["one-handler", "no-deduplication", "raise-error", "more-attempts"];
+const BLUNT_SIZE: usize = 4;
+
 /// An edited version of the original text.
 #[derive(Clone)]
 pub(super) struct Proposal {
@@ -50,6 +54,9 @@ pub(super) struct Candidate {
     side_effects: SideEffects,
     /// The end of the run without faults.
     end: World,
+    writes: harm::Writes,
+    /// For each fault of the text, the block in which it strikes.
+    struck_blocks: Vec<Option<(Name, usize)>>,
     /// An outside party that is now called within a transaction, and was not in the original.
     pub party_in_transaction: Option<Name>,
     /// Slow work that is now done with locks.
@@ -75,8 +82,12 @@ impl Proposal {
         let lines = |text| str::lines(text).collect::<Vec<_>>();
         let (removed, added) = unshared_lines(&lines(original), &lines(&text));
         let edits = [&*self.edits, &[edit]].concat();
+        let blunt = edits
+            .iter()
+            .filter(|own| BLUNT.contains(&ALL_EDITS[**own].name))
+            .count();
         Proposal {
-            size: removed.len().max(added.len()) + edits.len(),
+            size: removed.len().max(added.len()) + edits.len() + blunt * BLUNT_SIZE,
             edits,
             text,
             setting: None,
@@ -88,6 +99,21 @@ impl Proposal {
         let used = (0..ALL_EDITS.len()).filter(|index| self.edits.contains(index));
         let setting = self.setting.iter().map(|_| NUMBER);
         used.map(|index| ALL_EDITS[index].name).chain(setting).collect()
+    }
+
+    /// True if a lock is the whole change, apart from features of other systems.
+    pub fn only_locks(&self) -> bool {
+        let mut own = self
+            .edits
+            .iter()
+            .map(|index| &ALL_EDITS[*index])
+            .filter(|edit| edit.role == EditRole::Own);
+        self.names().contains(&"lock-rows") && own.all(|edit| edit.name == "lock-rows")
+    }
+
+    /// True if it only lets the design outlast a failure.
+    pub fn is_limit(&self) -> bool {
+        self.setting.is_some() || self.names().contains(&"more-attempts")
     }
 
     pub fn has(&self, role: EditRole) -> bool {
@@ -129,12 +155,25 @@ impl Candidate {
             return None;
         }
         let run = OwnRun::of(proposal.text.clone(), scenario).with_faults_placed(&trace)?;
-        if run.events > EVENTS_ADDED_MAX + original.run.events * GROWTH_MAX {
+        // No edit follows a number, so one that leaves the failure as it is needs no sweep.
+        let failure = original.run.assessment.verdict.kind();
+        let is_in_vain = proposal.setting.is_some() && failure.is_some() && run.assessment.verdict.kind() == failure;
+        if is_in_vain || run.events > EVENTS_ADDED_MAX + original.run.events * GROWTH_MAX {
             return None;
         }
         let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace);
+        // Steps are counted by name, so a new step can catch the fault that was meant for another block.
+        let is_diverted = |blocks: (&Option<(Name, usize)>, &Option<(Name, usize)>)| matches!(blocks, (Some(before), Some(now)) if before.0 == now.0 && before.1 != now.1);
+        if original
+            .struck_blocks
+            .iter()
+            .zip(&candidate.struck_blocks)
+            .any(is_diverted)
+        {
+            return None;
+        }
         let (before, now) = (&original.side_effects, &candidate.side_effects);
-        if now.drops_changes && !before.drops_changes {
+        if now.drops_changes && !before.drops_changes || harm::disables_write(&original.writes, &candidate.writes) {
             return None;
         }
         candidate.party_in_transaction = now
@@ -144,6 +183,10 @@ impl Candidate {
             .cloned();
         let held_before = before.slow_lock.as_ref().map_or(0, |lock| lock.time);
         candidate.slow_lock = now.slow_lock.clone().filter(|lock| lock.time > held_before);
+        let is_wider = candidate.holds_locks_longer() && !candidate.proposal.only_locks();
+        if is_wider && harm::hides_state((&original.run.scenario.program, &original.end), &trace) {
+            return None;
+        }
         let mut evidence = candidate.evidence.iter().zip(&original.evidence);
         evidence.all(|(now, before)| now >= before).then_some(candidate)
     }
@@ -166,6 +209,8 @@ impl Candidate {
         Candidate {
             side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
             end: undisturbed.last.clone(),
+            struck_blocks: disturbed.as_ref().map_or_else(Vec::new, struck_blocks),
+            writes: harm::writes_of(undisturbed),
             party_in_transaction: None,
             slow_lock: None,
             evidence: evidence.collect(),

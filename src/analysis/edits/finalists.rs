@@ -9,6 +9,7 @@ use crate::analysis::verdict::Verdict;
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::catalog::scenarios::{self, Preset};
+use crate::model::program::FindingKind::{Blocked, Duplicate, Lost, Stuck};
 use crate::model::program::{Design, Scenario};
 use std::cmp::Reverse;
 use std::rc::Rc;
@@ -78,7 +79,13 @@ impl Finalist {
 /// Returns the finalists of all slots except `OwnRepair`, the best of each slot first. If `repair` is given, only partial fixes towards it.
 pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&str]>) -> Vec<Finalist> {
     let mut finalists = Vec::new();
-    let mut add = |place: OfferSlot, designs: Vec<&Rc<Swept>>| {
+    let mut add = |place: OfferSlot, mut designs: Vec<&Rc<Swept>>| {
+        // A transaction over a call or other slow work is worth its price only as a complete cure, or if the lock is the cure.
+        designs.retain(|own| match place {
+            _ if !own.candidate.holds_locks_longer() => true,
+            OfferSlot::LesserRepair => true,
+            _ => own.proposal().only_locks(),
+        });
         finalists.extend(
             designs
                 .into_iter()
@@ -101,9 +108,31 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
         design.proposal().has(EditRole::Assumption) && !design.proposal().has(EditRole::AtMostOnce)
     };
     let mut assuming: Vec<_> = tried.iter().filter(|design| design.holds()).filter(assumes).collect();
-    assuming.sort_shared_by_key(|design| (design.candidate.holds_locks_longer(), design.proposal().size));
+    // A key only hides work that is repeated without any fault, so it comes with the cure of that repetition.
+    let cures =
+        |own: &&Rc<Swept>| own.proposal().is_own() && own.candidate.undisturbed > original.candidate.undisturbed;
+    let has_cure = |design: &Swept| {
+        let mut parts = tried.iter().filter(cures).map(|own| own.proposal());
+        parts.any(|own| own.setting.is_none() && design.proposal().edits.starts_with(&own.edits))
+    };
+    assuming.sort_shared_by_key(|design| {
+        (
+            design.candidate.holds_locks_longer(),
+            !has_cure(design),
+            design.proposal().size,
+        )
+    });
     add(OfferSlot::AssumingRepair, assuming);
-    for weaker in [Weaker::AtLeastOne, Weaker::AtMostOne] {
+    // To accept losses is no answer to a run that loses its item without a crash.
+    let is_lost = original.fails_without_crash()
+        && matches!(
+            original.candidate.run.assessment.verdict.kind(),
+            Some(Lost | Stuck | Blocked)
+        );
+    for weaker in [Weaker::AtLeastOne]
+        .into_iter()
+        .chain((!is_lost).then_some(Weaker::AtMostOne))
+    {
         let mut choices: Vec<_> = tried
             .iter()
             .chain([original])
@@ -131,6 +160,10 @@ fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[
             is_part && !design.holds() && design.worst() > original.worst()
         }
         (proposal, None) if proposal.has(EditRole::Receiver) => design.holds(),
+        // Three changes are too many for a part of a cure, and a higher limit must save at least one crash point.
+        (proposal, None) if proposal.names().len() > 2 || proposal.is_limit() && design.count.holding == 0 => false,
+        // An outbox does nothing against duplicates, unless it completes another cure.
+        (proposal, None) if proposal.names().contains(&"outbox") && original.kinds() == [Duplicate] => false,
         // If such a design holds, it belongs in `LesserRepair`.
         (proposal, None) if proposal.setting.is_some() || design.candidate.holds_locks_longer() => {
             proposal.is_own() && !design.holds()

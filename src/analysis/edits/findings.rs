@@ -11,13 +11,15 @@ use crate::analysis::search::{Assumption, DesignCheck, DesignFailure};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
-use crate::model::program::{EffectCount, Outside, Program, Promise, PromiseKind, Request, Service};
+use crate::model::program::{EffectCount, Fault, Outside, Program, Promise, PromiseKind, Request, Service};
 use std::rc::Rc;
 
 pub(super) struct Findings {
     pub original: Rc<Swept>,
     /// Failures of the original under other faults.
     failures: Vec<DesignFailure>,
+    /// The single faults under which the original holds.
+    survived: Vec<Fault>,
     /// `None` after the exploration has ended.
     pub exploration: Option<Exploration>,
     tried: Vec<Rc<Swept>>,
@@ -30,13 +32,15 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    pub fn new(original: Swept, failures: &[DesignFailure]) -> Findings {
+    pub fn new(original: Swept, check: &DesignCheck) -> Findings {
         let kinds = original.kinds_to_cure();
         let mut exploration = Exploration::default();
         exploration.extend(&original, &original, &kinds);
+        let survived = check.by_fault().filter(|(_, verdict)| verdict.is_healthy());
         Findings {
             original: Rc::new(original),
-            failures: failures.to_vec(),
+            failures: check.failures().to_vec(),
+            survived: Vec::from_iter(survived.map(|(fault, _)| fault.clone())),
             exploration: (!kinds.is_empty()).then_some(exploration),
             tried: Vec::new(),
             tried_edits: Vec::new(),
@@ -180,6 +184,8 @@ impl Findings {
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
+            && !judgement::fails_where_original_held(&self.survived, check)
+            && !judgement::only_outlasts_fault(&self.original, offered)
     }
 
     /// Completes the offer of an edited text.

@@ -2,13 +2,15 @@
 
 use super::hazards;
 use super::reading::{all_borders, counted_columns, does, ends_pass, is_of_broker, sends, transaction_at, writes};
+use crate::base::fact::{Change, Fact};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
-use crate::engine::simulation::trace::Ended;
+use crate::engine::simulation::trace::{Ended, EventKind, StepOutcome};
 use crate::engine::simulation::{Trace, World};
 use crate::language::outline::{Block, Outline, Words};
 use crate::model::program::value_flow::{Holder, ValueFlow};
-use crate::model::program::{Outside, Program, Relation, Service};
+use crate::model::program::{Outside, Program, Relation, Request, Service};
+use std::collections::BTreeMap;
 
 /// True if the run of an edited text ends with the calls, messages and rows of the original. Bookkeeping may differ, columns and tables
 /// may be added, and so may entries where the edit has added a statement that makes them.
@@ -59,6 +61,51 @@ pub(super) fn swaps_calls((program, end): (&Program, &World), edited: &Trace) ->
         .ne(after.iter().filter(|name| before.contains(name)))
 }
 
+/// True if a state that a row had in the original, such as 'running', is never committed now. Nobody could see it.
+pub(super) fn hides_state((program, end): (&Program, &World), edited: &Trace) -> bool {
+    let states = |program: &Program, world: &World| {
+        let tables = program.relations().filter(|own| matches!(own, Relation::Table { .. }));
+        let facts = Vec::from_iter(tables.flat_map(|table| world.facts(table).iter().map(move |fact| (table, fact))));
+        // Of several changes of a row in one commit, only the last is seen.
+        let place = |(table, fact): &(Relation, &Fact)| (*table, fact.identity, fact.stamp.event);
+        let seen = BTreeMap::from_iter(facts.iter().map(|own| (place(own), own.1)));
+        let updates = seen.into_values().filter(|fact| fact.change == Change::Update);
+        let cells = updates.flat_map(|fact| fact.row.fields().filter(|(_, value)| matches!(value, Value::Text(_))));
+        Vec::from_iter(cells.map(|(name, value)| (name.clone(), value.clone())))
+    };
+    let now = states(&edited.program, &edited.last);
+    states(program, end).iter().any(|state| !now.contains(state))
+}
+
+/// The writes of a run by service and step, and whether they ever changed a row.
+pub(super) type Writes = BTreeMap<(Name, Name), bool>;
+
+pub(super) fn writes_of(trace: &Trace) -> Writes {
+    let mut found = Writes::new();
+    for event in &trace.events {
+        if let EventKind::Step {
+            step, line, outcome, ..
+        } = &event.kind
+            && let Some(service) = event.instance.and_then(|own| trace.program.service_of(own))
+            && service
+                .request(*step, *line)
+                .and_then(Request::sql)
+                .is_some_and(|(_, own)| own.writes())
+        {
+            let name = (service.name.clone(), service.steps[usize::from(*step)].clone());
+            *found.entry(name).or_default() |= matches!(outcome, StepOutcome::Rows(1..));
+        }
+    }
+    found
+}
+
+/// True if a write that changed rows still runs, and never changes one. The edit has then switched a part of the design off.
+pub(super) fn disables_write(before: &Writes, after: &Writes) -> bool {
+    after
+        .iter()
+        .any(|(step, changes)| !changes && before.get(step) == Some(&true))
+}
+
 fn entries(world: &World, relation: Relation) -> Vec<Row> {
     match relation {
         Relation::Table { database, table } => world.rows(database, table).into_iter().map(|(_, row)| row).collect(),
@@ -95,6 +142,7 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
             let same = after.iter().find(|(other, _)| other == name);
             same.is_some_and(|(_, others)| {
                 crosses_exit(lines, others)
+                    || passes_request(lines, others)
                     || acknowledges_before_exit(lines, others)
                     || leaves_transaction(lines, others)
                     || undoes_attempt(lines, others)
@@ -107,6 +155,8 @@ struct Line {
     code: String,
     role: LineRole,
     is_send: bool,
+    /// A write with a sub-select.
+    reads: bool,
     is_in_transaction: bool,
 }
 
@@ -155,6 +205,7 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
             code: outline.code(&block.words),
             role,
             is_send: sends(block),
+            reads: writes(block) && block.words.has("select"),
             is_in_transaction: transaction_at(borders, block.line).is_some() && !does(block, &["call"]),
         })
     };
@@ -175,6 +226,15 @@ fn crosses_exit(before: &[Line], after: &[Line]) -> bool {
         }
         effects.sort_shared();
         effects
+    };
+    order(before, after) != order(after, before)
+}
+
+/// True if a request has passed another one, or a write that reads the database. That write would now see other rows.
+fn passes_request(before: &[Line], after: &[Line]) -> bool {
+    let order = |lines: &[Line], others: &[Line]| {
+        let is_kept = |line: &&Line| (line.is_send || line.reads) && others.iter().any(|own| own.code == line.code);
+        Vec::from_iter(lines.iter().filter(is_kept).map(|line| line.code.clone()))
     };
     order(before, after) != order(after, before)
 }

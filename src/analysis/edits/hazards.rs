@@ -12,7 +12,8 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 9] = [
+const HAZARDS: [Shape; 10] = [
+    answers_without_value,
     locks_outside_transaction,
     commits_only_in_branches,
     counts_beside_transaction,
@@ -59,6 +60,13 @@ fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
         }
     }
     found
+}
+
+/// Exits without a value, in a handler whose caller expects one.
+fn answers_without_value(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let lines = trigger.descendants().into_iter().filter(|line| does(line, &["return"]));
+    let (bare, with_value): (Vec<_>, Vec<_>) = lines.partition(|line| action(line).len() == 1);
+    bare.len() * with_value.len().min(1)
 }
 
 /// Selects that lock their rows outside a transaction. Such a lock ends with the select.

@@ -10,15 +10,22 @@
 //!   Only a partial fix may add a duplicate under a kind of fault that the original survived. Waiting for a process that is gone for
 //!   good does not count.
 
-use super::candidate::Swept;
+use super::candidate::{Candidate, Swept};
+use super::faults;
 use super::offer::Caveat;
+use super::own_faults::FAULTY_EVENTS_MAX;
 use super::table::ALL_EDITS;
 use crate::analysis::search::{CheckState, Circumstance, DesignCheck, DesignFailure, FaultFilter};
-use crate::analysis::verdict::{Finding, Verdict};
+use crate::analysis::verdict::{Finding, Note, Verdict, assess};
 use crate::base::sorting::Inserting;
+use crate::base::value::Millis;
+use crate::engine::simulation::end_of;
 use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck, WrongValue};
 use crate::model::program::{Fault, FaultKind};
 use std::collections::BTreeSet;
+
+/// Added to the doubled duration of a fault. It exceeds the interval of a relay that an edit adds.
+const LONGER: Millis = 30_000;
 
 /// True if the design qualifies as a partial fix, judged without the variations.
 pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
@@ -27,7 +34,9 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
     let may_repeat = [Phantom, Lost, Stuck, Blocked, DeadLettered].into_iter().any(is_gone);
     // `NothingPromised` may be new here only because a broken promise hid it in the original.
     let is_allowed = |verdict: &Verdict| match verdict {
-        Verdict::NothingPromised => design.candidate.undisturbed == original.candidate.undisturbed,
+        Verdict::NothingPromised => {
+            design.candidate.undisturbed == original.candidate.undisturbed || only_lacks_promise(design)
+        }
         _ => before.contains(verdict) || may_repeat && *verdict == Verdict::Broken(Duplicate),
     };
     // A failure that only moves behind `until` is not gone.
@@ -56,6 +65,13 @@ pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
         && (design.worst() > original.worst()
             || cures_a_service(original, design)
             || original.fails_without_crash() && !design.fails_without_crash())
+}
+
+/// True if the run of a design would be *healthy* but for an outside party that no promise mentions.
+fn only_lacks_promise(design: &Swept) -> bool {
+    let own = &design.candidate.run.assessment;
+    let mut gaps = own.notes.iter().filter(|note| note.decides(Verdict::NothingPromised));
+    own.verdict == Verdict::NothingPromised && gaps.all(|note| matches!(note, Note::Unmentioned(..)))
 }
 
 /// True if the run that the author sees has more findings, or fails in another way. An edit can move a crash or a pause, so runs
@@ -113,6 +129,31 @@ pub(super) fn adds_harm(before: &[DesignFailure], check: &DesignCheck, may_repea
             _ => false,
         }
     })
+}
+
+/// True if a fault that the original survives, at the same place, now does worse than repeat something.
+pub(super) fn fails_where_original_held(survived: &[Fault], check: &DesignCheck) -> bool {
+    check.by_fault().any(|(fault, verdict)| {
+        let is_harm = matches!(verdict.kind(), Some(Phantom | Lost | Stuck | Blocked | WrongValue));
+        is_harm && fault.restart() != Some(None) && survived.contains(fault)
+    })
+}
+
+/// True if the failure comes back when the faults of the text last longer, although the edit is no limit that its offer names.
+pub(super) fn only_outlasts_fault(original: &Swept, offered: &Candidate) -> bool {
+    let (scenario, kind) = (&offered.run.scenario, original.candidate.run.assessment.verdict.kind());
+    let longer = |fault: &Fault| fault.with_duration(fault.duration()?.saturating_mul(2).saturating_add(LONGER));
+    let own = faults(scenario);
+    let stretched = Vec::from_iter(own.iter().map(|fault| longer(fault).unwrap_or_else(|| fault.clone())));
+    if offered.proposal.is_limit()
+        || stretched == own
+        || kind.is_none()
+        || offered.run.assessment.verdict.kind() == kind
+    {
+        return false;
+    }
+    let (world, ended) = end_of(&scenario.program, &stretched, FAULTY_EVENTS_MAX);
+    assess(scenario, &stretched, &world, ended).verdict.kind() == kind
 }
 
 /// True if another fault, or a fault of the text at another place, brings back a failure of the original.
@@ -194,11 +235,18 @@ fn under_other_faults(before: &[DesignFailure], check: &DesignCheck, known: &BTr
             .collect();
         faults.dedup();
         match kind {
+            DeadLettered if failures().any(|own| own.verdict.kind() == Some(kind) && needs_no_fault(own)) => {
+                Caveat::NewDeadLetters(Vec::new())
+            }
             DeadLettered => Caveat::NewDeadLetters(faults),
             _ => Caveat::OtherFaults(kind, faults),
         }
     };
     kinds.into_iter().map(caveat).collect()
+}
+
+fn needs_no_fault(failure: &DesignFailure) -> bool {
+    failure.fault.is_none() && matches!(failure.circumstance, Circumstance::Fault { alone: true, .. })
 }
 
 fn has(failures: &[DesignFailure], circumstance: &Circumstance, kinds: &[FindingKind]) -> bool {

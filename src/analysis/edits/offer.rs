@@ -90,6 +90,7 @@ pub enum Caveat {
     SecondItem(Verdict),
     NoSecondItem,
     OtherFaults(FindingKind, Vec<FaultFilter>),
+    /// Empty if no fault is needed.
     NewDeadLetters(Vec<FaultFilter>),
     /// The promise is about the receiver now; its queue still gets a message twice at this number of crash points.
     RepeatsInQueue(usize),
@@ -240,6 +241,9 @@ impl Caveat {
             Caveat::NoSecondItem => texts::offer_no_second_item(language).to_owned(),
             Caveat::OtherFaults(kind, faults) => {
                 texts::offer_other_faults(language, &listed(faults), &describe::finding_kind(*kind, language))
+            }
+            Caveat::NewDeadLetters(faults) if faults.is_empty() => {
+                texts::offer_dead_letter_without_fault(language).to_owned()
             }
             Caveat::NewDeadLetters(faults) => texts::offer_new_dead_letters(language, &listed(faults)),
             Caveat::RepeatsInQueue(points) => texts::offer_repeats_in_queue(language, points),

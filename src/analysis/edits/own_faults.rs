@@ -3,15 +3,18 @@
 use super::{faults, read};
 use crate::analysis::search::causes;
 use crate::analysis::verdict::{self, Assessment, Note, Verdict};
+use crate::base::fact::EventId;
 use crate::base::limits::REPAIR_EVENTS;
+use crate::base::value::Name;
+use crate::engine::simulation::trace::{Event, EventKind};
 use crate::engine::simulation::{self, Trace};
 use crate::language::edit;
 use crate::language::outline::Outline;
-use crate::model::program::{Fault, FaultKind, FaultLocation, MissingSite, Point, Scenario};
+use crate::model::program::{Fault, FaultKind, FaultLocation, MissingSite, Point, Scenario, TriggerKind};
 use std::rc::Rc;
 
 /// Limit of events of a run with the faults of the text.
-const FAULTY_EVENTS_MAX: u32 = 4 * REPAIR_EVENTS;
+pub(super) const FAULTY_EVENTS_MAX: u32 = 4 * REPAIR_EVENTS;
 
 /// A text, and its run with its own faults.
 pub(super) struct OwnRun {
@@ -94,6 +97,25 @@ impl OwnRun {
         });
         outline.spliced(expectations.collect())
     }
+}
+
+/// For each fault at a step, the service and the position of the block that runs this step. A `keep` counts as its block.
+pub(super) fn struck_blocks(trace: &Trace) -> Vec<Option<(Name, usize)>> {
+    let block = |fault: &Fault| {
+        let id = trace.program.step_id(fault.location().step()?)?;
+        let is_it = |event: &Event| matches!(event.kind, EventKind::Step { step, visit, .. } if (event.instance, step, visit) == (Some(id.instance), id.step, id.visit));
+        let pc = trace
+            .history()
+            .step(trace.events.iter().position(is_it)? as EventId)?
+            .pc;
+        let service = trace.program.service_of(id.instance)?;
+        let earlier = service
+            .triggers
+            .iter()
+            .filter(|own| own.entry <= pc && !matches!(own.kind, TriggerKind::Keep { .. }));
+        Some((service.name.clone(), earlier.count()))
+    };
+    trace.faults().iter().map(block).collect()
 }
 
 /// Returns the same step in any service. A crash falls back to the last step of its service, and so does a pause whose step is gone.

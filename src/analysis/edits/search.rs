@@ -88,8 +88,9 @@ impl OfferSearch {
             Some(findings) if findings.original.kinds_to_cure().is_empty() => return None,
             Some(Findings {
                 party_of_choice: Some(party),
+                original,
                 ..
-            }) => OfferRemark::NoExactlyOnce {
+            }) if original.candidate.undisturbed.kind().is_none() || !has_repair => OfferRemark::NoExactlyOnce {
                 may_take_key: !takes_no_key(party),
                 party: party.clone(),
             },
@@ -145,7 +146,7 @@ impl OfferSearch {
         match (trial, &mut self.findings) {
             (CheckSubject::Original(original), _) => {
                 let original = original.swept(check).filter(|_| check.state() == CheckState::Done);
-                self.findings = original.map(|original| Findings::new(original, check.failures()));
+                self.findings = original.map(|original| Findings::new(original, check));
                 self.is_cut = self.findings.is_none();
             }
             (CheckSubject::Proposal(candidate), Some(findings)) => findings.add(candidate.swept(check)),

@@ -2,7 +2,7 @@
 
 use crate::analysis::bound::{NumberKind, all_numbers};
 use crate::analysis::translated::Translated;
-use crate::language::outline::Outline;
+use crate::language::outline::{Outline, Words};
 use crate::model::program::{FaultKind, Scenario};
 
 /// Limit of numbers that are varied. The most relevant ones are taken.
@@ -35,7 +35,11 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
             .iter()
             .flat_map(|input| input.descendants())
             .any(|own| own.line == line),
-        _ => false,
+        // An interval in the row of an input is data.
+        _ => inputs
+            .iter()
+            .flat_map(|input| input.descendants())
+            .any(|own| own.line == line && own.words.has("insert into")),
     };
     let mut faults = scenario.faults.iter().map(|line| line.fault.kind());
     let has_loss = faults.any(|kind| matches!(kind, FaultKind::LoseRequest | FaultKind::LoseReply));
@@ -44,10 +48,13 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
         .filter(|number| is_set(number.kind) && !is_input(number.kind, number.line))
         .take(NUMBERS_MAX)
     {
-        // Rarer polls and fewer attempts only make a failure less likely, and a shorter lease can end during any work.
+        // Rarer polls and fewer attempts only make a failure less likely, and a shorter lease or memory can end during any work.
         let may_cure = |value: &i64| match number.kind {
-            NumberKind::Every => Some(*value) < number.value,
-            NumberKind::Lease => number.value.is_some_and(|own| *value > own),
+            // Under a fault, another interval only moves a poll out of its way.
+            NumberKind::Every => scenario.faults.is_empty() && Some(*value) < number.value,
+            NumberKind::Lease | NumberKind::Age | NumberKind::Retention | NumberKind::Dedupe => {
+                number.value.is_some_and(|own| *value > own)
+            }
             // No wait brings back what is lost. A longer one only lets a lease or another timer end first.
             NumberKind::Within if has_loss && Some(*value) > number.value => false,
             // A time limit behind the end of the run only hides what follows it.

@@ -4,9 +4,8 @@ use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Name};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
-use crate::model::program::conditions::is_by_key;
 use crate::model::program::routes::{TriggerBlock, is_begun_before};
-use crate::model::program::{Party, Program, Relation, Request, Service};
+use crate::model::program::{Party, Program, Request, Service};
 use crate::model::sql::Statement;
 
 /// Work that takes at least this long is slow.
@@ -16,18 +15,12 @@ const SLOW: Millis = 1_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct SlowLock {
     holder: Name,
-    /// Another service that writes to a table of these locks by key.
-    waiter: Option<Name>,
     pub time: Millis,
 }
 
 impl SlowLock {
     pub fn sentence(&self, language: Language) -> String {
-        let time = texts::duration(self.time, language);
-        match &self.waiter {
-            Some(waiter) => texts::offer_slow_lock_waiter(language, &self.holder, &time, waiter),
-            None => texts::offer_slow_lock(language, &self.holder, &time),
-        }
+        texts::offer_slow_lock(language, &self.holder, &texts::duration(self.time, language))
     }
 }
 
@@ -43,8 +36,13 @@ pub(super) struct SideEffects {
 impl SideEffects {
     pub fn of(traces: &[&Trace]) -> SideEffects {
         let mut found = SideEffects::default();
+        found.spanned.extend(
+            traces
+                .iter()
+                .take(1)
+                .flat_map(|trace| calls_in_transaction(&trace.program)),
+        );
         for trace in traces {
-            found.spanned.extend(calls_in_transaction(&trace.program));
             trace.history().passes.iter().for_each(|pass| found.add(pass, trace));
         }
         found
@@ -57,7 +55,7 @@ impl SideEffects {
         // `None` outside a transaction; else whether it has changed a row.
         let first = pass.steps.first().and_then(|step| trace.history().step(*step));
         let mut has_changed = first.filter(|first| is_begun_before(service, first.pc)).map(|_| false);
-        let (mut locked, mut time) = (Vec::new(), 0);
+        let (mut has_locks, mut time) = (false, 0);
         for event in pass.steps.iter().filter_map(|step| trace.events.get(*step as usize)) {
             let EventKind::Step {
                 step, line, outcome, ..
@@ -67,15 +65,15 @@ impl SideEffects {
             };
             let request = service.request(*step, *line);
             match request {
-                _ if has_changed.is_none() => (locked, time) = (Vec::new(), 0),
-                Some(request @ Request::Sql { .. }) if matches!(outcome, StepOutcome::Rows(1..)) => {
-                    locked.extend(locked_by(request, &trace.program))
+                _ if has_changed.is_none() => (has_locks, time) = (false, 0),
+                Some(Request::Sql { statement, .. }) => {
+                    has_locks |= matches!(outcome, StepOutcome::Rows(1..)) && locks(statement)
                 }
                 Some(Request::Sleep(_) | Request::CallOutside { .. } | Request::CallService { .. })
-                    if !locked.is_empty() && trace.faults().is_empty() =>
+                    if has_locks && trace.faults().is_empty() =>
                 {
                     time += event.at - event.sent_at;
-                    self.note_lock(&trace.program, service, &locked, time);
+                    self.note_lock(service, time);
                 }
                 _ => {}
             }
@@ -98,31 +96,11 @@ impl SideEffects {
         self.drops_changes |= has_changed == Some(true) && pass.end == PassOutcome::Done;
     }
 
-    fn note_lock(&mut self, program: &Program, holder: &Service, locked: &[Relation], time: Millis) {
-        if time < self.slow_lock.as_ref().map_or(SLOW, |known| known.time + 1) {
-            return;
+    fn note_lock(&mut self, holder: &Service, time: Millis) {
+        if time >= self.slow_lock.as_ref().map_or(SLOW, |known| known.time + 1) {
+            let holder = holder.name.clone();
+            self.slow_lock = Some(SlowLock { holder, time });
         }
-        let waits = |other: &&Service| {
-            // A search by state does not wait for a row whose new state it cannot see, and a new row does not wait at all.
-            let meets = |request: &Request, table: Relation| match request.sql() {
-                Some((_, Statement::Insert(own))) => own.on_conflict.is_some(),
-                statement => statement.is_some_and(|(_, own)| is_by_key(program, table, own)),
-            };
-            let mut requests = other.requests().map(|(.., request)| request);
-            let waits_in = |request| {
-                program
-                    .written_by(request)
-                    .iter()
-                    .any(|table| locked.contains(table) && meets(request, *table))
-            };
-            other.name != holder.name && requests.any(waits_in)
-        };
-        let waiter = program.services.iter().find(waits).map(|other| other.name.clone());
-        self.slow_lock = Some(SlowLock {
-            holder: holder.name.clone(),
-            waiter,
-            time,
-        });
     }
 }
 
@@ -138,13 +116,7 @@ fn calls_in_transaction(program: &Program) -> impl Iterator<Item = Name> {
     })
 }
 
-/// The tables in which a statement locks the rows that it finds.
-fn locked_by(request: &Request, program: &Program) -> Vec<Relation> {
-    match request.sql() {
-        Some((database, Statement::Select(select))) if select.lock.is_some() => {
-            let tables = select.tables().into_iter();
-            tables.map(|table| Relation::Table { database, table }).collect()
-        }
-        _ => program.written_by(request),
-    }
+/// True for a statement that locks the rows that it finds.
+fn locks(statement: &Statement) -> bool {
+    statement.writes() || matches!(statement, Statement::Select(select) if select.lock.is_some())
 }

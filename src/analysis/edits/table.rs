@@ -5,6 +5,7 @@ mod claims;
 mod clients;
 pub(super) mod declarations;
 pub(super) mod editable;
+mod errors;
 pub(super) mod inbox;
 mod loops;
 mod messages;
@@ -80,10 +81,18 @@ pub const EDITS: [Edit; 29] = [
     ),
     plain("acknowledge-last", MISSING, switched::acknowledge_last),
     plain("mark-after-sending", MISSING, switched::mark_after_sending),
-    plain("send-after-commit", &[Phantom, Duplicate], sequence::send_after_commit),
+    plain(
+        "send-after-commit",
+        &[Phantom, Duplicate, Lost, Stuck, WrongValue],
+        sequence::send_after_commit,
+    ),
     plain("await-confirmation", MISSING, declarations::await_confirmation),
     plain("durable-queue", MISSING, declarations::durable_queue),
-    plain("lock-rows", &[Duplicate, WrongValue, OutOfOrder], switched::lock_rows),
+    plain(
+        "lock-rows",
+        &[Duplicate, WrongValue, OutOfOrder, Stuck, Growth],
+        switched::lock_rows,
+    ),
     plain(
         "renew-lease",
         &[Lost, Duplicate, WrongValue, OutOfOrder, Stuck, Blocked, DeadLettered],
@@ -125,7 +134,7 @@ pub const EDITS: [Edit; 29] = [
     plain("resend-failed", MISSING, batches::resend_failed),
 ];
 
-const MORE_EDITS: [Edit; 6] = [
+const MORE_EDITS: [Edit; 8] = [
     plain("check-claim", REPEATED, claims::check_claim),
     plain("reclaim", &[Lost, Stuck], claims::reclaim),
     plain(
@@ -136,6 +145,8 @@ const MORE_EDITS: [Edit; 6] = [
     plain("park-row", &[Blocked], loops::park_row),
     plain("group-by-key", &[OutOfOrder, WrongValue], messages::group_by_key),
     plain("own-id", MISSING, messages::own_id),
+    plain("raise-error", MISSING, errors::raise_error),
+    plain("fetch-one", &[Duplicate, Blocked, DeadLettered], batches::fetch_one),
 ];
 
 pub(super) const ALL_EDITS: [Edit; EDITS.len() + MORE_EDITS.len()] = {
@@ -147,7 +158,8 @@ pub(super) const ALL_EDITS: [Edit; EDITS.len() + MORE_EDITS.len()] = {
 };
 
 /// Edits after which a crash or a failure can repeat a message or a call.
-pub(super) const REPEATING: [&str; 7] = [
+pub(super) const REPEATING: [&str; 8] = [
+    "raise-error",
     "reclaim",
     "one-transaction",
     "unlimited-attempts",

@@ -147,6 +147,8 @@ pub(crate) struct RunTally {
     pub singles_broken: usize,
     /// The first run for each pair of unhealthy verdict and number of faults, in the order tried.
     pub failing: Vec<(Verdict, RunFaults)>,
+    /// The verdict of each run with one added fault.
+    pub by_fault: Vec<(Fault, Verdict)>,
     /// The faults of `standing` and `extra_run` that struck.
     pub struck: Vec<Fault>,
     /// The memory for visited states was full before all combinations were tried.
@@ -163,7 +165,10 @@ impl RunTally {
         };
         self.runs += 1;
         self.broken += usize::from(verdict.kind().is_some());
-        if size(&faults) == Some(1) {
+        if let RunFaults::Added(added) = &faults
+            && let [fault] = &added[..]
+        {
+            self.by_fault.push((fault.clone(), verdict));
             self.singles += 1;
             self.singles_holding += usize::from(verdict.is_healthy());
             self.singles_broken += usize::from(verdict.kind().is_some());

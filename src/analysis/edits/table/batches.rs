@@ -1,6 +1,7 @@
 //! Edits for batches, partly failed requests and parallel handlers.
 
 use super::editable::{Editable, free};
+use crate::analysis::edits::reading::does;
 use crate::language::outline::{Block, Splice, Word, Words};
 
 /// A failure ends the loop over a batch, so that no later message overtakes.
@@ -42,13 +43,31 @@ fn with_break(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice> {
     Some((lines.clone(), editable.new_lines(lines.start, lines.start, &block).1))
 }
 
-/// The consumer finishes a message before it begins the next one.
+/// The consumer finishes a message before it fetches the next one.
 pub fn one_handler(editable: &Editable<'_>) -> Vec<String> {
     let receivers = editable.service_blocks().filter(|block| block.is("receive"));
-    editable.each(receivers.filter_map(|block| {
+    editable.texts(receivers.filter_map(|block| {
         let word = block.words.locate("parallel")?;
-        Some(editable.removed(block.words.get(word.start..=word.end)?))
+        let removed = editable.removed(block.words.get(word.start..=word.end)?);
+        Some(Vec::from_iter(
+            set_to_one(block, "prefetch").into_iter().chain([removed]),
+        ))
     }))
+}
+
+/// The consumer holds no message whose time runs out while it works on another one.
+pub fn fetch_one(editable: &Editable<'_>) -> Vec<String> {
+    let receivers = editable.service_blocks().filter(|block| block.is("receive"));
+    let slow = receivers.filter(|block| block.descendants().iter().any(|line| does(line, &["call", "sleep"])));
+    editable.texts(slow.filter_map(|block| {
+        let splices = Vec::from_iter(["prefetch", "batch"].iter().filter_map(|word| set_to_one(block, word)));
+        Some(splices).filter(|own| !own.is_empty())
+    }))
+}
+
+fn set_to_one(receiver: &Block<'_>, word: &str) -> Option<Splice> {
+    let number = receiver.words.get(2..)?.behind(word)?.first()?;
+    (number.text != "1").then(|| (number.span(), "1".to_owned()))
 }
 
 /// A request with `for each` is repeated with its failed entries, unless the program reads that list itself.

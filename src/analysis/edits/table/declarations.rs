@@ -242,7 +242,18 @@ fn promised_fields_for_fresh(
 /// The service waits until the broker has the message.
 pub fn await_confirmation(editable: &Editable<'_>) -> Vec<String> {
     let sends = editable.service_blocks().filter(|block| block.words.has("publish"));
-    editable.each(sends.filter_map(|block| Some(editable.removed(&block.words[block.words.locate("async")?]))))
+    editable.texts(sends.filter_map(|block| {
+        let removed = editable.removed(&block.words[block.words.locate("async")?]);
+        // Only an asynchronous publish has a result.
+        let result = variable(block).and_then(|name| block.words.locate(&format!("{name} =")));
+        let result = result.map(|own| {
+            (
+                block.words[own.start].span().start..block.words[own.end].span().start,
+                String::new(),
+            )
+        });
+        Some(Vec::from_iter(result.into_iter().chain([removed])))
+    }))
 }
 
 /// The consumer renews its lease while it works, three times in each lease.

@@ -72,6 +72,16 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
     let looked_up = blocks
         .iter()
         .find_map(|block| block.words.behind(&format!("from {name} where")));
+    // A look-up of the latest row or of an aggregate expects several rows for its key.
+    let expects_several = |line: &&Block<'_>| {
+        line.words.has(&format!("from {name}"))
+            && ["order by", "max (", "min (", "sum ("]
+                .iter()
+                .any(|own| line.words.has(own))
+    };
+    if blocks.iter().any(expects_several) {
+        return None;
+    }
     let is_handled = request.has("on conflict") || insert.handlers.iter().any(|on| on.words.has("duplicate"));
     let is_key = |column: &&str| looked_up.map_or(is_handled, |condition| condition.has(&format!("{column} =")));
     let columns = request.inside()?.items();

@@ -3,7 +3,7 @@
 use super::editable::{Editable, name_before_columns};
 use crate::analysis::edits::reading::{action, does};
 use crate::base::value::Value;
-use crate::language::outline::{Splice, Word, Words};
+use crate::language::outline::{Body, Splice, Word, Words};
 use crate::model::program::Relation;
 
 /// Makes an id from the fields of a `publish` and its old id.
@@ -57,7 +57,7 @@ pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
 
 /// Different messages that share an id get ids of their own: with the value of another field, or new ones.
 pub fn own_id(editable: &Editable<'_>) -> Vec<String> {
-    let mut changes = Vec::new();
+    let mut changes = Vec::from_iter(editable.bodies().iter().filter_map(|body| id_of_retry(editable, body)));
     for (number, queue) in (0..).zip(&editable.scenario.program.queues) {
         let rows = Vec::from_iter(
             editable
@@ -97,4 +97,16 @@ pub fn own_id(editable: &Editable<'_>) -> Vec<String> {
         }
     }
     editable.texts(changes)
+}
+
+/// A receiver sends its message to its own queue again, which would drop that retry by its id.
+fn id_of_retry(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
+    let (queue, message) = body.message()?;
+    editable
+        .queues()
+        .find(|(block, own)| block.name() == queue && own.rules.dedupe.is_some())?;
+    let mut requests = body.statements.iter().map(|own| own.request());
+    let retry = requests.find(|own| own.begins("publish") && name_before_columns(own) == Some(queue))?;
+    let id = field(retry.inside()?, "id").filter(|id| editable.code(id) == format!("{message}.id"))?;
+    Some(vec![(id.span(), "fresh('retry')".to_owned())])
 }

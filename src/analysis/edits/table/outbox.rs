@@ -146,13 +146,11 @@ fn relayed<'d>(editable: &Editable<'_>, sends: &[Statement<'d>]) -> Option<(Vec<
                 });
             }
         }
-        let delay = request
-            .get(open + fields.len()..)?
-            .behind("after")
-            .and_then(<[Word<'_>]>::first);
-        let delay = delay.map_or_else(String::new, |time| format!(" after {}", time.text));
+        let rest = request.get(open + fields.len()..)?;
+        let kept = |word: &str| Some(format!(" {word} {}", rest.behind(word)?.first()?.text));
+        let times = String::from_iter(["after", "within"].into_iter().filter_map(kept));
         requests.push(format!(
-            "{} ({}){delay}",
+            "{} ({}){times}",
             editable.code(&request[..open]),
             sent.join(", ")
         ));

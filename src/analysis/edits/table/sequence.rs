@@ -16,10 +16,10 @@ fn moving(
 ) -> Vec<String> {
     let mut all = Vec::new();
     for body in editable.bodies() {
-        all.extend(
-            body.of_kind(kind)
-                .flat_map(|(at, statement)| moves(&body, at, statement)),
-        );
+        let own = body
+            .of_kind(kind)
+            .flat_map(|(at, statement)| moves(&body, at, statement));
+        all.extend(own);
     }
     all.retain(|(lines, to)| ![lines.start, lines.end].contains(to));
     editable.texts(all.iter().map(|(lines, to)| editable.moved(lines, *to)))
@@ -31,6 +31,9 @@ pub fn send_after_ack(editable: &Editable<'_>) -> Vec<String> {
         let sends = body
             .of_kind(StatementKind::Send)
             .filter(|(index, _)| *index + 1 < at && body.is_outermost());
+        // A mark between them would report the request before it is made.
+        let is_marked = |index: usize| near_writes(body.statements[index..at].iter()).any(is_mark);
+        let sends = sends.filter(|(index, _)| !is_marked(*index));
         sends.map(|(_, send)| (send.lines.clone(), ack.lines.end)).collect()
     })
 }
@@ -52,9 +55,11 @@ pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
         let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
         let begin = body.of_kind(StatementKind::Begin).rfind(|(begin, _)| *begin < at);
         let is_marked = near_writes(body.statements.iter().skip(begin.map_or(at, |(index, _)| index + 1))).any(is_mark);
+        // A request must not leave the lock that keeps its rivals out.
+        let is_locked = body.statements[..at].iter().any(|own| own.request().has("for update"));
         moves.extend(
             begin
-                .filter(|_| is_marked)
+                .filter(|_| is_marked && !is_locked)
                 .map(|(_, begin)| (send.lines.clone(), begin.lines.start)),
         );
         moves
@@ -64,7 +69,9 @@ pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
 /// Marks a row as done before the message is sent.
 pub fn write_before_sending(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Send, |body, at, send| {
-        let marks = near_writes(body.statements[at..].iter());
+        // An insert behind a mark is a result of the request. Each retry would add another one.
+        let is_marked = near_writes(body.statements.iter()).any(is_mark);
+        let marks = near_writes(body.statements[at..].iter()).filter(|own| is_mark(own) || !is_marked && !counts(own));
         marks.map(|mark| (mark.lines.clone(), send.lines.start)).collect()
     })
 }
@@ -72,6 +79,11 @@ pub fn write_before_sending(editable: &Editable<'_>) -> Vec<String> {
 /// Sends a message after the commit.
 pub fn send_after_commit(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Send, |body, at, send| {
+        // After the commit of its mark, a poller would never try the request again.
+        let mut writes = body.of_kind(StatementKind::Write);
+        if body.trigger.is("every") && writes.any(|(_, write)| is_mark(write)) {
+            return Vec::new();
+        }
         // The transaction behind a call records its result, and the handlers around it decide by that result.
         let is_recorded = body.next(StatementKind::Begin, at).is_some() || body.owner.is("try");
         let commit = body.next(StatementKind::Commit, at);
@@ -91,6 +103,10 @@ fn near_writes<'s>(statements: impl Iterator<Item = &'s Statement<'s>>) -> impl 
 
 /// True for a change of an existing row. An insert is the work itself, not its mark, and so is a count.
 fn is_mark(write: &Statement<'_>) -> bool {
+    !write.request().begins("insert") && !counts(write)
+}
+
+fn counts(write: &Statement<'_>) -> bool {
     let counted = counted_columns(write.request());
-    !write.request().begins("insert") && (counted.is_empty() || counted.contains(&None))
+    !counted.is_empty() && !counted.contains(&None)
 }

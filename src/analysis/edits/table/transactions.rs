@@ -61,6 +61,7 @@ fn records_call(body: &Body<'_>) -> bool {
 fn claim_with_work(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
     let first = body.statements.first()?;
     let is_claim = body.trigger.is("every")
+        && body.statements.len() > 1
         && !body.owner.is("on")
         && first.kind == StatementKind::Write
         && !first.request().begins("insert");
@@ -74,7 +75,9 @@ fn claim_with_work(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splic
 /// Locks the rows that a statement reads until the transaction ends.
 pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
-    for body in editable.bodies() {
+    // A lock protects nothing if the transaction ends with its select.
+    let has_several = |body: &Body<'_>| body.statements.iter().filter(|own| has_sql(own)).count() > 1;
+    for body in editable.bodies().into_iter().filter(has_several) {
         for (_, read) in body.of_kind(StatementKind::Read) {
             if !read.request().has("for update") {
                 let mut splices = vec![editable.appended(read.request(), " for update")];

@@ -93,6 +93,13 @@ impl DesignCheck {
         &self.failures
     }
 
+    /// The verdict under each single fault, without the faults of the text ([`DesignCheck::with_other_faults`]).
+    pub(crate) fn by_fault(&self) -> impl Iterator<Item = &(Fault, Verdict)> {
+        let is_single = |(variant, _): &&(Variant, _)| matches!(variant, Variant::Fault { alone: true, .. });
+        let tallies = self.tried.iter().filter(is_single).flat_map(|(_, tally)| tally);
+        tallies.flat_map(|tally| &tally.by_fault)
+    }
+
     /// The timings that were tried, that of the text first. `None`: its run has no end.
     fn timings(&self) -> impl Iterator<Item = (Timing, Option<&RunTally>)> {
         let others = self.tried.iter().filter_map(|(variant, tally)| match variant {

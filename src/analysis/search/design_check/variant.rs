@@ -259,7 +259,8 @@ impl CheckedDesign {
 /// Adds the promise that no queue has dead letters.
 fn without_dead_letters(scenario: &Scenario) -> Scenario {
     let queues = (0..).zip(&scenario.program.queues);
-    let queues = queues.filter(|(_, queue)| matches!(queue.exhausted, Exhausted::Dead(_)));
+    let queues =
+        queues.filter(|(_, queue)| matches!(queue.exhausted, Exhausted::Dead(_)) || queue.rules.own_dead_letters);
     let mut scenario = scenario.clone();
     scenario.promises.extend(queues.map(|(queue, _)| Promise {
         line: 0,

@@ -1,0 +1,29 @@
+//! Edits of error handlers.
+
+use super::editable::Editable;
+use crate::analysis::edits::reading::{does, sends, writes};
+use crate::language::outline::{Block, Words};
+
+/// Before a handler that swallows every error, another one lets the pass fail at those that a later attempt may not meet.
+pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
+    // A message that fails at one of its entries would never get to the others, and a `repeat` is the author's own retry.
+    let has_entries = |own: &Block<'_>| own.descendants().iter().any(|line| line.is("for") || line.is("repeat"));
+    // Work that a timer takes from the memory is gone after a failed pass.
+    let retried = editable.declared("service").flat_map(|service| {
+        let has_memory = service.children.iter().any(|own| own.is("memory"));
+        let is_retried =
+            move |own: &&Block<'_>| own.is("every") && !has_memory || own.is("receive") && !has_entries(own);
+        service.children.iter().filter(is_retried)
+    });
+    let handlers = retried.flat_map(Block::descendants).filter(|own| swallows(own));
+    editable.each(handlers.map(|handler| {
+        let at = editable.lines(handler).start;
+        editable.new_lines(at, at, "on refused, unreachable, timeout fail")
+    }))
+}
+
+/// True for an `on error` that leaves no record of the error and asks for no retry.
+fn swallows(block: &Block<'_>) -> bool {
+    let reacts = |line: &&Block<'_>| writes(line) || sends(line) || does(line, &["fail", "nack", "sleep", "commit"]);
+    block.words.begins("on error") && !block.descendants().iter().any(reacts)
+}

@@ -1,0 +1,132 @@
+//! Changes that would pass the promises of a retold report and still do harm, and the cures that such reports need. The results are
+//! model-labelled.
+
+use super::offers::offers;
+use super::{command, fixture, replaced};
+use crate::support;
+use crashpoint::analysis::edits::Offer;
+use crashpoint::base::texts::Language;
+
+fn text(name: &str) -> String {
+    fixture(&format!("../offers/{name}"))
+}
+
+fn with_edit(text: &str, edit: &str) -> Option<Offer> {
+    offers(text).into_iter().find(|offer| offer.edits.contains(&edit))
+}
+
+#[test]
+fn a_change_that_does_harm_is_not_offered() {
+    for (name, edit) in [
+        // A write would still run and never change a row, or a state would never be committed.
+        ("ledger-with-first-row", "unique-index"),
+        ("running-state-around-work", "inbox"),
+        // The failure returns when the fault lasts longer.
+        ("webhooks-reordered", "outbox"),
+        ("mark-with-subselect", "mark-after-sending"),
+        ("publish-behind-mail", "mark-after-sending"),
+        ("poller-calls-in-transaction", "send-after-commit"),
+        ("sequence-from-maximum", "unique-index"),
+        ("handler-returns-id", "inbox"),
+        ("error-at-one-recipient", "raise-error"),
+        ("batch-swallows-errors", "raise-error"),
+        ("audit-row-after-call", "perhaps-never"),
+        ("cursor-passes-late-commit", "perhaps-never"),
+        ("two-paused-workers", "more-attempts"),
+        ("buffer-flushed-by-timer", "raise-error"),
+    ] {
+        assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
+    }
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn a_change_that_does_harm_in_a_long_run_is_not_offered() {
+    for (name, edit) in [
+        ("heartbeat-beside-work", "one-transaction"),
+        ("crash-at-numbered-commit", "one-transaction"),
+        ("interval-in-input", "number"),
+        ("poll-between-two-hooks", "number"),
+        ("single-cleanup-statement", "one-transaction"),
+        ("lease-longer-than-window", "number"),
+    ] {
+        assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
+    }
+}
+
+#[test]
+fn no_offer_loses_under_a_fault_that_the_original_survives() {
+    let refused = |text: &str| support::kinds(&replaced(text, "lose reply Consumer", "refuse Consumer"));
+    let original = text("own-retry-of-mail");
+    assert_eq!(refused(&original), [""; 0]);
+    let all = offers(&original);
+    assert!(!all.is_empty());
+    for offer in all {
+        assert_eq!(refused(&offer.text), [""; 0], "{}", offer.text);
+    }
+}
+
+#[test]
+fn the_cure_of_the_report_comes_first() {
+    for (name, edits) in [
+        ("error-then-ack", &["raise-error"][..]),
+        ("retry-with-same-id", &["own-id"]),
+        ("async-with-result", &["await-confirmation"]),
+        ("counter-in-parallel", &["lock-rows"]),
+        ("lease-shorter-than-call", &["renew-lease", "idempotency-key"]),
+        ("../public-reports/192", &["fetch-one"]),
+    ] {
+        assert_eq!(offers(&text(name))[0].edits, edits, "{name}");
+    }
+}
+
+#[test]
+fn a_party_without_a_promise_does_not_hide_the_cure() {
+    assert!(with_edit(&text("party-without-promise"), "lock-rows").is_some());
+}
+
+#[test]
+fn a_request_behind_the_mark_of_its_success_is_named() {
+    let offer = with_edit(&text("call-before-finished"), "perhaps-never").expect("a choice");
+    let caveats = offer.caveats(Language::En).join(" ");
+    assert!(caveats.contains("reports a request that may fail"), "{caveats}");
+}
+
+#[test]
+fn an_error_that_is_passed_on_is_no_duplicate_key() {
+    let offer = with_edit(&text("error-only-logged"), "raise-error").expect("an offer");
+    let crashed = offer.text.clone() + "promise no bus.events.dead\ncrash before Consumer.ack.1 restart 5s\n";
+    assert_eq!(support::kinds(&crashed), [""; 0]);
+}
+
+#[test]
+fn one_handler_fetches_one_message() {
+    let offer = with_edit(&text("parallel-with-prefetch"), "one-handler").expect("an offer");
+    assert!(offer.text.contains("receive tasks prefetch 1 as m"), "{}", offer.text);
+    assert!(offer.caveats(Language::En).join(" ").contains("Throughput falls"));
+}
+
+#[test]
+fn a_relay_keeps_the_time_limit_of_its_call() {
+    let offer = with_edit(&text("call-with-time-limit"), "outbox").expect("an offer");
+    let (_, relay) = offer.text.split_once("service Relay").expect("a relay");
+    assert!(relay.contains(") within 10s\n"), "{}", offer.text);
+}
+
+#[test]
+fn the_notes_of_a_run_say_no_more_than_it_shows() {
+    for (name, said, not_said) in [
+        (
+            "two-rows-always-fail",
+            "Transport fails again and again, for ever",
+            "every 6 ms",
+        ),
+        ("attempt-equals-key", "attempt = 2, output = 1", "no service looks"),
+        ("returned-with-delay", "gets trigger m1 again", "longer than the lease"),
+    ] {
+        let (_, out) = command(&["run"], &text(name));
+        assert!(out.contains(said) && !out.contains(not_said), "{name}: {out}");
+    }
+    let (_, out) = command(&["trace"], &text("job-sent-in-transaction"));
+    assert!(out.contains(": `fail`") && !out.contains("refused"), "{out}");
+}
