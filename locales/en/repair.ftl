@@ -205,7 +205,7 @@ offer-no-second-item = Checked only with the items of this text; add another one
 offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
 offer-longer-faults = Other timing, or a longer pause or outage, may bring the failure back.
-offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes.
+offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A failure of that call rolls them back, unless a handler catches it.
 offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
 offer-allowed-repeats = A message or call can be repeated after a crash or a failure, which “at least one” allows.
 # Arguments: $holder, $time

@@ -48,9 +48,17 @@ fn a_change_that_does_harm_in_a_long_run_is_not_offered() {
         ("interval-in-input", "number"),
         ("poll-between-two-hooks", "number"),
         ("single-cleanup-statement", "one-transaction"),
-        ("lease-longer-than-window", "number"),
     ] {
         assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
+    }
+}
+
+#[test]
+fn no_offer_shortens_a_lease_in_a_row() {
+    let all = offers(&text("lease-longer-than-window"));
+    assert!(!all.is_empty());
+    for offer in all {
+        assert!(offer.text.contains("now() + interval '300 seconds'"), "{}", offer.text);
     }
 }
 

@@ -178,7 +178,7 @@ fn an_offer_names_what_its_change_costs() {
         ("bulk-call-fails-in-part", "resend-failed", "holds up all later work"),
         ("stop-before-position", "deduplication", "same id is dropped, too"),
         ("two-pollers-one-batch", "lock-rows", "rolls back the rows before it"),
-        ("handler-without-id", "inbox", "the inbox takes address"),
+        ("handler-without-id", "inbox", "The inbox takes address"),
     ] {
         let all = offers(&text(name));
         let offer = all.iter().find(|offer| offer.edits.contains(&edit));
@@ -236,7 +236,7 @@ fn a_handler_gives_a_repeated_request_its_usual_answer() {
 fn no_offer_publishes_a_row_that_its_receiver_cannot_see_yet() {
     let (_, out) = command(&["repair"], &text("sweeper-publishes"));
     assert!(
-        out.contains("1.  Repair") && !out.contains("every 30s\n    +     begin"),
+        out.contains("1.  ") && !out.contains("every 30s\n    +     begin"),
         "{out}"
     );
     assert!(

@@ -192,7 +192,10 @@ impl<'a, 's> Fork<'a, 's> {
         {
             Some(failure) if let Some(reason) = trace.repeated_by_client(failure) => Some(reason.and_shows(other)),
             Some(failure) => Some(self.again_after(failure, other)?.and_shows(other)),
-            None if trace.is_same_step(one, other) && !self.are_different_inputs() => {
+            None if trace.is_same_step(one, other)
+                && trace.request(one) == trace.request(other)
+                && !self.are_different_inputs() =>
+            {
                 say!(trace, [one, other] => why_twice_in_pass(step(other), who(other)))
             }
             None => None,

@@ -47,7 +47,11 @@ impl TraceQuery<'_> {
         // In a pass with several items a step can get that of its neighbour, so the key must be in what it used.
         let used = self.journeys.sources_of(id).into_iter().chain(self.found(id));
         let rows = used.chain(self.handled(id).map(entry)).chain(self.changed(id));
-        let mut values = rows.flat_map(|own| self.journeys.row(own, Some(id)).map_or(&[][..], Row::values));
+        let sent = self.history.step(id).and_then(|step| step.sent.as_ref());
+        let mut values = rows
+            .filter_map(|own| self.journeys.row(own, Some(id)))
+            .chain(sent)
+            .flat_map(Row::values);
         let has_key = values.any(|value| all[item.0].key.split(", ").next() == Some(&value.to_string()));
         (is_other && (has_key || self.items_of(self.pass(id).into_iter()) == [item])).then_some(item)
     }

@@ -53,12 +53,12 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).behind_reader_position()),
     // A failed attempt explains more than the acknowledgement or mark that followed it.
     (JourneyShape::Ends, |case| LostItem::of(case).attempt_failed()),
+    (JourneyShape::Ends, |case| case.dropped_as_copy()),
     // In the order of the journey: a marked or deleted row, then a message that is gone, then an unfinished pass.
     (JourneyShape::Ends, |case| {
         LostItem::of(case).row_marked_or_deleted(case)
     }),
     (JourneyShape::Ends, |case| LostItem::of(case).message_gone()),
-    (JourneyShape::Ends, |case| case.dropped_as_copy()),
     // A copy that got an old value last looks complete to every later pass.
     (JourneyShape::Ends, wrong_value::outdated_copy),
     // An interruption loses the item only if no message or row is left for a retry.

@@ -77,8 +77,10 @@ impl<'a> ItemScope<'a> {
             || sent.is_some_and(|row| row.values().iter().any(|value| self.finding.is_about(value)))
     }
 
+    /// Several changes of one row are several items, and the row belongs to each.
     pub fn has_entry(&self, entry: Entry) -> bool {
         self.admits(self.journeys.of_entry(entry))
+            || self.journeys.entry_of(&self.finding.subject, self.trace) == Some(entry)
     }
 
     pub fn has_pass(&self, pass: &Pass) -> bool {

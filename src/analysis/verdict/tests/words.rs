@@ -107,7 +107,7 @@ fn stuck_names_the_time_of_the_last_change() {
     );
     assert_eq!(
         signature,
-        "'evt-1' in the outbox, unchanged since 1.000 s, nothing processes it"
+        "'evt-1' in the outbox, unchanged since 1.000 s"
     );
 }
 

@@ -124,7 +124,8 @@ impl LeftRow<'_, '_> {
             }
             UnmetCondition::NoRows(table) => {
                 let table = Relation::Table { database, table };
-                let last = trace.written(table).last().filter(|fact| fact.change != Change::Insert);
+                let mut changes = trace.written(table).filter(|fact| fact.change != Change::Insert);
+                let last = changes.next().filter(|_| changes.next().is_none());
                 let write = last.and_then(|fact| trace.last_write(entry_of(table, fact), &[], EventId::MAX));
                 let events = write.as_ref().and_then(|write| write.event).or(change);
                 let reason = say!(trace, events => why_needs_row(place(table), who(step.0)))?;

@@ -153,8 +153,8 @@ impl LostItem<'_, '_> {
     pub fn dropped(&self, step: EventId, queue: u16) -> Option<Reason> {
         let (trace, queue) = (self.trace, Relation::Queue(queue));
         match self.sent(step)?.get("id")? {
-            Value::Null => say!(trace, [step] => why_same_content(place(queue), who(step))),
-            key => say!(trace, [step] => why_deduplicated(value(key), place(queue), who(step))),
+            Value::Null => say!(trace, [step] => why_same_content(place(queue), writer(step))),
+            key => say!(trace, [step] => why_deduplicated(value(key), place(queue), writer(step))),
         }
     }
 
