@@ -3,14 +3,12 @@
 use super::counterfactual::{Counterfactuals, is_same};
 use super::deciding::DecidingWrite;
 use super::finding_journey::FindingJourney;
-use super::lost::LostItem;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::analysis::journey::ItemId;
 use crate::analysis::verdict::{Finding, FindingDetails};
 use crate::base::fact::EventId;
-use crate::engine::simulation::trace::EventKind;
-use crate::model::program::{Destination, FindingKind, PromiseKind, Relation, Scenario};
+use crate::model::program::{FindingKind, PromiseKind, Relation, Scenario};
 
 /// A finding with its run and its journey.
 pub(super) struct Case<'a, 's> {
@@ -87,18 +85,9 @@ impl<'a, 's> Case<'a, 's> {
         })
     }
 
-    /// A queue took a message for a copy, and the promise holds if it accepts every id.
-    pub fn dropped_as_copy(&self) -> Option<Reason> {
-        let (id, queue) = self.trace.since(0).find_map(|(id, event)| match event.kind {
-            EventKind::Discarded {
-                destination: Destination::Queue(queue),
-                ..
-            } => Some((id, queue)),
-            _ => None,
-        })?;
-        let findings = self.counterfactuals.findings_without_filter(queue)?;
-        let step = self.trace.event(id)?.cause.filter(|_| findings.is_empty())?;
-        Some(LostItem::of(self).dropped(step, queue)?.and_shows(id))
+    /// True if all promises hold when a queue accepts every id.
+    pub fn holds_without_filter(&self, queue: u16) -> bool {
+        self.counterfactuals.findings_without_filter(queue) == Some(Vec::new())
     }
 
     /// The relation of the missing or wrong effect.

@@ -53,7 +53,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).behind_reader_position()),
     // A failed attempt explains more than the acknowledgement or mark that followed it.
     (JourneyShape::Ends, |case| LostItem::of(case).attempt_failed()),
-    (JourneyShape::Ends, |case| case.dropped_as_copy()),
+    (JourneyShape::Ends, |case| LostItem::of(case).dropped_as_copy(case)),
     // In the order of the journey: a marked or deleted row, then a message that is gone, then an unfinished pass.
     (JourneyShape::Ends, |case| {
         LostItem::of(case).row_marked_or_deleted(case)
@@ -85,7 +85,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Rests, leftover::dead_letter),
     (JourneyShape::Rests, leftover::message),
     (JourneyShape::Rests, |case| case.not_restarted()),
-    (JourneyShape::Rests, |case| case.dropped_as_copy()),
+    (JourneyShape::Rests, |case| LostItem::of(case).dropped_as_copy(case)),
     (JourneyShape::Rests, |case| {
         is_final_result(case.finding, case.promise, case.trace.program).then(|| wrong_value::outdated_read(case))?
     }),
@@ -101,7 +101,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.not_a_cause()),
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.no_cause()),
     (JourneyShape::WrongSum, |case| case.not_restarted()),
-    (JourneyShape::WrongSum, |case| case.dropped_as_copy()),
+    (JourneyShape::WrongSum, |case| LostItem::of(case).dropped_as_copy(case)),
     // The trace proves a repetition by the same message or call. A race is inferred only from timing, so it ranks lower.
     (JourneyShape::WrongSum, wrong_value::repeated_insert),
     (JourneyShape::WrongSum, wrong_value::lost_update),

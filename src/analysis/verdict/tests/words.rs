@@ -105,10 +105,7 @@ fn stuck_names_the_time_of_the_last_change() {
         sentence,
         "Order 1 is saved, but it still waits in the outbox, and nothing will process it."
     );
-    assert_eq!(
-        signature,
-        "'evt-1' in the outbox, unchanged since 1.000 s"
-    );
+    assert_eq!(signature, "'evt-1' in the outbox, unchanged since 1.000 s");
 }
 
 #[test]

@@ -1,5 +1,6 @@
 //! Attempts without an effect: a send that failed, was discarded or was rolled back, and a row that was rolled back.
 
+use super::super::case::Case;
 use super::super::changes::{changed_entry, entry_of};
 use super::super::incident::Incident;
 use super::super::reason::Reason;
@@ -149,8 +150,25 @@ impl LostItem<'_, '_> {
         Some(reason.and(say!(trace, [accepted] => why_id_used_by(writer(accepted)))))
     }
 
+    /// A queue took a message for a copy, and a run without that filter holds.
+    pub fn dropped_as_copy(&self, case: &Case<'_, '_>) -> Option<Reason> {
+        let (id, queue) = self.trace.since(0).find_map(|(id, event)| match event.kind {
+            EventKind::Discarded {
+                destination: Destination::Queue(queue),
+                ..
+            } => Some((id, queue)),
+            _ => None,
+        })?;
+        let step = self
+            .trace
+            .event(id)?
+            .cause
+            .filter(|_| case.holds_without_filter(queue))?;
+        Some(self.dropped(step, queue)?.and_shows(id))
+    }
+
     /// Says that a queue knew the id or the content of a message.
-    pub fn dropped(&self, step: EventId, queue: u16) -> Option<Reason> {
+    fn dropped(&self, step: EventId, queue: u16) -> Option<Reason> {
         let (trace, queue) = (self.trace, Relation::Queue(queue));
         match self.sent(step)?.get("id")? {
             Value::Null => say!(trace, [step] => why_same_content(place(queue), writer(step))),
