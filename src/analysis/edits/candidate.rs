@@ -1,6 +1,6 @@
 //! The original text or an edited one, with what its runs show.
 
-use super::own_faults::{OwnRun, struck_blocks};
+use super::own_faults::{OwnRun, StruckBlock, is_diverted, struck_blocks};
 use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock};
 use super::table::{ALL_EDITS, EditRole};
@@ -56,7 +56,7 @@ pub(super) struct Candidate {
     end: World,
     writes: harm::Writes,
     /// For each fault of the text, the block in which it strikes.
-    struck_blocks: Vec<Option<(Name, usize)>>,
+    struck_blocks: Vec<Option<StruckBlock>>,
     /// An outside party that is now called within a transaction, and was not in the original.
     pub party_in_transaction: Option<Name>,
     /// Slow work that is now done with locks.
@@ -162,14 +162,7 @@ impl Candidate {
             return None;
         }
         let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace);
-        // Steps are counted by name, so a new step can catch the fault that was meant for another block.
-        let is_diverted = |blocks: (&Option<(Name, usize)>, &Option<(Name, usize)>)| matches!(blocks, (Some(before), Some(now)) if before.0 == now.0 && before.1 != now.1);
-        if original
-            .struck_blocks
-            .iter()
-            .zip(&candidate.struck_blocks)
-            .any(is_diverted)
-        {
+        if is_diverted(&original.struck_blocks, &candidate.struck_blocks) {
             return None;
         }
         let (before, now) = (&original.side_effects, &candidate.side_effects);

@@ -99,11 +99,31 @@ impl OwnRun {
     }
 }
 
-/// For each fault at a step, the service and the position of the block that runs this step. A `keep` counts as its block.
-pub(super) fn struck_blocks(trace: &Trace) -> Vec<Option<(Name, usize)>> {
+/// A service, and the position of one of its blocks. A `keep` counts as a part of its block.
+pub(super) struct StruckBlock {
+    service: Name,
+    position: usize,
+}
+
+/// True if a fault now strikes in another block of its service. Steps are counted by name, so a new step can catch it.
+pub(super) fn is_diverted(before: &[Option<StruckBlock>], now: &[Option<StruckBlock>]) -> bool {
+    let mut pairs = before
+        .iter()
+        .zip(now)
+        .filter_map(|(one, other)| one.as_ref().zip(other.as_ref()));
+    pairs.any(|(one, other)| one.service == other.service && one.position != other.position)
+}
+
+/// For each fault at a step, the block that runs this step.
+pub(super) fn struck_blocks(trace: &Trace) -> Vec<Option<StruckBlock>> {
     let block = |fault: &Fault| {
         let id = trace.program.step_id(fault.location().step()?)?;
-        let is_it = |event: &Event| matches!(event.kind, EventKind::Step { step, visit, .. } if (event.instance, step, visit) == (Some(id.instance), id.step, id.visit));
+        let is_it = |event: &Event| match event.kind {
+            EventKind::Step { step, visit, .. } => {
+                event.instance == Some(id.instance) && (step, visit) == (id.step, id.visit)
+            }
+            _ => false,
+        };
         let pc = trace
             .history()
             .step(trace.events.iter().position(is_it)? as EventId)?
@@ -113,7 +133,10 @@ pub(super) fn struck_blocks(trace: &Trace) -> Vec<Option<(Name, usize)>> {
             .triggers
             .iter()
             .filter(|own| own.entry <= pc && !matches!(own.kind, TriggerKind::Keep { .. }));
-        Some((service.name.clone(), earlier.count()))
+        Some(StruckBlock {
+            service: service.name.clone(),
+            position: earlier.count(),
+        })
     };
     trace.faults().iter().map(block).collect()
 }

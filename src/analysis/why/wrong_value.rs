@@ -164,21 +164,26 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
     crossed.find_map(|(first, second)| out_of_order(trace, second.step, first.step))
 }
 
-/// The last change of a row replaced a value that another pass had set: the promised one, or one in a column that `promise no` reads.
+/// A change of a row replaced a value that another pass had set: the promised one, or one in a column that `promise no` reads.
 pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, last) = (case.trace, *writes(case).last()?);
+    let values = match &case.finding.details {
+        FindingDetails::Values { promised, found } => Some((promised, found)),
+        _ => None,
+    };
     (0..).zip(last.fact.row.names().iter()).find_map(|(column, name)| {
         let writes = Vec::from_iter(trace.writes_of(last.row, &[column], EventId::MAX));
-        let is_promised = |write: &DecidingWrite| {
-            matches!((&case.finding.details, write.value()), (FindingDetails::Values { promised, .. }, Some((_, own))) if own == promised)
-        };
+        let is_promised = |write: &DecidingWrite| write.value().zip(values).is_some_and(|(own, values)| own.1 == values.0);
         let at = writes.iter().position(is_promised).unwrap_or(1);
         let (second, first) = (writes.get(at.checked_sub(1)?)?, writes.get(at)?);
         let ((other, new), (one, old)) = (second.value()?, first.value()?);
-        let is_it = match (&case.finding.details, case.promise?) {
-            (FindingDetails::Values { found, promised }, _) => old == promised && writes[0].value()?.1 == found && (at == 1 || matches!(old, Value::Text(_))),
-            (_, PromiseKind::No(set)) => set.reads(name) && first.is(Change::Update) && !trace.is_same_pass(one, other) && !matches!(old, Value::Int(_)),
-            _ => false,
+        // A count passes through many values on its way.
+        let is_state = !matches!(old, Value::Int(_));
+        let is_it = match case.promise? {
+            PromiseKind::No(set) => {
+                is_state && set.reads(name) && first.is(Change::Update) && !trace.is_same_pass(one, other)
+            }
+            _ => Some((old, writes[0].value()?.1)) == values && (at == 1 || is_state),
         };
         say!(trace, [other, one] => why_overwritten(value(new), who(other), place(last.row.relation), value(old), who(one)))
             .filter(|_| is_it)
