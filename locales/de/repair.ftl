@@ -200,7 +200,7 @@ offer-repeats-in-queue = { $points ->
    *[other] An { $points } Absturzstellen erhält die Queue eine Nachricht weiterhin doppelt.
 } Das Versprechen zählt jetzt stattdessen die Arbeit des Empfängers.
 
-offer-nothing = Die Suche fand keine Änderung, die alle ihre Prüfungen besteht. Eine andere Reparatur kann es trotzdem geben. Versucht: { $tried }.
+offer-nothing = Die Suche fand keine Änderung, die alle ihre Prüfungen besteht. Eine andere Abhilfe kann es trotzdem geben. Versucht: { $tried }.
 offer-nothing-fits = Keine bekannte Änderung passt auf diesen Entwurf, daher wurde keine versucht.
 offer-no-repair = Die Suche fand keine Änderung, die den Fehler vollständig behebt.
 offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen. Ein früheres `until` kann helfen.
