@@ -14,13 +14,12 @@
 use super::candidate::{Candidate, Swept};
 use super::faults;
 use super::offer::Caveat;
-use super::own_faults::FAULTY_EVENTS_MAX;
+use super::own_faults::assessed;
 use super::table::ALL_EDITS;
 use crate::analysis::search::{CheckState, Circumstance, DesignCheck, DesignFailure, FaultFilter};
-use crate::analysis::verdict::{Finding, Note, Verdict, assess};
+use crate::analysis::verdict::{Finding, Note, Verdict};
 use crate::base::sorting::Inserting;
 use crate::base::value::Millis;
-use crate::engine::simulation::end_of;
 use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck, WrongValue};
 use crate::model::program::{Fault, FaultKind};
 use std::collections::BTreeSet;
@@ -153,8 +152,8 @@ pub(super) fn only_outlasts_fault(original: &Swept, offered: &Candidate) -> bool
     {
         return false;
     }
-    let (world, ended) = end_of(&scenario.program, &stretched, FAULTY_EVENTS_MAX);
-    assess(scenario, &stretched, &world, ended).verdict.kind() == kind
+    let (assessment, _) = assessed(scenario, &stretched);
+    assessment.verdict.kind() == kind
 }
 
 /// True if another fault, or a fault of the text at another place, brings back a failure of the original.

@@ -14,7 +14,7 @@ use crate::model::program::{Fault, FaultKind, FaultLocation, MissingSite, Point,
 use std::rc::Rc;
 
 /// Limit of events of a run with the faults of the text.
-pub(super) const FAULTY_EVENTS_MAX: u32 = 4 * REPAIR_EVENTS;
+const FAULTY_EVENTS_MAX: u32 = 4 * REPAIR_EVENTS;
 
 /// A text, and its run with its own faults.
 pub(super) struct OwnRun {
@@ -26,11 +26,10 @@ pub(super) struct OwnRun {
 
 impl OwnRun {
     pub fn of(text: String, scenario: Rc<Scenario>) -> OwnRun {
-        let faults = faults(&scenario);
-        let (world, ended) = simulation::end_of(&scenario.program, &faults, FAULTY_EVENTS_MAX);
+        let (assessment, events) = assessed(&scenario, &faults(&scenario));
         OwnRun {
-            assessment: verdict::assess(&scenario, &faults, &world, ended),
-            events: world.event_count(),
+            assessment,
+            events,
             text,
             scenario,
         }
@@ -97,6 +96,12 @@ impl OwnRun {
         });
         outline.spliced(expectations.collect())
     }
+}
+
+/// The result of a run under these faults, and its number of events.
+pub(super) fn assessed(scenario: &Scenario, faults: &[Fault]) -> (Assessment, u32) {
+    let (world, ended) = simulation::end_of(&scenario.program, faults, FAULTY_EVENTS_MAX);
+    (verdict::assess(scenario, faults, &world, ended), world.event_count())
 }
 
 /// A service, and the position of one of its blocks. A `keep` counts as a part of its block.

@@ -16,10 +16,10 @@ fn moving(
 ) -> Vec<String> {
     let mut all = Vec::new();
     for body in editable.bodies() {
-        let own = body
-            .of_kind(kind)
-            .flat_map(|(at, statement)| moves(&body, at, statement));
-        all.extend(own);
+        all.extend(
+            body.of_kind(kind)
+                .flat_map(|(at, statement)| moves(&body, at, statement)),
+        );
     }
     all.retain(|(lines, to)| ![lines.start, lines.end].contains(to));
     editable.texts(all.iter().map(|(lines, to)| editable.moved(lines, *to)))

@@ -39,7 +39,7 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
                 changes.push(editable.moved(&begin.lines, first.lines.start));
             }
         }
-        if body.statements.iter().filter(|statement| has_sql(statement)).count() > 1 && !records_call(&body) {
+        if has_several_sql(&body) && !records_call(&body) {
             changes.extend(enclosed(editable, &body).map(Vec::from));
         }
         changes.extend(claim_with_work(editable, &body));
@@ -76,8 +76,7 @@ fn claim_with_work(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splic
 pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     // A lock protects nothing if the transaction ends with its select.
-    let has_several = |body: &Body<'_>| body.statements.iter().filter(|own| has_sql(own)).count() > 1;
-    for body in editable.bodies().into_iter().filter(has_several) {
+    for body in editable.bodies().into_iter().filter(has_several_sql) {
         for (_, read) in body.of_kind(StatementKind::Read) {
             if !read.request().has("for update") {
                 let mut splices = vec![editable.appended(read.request(), " for update")];
@@ -113,6 +112,10 @@ fn enclosed(editable: &Editable<'_>, body: &Body<'_>) -> Option<[Splice; 2]> {
         editable.new_lines(first, first, "begin"),
         editable.new_lines(end, first, "commit"),
     ])
+}
+
+fn has_several_sql(body: &Body<'_>) -> bool {
+    body.statements.iter().filter(|own| has_sql(own)).count() > 1
 }
 
 fn has_sql(statement: &Statement<'_>) -> bool {

@@ -105,7 +105,8 @@ impl<'a> TraceQuery<'a> {
             let sql = self.step_at(*lookup).and_then(|(_, request)| request.sql());
             matches!(sql, Some((_, Statement::Select(select))) if select.items.aggregates)
         };
-        let reads = branch.reads.iter().filter(|_| !branch.reads.iter().any(counts));
+        let has_aggregate = branch.reads.iter().any(counts);
+        let reads = branch.reads.iter().filter(|_| !has_aggregate);
         let skips = reads.filter_map(|read| match read {
             BranchRead::Result(lookup) => self.skip_for_result(branch, *lookup, (instance, step), items),
             BranchRead::Memory { .. } => self.skip_for_memory(read, event, (instance, step)),
@@ -186,12 +187,10 @@ impl<'a> TraceQuery<'a> {
             None => say!(self, read.event => why_left_out_for_row(place(table), step(step), who(who))),
         };
         // If the value has changed since, it is the age of the read that decided.
-        let newer = self
-            .last_write(row, &columns, branch.execution.events)
-            .filter(|own| own.after >= before);
-        if let Some((look, by)) = read
-            .event
-            .zip(newer.and_then(|own| own.event).filter(|_| !columns.is_empty()))
+        if !columns.is_empty()
+            && let Some(look) = read.event
+            && let Some(newer) = self.last_write(row, &columns, branch.execution.events)
+            && let Some(by) = newer.event.filter(|by| *by > look)
         {
             let stale =
                 say!(self, [look, by] => why_left_out_for_old_read(writer(by), place(table), step(step), who(who)));
