@@ -133,6 +133,7 @@ assumes-unshifted = Die Timer von { $services } wurden nicht gegeneinander versc
 assumes-client = { $rule ->
     [wait] Nimmt an, dass ein Empfänger nach einer fehlgeschlagenen Nachricht bis zu 1 s wartet; ein einfacher Client holt sie sofort wieder und verbraucht ihre Versuche in einer Sekunde.
     [prefetch] Nimmt an, dass der Client vorab geholte Nachrichten verwirft, wenn die Verbindung endet; der Java-Client von RabbitMQ verarbeitet sie noch und bekommt sie danach erneut.
+    [open-messages] Nimmt an, dass ein Consumer weitere Nachrichten bekommt, obwohl er eine nicht bestätigt hat; bei RabbitMQ zählen solche Nachrichten zum `prefetch`, und ist der voll, bleibt der Consumer stehen.
     [abandon] Nimmt an, dass eine fehlgeschlagene Nachricht bis zum Ende ihrer Sperre wartet; der Processor des Service-Bus-SDK gibt sie sofort zurück und verbraucht so ihre Zustellungen.
     [lock-after-crash] Nimmt an, dass ein Absturz eine gesperrte Nachricht sofort freigibt; Service Bus kann sie bis zum Ende der Sperre zurückhalten, sodass spätere sie überholen.
     [lock-in-cut] Nimmt an, dass die Datenbank die Sperren eines abgeschnittenen Clients sofort freigibt; PostgreSQL hält sie, bis die Verbindung zurückkommt oder ein Timeout die Session beendet.

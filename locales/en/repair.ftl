@@ -139,6 +139,7 @@ assumes-unshifted = The timers of { $services } were not shifted against each ot
 assumes-client = { $rule ->
     [wait] Assumes that a receiver waits up to 1 s after a failed message; a plain client takes it again at once, and uses up its attempts within a second.
     [prefetch] Assumes that the client drops prefetched messages when its connection ends; RabbitMQ’s Java client still handles them, and gets them again.
+    [open-messages] Assumes that a consumer gets further messages although it has left one unacknowledged; on RabbitMQ such messages count against `prefetch`, and the consumer stalls when they fill it.
     [abandon] Assumes that a failed message waits for the end of its lock; the processor of the Service Bus SDK abandons it at once, which uses up its deliveries.
     [lock-after-crash] Assumes that a crash frees a locked message at once; Service Bus may keep it locked until the lock ends, so that later messages pass it.
     [lock-in-cut] Assumes that the database frees the locks of a client that is cut off at once; PostgreSQL keeps them until the cut heals or a timeout ends the session.

@@ -63,6 +63,11 @@ fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
             ("down b during Mailer.rest.1", "down b during Mailer.rest.3"),
         ),
         (
+            "rabbitmq-open-message",
+            "the consumer stalls",
+            ("prefetch 1", "prefetch 2"),
+        ),
+        (
             "kafka-failed-pass",
             "seeks back to a failed message",
             ("down d at 3s", "down d at 50s"),

@@ -11,6 +11,7 @@ use super::world::{Connection, ConnectionRole, Connections, Payload, RunningTask
 use crate::engine::broker::PendingRequest;
 use crate::engine::invariant::Asserted;
 use crate::model::program::TriggerKind;
+use crate::model::program::settings::OtherRule;
 
 /// The reason why a connection ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -168,7 +169,8 @@ impl Kernel<'_> {
     fn drop_returned(&mut self, id: TaskId, broker: u16) {
         let has_returned = |queue: u16| self.program.is_bound_to_connection(queue) && !self.listens(queue);
         let has_messages = self.world.tasks.get(&id).is_some_and(|task| task.messages() > 0);
-        if has_messages && self.received_from(id, broker).is_some_and(has_returned) {
+        let may_be_stalled = self.program.settings.other_rule == Some(OtherRule::CountsOpenMessages);
+        if (has_messages || may_be_stalled) && self.received_from(id, broker).is_some_and(has_returned) {
             self.drop_fetched(id);
         }
     }

@@ -41,6 +41,8 @@ pub(crate) enum OtherRule {
     NoWait,
     /// A receiver works on its prefetched messages after its connection has ended.
     KeepsPrefetched,
+    /// A message that a finished pass has left unacknowledged counts against `prefetch`.
+    CountsOpenMessages,
     /// A failed pass returns a leased message at once.
     Abandons,
     /// Of several partitions with a backlog, the one with the newest message comes first.

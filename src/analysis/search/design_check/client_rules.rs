@@ -27,7 +27,7 @@ pub(super) enum RuleTest {
     Run(fn(&Scenario, &Outline<'_>, &Trace) -> bool),
 }
 
-static RULES: [ClientRule; 13] = [
+static RULES: [ClientRule; 14] = [
     ClientRule {
         name: "wait",
         applies: |design| {
@@ -48,6 +48,15 @@ static RULES: [ClientRule; 13] = [
                     .any(|line| !line.fault.kind().is_replaced_in_sweeps())
         },
         test: RuleTest::Sweep(|settings| settings.other_rule = Some(OtherRule::KeepsPrefetched)),
+    },
+    ClientRule {
+        name: "open-messages",
+        applies: |design| {
+            let mut code = design.program.services.iter().flat_map(|service| &service.code);
+            receives(design, "rabbitmq", |_| true)
+                && code.any(|own| matches!(own, Instruction::Unless { .. } | Instruction::Jump(_)))
+        },
+        test: RuleTest::Sweep(|settings| settings.other_rule = Some(OtherRule::CountsOpenMessages)),
     },
     ClientRule {
         name: "abandon",

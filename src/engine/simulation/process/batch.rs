@@ -13,6 +13,7 @@ use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::base::value::Value;
 use crate::engine::invariant::Asserted;
+use crate::model::program::settings::OtherRule;
 use crate::model::program::{Intake, TriggerKind};
 use std::rc::Rc;
 
@@ -34,6 +35,19 @@ impl Kernel<'_> {
         let intake = self.intake(task);
         let capacity = self.prefetch(task).max(intake.size() * intake.handlers as usize);
         capacity.saturating_sub(task.fetched.len() + task.passes() * intake.size())
+    }
+
+    /// True if unacknowledged messages fill the `prefetch` of a receiver. Only the end of its connection frees them.
+    pub(super) fn is_stalled(&self, id: TaskId, task: &RunningTask, queue: u16) -> bool {
+        let open = || {
+            self.world
+                .broker
+                .queue(queue)
+                .in_flight()
+                .filter(|own| own.receiver == id && own.lease_ends.is_none())
+        };
+        self.program.settings.other_rule == Some(OtherRule::CountsOpenMessages)
+            && open().count() >= self.prefetch(task).max(self.room(task) + task.messages())
     }
 
     /// Returns the number of messages that one receive asks for. `prefetch` gets several at once only from a product that has batches.

@@ -10,6 +10,7 @@ use crate::base::value::{Millis, Row, Value};
 use crate::engine::broker::InFlight;
 use crate::engine::invariant::Asserted;
 use crate::model::expression::{Scope, Slot};
+use crate::model::program::settings::OtherRule;
 use crate::model::program::{FollowStart, TriggerKind};
 use rpds::Queue as Fifo;
 use std::rc::Rc;
@@ -129,7 +130,7 @@ impl Kernel<'_> {
                 // A fault may have ended the process in that pass.
                 let Some(task) = self.world.tasks.get(&id) else { return };
                 // A listener gets every message at once, whether it has room or not.
-                let room = self.room(task) > 0 || self.listens(queue);
+                let room = self.room(task) > 0 && !self.is_stalled(id, task, queue) || self.listens(queue);
                 if task.state == TaskState::Orphan || !room {
                     return;
                 }
@@ -275,9 +276,10 @@ impl Kernel<'_> {
         let Some(task) = self.world.tasks.get_mut(&id).asserted() else {
             return;
         };
-        if task.in_line || !task.fetched.is_empty() {
+        let other_rule = self.program.settings.other_rule;
+        if task.in_line || !task.fetched.is_empty() || other_rule == Some(OtherRule::CountsOpenMessages) {
             task.in_line = false;
-            if self.program.settings.other_rule != Some(crate::model::program::settings::OtherRule::KeepsPrefetched) {
+            if other_rule != Some(OtherRule::KeepsPrefetched) {
                 task.fetched = Fifo::new();
             }
             self.cancel_deliveries(id);
