@@ -141,7 +141,6 @@ why-unroutable = Keine Queue nimmt die Nachricht von { $who }, und der Broker be
 why-key-used = { $place } hielt den Aufruf von { $who } für eine Wiederholung: Ein früherer Aufruf hatte denselben Schlüssel.
 why-forgotten = { $cause }. Was noch zu tun war, stand nur im Arbeitsspeicher.
 why-unfinished = { $cause }, und nichts erledigt den Rest der Arbeit.
-why-went-on = { $cause }, und danach führte { $who } { $step } aus.
 why-acked-into-memory = { $who } bestätigte die Nachricht und merkte sich die Arbeit nur im Arbeitsspeicher. Der Prozess endete, bevor sie erledigt war.
 why-never-committed = { $who } führte { $step } in einer Transaktion aus und endete ohne Commit, deshalb wurde sie zurückgerollt.
 why-read-too-early = { $who } führte { $step } aus, bevor die Zeile in { $place } committet war. Die Anweisung fand nichts und lief für diese Zeile nie wieder.

@@ -169,7 +169,6 @@ sign-no-progress = kein Fortschritt
 sign-sequence = Reihenfolge { $sequence } in { $place }
 sign-value = der Wert aus { $place } ist { $found } statt { $promised }
 sign-size = { $place } hat { $found } Einträge, höchstens { $allowed } erlaubt
-sign-behind-head = { $key } steht davor, { $count }-mal zugestellt
 sign-blocks = { $count ->
     [one] 1 weitere Nachricht wartet
    *[other] { $count } weitere Nachrichten warten

@@ -225,8 +225,6 @@ why-unroutable = No queue takes the message of { $who }, and the broker confirme
 why-key-used = { $place } took the call of { $who } for a repetition: an earlier call had the same key.
 why-forgotten = { $cause }. Only its memory knew what was still to do.
 why-unfinished = { $cause }, and nothing does the rest of the work.
-# Arguments: $cause, $step, $who
-why-went-on = { $cause }, and { $who } ran { $step } after that.
 why-acked-into-memory = { $who } acknowledged the message and kept its work only in memory. The process ended before that work was done.
 # Arguments: $step, $who
 why-never-committed = { $who } ran { $step } in a transaction and ended without a commit, so it was rolled back.

@@ -262,8 +262,6 @@ sign-sequence = sequence { $sequence } in { $place }
 sign-value = the value from { $place } is { $found } instead of { $promised }
 # Arguments: $allowed, $found, $place
 sign-size = { $place } has { $found } entries, at most { $allowed } allowed
-# Arguments: $count, $key
-sign-behind-head = { $key } is in front of it, delivered { $count } times
 sign-blocks = { $count ->
     [one] 1 more message waits
    *[other] { $count } more messages wait

@@ -494,11 +494,12 @@ expect blocked 'm1'
         "{signature}"
     );
     assert_eq!(conclusion, "Reader gave up with `fail` 4 times.");
-    let (kind, signature, _) = explain(behind);
+    let (kind, signature, conclusion) = explain(behind);
     assert_eq!(kind, "blocked");
+    assert!(signature.starts_with("'m2' in the queue “q”"), "{signature}");
     assert!(
-        signature.starts_with("'m1' is in front of it, delivered 4 times; 'm2' in the queue “q”"),
-        "{signature}"
+        conclusion.contains("waits behind") && conclusion.contains("m1") && conclusion.contains("4 times"),
+        "{conclusion}"
     );
 }
 

@@ -131,12 +131,11 @@ fn attempts_at_effect(trace: &TraceQuery<'_>, finding: &Finding, scenario: &Scen
         return Vec::new();
     };
     let sends = trace.history.steps().filter(|(id, step)| {
-        let is_effect = |request| trace.program.written_by(request).contains(&effect.relation);
         let is_sent = step
             .sent
             .as_ref()
             .is_some_and(|sent| trace.is_pair(matching, cause, sent));
-        finding.kind == FindingKind::Lost && is_sent && trace.request(*id).is_some_and(is_effect)
+        finding.kind == FindingKind::Lost && is_sent && trace.written_by(*id).contains(&effect.relation)
     });
     sends.map(|(id, _)| id).collect()
 }

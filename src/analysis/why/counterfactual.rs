@@ -141,18 +141,18 @@ impl<'a> Counterfactuals<'a> {
         if let Fault::Crash(_, restart) | Fault::Stop(.., restart) = &mut faults[fault] {
             *restart = Some(RESTART_DEFAULT);
         }
-        (self.trace.cost() <= COUNTERFACTUAL_EVENTS).then(|| self.findings_of(&self.trace.program, &faults))?
+        self.findings_of(&self.trace.program, &faults)
     }
 
     /// The findings of a run in which a queue accepts every id.
     pub fn findings_without_filter(&self, queue: u16) -> RunFindings {
         let mut program = Program::clone(&self.trace.program);
         program.queues[usize::from(queue)].rules.dedupe.take()?;
-        (self.trace.cost() <= COUNTERFACTUAL_EVENTS)
-            .then(|| self.findings_of(&Rc::new(program), self.trace.faults()))?
+        self.findings_of(&Rc::new(program), self.trace.faults())
     }
 
     fn findings_of(&self, program: &Rc<Program>, faults: &[Fault]) -> RunFindings {
+        (self.trace.cost() <= COUNTERFACTUAL_EVENTS).then_some(())?;
         let (world, ended) = simulation::end_of(program, faults, limit(self.trace));
         // A run that hit its limit has unfinished work. It is comparable only if the original run hit the limit too.
         (ended != Ended::Bound || self.trace.ended == Ended::Bound).then(|| judge(self.scenario, &world))

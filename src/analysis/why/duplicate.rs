@@ -186,10 +186,7 @@ impl<'a, 's> Fork<'a, 's> {
         if let Some(gave_up) = pass.first_step(is_unanswered) {
             return say!(trace, [gave_up, one, other] => why_gave_up_waiting(noun(one), who(one)));
         }
-        match trace
-            .failures(pass)
-            .find(|failure| (one..other).contains(&failure.event))
-        {
+        match trace.failures(pass).find(|own| (one..other).contains(&own.event)) {
             Some(failure) if let Some(reason) = trace.repeated_by_client(failure) => Some(reason.and_shows(other)),
             Some(failure) => Some(self.again_after(failure, other)?.and_shows(other)),
             None if trace.is_same_step(one, other)
@@ -227,6 +224,8 @@ impl<'a, 's> Fork<'a, 's> {
         match (trace.is_same_step(one, other), trace.who(one) == trace.who(other)) {
             _ if one == other => None,
             (true, _) if has_origin || trace.is_same_pass(one, other) && self.are_different_inputs() => None,
+            // Two requests can have one step name.
+            (true, true) if trace.request(one) != trace.request(other) => None,
             (true, true) => say!(trace, [one, other] => why_executed_twice(step(one), who(one))),
             (true, false) => say!(trace, [one, other] => why_done_by_each(who(other), step(one), who(one))),
             (false, _) if trace.is_same_pass(one, other) => {

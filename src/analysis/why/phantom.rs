@@ -139,11 +139,7 @@ impl<'a, 's> Phantom<'a, 's> {
     pub fn no_cause(&self) -> Option<Reason> {
         let trace = self.trace;
         // A pass that wrote a cause has not invented the item.
-        let is_cause = |id| {
-            trace
-                .request(id)
-                .is_some_and(|own| trace.program.written_by(own).contains(&self.cause.source()))
-        };
+        let is_cause = |id| trace.written_by(id).contains(&self.cause.source());
         let origin = trace
             .upstream(self.made)
             .take_while(|id| !trace.up_to(*id).any(is_cause))

@@ -7,7 +7,7 @@ use super::trace_query::TraceQuery;
 use crate::analysis::describe;
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::label::quoted;
-use crate::analysis::verdict::{Finding, FindingDetails, Leftover, QueuedMessage, subject};
+use crate::analysis::verdict::{Finding, FindingDetails, Leftover};
 use crate::base::fact::Fact;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Row, Value};
@@ -58,7 +58,9 @@ fn about_held(trace: &TraceQuery<'_>, finding: &Finding, held: &Leftover) -> Opt
         Relation::Table { .. } => row_symptom(trace, trace.journeys.entry_of(&held.subject, trace.trace)?, true),
         Relation::Queue(queue) if held.deliveries > 0 => {
             let queued = trace.evidence.messages(queue);
-            let head = own_message(&queued, finding, queue)?;
+            let head = queued
+                .iter()
+                .find(|own| finding.messages.contains(&(queue, own.identity)))?;
             // If the queue holds messages back, only those wait for this one.
             let kept_back = queued.iter().any(|message| message.held_back);
             let behind = queued.iter().filter(|message| {
@@ -73,25 +75,6 @@ fn about_held(trace: &TraceQuery<'_>, finding: &Finding, held: &Leftover) -> Opt
             };
             (!behind.is_empty()).then(|| Language::ALL.map(text))
         }
-        Relation::Queue(queue) => blocked_by(trace, finding, queue),
         _ => None,
     }
-}
-
-fn own_message<'a>(queued: &'a [QueuedMessage], finding: &Finding, queue: u16) -> Option<&'a QueuedMessage> {
-    let is_own = |message: &&QueuedMessage| finding.messages.contains(&(queue, message.identity));
-    queued.iter().find(is_own)
-}
-
-/// A redelivered message in front of one that was never delivered.
-fn blocked_by(trace: &TraceQuery<'_>, finding: &Finding, queue: u16) -> Option<Sentences> {
-    let queued = trace.evidence.messages(queue);
-    let itself = own_message(&queued, finding, queue)?;
-    let mut before = queued.iter().filter(|message| message.identity < itself.identity);
-    let head = before.rfind(|message| message.deliveries > 1)?;
-    let key = quoted(&describe::key_or_first_value(
-        &subject::message_key(&head.row),
-        &head.row,
-    ));
-    Some(Language::ALL.map(|own| texts::sign_behind_head(own, &head.deliveries, &key)))
 }

@@ -72,7 +72,6 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).wrote_nothing()),
     (JourneyShape::Ends, |case| LostItem::of(case).left_out()),
     (JourneyShape::Ends, |case| LostItem::of(case).not_taken()),
-    (JourneyShape::Ends, wrong_value::outdated_read),
     (JourneyShape::Ends, |case| LostItem::of(case).no_route()),
     // Without the write or the ignored result, the second attempt would have done no harm.
     (JourneyShape::Forks, |case| Fork::of(case)?.let_through()),
@@ -111,13 +110,9 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::WrongSum, wrong_value::changed_nothing),
     (JourneyShape::WrongSum, wrong_value::overtaken),
     // Missing changes come before changes that should not have happened.
-    (JourneyShape::WrongSum, wrong_value::unfinished),
     (JourneyShape::WrongSum, wrong_value::item_lost),
     (JourneyShape::WrongSum, wrong_value::update_missed),
     (JourneyShape::WrongSum, wrong_value::overwritten),
-    // A correct design also skips items, so these rules rank last.
-    (JourneyShape::WrongSum, wrong_value::item_skipped),
-    (JourneyShape::WrongSum, wrong_value::outdated_read),
     (JourneyShape::WrongSum, |case| {
         LostItem::of(case).no_service_makes_effect()
     }),
@@ -125,7 +120,6 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::TooMany, wrong_value::write_skew),
     (JourneyShape::TooMany, growth::repeated),
     (JourneyShape::TooMany, growth::not_received),
-    (JourneyShape::TooMany, wrong_value::outdated_read),
     (JourneyShape::TooMany, growth::not_deleted),
 ];
 

@@ -132,11 +132,14 @@ impl<'a> TraceQuery<'a> {
 
     /// The request behind a step.
     pub fn request(&self, id: EventId) -> Option<&'a Request> {
-        let event = self.event(id)?;
-        let EventKind::Step { step, line, .. } = event.kind else {
-            return None;
-        };
-        self.service(event.instance?)?.request(step, line)
+        let is_step = matches!(self.kind(id)?, EventKind::Step { .. });
+        self.trace.request(id).filter(|_| is_step)
+    }
+
+    /// The relations that the request of a step can add to or change.
+    pub fn written_by(&self, id: EventId) -> Vec<Relation> {
+        self.request(id)
+            .map_or_else(Vec::new, |own| self.program.written_by(own))
     }
 
     pub fn statement(&self, id: EventId) -> Option<&'a Statement> {

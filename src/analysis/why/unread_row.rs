@@ -11,6 +11,7 @@ use crate::engine::simulation::{Branch, Lookup, UsedStatement};
 use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, reads_behind};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Pc, Request};
+use crate::model::sql::Statement;
 use std::mem::discriminant;
 
 impl<'a> TraceQuery<'a> {
@@ -167,6 +168,7 @@ impl<'a> TraceQuery<'a> {
         // A poller that the end of the run has cut off would look again.
         let block = TriggerBlock::at(self.program, self.program.process(step.0)?.0, self.lookup_of(used)?.pc)?;
         let is_over = self.trace.ended == Ended::Rest || !block.polls(self.program);
+        let is_over = is_over && !matches!(used.statement.main(), Statement::Insert(_));
         // A check before the insert is meant to find nothing.
         let is_over = is_over && self.inserter(row).and_then(|id| self.block_at(id)) != Some(block);
         let is_late = |event: EventId| is_over && self.event(event).is_some_and(|event| used.at < event.at);

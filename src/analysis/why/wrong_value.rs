@@ -1,9 +1,9 @@
-//! Reasons for wrong values: repeated or unfinished work, races, stale reads and concurrent changes.
+//! Reasons for wrong values: repeated or missing work, races, stale reads and concurrent changes.
 
 mod missing;
 mod races;
 
-pub(super) use missing::{item_lost, item_skipped, unfinished, update_missed};
+pub(super) use missing::{item_lost, update_missed};
 pub(super) use races::{lost_update, old_value, outdated_read, write_skew};
 
 use super::case::Case;

@@ -331,10 +331,13 @@ fn lease_ends(s: &Stated<'_>) -> Vec<u32> {
 
 fn lease_ends_at_work(s: &Stated<'_>) -> bool {
     lease_ends(s).into_iter().any(|end| {
-        let was_delivered = s
-            .message_of(end)
-            .is_some_and(|own| s.deliveries(own).first().is_some_and(|first| *first < end));
-        was_delivered && s.passes().any(|pass| spans(pass, end))
+        let deliveries = s.message_of(end).map(|own| s.deliveries(own)).unwrap_or_default();
+        let mut passes = deliveries
+            .into_iter()
+            .filter(|id| *id < end)
+            .filter_map(|id| s.pass_of(id));
+        // A batch can still be filling when the lease of its first message ends.
+        passes.any(|pass| spans(pass, end) || first_event(pass) > end)
     })
 }
 

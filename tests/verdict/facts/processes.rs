@@ -96,7 +96,6 @@ pub const FACTS: &[(&str, FactTest)] = &[
     }),
     ("The first request took effect, too", takes_effect_unanswered),
     ("WHO went on as if", takes_effect_unanswered),
-    (", and WHO ran … after that", goes_on_after_failure),
     ("WHO caught the error and went on", goes_on_after_failure),
     (
         "WHO went on with the next message of the same batch",

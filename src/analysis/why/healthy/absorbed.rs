@@ -53,9 +53,8 @@ fn goes_on(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
 
 /// True for a step that writes or sends something.
 pub(super) fn is_work(trace: &TraceQuery<'_>, id: EventId) -> bool {
-    let has_target =
-        |own: &Request| matches!(own, Request::CallService { .. }) || !trace.program.written_by(own).is_empty();
-    trace.request(id).is_some_and(has_target) && trace.rows(id) != Some(0) && trace.failure(id).is_none()
+    let has_target = matches!(trace.request(id), Some(Request::CallService { .. })) || !trace.written_by(id).is_empty();
+    has_target && trace.rows(id) != Some(0) && trace.failure(id).is_none()
 }
 
 fn goes_on_working(trace: &TraceQuery<'_>, id: EventId) -> bool {

@@ -30,8 +30,7 @@ impl LostItem<'_, '_> {
     }
 
     fn is_unroutable(&self, step: EventId) -> bool {
-        let has_no_queue = |request| self.trace.program.written_by(request).is_empty();
-        matches!(self.trace.request(step), Some(request @ Request::Publish { .. }) if has_no_queue(request))
+        matches!(self.trace.request(step), Some(Request::Publish { .. })) && self.trace.written_by(step).is_empty()
     }
 
     /// The message or call of a step. That of an asynchronous publish is noted when it is buffered.
@@ -72,10 +71,8 @@ impl LostItem<'_, '_> {
 
     /// True if the transaction of a publish has stored its message.
     fn is_stored(&self, step: EventId) -> bool {
-        let request = self.trace.request(step);
-        let queues = request.map(|request| self.trace.program.written_by(request));
         // A partial commit stores the message in only some queues.
-        let is_own = |queue| queues.iter().flatten().any(|other| *other == queue) && self.routes.has(queue);
+        let is_own = |queue| self.trace.written_by(step).contains(&queue) && self.routes.has(queue);
         let mut later = self.trace.pass(step).into_iter().filter(|id| *id > step);
         later.any(|id| {
             let mut facts = self.trace.facts_of(id).into_iter();
@@ -91,9 +88,8 @@ impl LostItem<'_, '_> {
         }
         let message = trace.message_at(step);
         let is_own = |id: EventId| message.is_none_or(|message| trace.concerns(id, message));
-        if let Some(ack) =
-            pass.first_step(|id| *id > step && trace.is_ack(*id) && trace.error_class(*id).is_none() && is_own(*id))
-        {
+        let is_accepted = |id| trace.is_ack(id) && trace.error_class(id).is_none();
+        if let Some(ack) = pass.first_step(|id| *id > step && is_accepted(*id) && is_own(*id)) {
             return say!(trace, [step, ack] => why_acked_after_failure(clause(failure)));
         }
         if let Some((by, row)) = self.closed().filter(|(by, _)| pass.steps.contains(by)) {

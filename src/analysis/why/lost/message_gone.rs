@@ -38,13 +38,7 @@ impl LostItem<'_, '_> {
     fn fate(&self, message: MessageRef) -> Option<Reason> {
         let (trace, queue) = (self.trace, Relation::Queue(message.0));
         let ends = trace.events_of(message).filter(|(id, kind)| match kind {
-            EventKind::Step { outcome, .. } => {
-                trace.is_ack(*id)
-                    && matches!(
-                        outcome,
-                        StepOutcome::Ok | StepOutcome::ReplyLost { .. } | StepOutcome::Held
-                    )
-            }
+            EventKind::Step { .. } => self.is_effective_ack(*id),
             EventKind::Exhausted { dead, .. }
             | EventKind::Expired { dead, .. }
             | EventKind::Overflowed { dead, .. } => dead.is_none(),
@@ -81,6 +75,17 @@ impl LostItem<'_, '_> {
         }
     }
 
+    /// True for an acknowledgement that the broker has accepted, even if its reply was lost.
+    fn is_effective_ack(&self, id: EventId) -> bool {
+        let is_accepted = |own| {
+            matches!(
+                own,
+                &StepOutcome::Ok | StepOutcome::ReplyLost { .. } | StepOutcome::Held
+            )
+        };
+        self.trace.is_ack(id) && self.trace.outcome(id).is_some_and(is_accepted)
+    }
+
     /// A volatile queue lost the message in an outage of its broker.
     fn lost_by_broker(&self, message: MessageRef) -> Option<Reason> {
         let (trace, queue) = (self.trace, &self.trace.program.queues[usize::from(message.0)]);
@@ -98,10 +103,8 @@ impl LostItem<'_, '_> {
         let (ack, _) = trace.since(began).find(|(id, _)| {
             let is_later = trace
                 .handled(*id)
-                .is_some_and(|(queue, number)| queue == message.0 && number > message.1);
-            let has_effect =
-                trace.failure(*id).is_none() || matches!(trace.outcome(*id), Some(StepOutcome::ReplyLost { .. }));
-            is_later && trace.is_ack(*id) && has_effect
+                .is_some_and(|own| own.0 == message.0 && own > message);
+            is_later && self.is_effective_ack(*id)
         })?;
         let incident = trace
             .failures(attempt)
@@ -173,14 +176,13 @@ impl LostItem<'_, '_> {
     fn mistaken_for_duplicate(&self, id: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
         let (table, access) = trace.touches(id)?;
+        // A block that inserts into the table, too, keeps a record of its work there.
+        let mut steps = trace.block_at(id)?.steps(trace.program);
+        let is_record = steps.any(|(.., request)| TableAccess::of(request) == Some((table, TableAccess::Inserts)));
+        let is_single =
+            || trace.rows(id) == Some(1) && trace.statement(id).is_some_and(|own| own.tables_read().len() == 1);
         let row = match access {
-            TableAccess::Reads
-                if self.is_record(id, table)
-                    && trace.rows(id) == Some(1)
-                    && trace.statement(id)?.tables_read().len() == 1 =>
-            {
-                trace.found(id).find(|row| row.relation == table)?
-            }
+            TableAccess::Reads if is_record && is_single() => trace.found(id).find(|row| row.relation == table)?,
             _ => trace.row_that_refused(id)?,
         };
         // A handler that went on to its work has not taken the message for a duplicate.
@@ -221,13 +223,6 @@ impl LostItem<'_, '_> {
                 .and(other)
                 .and(shared_id.and_then(|key| say!(trace, [] => why_same_id(value(key))))),
         )
-    }
-
-    /// True if the block of a select inserts into its table, too: it keeps a record of its work there.
-    fn is_record(&self, select: EventId, table: Relation) -> bool {
-        let block = self.trace.block_at(select);
-        let mut steps = block.into_iter().flat_map(|block| block.steps(self.trace.program));
-        steps.any(|(.., request)| TableAccess::of(request) == Some((table, TableAccess::Inserts)))
     }
 
     /// The id of two different messages of one queue, if they have the same.

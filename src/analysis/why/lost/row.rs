@@ -119,8 +119,7 @@ impl LostItem<'_, '_> {
     fn read_before_insert(&self, by: EventId, row: Entry) -> Option<EventId> {
         let trace = self.trace;
         let read = trace.up_to(by).rfind(|id| trace.reads(*id, row.relation))?;
-        (read..by)
-            .contains(&trace.versions(row).next()?.stamp.event)
-            .then_some(read)
+        let stored = trace.versions(row).next()?.stamp.event;
+        ((read..by).contains(&stored) && !trace.is_same_pass(stored, by)).then_some(read)
     }
 }
