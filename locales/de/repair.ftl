@@ -99,7 +99,7 @@ edit-cost = { $edit ->
     [reclaim] Der Sweeper unterscheidet langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen.
     [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung und wird verworfen, auch wenn sie neu ist oder andere Werte hat.
-    [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet. Eine Zeile, die immer fehlschlägt, kann die späteren aufhalten, und eine Markierung ohne Bedingung überschreibt, was sich während der Anfrage geändert hat.
+    [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet. Eine Zeile, die immer fehlschlägt, kann die späteren aufhalten, und eine Markierung ohne Bedingung überschreibt, was sich während der Anfrage geändert hat. Bis zur Markierung sehen andere Durchläufe die alte Zeile und können deshalb Arbeit wiederholen oder auslassen.
     [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches. Was zurückgerollt wird, holt niemand nach, auch nicht den Vermerk über einen erfolgten Aufruf.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
     [commit-after-work] Nach einem Absturz geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
@@ -187,6 +187,7 @@ offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `c
 offer-longer-faults = Ein anderes Timing, eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
 offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen. Ein Fehler des Aufrufs rollt sie zurück, wenn kein Handler ihn abfängt.
 offer-shared-transaction = Ein Fehler bei einer Zeile rollt auch die Zeilen davor zurück, deren Nachrichten und Aufrufe sich dann wiederholen.
+offer-hidden-repetition = Der Aufruf erfolgt weiterhin mehrmals, auch ohne jede Störung. Die Ursache dafür behebt der Schlüssel nicht.
 offer-allowed-repeats = Nach einem Absturz oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
 offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }. Andere Transaktionen, die diese Zeilen ändern, müssen warten, und keine sieht seine Änderungen vor dem Commit.
 offer-borrowed-id = Die Inbox verwendet { $field } als ID. Eine spätere Nachricht oder ein späterer Aufruf mit demselben Wert in { $field } wird übersprungen. Der Wert muss daher eindeutig sein.

@@ -101,7 +101,7 @@ edit-cost = { $edit ->
     [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
     [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.
-    [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones, and a mark without a condition overwrites what changed during the request.
+    [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones, and a mark without a condition overwrites what changed during the request. Until the mark, other passes see the old row and can repeat or skip work for that reason.
     [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch. What it rolls back stays undone, even the record of a call that was made.
     [mark-before-sending] The row then reports a request that may fail or never be sent.
     [park-row] A parked row waits until somebody resets its count.
@@ -208,6 +208,7 @@ offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact borde
 offer-longer-faults = Other timing, or a longer pause or outage, may bring the failure back.
 offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A failure of that call rolls them back, unless a handler catches it.
 offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
+offer-hidden-repetition = The call is still made more than once, even without any fault. The key does not remove the cause of that.
 offer-allowed-repeats = A message or call can be repeated after a crash or a failure, which “at least one” allows.
 # Arguments: $holder, $time
 offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Other transactions that change these rows must wait, and none sees its changes before the commit.

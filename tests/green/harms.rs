@@ -94,10 +94,35 @@ fn a_party_without_a_promise_does_not_hide_the_cure() {
 }
 
 #[test]
-fn a_request_behind_the_mark_of_its_success_is_named() {
+fn no_offer_puts_a_request_behind_the_mark_of_its_success() {
     let offer = with_edit(&text("call-before-finished"), "perhaps-never").expect("a choice");
-    let caveats = offer.caveats(Language::En).join(" ");
-    assert!(caveats.contains("reports a request that may fail"), "{caveats}");
+    let [call, mark] = ["call docker", "finish:"].map(|line| offer.text.find(line).expect(line));
+    assert!(call < mark, "{}", offer.text);
+}
+
+#[test]
+fn a_key_alone_says_that_the_call_is_still_repeated() {
+    let said = |text: &str| {
+        with_edit(text, "idempotency-key")
+            .expect("a key")
+            .caveats(Language::En)
+            .join(" ")
+    };
+    assert!(said(&fixture("../public-reports/252")).contains("still made more than once"));
+    let after_crash = "scenario T\nbroker b\n  queue q\noutside bank (id int)\nservice A\n  at 0s publish q (id = 1)\n\
+        service B\n  receive q as m\n    call bank (id = m.id)\n    ack m\npromise one bank for each b.q matching effect.id = cause.id";
+    assert!(!said(after_crash).contains("still made more than once"));
+}
+
+#[test]
+fn no_partial_fix_rebuilds_a_block_together_with_another_change() {
+    for offer in offers(&fixture("../public-reports/218")) {
+        assert!(
+            offer.edits.len() == 1 || !offer.edits.contains(&"outbox"),
+            "{:?}",
+            offer.edits
+        );
+    }
 }
 
 #[test]

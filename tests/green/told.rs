@@ -333,7 +333,7 @@ fn a_check_before_an_insert_is_no_read_that_came_too_early() {
 fn an_offer_names_no_edit_that_a_later_one_has_undone() {
     let all = offers(&text("task-before-its-row"));
     assert_eq!(all[0].edits, ["outbox", "acknowledge-last", "idempotency-key"]);
-    assert_eq!(all[1].edits, ["outbox", "acknowledge-last"]);
+    assert_eq!(all[1].edits, ["perhaps-twice", "outbox", "acknowledge-last"]);
 }
 
 #[test]

@@ -20,6 +20,15 @@ const TRIES_MAX: usize = 24;
 /// Limit of preset variants that are considered as siblings.
 const SIBLINGS_MAX: usize = 12;
 
+/// Edits that move statements or the borders of a transaction.
+const REBUILDING: [&str; 5] = [
+    "outbox",
+    "one-transaction",
+    "lock-rows",
+    "mark-after-sending",
+    "send-after-commit",
+];
+
 /// A position in the list of offers. It takes one offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum OfferSlot {
@@ -162,6 +171,12 @@ fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[
         (proposal, None) if proposal.has(EditRole::Receiver) => design.holds(),
         // Three changes are too many for a part of a cure, and a higher limit must save at least one crash point.
         (proposal, None) if proposal.names().len() > 2 || proposal.is_limit() && design.count.holding == 0 => false,
+        // Together with another change, one that rebuilds a block has effects that neither cost describes.
+        (proposal, None)
+            if proposal.names().len() > 1 && proposal.names().iter().any(|own| REBUILDING.contains(own)) =>
+        {
+            false
+        }
         // An outbox does nothing against duplicates, unless it completes another cure.
         (proposal, None) if proposal.names().contains(&"outbox") && original.kinds() == [Duplicate] => false,
         // If such a design holds, it belongs in `LesserRepair`.

@@ -139,6 +139,7 @@ impl Findings {
             relayed_call: None,
             shares_transaction: false,
             may_repeat: false,
+            hides_repetition: false,
             doubts: Vec::new(),
         };
         match finalist {
@@ -245,6 +246,8 @@ impl Findings {
         };
         offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
             && offer.edits.iter().any(|edit| REPEATING.contains(edit));
+        offer.hides_repetition =
+            offer.edits == ["idempotency-key"] && self.original.candidate.undisturbed.kind() == Some(Duplicate);
         offer.shares_transaction = hazards::shares_transaction(&self.original.proposal().text, &offer.text);
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer

@@ -63,6 +63,8 @@ pub struct Offer {
     pub(super) relayed_call: Option<Name>,
     /// An edit trades losses for repetitions, and a promise hides them.
     pub(super) may_repeat: bool,
+    /// Only a key is added, and the work is repeated without any fault.
+    pub(super) hides_repetition: bool,
     /// A new transaction spans a loop that sends.
     pub(super) shares_transaction: bool,
     /// Those of the offered text.
@@ -192,6 +194,10 @@ impl Offer {
             .chain(
                 self.may_repeat
                     .then(|| texts::offer_allowed_repeats(language).to_owned()),
+            )
+            .chain(
+                self.hides_repetition
+                    .then(|| texts::offer_hidden_repetition(language).to_owned()),
             )
             .chain(self.slow_lock.iter().map(|lock| lock.sentence(language)))
             .chain(

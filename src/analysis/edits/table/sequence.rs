@@ -25,19 +25,6 @@ fn moving(
     editable.texts(all.iter().map(|(lines, to)| editable.moved(lines, *to)))
 }
 
-/// Makes a request after the acknowledgement, and leaves the other work before it.
-pub fn send_after_ack(editable: &Editable<'_>) -> Vec<String> {
-    moving(editable, StatementKind::Acknowledge, |body, at, ack| {
-        let sends = body
-            .of_kind(StatementKind::Send)
-            .filter(|(index, _)| *index + 1 < at && body.is_outermost());
-        // A mark between them would report the request before it is made.
-        let is_marked = |index: usize| near_writes(body.statements[index..at].iter()).any(is_mark);
-        let sends = sends.filter(|(index, _)| !is_marked(*index));
-        sends.map(|(_, send)| (send.lines.clone(), ack.lines.end)).collect()
-    })
-}
-
 /// Marks a row as done after the message is sent, or sends before the transaction that marks it.
 pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
     moving(editable, StatementKind::Send, |body, at, send| {
@@ -63,16 +50,6 @@ pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
                 .map(|(_, begin)| (send.lines.clone(), begin.lines.start)),
         );
         moves
-    })
-}
-
-/// Marks a row as done before the message is sent.
-pub fn write_before_sending(editable: &Editable<'_>) -> Vec<String> {
-    moving(editable, StatementKind::Send, |body, at, send| {
-        // An insert behind a mark is a result of the request. Each retry would add another one.
-        let is_marked = near_writes(body.statements.iter()).any(is_mark);
-        let marks = near_writes(body.statements[at..].iter()).filter(|own| is_mark(own) || !is_marked && !counts(own));
-        marks.map(|mark| (mark.lines.clone(), send.lines.start)).collect()
     })
 }
 

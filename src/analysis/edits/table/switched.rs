@@ -22,13 +22,8 @@ pub fn acknowledge_last(editable: &Editable<'_>) -> Vec<String> {
     set_to(editable, SwitchKind::Ack, LAST)
 }
 
-/// Acknowledges first of all, or after the other work and before a request.
 pub fn acknowledge_first(editable: &Editable<'_>) -> Vec<String> {
-    [
-        set_to(editable, SwitchKind::Ack, FIRST),
-        sequence::send_after_ack(editable),
-    ]
-    .concat()
+    set_to(editable, SwitchKind::Ack, FIRST)
 }
 
 /// The switch covers only relays. `sequence` covers other services that mark their requests.
@@ -41,11 +36,7 @@ pub fn mark_after_sending(editable: &Editable<'_>) -> Vec<String> {
 }
 
 pub fn mark_before_sending(editable: &Editable<'_>) -> Vec<String> {
-    [
-        set_to(editable, SwitchKind::Mark, BEFORE),
-        sequence::write_before_sending(editable),
-    ]
-    .concat()
+    set_to(editable, SwitchKind::Mark, BEFORE)
 }
 
 /// The switch covers only rows that are changed later. `lock_any_read` covers other rows that a decision depends on.
