@@ -118,7 +118,7 @@ why-lease-expired-prefetched = { $who } had already fetched the message, and its
 # Arguments: $lease, $time, $who
 why-lease-expired-after-waiting = { $who } had fetched the message { $time } before the work began, and its { $lease } ended during the work. So the queue delivered it again.
 # Arguments: $place, $who
-why-rebalanced = The partitions of { $place } were assigned anew before { $who } had committed its offset, so the message was delivered again.
+why-rebalanced = The partitions of { $place } were assigned anew, and the committed offset of { $who } was not past the message. So it was delivered again.
 why-not-acknowledged = { $who } finished without acknowledging the message, so the queue delivered it again.
 why-disconnected = The broker closed the connection of { $who }, which was still working, and delivered the message again.
 why-redriven = { $who } moved the message from the dead-letter queue back to its queue.
@@ -360,7 +360,7 @@ why-poll-fails = Each poll of { $who } fails at { $step } ({ $error }).
 # Arguments: $cause, $step
 why-fails-after-error = { $cause }, and that aborted the transaction. After that, { $step } fails each time.
 # Arguments: $count, $step, $who
-why-finds-nothing = { $who } finds no row with { $step } and gives up. It failed { $count ->
+why-finds-nothing = { $who } finds no row with { $step } and ends the attempt. It failed { $count ->
     [one] once
    *[other] { $count } times
 }.

@@ -33,7 +33,7 @@ service Worker x2 on shop
     insert into parcels (order_id) values (:rows.next - 1)
 promise one shop.parcels for each shop.orders matching effect.order_id = cause.id
 ";
-    assert_says(text, "read the row in the table “orders” while");
+    assert_says(text, "Nothing marks the row in the table “orders” as done");
 }
 
 #[test]

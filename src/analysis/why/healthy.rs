@@ -179,7 +179,7 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
             return Some(reason);
         }
     }
-    let mut later = trace.passes().filter(|other| other.began_at() > at);
+    let mut later = trace.passes().filter(|other| other.began_by > Some(at));
     let change = |own: &Pass| Some((own.instance, trace.followed(own)?));
     if let Some(next) = later.find(|other| change(pass).is_some() && change(other) == change(pass)) {
         return say!(trace, next.began_by => survived_read_again(who(pass.instance)));

@@ -159,10 +159,8 @@ impl TraceQuery<'_> {
             }
             kind => matches!(kind, EventKind::GaveUp { .. }),
         };
-        has_failed.then_some(Incident {
-            event: id,
-            pass: Some(id),
-        })
+        let (event, pass) = (id, Some(id));
+        has_failed.then_some(Incident { event, pass })
     }
 
     /// The failures of a pass, in their order.

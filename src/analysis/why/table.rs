@@ -120,6 +120,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::TooMany, wrong_value::write_skew),
     (JourneyShape::TooMany, growth::repeated),
     (JourneyShape::TooMany, growth::not_received),
+    (JourneyShape::TooMany, wrong_value::outdated_read),
     (JourneyShape::TooMany, growth::not_deleted),
 ];
 

@@ -159,7 +159,9 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
             if trace.left(write.row).is_some_and(|last| has(last, found)) && !has(write.fact, promised))
     };
     let mut crossed = pairs(case).into_iter().filter(|(first, second)| {
-        first.row == second.row && is_last(second) && is_older(second, first) && !is_wrong(first)
+        // Changes by different code are no items of one sequence.
+        let are_items = sent(second).is_some() || trace.block_at(first.step) == trace.block_at(second.step);
+        first.row == second.row && are_items && is_last(second) && is_older(second, first) && !is_wrong(first)
     });
     crossed.find_map(|(first, second)| out_of_order(trace, second.step, first.step))
 }

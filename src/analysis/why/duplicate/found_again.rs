@@ -1,5 +1,6 @@
 //! Reasons why two passes found the same row, or followed the same change.
 
+use super::super::deciding::DecidingWrite;
 use super::super::incident::Incident;
 use super::super::reason::Reason;
 use super::super::trace_query::TableAccess;
@@ -72,12 +73,9 @@ impl<'s> Fork<'_, 's> {
         }
         let is_own = |id: &EventId| first.steps.contains(id) || trace.is_same_pass(*id, self.first);
         let asked = trace.columns_of_condition(looked, row);
-        let reopening = trace
-            .last_write(row, &asked, looked)
-            .filter(|write| write.is(Change::Update));
-        let updates = trace
-            .writes_of(row, &[], looked)
-            .filter(|write| write.is(Change::Update));
+        let is_update = |write: &DecidingWrite| write.is(Change::Update);
+        let reopening = trace.last_write(row, &asked, looked).filter(is_update);
+        let updates = trace.writes_of(row, &[], looked).filter(is_update);
         let is_same_poll = trace.block(first) == trace.block_at(again);
         let is_work = trace.row_taken(again).is_none_or(|(_, taken)| taken == row);
         match updates.filter_map(|write| write.event).find(is_own) {
@@ -124,19 +122,23 @@ impl<'s> Fork<'_, 's> {
             return say!(trace, [looked, lock] => why_lock_not_held(rival(by, holder), place(table), who(holder)));
         }
         let marks = trace.writes_of(row, &trace.columns_of_condition(looked, row), EventId::MAX);
-        let mark = marks
-            .filter_map(|write| write.event)
-            .filter(|id| *id > looked && first.steps.contains(id))
-            .last();
+        let marks = Vec::from_iter(
+            marks
+                .filter_map(|write| write.event)
+                .filter(|id| trace.took_effect_at(*id) > looked),
+        );
+        // Otherwise a read after the work would have led to the effect, too.
+        let is_race = !marks.is_empty() || self.is_guarded_by(looked, attempts.other);
+        let mark = marks.into_iter().rfind(|id| *id > looked && first.steps.contains(id));
         let mark = mark.or_else(|| first.first_step(|id| *id > looked && trace.changes_row(*id, row)));
-        let events = [looked, one];
         match (self.taken_over(attempts, looked), mark) {
             (Some((at, row)), _) => {
                 say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))
             }
             // A handler has its work from its message or call, whatever rows it reads.
             (_, None) if trace.is_in_handler(looked) && !first.has_step(|id| trace.changes_row(id, row)) => None,
-            (_, None) => say!(trace, events => why_found_at_work(rival(holder, by), place(table), who(by))),
+            _ if !is_race && first.end == PassOutcome::Done => self.not_marked(first, row, looked, attempts.other),
+            (_, None) => say!(trace, [looked, one] => why_found_at_work(rival(holder, by), place(table), who(by))),
             (_, Some(mark)) => Some(self.found_before_mark(looked, mark, row)?.and_shows(one)),
         }
     }
@@ -145,9 +147,8 @@ impl<'s> Fork<'_, 's> {
         let trace = self.trace;
         let reason =
             say!(trace, [looked] => why_found_before_mark(rival(mark, looked), place(row.relation), who(looked)))?;
-        let write = trace
-            .writes_of(row, &[], EventId::MAX)
-            .find(|write| write.event == Some(mark));
+        let mut writes = trace.writes_of(row, &[], EventId::MAX);
+        let write = writes.find(|write| write.event == Some(mark));
         Some(reason.and(write.and_then(|write| say!(trace, [mark] => why_written_later(write(&write))))))
     }
 

@@ -57,11 +57,9 @@ impl Fork<'_, '_> {
         checked.iter().find_map(
             |&(table, looked)| match recorded.iter().find(|(row, _)| row.relation == table) {
                 Some(&(row, written)) if written < looked => {
-                    (self.is_guarded_by_absence(looked) && trace.is_same_pass(trace.inserter(row)?, written))
-                        .then_some(())?;
-                    let miss = trace
-                        .miss(trace.lookup(looked)?, Some(row))
-                        .filter(|_| !trace.finds(looked, row));
+                    let is_guard = trace.found(looked).next().is_none() && self.is_guarded_by(looked, self.second);
+                    (is_guard && trace.is_same_pass(trace.inserter(row)?, written)).then_some(())?;
+                    let miss = trace.miss(trace.lookup(looked)?, Some(row));
                     let reason = say!(trace, [looked] => why_record_missed(place(table), who(looked)))?;
                     Some(reason.and(Some(trace.state_miss(miss)?)).showing(Sign::Leads))
                 }
@@ -81,15 +79,15 @@ impl Fork<'_, '_> {
         )
     }
 
-    /// True if a statement found no row, and a branch chose the second effect for that reason.
-    fn is_guarded_by_absence(&self, look: EventId) -> bool {
+    /// True if a branch asked for the result of a statement before it chose a step.
+    pub(super) fn is_guarded_by(&self, look: EventId, step: EventId) -> bool {
         let trace = self.trace;
-        let (Some(pass), Some(effect)) = (trace.pass_at(look), trace.history.step(self.second)) else {
+        let (Some(pass), Some(effect)) = (trace.pass_at(look), trace.history.step(step)) else {
             return false;
         };
         let is_own = |read: &BranchRead| matches!(read, BranchRead::Result(lookup) if lookup.event == Some(look));
         let mut guards = trace.branches(pass).filter(|branch| trace.guards(branch, effect.pc));
-        trace.found(look).next().is_none() && guards.any(|branch| branch.reads.iter().any(is_own))
+        guards.any(|branch| branch.reads.iter().any(is_own))
     }
 
     /// A branch compared the item with a variable in memory that its own block writes, and let it pass.
@@ -191,7 +189,7 @@ impl Fork<'_, '_> {
             let (table, access) = trace.touches(id)?;
             let (is_effect, schema) = (table == self.relation.source(), trace.program.table_schema(table)?);
             let asks = match access {
-                TableAccess::Reads => trace.rows(id) == Some(0) || !is_effect,
+                TableAccess::Reads => (trace.rows(id) == Some(0) || !is_effect) && self.is_guarded_by(id, self.second),
                 TableAccess::Inserts => !is_effect && schema.uniques.iter().any(|unique| self.is_chosen(table, unique)),
                 TableAccess::Changes => false,
             };

@@ -55,7 +55,7 @@ impl LostItem<'_, '_> {
             None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by))).filter(|_| is_unsent),
             // Leave this to `error_not_retried`, which is more specific.
             None if self.error_not_retried().is_some() => None,
-            None if is_taker => {
+            None if is_taker && trace.other_item(mark).is_none() => {
                 Some(say!(trace, [by] => why_closed_without_effect(write(&last)))?.and(self.left_out()))
             }
             None => None,
