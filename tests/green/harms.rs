@@ -34,6 +34,15 @@ fn a_change_that_does_harm_is_not_offered() {
         ("cursor-passes-late-commit", "perhaps-never"),
         ("two-paused-workers", "more-attempts"),
         ("buffer-flushed-by-timer", "raise-error"),
+        // The loser would keep its lock, or the claim would leave the lock.
+        ("claim-inside-advisory-lock", "check-claim"),
+        ("claim-inside-advisory-lock", "mark-after-sending"),
+        // The row would report a call that the relay has not made.
+        ("call-then-completed", "outbox"),
+        // A failure below `keep` does not end the pass.
+        ("error-in-heartbeat", "raise-error"),
+        // The promise would hold because its rows are gone.
+        ("limit-on-business-rows", "delete-processed"),
     ] {
         assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
     }
@@ -162,4 +171,23 @@ fn the_notes_of_a_run_say_no_more_than_it_shows() {
     }
     let (_, out) = command(&["trace"], &text("job-sent-in-transaction"));
     assert!(out.contains(": `fail`") && !out.contains("refused"), "{out}");
+}
+
+#[test]
+fn more_attempts_do_not_come_alone_if_they_repeat_work_without_a_fault() {
+    assert_eq!(
+        offers(&text("lease-ends-in-prefetch"))[0].edits,
+        ["more-attempts", "fetch-one"]
+    );
+}
+
+#[test]
+fn a_select_that_skips_locked_rows_only_gets_its_transaction() {
+    let first = &offers(&text("skip-locked-without-transaction"))[0];
+    assert_eq!(first.edits, ["lock-rows"]);
+    assert!(
+        first.text.contains("begin") && first.text.contains("for update skip locked"),
+        "{}",
+        first.text
+    );
 }

@@ -147,7 +147,13 @@ impl Candidate {
             read(&proposal.text).filter(|changed| changed.notes.len() <= original.run.scenario.notes.len())?;
         let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
         let changes_outcome = || !harm::keeps_outcome((&original.run.scenario.program, &original.end), &trace);
+        // Where something was missing, a further entry can be the cure, even if it looks like an earlier one.
+        let is_complete = !matches!(
+            original.undisturbed.kind(),
+            Some(FindingKind::Lost | FindingKind::WrongValue)
+        );
         if trace.ended == Ended::Bound
+            || is_complete && harm::adds_copies((&original.run.scenario.program, &original.end), &trace)
             || harm::misplaces_statement(&original.proposal.text, &proposal.text)
             || harm::swaps_calls((&original.run.scenario.program, &original.end), &trace)
             || original.undisturbed.is_healthy() && changes_outcome()

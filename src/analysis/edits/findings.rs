@@ -295,6 +295,8 @@ fn rank(offer: &Offer, program: &Program, is_choice_first: bool) -> usize {
         OfferKind::Repair if holds_locks => 2,
         OfferKind::Repair if offer.edits.iter().all(is_own) => 0,
         OfferKind::Repair => 1,
+        // The lock ends a race, which a weaker promise would only accept.
+        OfferKind::Step if offer.edits == ["lock-rows"] && offer.remaining.contains(&Caveat::HoldsWithoutCrash) => 4,
         OfferKind::Step if holds_locks || offer.setting.is_some() => 9,
         OfferKind::Step if offer.holds() => 3,
         OfferKind::Step => 4,

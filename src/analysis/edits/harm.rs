@@ -14,7 +14,30 @@ use std::collections::BTreeMap;
 
 /// True if the run of an edited text ends with the calls, messages and rows of the original. Bookkeeping may differ, columns and tables
 /// may be added, and so may entries where the edit has added a statement that makes them.
-pub(super) fn keeps_outcome((program, end): (&Program, &World), edited: &Trace) -> bool {
+pub(super) fn keeps_outcome(original: (&Program, &World), edited: &Trace) -> bool {
+    compare_ends(original, edited, |before, after, may_grow| {
+        before == after || may_grow && before.iter().all(|entry| after.contains(entry))
+    })
+}
+
+/// True if the run of an edited text ends with more copies of a call, message or row than the original.
+pub(super) fn adds_copies(original: (&Program, &World), edited: &Trace) -> bool {
+    let copies = |entries: &[Vec<Value>]| {
+        entries
+            .windows(2)
+            .filter(|two| two[0] == two[1] && !two[0].is_empty())
+            .count()
+    };
+    !compare_ends(original, edited, |before, after, _| copies(after) <= copies(before))
+}
+
+/// True if a test holds for the sorted entries of each relation at the end of both runs, without bookkeeping. Its last argument is true if
+/// the edit has added a statement that makes such entries.
+fn compare_ends(
+    (program, end): (&Program, &World),
+    edited: &Trace,
+    holds: impl Fn(&[Vec<Value>], &[Vec<Value>], bool) -> bool,
+) -> bool {
     let hidden = [program, &edited.program].map(|own| ValueFlow::of(own).bookkeeping(own));
     program.relations().all(|relation| {
         let name = program.relation_name(relation);
@@ -37,7 +60,7 @@ pub(super) fn keeps_outcome((program, end): (&Program, &World), edited: &Trace) 
         });
         let (before, after) = (projected(&before, &columns), projected(&after, &columns));
         let may_grow = writers(&edited.program, same) > writers(program, relation);
-        before == after || may_grow && before.iter().all(|entry| after.contains(entry)) || never_rests(edited, same)
+        holds(&before, &after, may_grow) || never_rests(edited, same)
     })
 }
 
@@ -144,6 +167,7 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
                 crosses_exit(lines, others)
                     || passes_request(lines, others)
                     || acknowledges_before_exit(lines, others)
+                    || relays_recorded_call(lines, others)
                     || leaves_transaction(lines, others)
                     || undoes_attempt(lines, others)
             })
@@ -155,6 +179,8 @@ struct Line {
     code: String,
     role: LineRole,
     is_send: bool,
+    is_call: bool,
+    is_update: bool,
     /// A write with a sub-select.
     reads: bool,
     is_in_transaction: bool,
@@ -166,6 +192,7 @@ enum LineRole {
     /// An update that counts a column which its block compares with a limit.
     Attempt,
     Acknowledgement,
+    /// A line that can end the pass, or that takes or releases an advisory lock.
     Exit,
 }
 
@@ -192,7 +219,7 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
     };
     let line = |block: &Block<'_>| {
         let role = match () {
-            () if ends_pass(block) => LineRole::Exit,
+            () if ends_pass(block) || block.words.iter().any(|word| word.text.contains("advisory_")) => LineRole::Exit,
             () if writes(block) && counted_columns(&block.words).into_iter().flatten().any(is_limited) => {
                 LineRole::Attempt
             }
@@ -205,6 +232,8 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
             code: outline.code(&block.words),
             role,
             is_send: sends(block),
+            is_call: does(block, &["call"]),
+            is_update: does(block, &["update"]),
             reads: writes(block) && block.words.has("select"),
             is_in_transaction: transaction_at(borders, block.line).is_some() && !does(block, &["call"]),
         })
@@ -251,6 +280,13 @@ fn acknowledges_before_exit(before: &[Line], after: &[Line]) -> bool {
     let count = |lines: &[Line], role| lines.iter().filter(|line| line.role == role).count();
     let is_moved = [LineRole::Acknowledgement, LineRole::Exit].map(|role| count(after, role) == count(before, role));
     is_moved == [true; 2] && exits(after) < exits(before)
+}
+
+/// True if a call has left its block, and an update came behind it. That update would report a call that is not made yet.
+fn relays_recorded_call(before: &[Line], after: &[Line]) -> bool {
+    let calls = |lines: &[Line]| lines.iter().filter(|line| line.is_call).count();
+    let mut later = before.iter().skip_while(|line| !line.is_call);
+    calls(after) < calls(before) && later.any(|line| line.is_update)
 }
 
 /// True if a count of attempts has got into a transaction. Each failure would roll it back, and its limit would never be reached.

@@ -2,6 +2,7 @@
 
 use super::editable::{Editable, free};
 use super::loops::{indented, replaced};
+use crate::analysis::edits::hazards::guards_call;
 use crate::analysis::edits::reading::{
     action, assignments, does, is_about, lines_of, mentions, name, sends, table, variable, writes,
 };
@@ -51,6 +52,12 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
     let work = later
         .iter()
         .rposition(|own| lines_of(own).any(|line| sends(line) || writes(line)))?;
+    // The pass that loses the claim must still release its lock and answer its message.
+    let releases =
+        |line: &Block<'_>| line.words.iter().any(|word| word.text.contains("advisory_unlock")) || does(line, &["ack"]);
+    if later[..=work].iter().flat_map(lines_of).any(releases) || guards_call(body.trigger, "insert", "delete") {
+        return None;
+    }
     let count = free("claimed", |name| {
         body.service.descendants().iter().any(|line| line.words.has(name))
     });

@@ -94,11 +94,11 @@ fn without_rule(editable: &Editable<'_>, queue: &Block<'_>, rule: &str, values: 
     Some(editable.removed(rules.get(found.start..found.end + values)?))
 }
 
-/// A processed row is deleted instead of marked. Only for a table whose size is promised: elsewhere it would remove evidence.
+/// A processed row is deleted instead of marked. Only for a poller, and a table whose whole size is promised: elsewhere it would remove evidence.
 pub fn delete_processed(editable: &Editable<'_>) -> Vec<String> {
     let is_limited = |table: &str| {
         editable.scenario.promises.iter().any(|promise| {
-            matches!(&promise.kind, PromiseKind::AtMost(_, set) if editable.scenario.program.short_relation_name(set.relation) == table)
+            matches!(&promise.kind, PromiseKind::AtMost(_, set) if set.filter.is_none() && editable.scenario.program.short_relation_name(set.relation) == table)
         })
     };
     let deleted = |trigger| {
@@ -110,7 +110,7 @@ pub fn delete_processed(editable: &Editable<'_>) -> Vec<String> {
         is_mark.then(|| (head.span(), format!("delete from {name}")))
     };
     let triggers = editable.declared("service").flat_map(|service| &service.children);
-    editable.each(triggers.filter_map(deleted))
+    editable.each(triggers.filter(|own| own.is("every")).filter_map(deleted))
 }
 
 /// The outside party deduplicates calls by the fields that identify the effect in a promise.

@@ -15,7 +15,21 @@ pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
             move |own: &&Block<'_>| own.is("every") && !has_memory || own.is("receive") && !has_entries(own);
         service.children.iter().filter(is_retried)
     });
-    let handlers = retried.flat_map(Block::descendants).filter(|own| swallows(own));
+    // A failure below `keep` ends only one round of it, and not the pass.
+    let lines = retried.flat_map(|trigger| {
+        let kept = Vec::from_iter(
+            trigger
+                .descendants()
+                .into_iter()
+                .filter(|own| own.is("keep"))
+                .flat_map(Block::descendants),
+        );
+        trigger
+            .descendants()
+            .into_iter()
+            .filter(move |own| kept.iter().all(|other| other.line != own.line))
+    });
+    let handlers = lines.filter(|own| swallows(own));
     editable.each(handlers.map(|handler| {
         let at = editable.lines(handler).start;
         editable.new_lines(at, at, "on refused, unreachable, timeout fail")

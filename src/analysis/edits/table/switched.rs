@@ -41,9 +41,9 @@ pub fn mark_before_sending(editable: &Editable<'_>) -> Vec<String> {
 
 /// The switch covers only rows that are changed later. `lock_any_read` covers other rows that a decision depends on.
 pub fn lock_rows(editable: &Editable<'_>) -> Vec<String> {
-    [
-        set_to(editable, SwitchKind::Locks, WAIT),
-        transactions::lock_any_read(editable),
-    ]
-    .concat()
+    let mut waiting = set_to(editable, SwitchKind::Locks, WAIT);
+    // A select that skips locked rows only lacks its transaction.
+    let skips = |text: &str| text.matches("skip locked").count();
+    waiting.retain(|text| skips(text) >= skips(editable.text));
+    [waiting, transactions::lock_any_read(editable)].concat()
 }

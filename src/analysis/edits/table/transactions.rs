@@ -39,7 +39,9 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
                 changes.push(editable.moved(&begin.lines, first.lines.start));
             }
         }
-        if has_several_sql(&body) && !records_call(&body) {
+        // A transaction that only makes a lock last is the edit "lock rows".
+        let has_lock = body.statements.iter().any(|own| own.request().has("for update"));
+        if has_several_sql(&body) && !records_call(&body) && !has_lock {
             changes.extend(enclosed(editable, &body).map(Vec::from));
         }
         changes.extend(claim_with_work(editable, &body));
@@ -78,11 +80,9 @@ pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
     // A lock protects nothing if the transaction ends with its select.
     for body in editable.bodies().into_iter().filter(has_several_sql) {
         for (_, read) in body.of_kind(StatementKind::Read) {
-            if !read.request().has("for update") {
-                let mut splices = vec![editable.appended(read.request(), " for update")];
-                splices.extend(enclosed(editable, &body).into_iter().flatten());
-                changes.push(splices);
-            }
+            let lock = (!read.request().has("for update")).then(|| editable.appended(read.request(), " for update"));
+            let splices = Vec::from_iter(lock.into_iter().chain(enclosed(editable, &body).into_iter().flatten()));
+            changes.extend(Some(splices).filter(|own| !own.is_empty()));
         }
     }
     editable.texts(changes)
