@@ -84,6 +84,7 @@ count-dead-letters = { $count ->
     [one] 1 Dead Letter von { $place }
    *[other] { $count } Dead Letters von { $place }
 }
+count-meeting = { $items } mit erfüllter Bedingung
 count-in-order = { $items } in der richtigen Reihenfolge
 count-not-in-order = { $items } in falscher Reihenfolge
 count-findings = { $count } { $kind ->

@@ -132,6 +132,7 @@ count-dead-letters = { $count ->
     [one] 1 dead letter of { $place }
    *[other] { $count } dead letters of { $place }
 }
+count-meeting = { $items } meeting the condition
 count-in-order = { $items } in order
 count-not-in-order = { $items }, not in order
 # Arguments: $count, $kind

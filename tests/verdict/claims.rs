@@ -135,7 +135,7 @@ fn inputs(service: &Service) -> Vec<Relation> {
     triggers.chain(statements).collect()
 }
 
-/// The services that touch a table or queue in which the item has been, or that take it from there.
+/// The services that touch a table or queue in which the item has been, that take it from there, or whose call made it.
 fn services_near(finding: &Finding, journeys: &Journeys, trace: &Trace) -> BTreeSet<String> {
     let program = &trace.program;
     let entry = journeys.entry_of(&finding.subject, trace);
@@ -158,6 +158,11 @@ fn services_near(finding: &Finding, journeys: &Journeys, trace: &Trace) -> BTree
         .filter(|hop| places.contains(&hop.entry.relation))
         .map(|hop| hop.event);
     let events = near.chain((0..trace.events.len() as u32).filter(|event| is_own(*event)));
+    let history = trace.history();
+    let call = |event| history.passes[history.pass_of(event)?].call;
+    let events = events
+        .flat_map(|event| [Some(event), call(event).filter(|_| is_own(event))])
+        .flatten();
     let services = events.filter_map(|event| program.service_of(trace.events[event as usize].instance?));
     services.chain(takers).map(|service| service.name.to_string()).collect()
 }

@@ -142,8 +142,13 @@ impl Assessment {
                     rows,
                     relation: relation @ Relation::Changes { .. },
                 },
-                _,
-            ) => number_in(program, rows, relation, language),
+                promise,
+            ) => match promise {
+                Some(PromiseKind::No(set) | PromiseKind::AtMost(_, set)) if set.filter.is_some() => {
+                    texts::count_meeting(language, &number_in(program, rows, relation, language))
+                }
+                _ => number_in(program, rows, relation, language),
+            },
             (PromiseCount::Left { rows, relation }, Some(PromiseKind::No(set) | PromiseKind::AtMost(_, set)))
                 if set.filter.is_some() =>
             {
