@@ -103,7 +103,7 @@ edit-cost = { $edit ->
     [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches. Was zurückgerollt wird, holt niemand nach, auch nicht den Vermerk über einen erfolgten Aufruf.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
     [commit-after-work] Nach einem Absturz geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
-    [mark-before-sending] Die Zeile meldet dann eine Anfrage, die fehlschlagen oder ganz ausbleiben kann.
+    [mark-before-sending] Die Arbeit gilt dann als erledigt, obwohl ihre Anfrage fehlschlagen oder ganz ausbleiben kann.
     [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf und verbraucht deren Versuche, sodass sie mit ihr aufgegeben werden können.
     [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.
     [renew-lease] Ein hängender Consumer behält seine Nachricht für immer.
@@ -113,6 +113,7 @@ edit-cost = { $edit ->
     [fetch-one] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
     [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf.
     [lock-rows] Andere Transaktionen warten auf diese Zeilen. Sperrt eine in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen.
+    [send-after-commit] Schlägt die Anfrage fehl oder kommt ihr ein Absturz zuvor, bleiben die Änderungen committet und zeigen nicht, dass sie fehlt.
     [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
     [outbox] Das Relay sendet später als das Original, und nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut.
    *[other] { "" }

@@ -103,7 +103,7 @@ edit-cost = { $edit ->
     [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.
     [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones, and a mark without a condition overwrites what changed during the request. Until the mark, other passes see the old row and can repeat or skip work for that reason.
     [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch. What it rolls back stays undone, even the record of a call that was made.
-    [mark-before-sending] The row then reports a request that may fail or never be sent.
+    [mark-before-sending] The work then counts as done, although its request may fail or never be sent.
     [park-row] A parked row waits until somebody resets its count.
     [stop-batch] A message that always fails holds up the later ones and uses up their attempts, so they can be given up with it.
     [group-by-key] A message that always fails holds up the later ones of its key.
@@ -115,6 +115,7 @@ edit-cost = { $edit ->
     [fetch-one] The consumer makes more requests, and its throughput falls.
     [one-handler] Throughput falls, and a slow message holds up the later ones.
     [lock-rows] Other transactions wait for these rows. One that locks rows in the opposite order can deadlock with this one, and one of them is then aborted.
+    [send-after-commit] If the request fails, or a crash comes before it, the changes stay committed and do not show that it is missing.
     [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
     [outbox] The relay sends later than the original, and after a crash or a failure it sends all requests of a row again.
    *[other] { "" }

@@ -43,6 +43,12 @@ fn a_change_that_does_harm_is_not_offered() {
         ("error-in-heartbeat", "raise-error"),
         // The promise would hold because its rows are gone.
         ("limit-on-business-rows", "delete-processed"),
+        // No other process changes the row, so only the new transaction would act.
+        ("lock-without-rival", "lock-rows"),
+        // The index would allow one row, whatever the limit is.
+        ("count-against-limit", "unique-index"),
+        // The success would be committed before its call.
+        ("succeeded-before-mail", "send-after-commit"),
     ] {
         assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
     }
@@ -190,4 +196,25 @@ fn a_select_that_skips_locked_rows_only_gets_its_transaction() {
         "{}",
         first.text
     );
+}
+
+#[test]
+fn an_outbox_is_in_the_database_of_the_write_before_its_request() {
+    let offer = with_edit(&text("work-in-second-database"), "outbox").expect("an outbox");
+    assert!(
+        offer.text.contains("begin on db") && offer.text.contains("service Relay on db"),
+        "{}",
+        offer.text
+    );
+}
+
+#[test]
+fn the_argument_of_an_input_is_no_setting() {
+    for offer in offers(&text("duration-as-argument")) {
+        assert!(
+            offer.text.contains("submit('a', 35s)") && offer.text.matches("10s)").count() == 2,
+            "{}",
+            offer.text
+        );
+    }
 }

@@ -12,7 +12,7 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 10] = [
+const HAZARDS: [Shape; 11] = [
     answers_without_value,
     locks_outside_transaction,
     commits_only_in_branches,
@@ -22,6 +22,7 @@ const HAZARDS: [Shape; 10] = [
     publishes_before_commit,
     publishes_before_state,
     unseen_locks,
+    locks_without_rival,
     errors_swallowed_in_transaction,
 ];
 
@@ -268,4 +269,28 @@ fn unseen_locks(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let deletes = inside("delete");
     let is_deleted = |(name, line): &(&str, u32)| deletes.iter().any(|(own, later)| own == name && later > line);
     inside("insert").into_iter().filter(is_deleted).count()
+}
+
+/// Locks of a poller on a table that no other process changes. If they help, it is by their transaction, which has other costs.
+fn locks_without_rival(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let has_several = |word: &Word<'_>| {
+        word.text
+            .strip_prefix('x')
+            .is_some_and(|count| count.parse::<u32>().is_ok_and(|own| own > 1))
+    };
+    let mut services = outline.declared("service");
+    let is_alone = services
+        .any(|own| own.children.iter().any(|child| child.line == trigger.line) && !own.words.iter().any(has_several));
+    let has_rival = |name: &str| {
+        let others = triggers(outline).filter(|own| own.line != trigger.line);
+        others
+            .flat_map(Block::descendants)
+            .any(|line| writes(line) && is_about(action(line), name))
+    };
+    let locks = trigger
+        .descendants()
+        .into_iter()
+        .filter(|line| does(line, &["select"]) && line.words.has("for update"));
+    let lone = locks.filter(|line| table(action(line)).is_some_and(|name| !has_rival(name)));
+    lone.count() * usize::from(is_alone && trigger.is("every"))
 }

@@ -35,11 +35,10 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
             .iter()
             .flat_map(|input| input.descendants())
             .any(|own| own.line == line),
-        // An interval in the row of an input is data.
-        _ => inputs
-            .iter()
-            .flat_map(|input| input.descendants())
-            .any(|own| own.line == line && own.words.has("insert into")),
+        // A duration in the row or the arguments of an input is data.
+        _ => inputs.iter().flat_map(|input| input.descendants()).any(|own| {
+            own.line == line && (own.words.has("insert into") || !own.words.has("now") && !own.words.has("within"))
+        }),
     };
     let mut faults = scenario.faults.iter().map(|line| line.fault.kind());
     let has_loss = faults.any(|kind| matches!(kind, FaultKind::LoseRequest | FaultKind::LoseReply));

@@ -79,7 +79,10 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
                 .iter()
                 .any(|own| line.words.has(own))
     };
-    if blocks.iter().any(expects_several) {
+    // So does a count, unless it only asks whether there is a row.
+    let has = |words: &[&str]| blocks.iter().any(|line| words.iter().any(|own| line.words.has(own)));
+    let is_limit = has(&["count ("]) && !has(&["= 0", "> 0", "< 1", ">= 1"]);
+    if is_limit || blocks.iter().any(expects_several) {
         return None;
     }
     let is_handled = request.has("on conflict") || insert.handlers.iter().any(|on| on.words.has("duplicate"));
