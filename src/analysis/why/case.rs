@@ -56,7 +56,9 @@ impl<'a, 's> Case<'a, 's> {
     /// True if the finding disappears without the instruction of this write. `None` if that run cannot be tried.
     pub fn needs(&self, write: &DecidingWrite) -> Option<bool> {
         let findings = self.counterfactuals.findings_without(write.instance, write.pc)?;
-        let stays = |other| is_same(other, self.finding) || self.is_other_value(other);
+        // A run in which the work is not done at all proves nothing about its repetition.
+        let is_undone = |own: &Finding| (self.finding.kind, own.kind) == (FindingKind::Duplicate, FindingKind::Lost);
+        let stays = |other| is_same(other, self.finding) || self.is_other_value(other) || is_undone(other);
         Some(!findings.iter().any(stays))
     }
 

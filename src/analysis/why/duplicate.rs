@@ -186,7 +186,9 @@ impl<'a, 's> Fork<'a, 's> {
         if let Some(gave_up) = pass.first_step(is_unanswered) {
             return say!(trace, [gave_up, one, other] => why_gave_up_waiting(noun(one), who(one)));
         }
-        match trace.failures(pass).find(|own| (one..other).contains(&own.event)) {
+        // A failed acknowledgement brings its message back in another pass.
+        let mut failures = trace.failures(pass).filter(|own| !trace.is_ack(own.event));
+        match failures.find(|own| (one..other).contains(&own.event)) {
             Some(failure) if let Some(reason) = trace.repeated_by_client(failure) => Some(reason.and_shows(other)),
             Some(failure) => Some(self.again_after(failure, other)?.and_shows(other)),
             None if trace.is_same_step(one, other)

@@ -13,11 +13,6 @@ use crate::base::texts::{self, Language};
 use crate::base::value::{Row, Value};
 use crate::model::program::Relation;
 
-/// A note in each language.
-fn note(trace: &TraceQuery<'_>, relation: Relation, text: impl Fn(Language, &str) -> String) -> Sentences {
-    Language::ALL.map(|language| text(language, &describe::relation(trace.program, relation, language)))
-}
-
 /// The symptoms of a finding.
 pub(super) fn symptoms(case: &Case<'_, '_>) -> Vec<Sentences> {
     let (trace, finding) = (case.trace, case.finding);
@@ -46,11 +41,11 @@ fn row_symptom(trace: &TraceQuery<'_>, entry: Entry, needs_change: bool) -> Opti
     });
     let columns = Vec::from_iter(changed.map(|(name, value)| format!("{name} = {}", quoted(value)))).join(", ");
     let key = quoted(&trace.key(entry)?);
-    let text = |own, place: &str| match columns.is_empty() {
-        true => texts::sign_has(own, &key, &place),
-        false => texts::sign_has_with(own, &columns, &key, &place),
+    let text = |own| match describe::relation(trace.program, entry.relation, own) {
+        place if columns.is_empty() => texts::sign_has(own, &key, &place),
+        place => texts::sign_has_with(own, &columns, &key, &place),
     };
-    (!needs_change || !columns.is_empty()).then(|| note(trace, entry.relation, text))
+    (!needs_change || !columns.is_empty()).then(|| Language::ALL.map(text))
 }
 
 fn about_held(trace: &TraceQuery<'_>, finding: &Finding, held: &Leftover) -> Option<Sentences> {
@@ -58,9 +53,8 @@ fn about_held(trace: &TraceQuery<'_>, finding: &Finding, held: &Leftover) -> Opt
         Relation::Table { .. } => row_symptom(trace, trace.journeys.entry_of(&held.subject, trace.trace)?, true),
         Relation::Queue(queue) if held.deliveries > 0 => {
             let queued = trace.evidence.messages(queue);
-            let head = queued
-                .iter()
-                .find(|own| finding.messages.contains(&(queue, own.identity)))?;
+            let mut all = queued.iter();
+            let head = all.find(|own| finding.messages.contains(&(queue, own.identity)))?;
             // If the queue holds messages back, only those wait for this one.
             let kept_back = queued.iter().any(|message| message.held_back);
             let behind = queued.iter().filter(|message| {

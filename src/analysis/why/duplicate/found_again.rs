@@ -8,6 +8,7 @@ use super::{Fork, TwoAttempts};
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::engine::simulation::{Pass, PassOutcome};
+use crate::model::program::conditions::reads_behind;
 use crate::model::program::{Relation, Request};
 use crate::model::sql::Statement;
 
@@ -41,6 +42,7 @@ impl<'s> Fork<'_, 's> {
         }
         // The process may also have ended after the pass, before the position was stored.
         let end = interruption.or_else(|| Some(trace.incident(trace.process_end(first.instance, one, other)?)));
+        let is_record = |id| trace.changed(id).any(|row| row.relation != self.relation);
         let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
         match (end, trace.block(second)?.position_table(trace.program), shared) {
             (Some(end), Some(position), _) => say!(trace, [end.event] =>
@@ -50,7 +52,7 @@ impl<'s> Fork<'_, 's> {
                     why_mark_rolled_back(clause(end), step(mark), again(other), who(other))),
                 None => self.again_after(end, other),
             },
-            (Some(end), ..) if trace.writes_memory(first) || is_same_change => {
+            (Some(end), ..) if is_same_change || trace.writes_memory(first) && !first.has_step(is_record) => {
                 say!(trace, [end.event] => why_position_forgotten(clause(end), again(other), who(other)))
             }
             // An update that the work does not depend on is no search for work.
@@ -109,6 +111,7 @@ impl<'s> Fork<'_, 's> {
         match marks.filter(|mark| trace.took_effect_at(*mark) > looked).last() {
             Some(mark) if !trace.is_same_pass(mark, looked) => self.found_before_mark(looked, mark, row),
             Some(_) => say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again))),
+            None if reads_behind(trace.statement(looked)?, table) => None,
             None if trace.block(first) != trace.block_at(looked) || trace.ids_from(0).any(is_mark) => None,
             None => say!(trace, [looked] => why_never_marked(place(table), again(again), who(again))),
         }

@@ -101,10 +101,7 @@ impl LostItem<'_, '_> {
         }
         // In a partition, the next acknowledgement counts for this message, too.
         let is_failed = matches!(pass.end, PassOutcome::Failed(_));
-        if let Some(passed) = message
-            .filter(|_| !is_failed)
-            .and_then(|message| self.offset_passed(message))
-        {
+        if !is_failed && let Some(passed) = message.and_then(|own| self.offset_passed(own)) {
             return Some(passed);
         }
         // Not lost here: the queue redelivers or gives up the message, or the next poll finds the row.
@@ -155,12 +152,8 @@ impl LostItem<'_, '_> {
             } => Some((id, queue)),
             _ => None,
         })?;
-        let step = self
-            .trace
-            .event(id)?
-            .cause
-            .filter(|_| case.holds_without_filter(queue))?;
-        Some(self.dropped(step, queue)?.and_shows(id))
+        let reason = self.dropped(self.trace.event(id)?.cause?, queue)?;
+        case.holds_without_filter(queue).then(|| reason.and_shows(id))
     }
 
     /// Says that a queue knew the id or the content of a message.
@@ -232,13 +225,11 @@ impl LostItem<'_, '_> {
 
     /// True if the pass committed the cause before an event, in a transaction of its own.
     fn is_cause_committed(&self, pass: &Pass, before: EventId) -> bool {
-        let is_row = self
+        let row = self
             .cause()
-            .is_some_and(|cause| matches!(cause.relation, Relation::Table { .. }));
-        is_row
-            && self
-                .made()
-                .is_some_and(|made| made < before && pass.steps.contains(&made))
+            .filter(|own| matches!(own.relation, Relation::Table { .. }));
+        let made = row.and_then(|own| own.made);
+        made.is_some_and(|made| made < before && pass.steps.contains(&made))
     }
 
     /// A later step that treated an asynchronous message as sent: an acknowledgement, a deletion, a mark or a stored position.

@@ -58,11 +58,7 @@ impl<'s> LostItem<'_, 's> {
     /// False for a step that writes to a relation that already contains the item.
     fn is_new_place(&self, request: &Request) -> bool {
         let written = self.trace.program.written_by(request);
-        !self
-            .journey
-            .entries
-            .iter()
-            .any(|entry| written.contains(&entry.relation))
+        !self.journey.entries.iter().any(|own| written.contains(&own.relation))
     }
 
     /// The rows of the item that no step has forwarded, the last one first.
@@ -92,10 +88,9 @@ impl<'s> LostItem<'_, 's> {
         let (trace, last) = (self.trace, self.journey.passes.last()?);
         let (service, declared, _) = trace.program.process(last.instance)?;
         let since = last.last_event().filter(|_| !declared.memory.is_empty())?;
-        trace
-            .process_end(last.instance, since, EventId::MAX)
-            .is_none()
-            .then_some(())?;
+        if trace.process_end(last.instance, since, EventId::MAX).is_some() {
+            return None;
+        }
         let blocks = TriggerBlock::all(trace.program).filter(|block| block.service == service);
         let mut pollers = blocks.filter(|block| block.polls(trace.program));
         pollers.find_map(|block| {

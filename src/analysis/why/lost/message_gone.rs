@@ -98,7 +98,8 @@ impl LostItem<'_, '_> {
     pub(super) fn offset_passed(&self, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
         let attempt = trace.attempts(message).next_back();
-        let attempt = attempt.filter(|_| trace.is_partitioned(message.0))?;
+        let is_own_ack = |id| self.is_effective_ack(id) && trace.handled(id) == Some(message);
+        let attempt = attempt.filter(|own| trace.is_partitioned(message.0) && !own.has_step(is_own_ack))?;
         let began = attempt.began_by?;
         let (ack, _) = trace.since(began).find(|(id, _)| {
             let is_later = trace

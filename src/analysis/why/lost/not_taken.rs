@@ -139,7 +139,7 @@ impl<'s> LostItem<'_, 's> {
         Some(reason.and(trace.state(trace.end_after(&write))))
     }
 
-    /// No step after the last write of the item, and no other block, leads from there to the effect.
+    /// No step beside the insert of the item or after its last update, and no other block, leads from there to the effect.
     pub fn no_route(&self) -> Option<Reason> {
         let trace = self.trace;
         let last = *self.journey.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
@@ -152,7 +152,10 @@ impl<'s> LostItem<'_, 's> {
         // A handler can return the row to a service that has a route.
         let is_handler = |block: TriggerBlock| matches!(block.kind(trace.program), TriggerKind::Handle { .. });
         let is_served = others.any(|block| is_handler(block) && block.inputs(trace.program).contains(&last.relation));
-        let mut later = writing_block.steps(trace.program).filter(|(other, ..)| *other > pc);
+        let is_new = trace.inserter(last) == Some(by);
+        let mut later = writing_block
+            .steps(trace.program)
+            .filter(|(other, ..)| *other > pc || is_new && *other < pc);
         let leads_on = last.relation == self.effect.source() || later.any(|(.., step)| self.routes.leads_on(step));
         let is_once = !writing_block.polls(trace.program) && !self.was_in_memory(by);
         (is_once && !is_served && !leads_on && !self.journey.entries.iter().any(is_taken)).then_some(())?;

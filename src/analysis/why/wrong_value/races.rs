@@ -98,7 +98,10 @@ pub(in super::super) fn outdated_read(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, own) = (case.trace, case.journey.events.iter().copied());
     let effects = own.filter(|id| trace.changed(*id).next().is_some() || !trace.facts_of(*id).is_empty());
     let acts = effects.chain(writing_steps(case)).rev().take(COMPARED_MAX);
-    let Race { read, act, by, row } = races(trace, acts.collect())
-        .find(|race| trace.reads(race.read, race.row.relation) && race.by < trace.took_effect_at(race.act))?;
+    let Race { read, act, by, row } = races(trace, acts.collect()).find(|race| {
+        let sees = |id| id > trace.took_effect_at(race.by) && trace.is_same_step(id, race.read);
+        let is_unseen = trace.reads(race.read, race.row.relation) && !trace.before(race.act).any(sees);
+        is_unseen && race.by < trace.took_effect_at(race.act)
+    })?;
     say!(trace, [read, by, act] => why_outdated_read(rival(by, act), place(row.relation), step(act), who(act)))
 }

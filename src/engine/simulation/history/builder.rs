@@ -224,7 +224,9 @@ impl HistoryBuilder<'_> {
         if let Some(pass) = task.last_event.and_then(|last| self.history.pass_of(last)) {
             let pass = &mut self.history.passes[pass];
             // A task without an event of its own has the last event of its caller or of the pass beside it.
-            if pass.instance == task.instance && pass.is_kept == task.parent.is_some() {
+            let is_own = pass.instance == task.instance && pass.is_kept == task.parent.is_some();
+            // A process that was asked to stop exits in the turn in which its last pass fails.
+            if is_own && !matches!(pass.end, PassOutcome::Failed(_)) {
                 pass.end = end;
             }
         }
