@@ -94,7 +94,7 @@ edit-cost = { $edit ->
     [perhaps-never] A call that fails can be lost without a crash, too.
     [inbox] Another message with the same id is skipped, too.
     [acknowledge-last] After a crash the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
-    [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. Other processes see none of the rows before the commit, and a process that hangs keeps them locked.
+    [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. Other processes see none of the rows before the commit, so they can act on old ones or miss work. A process that hangs keeps the rows locked.
     [deduplication] Another message with the same id is dropped, too.
     [no-deduplication] A message that is sent again now arrives twice.
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.

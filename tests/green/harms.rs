@@ -49,6 +49,10 @@ fn a_change_that_does_harm_is_not_offered() {
         ("count-against-limit", "unique-index"),
         // The success would be committed before its call.
         ("succeeded-before-mail", "send-after-commit"),
+        // Each later request for that order would be dropped.
+        ("order-id-as-argument", "inbox"),
+        // A refused entry raises no error.
+        ("error-in-entries", "raise-error"),
     ] {
         assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
     }

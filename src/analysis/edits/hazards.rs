@@ -17,7 +17,7 @@ const HAZARDS: [Shape; 11] = [
     locks_outside_transaction,
     commits_only_in_branches,
     counts_beside_transaction,
-    amounts_as_ids,
+    fields_that_are_no_ids,
     uncommitted_branches,
     publishes_before_commit,
     publishes_before_state,
@@ -102,8 +102,8 @@ fn counts_beside_transaction(outline: &Outline<'_>, trigger: &Block<'_>) -> usiz
     trigger.descendants().into_iter().filter(is_beside).count()
 }
 
-/// Inboxes that store a field which is added or subtracted. Two different messages often have the same amount.
-fn amounts_as_ids(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+/// Inboxes that store an amount, or the argument by which a handler finds its row. Different requests often have the same one.
+fn fields_that_are_no_ids(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let lines = trigger.descendants();
     let is_term = |field: &str| {
         let has_term = |line: &&Block<'_>| {
@@ -118,8 +118,16 @@ fn amounts_as_ids(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
         };
         lines.iter().any(has_term)
     };
+    let names_row = |field: &str| {
+        let mut conditions = lines
+            .iter()
+            .filter(|line| does(line, &["update"]))
+            .filter_map(|line| action(line).behind("where"));
+        trigger.is("handle") && conditions.any(|own| own.has(&format!(": {field}")))
+    };
     let is_it = |line: &&&Block<'_>| {
-        stored_field(&outline.code(&line.words)).is_some_and(|field| !is_message_id(field) && is_term(field))
+        stored_field(&outline.code(&line.words))
+            .is_some_and(|field| !is_message_id(field) && is_term(field) || names_row(field))
     };
     lines.iter().filter(is_it).count()
 }

@@ -2,7 +2,7 @@
 
 use crate::analysis::bound::{NumberKind, all_numbers};
 use crate::analysis::translated::Translated;
-use crate::language::outline::{Outline, Words};
+use crate::language::outline::{Block, Outline, Words};
 use crate::model::program::{FaultKind, Scenario};
 
 /// Limit of numbers that are varied. The most relevant ones are taken.
@@ -51,6 +51,15 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
         let may_cure = |value: &i64| match number.kind {
             // Under a fault, another interval only moves a poll out of its way.
             NumberKind::Every => scenario.faults.is_empty() && Some(*value) < number.value,
+            // A retention that the text states ends messages which the product's default leaves in their queue.
+            NumberKind::Retention
+                if !outline
+                    .declared("broker")
+                    .flat_map(Block::descendants)
+                    .any(|own| own.words.has("expires")) =>
+            {
+                false
+            }
             NumberKind::Lease | NumberKind::Age | NumberKind::Retention | NumberKind::Dedupe => {
                 number.value.is_some_and(|own| *value > own)
             }

@@ -13,7 +13,9 @@ pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
         let has_memory = service.children.iter().any(|own| own.is("memory"));
         let is_retried =
             move |own: &&Block<'_>| own.is("every") && !has_memory || own.is("receive") && !has_entries(own);
-        service.children.iter().filter(is_retried)
+        // A refused entry of a request raises no error.
+        let is_whole = |own: &&Block<'_>| !own.descendants().iter().any(|line| line.words.has("for each"));
+        service.children.iter().filter(is_retried).filter(is_whole)
     });
     // A failure below `keep` ends only one round of it, and not the pass.
     let lines = retried.flat_map(|trigger| {
