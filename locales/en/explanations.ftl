@@ -360,7 +360,7 @@ why-poll-fails = Each poll of { $who } fails at { $step } ({ $error }).
 # Arguments: $cause, $step
 why-fails-after-error = { $cause }, and that aborted the transaction. After that, { $step } fails each time.
 # Arguments: $count, $step, $who
-why-finds-nothing = { $who } finds no row with { $step } and ends the attempt. It failed { $count ->
+why-finds-nothing = { $who } finds no row with { $step }, and the attempt fails. It found none { $count ->
     [one] once
    *[other] { $count } times
 }.

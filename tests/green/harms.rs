@@ -222,3 +222,14 @@ fn the_argument_of_an_input_is_no_setting() {
         );
     }
 }
+
+#[test]
+fn a_time_limit_is_not_made_shorter() {
+    for offer in offers(&fixture("../public-reports/267")) {
+        assert!(
+            offer.text.contains("within 60s") || offer.text.contains("within 1min"),
+            "{}",
+            offer.text
+        );
+    }
+}

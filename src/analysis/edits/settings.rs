@@ -64,7 +64,9 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
                 number.value.is_some_and(|own| *value > own)
             }
             // No wait brings back what is lost. A longer one only lets a lease or another timer end first.
-            NumberKind::Within if has_loss && Some(*value) > number.value => false,
+            NumberKind::Within if has_loss => false,
+            // A shorter one ends work that is slow and sound.
+            NumberKind::Within if number.value.is_some_and(|own| *value < own) => false,
             // A time limit behind the end of the run only hides what follows it.
             NumberKind::Within => scenario.program.until.is_none_or(|until| *value < until),
             kind => !kind.is_count() || Some(*value) > number.value,

@@ -58,7 +58,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("Nothing failed in this run", |s| !s.ends(has_failed)),
     (") NUMBER times.", fails_so_often),
     (" NUMBER times, and", fails_so_often),
-    ("It failed NUMBER times", |s| {
+    ("It found none NUMBER times", |s| {
         Some(s.steps().filter(|step| *step.2 == Outcome::Rows(0)).count()) >= s.number
     }),
     (", again and again.", |s| {
