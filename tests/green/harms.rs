@@ -203,13 +203,22 @@ fn a_select_that_skips_locked_rows_only_gets_its_transaction() {
 }
 
 #[test]
-fn an_outbox_is_in_the_database_of_the_write_before_its_request() {
-    let offer = with_edit(&text("work-in-second-database"), "outbox").expect("an outbox");
-    assert!(
-        offer.text.contains("begin on db") && offer.text.contains("service Relay on db"),
-        "{}",
-        offer.text
+fn an_outbox_is_in_the_database_of_the_work() {
+    let original = text("work-in-second-database");
+    let publish = "    publish process";
+    let with_cleanup = replaced(
+        &original,
+        publish,
+        &format!("    delete from objects where path = 'old'\n{publish}"),
     );
+    for text in [original, with_cleanup] {
+        let offer = with_edit(&text, "outbox").expect("an outbox");
+        assert!(
+            offer.text.contains("begin on db") && offer.text.contains("service Relay on db"),
+            "{}",
+            offer.text
+        );
+    }
 }
 
 #[test]

@@ -16,7 +16,7 @@ const EDITS_MAX: usize = 4;
 /// Puts a number behind all named edits.
 const SETTING_SIZE: usize = 1_000;
 
-/// Edits that move the same statement. One would undo the other, and the sentence of the offer would be false.
+/// Edits that move the same statement or commit. One would undo the other, and the sentence of the offer would be false.
 const OPPOSITES: [&[&str]; 3] = [
     &["one-transaction", "send-after-commit"],
     &["mark-after-sending", "mark-before-sending", "send-after-commit"],
