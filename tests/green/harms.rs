@@ -234,11 +234,21 @@ fn the_argument_of_an_input_is_no_setting() {
 
 #[test]
 fn a_time_limit_is_not_made_shorter() {
-    for offer in offers(&fixture("../public-reports/267")) {
+    let all = offers(&fixture("../public-reports/267"));
+    assert!(!all.is_empty());
+    for offer in all {
         assert!(
             offer.text.contains("within 60s") || offer.text.contains("within 1min"),
             "{}",
             offer.text
         );
     }
+}
+
+#[test]
+fn a_count_of_changes_says_that_it_is_filtered() {
+    let text = "scenario T\ndatabase d\n  table t (id int)\nservice A on d\n  at 0s insert into t (id) values (1)\n\
+        promise no d.t.changes where change = 'delete'";
+    let (_, said) = command(&["run"], text);
+    assert!(said.contains("0 changes of t meeting the condition"), "{said}");
 }

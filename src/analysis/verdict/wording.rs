@@ -136,22 +136,23 @@ impl Assessment {
             return String::new();
         };
         let program = &scenario.program;
-        let text = match (*count, scenario.promises.get(promise).map(|promise| &promise.kind)) {
-            (
-                PromiseCount::Left {
-                    rows,
-                    relation: relation @ Relation::Changes { .. },
-                },
-                promise,
-            ) => match promise {
-                Some(PromiseKind::No(set) | PromiseKind::AtMost(_, set)) if set.filter.is_some() => {
-                    texts::count_meeting(language, &number_in(program, rows, relation, language))
+        let is_filtered = matches!(
+            scenario.promises.get(promise).map(|promise| &promise.kind),
+            Some(PromiseKind::No(set) | PromiseKind::AtMost(_, set)) if set.filter.is_some()
+        );
+        let text = match *count {
+            PromiseCount::Left {
+                rows,
+                relation: relation @ Relation::Changes { .. },
+            } => {
+                let changes = number_in(program, rows, relation, language);
+                if is_filtered {
+                    texts::count_meeting(language, &changes)
+                } else {
+                    changes
                 }
-                _ => number_in(program, rows, relation, language),
-            },
-            (PromiseCount::Left { rows, relation }, Some(PromiseKind::No(set) | PromiseKind::AtMost(_, set)))
-                if set.filter.is_some() =>
-            {
+            }
+            PromiseCount::Left { rows, relation } if is_filtered => {
                 texts::count_left_where(language, &rows, &describe::relation(program, relation, language))
             }
             _ => count.text(program, language),

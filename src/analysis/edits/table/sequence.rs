@@ -8,16 +8,12 @@ use std::ops::Range;
 /// Lines, and the place where they go.
 type Move = (Range<usize>, usize);
 
-/// One text for each move that `moves` finds for a statement of this kind, given its index.
-fn moving(
-    editable: &Editable<'_>,
-    kind: StatementKind,
-    moves: impl Fn(&Body<'_>, usize, &Statement<'_>) -> Vec<Move>,
-) -> Vec<String> {
+/// One text for each move that `moves` finds for a request, given its index.
+fn moving(editable: &Editable<'_>, moves: impl Fn(&Body<'_>, usize, &Statement<'_>) -> Vec<Move>) -> Vec<String> {
     let mut all = Vec::new();
     for body in editable.bodies() {
         all.extend(
-            body.of_kind(kind)
+            body.of_kind(StatementKind::Send)
                 .flat_map(|(at, statement)| moves(&body, at, statement)),
         );
     }
@@ -27,7 +23,7 @@ fn moving(
 
 /// Marks a row as done after the message is sent, or sends before the transaction that marks it.
 pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
-    moving(editable, StatementKind::Send, |body, at, send| {
+    moving(editable, |body, at, send| {
         // Where nothing runs the block again, a write is the cause of the request, and not its mark.
         if body.trigger.is("at") || body.trigger.is("handle") && !is_called_again(editable, body.service, body.trigger)
         {
@@ -55,7 +51,7 @@ pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
 
 /// Sends a message after the commit.
 pub fn send_after_commit(editable: &Editable<'_>) -> Vec<String> {
-    moving(editable, StatementKind::Send, |body, at, send| {
+    moving(editable, |body, at, send| {
         // After the commit of its mark, a poller would never try the request again.
         let mut writes = body.of_kind(StatementKind::Write);
         if body.trigger.is("every") && writes.any(|(_, write)| is_mark(write)) {

@@ -71,8 +71,9 @@ impl LostItem<'_, '_> {
 
     /// True if the transaction of a publish has stored its message.
     fn is_stored(&self, step: EventId) -> bool {
+        let queues = self.trace.written_by(step);
         // A partial commit stores the message in only some queues.
-        let is_own = |queue| self.trace.written_by(step).contains(&queue) && self.routes.has(queue);
+        let is_own = |queue| queues.contains(&queue) && self.routes.has(queue);
         let mut later = self.trace.pass(step).into_iter().filter(|id| *id > step);
         later.any(|id| {
             let mut facts = self.trace.facts_of(id).into_iter();
