@@ -8,7 +8,7 @@ problem-field-of-batch = `{ $batch }` ist ein Batch, also eine Liste von Nachric
 ## Sätze des Players
 
 process-handler = { $who } (Handler { $number })
-step-entry = { $step } (Eintrag { $number })
+step-entry = { $step } (Eintrag { $number } in diesem Lauf)
 story-entry-of-request = Das ist Eintrag { $number } von { $count } in einer Anfrage.
 story-message-of-batch = Das ist Nachricht { $number } von { $count } in einem Batch.
 story-side-by-side = Ihr Handler läuft parallel zu dem einer früheren Nachricht.

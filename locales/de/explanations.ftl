@@ -199,7 +199,7 @@ why-overtaken-in-pause = { $who } war mit dem früheren Eintrag angehalten, wäh
 why-skipped-locked = { $who } übersprang die Zeilen in { $place }, die { $other } gesperrt hatte, und verarbeitete spätere zuerst.
 why-retried-later = Der frühere Eintrag kam erst später wieder dran, und inzwischen wurden die folgenden verarbeitet. { $cause }.
 why-arrived-later = Die Anfrage von { $who } kam { $duration } zu spät an, deshalb war der spätere Eintrag zuerst da.
-why-sent-later = { $who } sendete den früheren Eintrag nach dem späteren.
+why-sent-later = { $who } führte { $step } für den früheren Eintrag erst nach dem späteren Eintrag aus.
 why-next-meanwhile = Inzwischen wurden die nächsten verarbeitet.
 why-sent-with-delay = { $who } schickte das frühere Element mit { $duration } Verzögerung, deshalb kam das spätere zuerst.
 why-read-in-other-order = Die Anweisung von { $who } liefert die Zeilen von { $place } in anderer Reihenfolge: das spätere Element zuerst.
@@ -213,7 +213,7 @@ why-outdated-read = { $who } las { $place }, bevor { $other } dort eine Änderun
 why-changed-too-early = { $who } führte { $step } aus, bevor die Zeile in { $place } festgeschrieben war, deshalb änderte es nichts.
 why-changed-before-state = { $who } führte { $step } aus, bevor { $other } die Zeile in { $place } dafür vorbereitet hatte, und änderte deshalb nichts.
 # Übrig geblieben.
-why-fails-often = { $cause }, { $count }-mal.
+why-fails-often = { $cause }, { $count }-mal für denselben Eintrag.
 why-keeps-failing = { $cause }, immer wieder.
 why-poll-fails = Jede Abfrage von { $who } scheitert beim { $step } ({ $error }).
 why-fails-after-error = { $cause }, und damit war die Transaktion abgebrochen. Danach gibt es beim { $step } jedes Mal einen Fehler.

@@ -91,7 +91,7 @@ edit-cost = { $edit ->
     [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen.
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
     [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen.
-    [acknowledge-last] Nach einem Absturz kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt. Eine Nachricht, die immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann die späteren aufhalten.
+    [acknowledge-last] Nach einem Absturz oder Fehler kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt. Eine Nachricht, die immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann die späteren aufhalten.
     [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler. Andere Prozesse sehen die Zeilen erst nach dem Commit und können deshalb mit alten Zeilen arbeiten oder Arbeit übersehen. Ein hängender Prozess hält die Zeilen gesperrt.
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
@@ -102,7 +102,7 @@ edit-cost = { $edit ->
     [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet. Eine Zeile, die immer fehlschlägt, kann die späteren aufhalten, und eine Markierung ohne Bedingung überschreibt, was sich während der Anfrage geändert hat. Bis zur Markierung sehen andere Durchläufe die alte Zeile und können deshalb Arbeit wiederholen oder auslassen.
     [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches. Was zurückgerollt wird, holt niemand nach, auch nicht den Vermerk über einen erfolgten Aufruf.
     [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
-    [commit-after-work] Nach einem Absturz geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
+    [commit-after-work] Nach einem Absturz oder Fehler geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
     [mark-before-sending] Die Arbeit gilt dann als erledigt, obwohl ihre Anfrage fehlschlagen oder ganz ausbleiben kann.
     [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf und verbraucht deren Versuche, sodass sie mit ihr aufgegeben werden können.
     [group-by-key] Eine Nachricht, die immer fehlschlägt, hält die späteren mit ihrem Schlüssel auf.

@@ -12,7 +12,7 @@ problem-field-of-batch = `{ $batch }` is a batch: a list of messages. Write `for
 # Arguments: $number, $who
 process-handler = { $who } (handler { $number })
 # Arguments: $number, $step
-step-entry = { $step } (entry { $number })
+step-entry = { $step } (entry { $number } in this run)
 # Arguments: $count, $number
 story-entry-of-request = It is entry { $number } of { $count } in one request.
 # Arguments: $count, $number

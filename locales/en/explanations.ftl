@@ -327,7 +327,8 @@ why-skipped-locked = { $who } skipped the rows in { $place } that { $other } had
 why-retried-later = The earlier item was tried again later, and the next items were processed in the meantime. { $cause }.
 # Arguments: $duration, $who
 why-arrived-later = The request of { $who } arrived { $duration } late, so the later item came first.
-why-sent-later = { $who } sent the earlier item after the later one.
+# Arguments: $step, $who
+why-sent-later = { $who } ran { $step } for the earlier item only after the later item.
 why-next-meanwhile = The next items were processed in the meantime.
 # Arguments: $duration, $who
 why-sent-with-delay = { $who } sent the earlier item with a delay of { $duration }, so the later one came first.
@@ -353,7 +354,7 @@ why-changed-too-early = { $who } ran { $step } before the row in { $place } was 
 why-changed-before-state = { $who } ran { $step } before { $other } had prepared the row in { $place } for it, so it changed nothing.
 # Left over.
 # Arguments: $cause, $count
-why-fails-often = { $cause } { $count } times.
+why-fails-often = { $cause } { $count } times for the same item.
 why-keeps-failing = { $cause }, again and again.
 # Arguments: $error, $step, $who
 why-poll-fails = Each poll of { $who } fails at { $step } ({ $error }).

@@ -93,7 +93,7 @@ edit-cost = { $edit ->
     [idempotency-key] Another call with the same key is dropped, too.
     [perhaps-never] A call that fails can be lost without a crash, too.
     [inbox] Another message with the same id is skipped, too.
-    [acknowledge-last] After a crash the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
+    [acknowledge-last] After a crash or a failure the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
     [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. Other processes see none of the rows before the commit, so they can act on old ones or miss work. A process that hangs keeps the rows locked.
     [deduplication] Another message with the same id is dropped, too.
     [no-deduplication] A message that is sent again now arrives twice.
@@ -107,7 +107,7 @@ edit-cost = { $edit ->
     [park-row] A parked row waits until somebody resets its count.
     [stop-batch] A message that always fails holds up the later ones and uses up their attempts, so they can be given up with it.
     [group-by-key] A message that always fails holds up the later ones of its key.
-    [commit-after-work] After a crash, unguarded work is done twice. A message that always fails can hold up its partition.
+    [commit-after-work] After a crash or a failure, unguarded work is done twice. A message that always fails can hold up its partition.
     [renew-lease] A consumer that hangs keeps its message for ever.
     [delete-processed] The table no longer shows what was processed.
     [start-at-beginning] A new group processes all old messages of the topic.

@@ -15,6 +15,7 @@ mod chain;
 mod flow;
 mod hops;
 mod naming;
+mod write_only;
 mod writes;
 
 use crate::analysis::describe::LeaseWord;
@@ -86,6 +87,7 @@ pub struct Journeys {
     labels: BTreeMap<Entry, String>,
     is_cut: bool,
     lease_word: LeaseWord,
+    write_only: Vec<Relation>,
 }
 
 impl Journeys {
@@ -93,6 +95,7 @@ impl Journeys {
     pub fn of(scenario: &Scenario, trace: &Trace) -> Journeys {
         Journeys {
             lease_word: LeaseWord::of(scenario),
+            write_only: write_only::tables(scenario),
             ..Journeys::with_promises(&scenario.promises, trace)
         }
     }
@@ -110,6 +113,7 @@ impl Journeys {
             hops: Vec::new(),
             labels: BTreeMap::new(),
             lease_word: LeaseWord::KEYWORD,
+            write_only: Vec::new(),
         };
         journeys.find_items(promises, trace);
         naming::tell_apart(&journeys.program, &mut journeys.items);
@@ -122,6 +126,11 @@ impl Journeys {
     /// The scenario's word for a lease: "visibility timeout".
     pub(crate) fn lease_word(&self, language: Language) -> &'static str {
         self.lease_word.text(language)
+    }
+
+    /// False for a table that no promise names and that the services only write, such as an audit log.
+    pub(crate) fn matters(&self, relation: Relation) -> bool {
+        !self.write_only.contains(&relation)
     }
 
     /// By [`ItemId`].

@@ -4,11 +4,11 @@
 //!
 //! The cause is read off the journey of the finding's item (`finding_journey`): where it ends, forks, crosses another or rests. `deciding` finds
 //! the read that made a process act there as it did, and the last write of what it read. `table` ranks the reasons. A reason is given
-//! only if it passes three checks:
+//! only if it passes two checks:
 //! 1. each fault that it names is in a smallest set of faults that gives this finding (`counterfactual`);
-//! 2. each service that it names is on the journey, should by the program have taken the item next, or made the deciding write;
-//! 3. if the finding needs a fault, the reason names a fault, or its passes differ from those of the run without faults.
+//! 2. if the finding needs a fault, the reason names a fault, or its passes differ from those of the run without faults.
 //!
+//! No reason sees a table that the scenario only writes (`Journeys::matters`), and a read counts only if its result was used.
 //! If none passes, the explanation says so and shows the last step of the item. Reasons must not depend on a scenario's names.
 
 #[macro_use]

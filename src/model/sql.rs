@@ -79,6 +79,12 @@ pub struct DatabaseSchema {
 }
 
 impl TableSchema {
+    /// True for a unique key that has no serial number.
+    pub(crate) fn is_chosen(&self, key: &Unique) -> bool {
+        let is_serial = |column: &u16| self.columns[usize::from(*column)].default == Default::Serial;
+        !key.columns.iter().any(is_serial)
+    }
+
     /// A column by its name; an exact name precedes one that differs in capitals only.
     pub fn column(&self, name: &str) -> Option<u16> {
         let exact = self.names.iter().position(|n| &**n == name);

@@ -148,6 +148,6 @@ promise one b.q for each d.outbox matching effect.id = cause.id
         trace
             .events
             .iter()
-            .any(|event| told(event).contains("publish-q (entry 2)"))
+            .any(|event| told(event).contains("publish-q (entry 2 in this run)"))
     );
 }

@@ -90,7 +90,7 @@ fn a_result_says_what_its_run_shows() {
             "PayoutWorker set state = 'failed'",
             "still meets",
         ),
-        ("poll-always-rolled-back", " times.", "did it again"),
+        ("poll-always-rolled-back", " times for the same item.", "did it again"),
         (
             "webhook-before-order",
             "Hook ran the select from orders before",

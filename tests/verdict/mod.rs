@@ -6,6 +6,7 @@ mod deciding;
 mod excuses;
 mod facts;
 mod gaps;
+mod incidental;
 mod incidents;
 mod kinds;
 mod near_causes;

@@ -176,9 +176,11 @@ impl Offer {
     /// The assumptions, everything that still fails, the known costs of its edits, and the doubts; one sentence each. They belong to the offer wherever it is shown.
     pub fn caveats(&self, language: Language) -> Vec<String> {
         let assumptions = self.assumptions.iter().map(|assumption| assumption.sentence(language));
+        // An outbox keeps the request that a send after the commit could lose.
         let costs = self
             .edits
             .iter()
+            .filter(|edit| **edit != "send-after-commit" || !self.edits.contains(&"outbox"))
             .map(|edit| texts::edit_cost(language, edit).to_string());
         assumptions
             .chain(self.remaining.iter().map(|caveat| caveat.sentence(language)))

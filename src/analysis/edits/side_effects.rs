@@ -4,6 +4,7 @@ use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Name};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
+use crate::model::expression::ErrorClass;
 use crate::model::program::routes::{TriggerBlock, is_begun_before};
 use crate::model::program::{Party, Program, Request, Service};
 use crate::model::sql::Statement;
@@ -28,7 +29,8 @@ impl SlowLock {
 pub(super) struct SideEffects {
     /// Outside parties that are called while a transaction is open.
     pub spanned: Vec<Name>,
-    /// A pass ends without an error, and without `commit` or `rollback` for the rows that it has changed.
+    /// A pass ends without an error, and without `commit` or `rollback` for the rows that it has changed. Or it goes on in a
+    /// transaction that an error has aborted.
     pub drops_changes: bool,
     pub slow_lock: Option<SlowLock>,
 }
@@ -79,6 +81,9 @@ impl SideEffects {
             }
             match request {
                 Some(Request::Sql { statement, .. }) => match (statement.main(), outcome) {
+                    (_, StepOutcome::Failed(failure)) if failure.class == ErrorClass::Aborted => {
+                        self.drops_changes = true
+                    }
                     (Statement::Begin(_), _) => has_changed = Some(false),
                     (Statement::Commit | Statement::Rollback | Statement::PrepareTransaction(_), _) => {
                         has_changed = None

@@ -64,7 +64,7 @@ impl<'a> TraceQuery<'a> {
     /// The facts that an event committed.
     pub fn facts_of(&self, id: EventId) -> Vec<(Entry, &'a Fact)> {
         let mut found = Vec::new();
-        for relation in self.program.relations() {
+        for relation in self.program.relations().filter(|own| self.journeys.matters(*own)) {
             let log = self.evidence.facts(relation);
             let first = log.partition_point(|fact| fact.stamp == INITIAL || fact.stamp.event < id);
             let later = (first..).map_while(|at| log.get(at));
@@ -84,13 +84,18 @@ impl<'a> TraceQuery<'a> {
         let found = step.into_iter().flat_map(|step| &step.found);
         let found = found.map(|&(relation, identity)| Entry { relation, identity });
         let read = read.map(|hop| hop.entry).filter(move |_| is_replied);
-        read.chain(found.filter(move |_| !is_replied))
+        self.that_matter(read.chain(found.filter(move |_| !is_replied)))
     }
 
     /// The rows that a statement changed, also without a commit.
     pub fn changed(&self, id: EventId) -> impl Iterator<Item = Entry> + use<'a> {
         let changed = self.history.step(id).into_iter().flat_map(|step| &step.changed);
-        changed.map(changed_entry)
+        self.that_matter(changed.map(changed_entry))
+    }
+
+    fn that_matter<I: Iterator<Item = Entry>>(&self, rows: I) -> impl Iterator<Item = Entry> + use<'a, I> {
+        let journeys = self.journeys;
+        rows.filter(|row| journeys.matters(row.relation))
     }
 
     pub fn finds(&self, id: EventId, row: Entry) -> bool {
@@ -187,7 +192,8 @@ impl<'a> TraceQuery<'a> {
     /// The pass of a step came to its end with the transaction still open.
     pub fn never_committed(&self, step: EventId) -> Option<Reason> {
         let pass = self.pass_at(step).filter(|pass| pass.end == PassOutcome::Done)?;
-        let ends = |id| self.broker_action(id).is_some() || self.statement(id).is_some() && self.touches(id).is_none();
+        let is_border = |own: &Request| own.sql().is_some() && TableAccess::of(own).is_none();
+        let ends = |id| self.broker_action(id).is_some() || self.request(id).is_some_and(is_border);
         let is_open = !pass.has_step(|id| id > step && ends(id));
         say!(self, [step] => why_never_committed(step(step), who(step))).filter(|_| is_open)
     }

@@ -40,6 +40,17 @@ struct TwoAttempts<'s> {
     other: EventId,
 }
 
+impl<'s> TwoAttempts<'s> {
+    fn of((first, one): (&'s Pass, EventId), (second, other): (&'s Pass, EventId)) -> TwoAttempts<'s> {
+        TwoAttempts {
+            first,
+            second,
+            one,
+            other,
+        }
+    }
+}
+
 impl<'a, 's> Fork<'a, 's> {
     pub fn of(case: &'a Case<'a, 's>) -> Option<Fork<'a, 's>> {
         let FindingDetails::Pairing { effects, .. } = &case.finding.details else {

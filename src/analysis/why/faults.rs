@@ -124,7 +124,7 @@ impl TraceQuery<'_> {
         let needed = blame.smallest();
         let lead = match self.state_faults(needed) {
             Some(faults) if is_wrong_anyway => faults.and(say!(self, [] => why_other_value_without_faults())),
-            Some(faults) => faults.and(say!(self, [] => why_not_without())),
+            Some(faults) => faults.and(say!(self, [] => why_not_without()).filter(|_| blame.sets.len() == 1)),
             None => say!(self, [] => why_unknown())
                 .unwrap_or_default()
                 .showing(Sign::Unknown),
@@ -160,6 +160,8 @@ impl TraceQuery<'_> {
             }
             None if others == 0 => None,
             None if needed.is_empty() => say!(self, [] => why_also_without_faults()),
+            // Equal faults share a sentence, so the reader could not count the others.
+            None if needed.len() > 1 => None,
             None => say!(self, [] => why_others_play_no_part(plain(others))),
         }
     }

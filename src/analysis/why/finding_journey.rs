@@ -1,14 +1,13 @@
-//! The journey of one finding: the events, passes and entries of its items, and the services that an explanation may name.
+//! The journey of one finding: the events, passes and entries of its items.
 
 use super::trace_query::{MessageRef, TraceQuery, entry};
 use crate::analysis::journey::{Entry, HopKind, ItemId};
 use crate::analysis::verdict::{Finding, FindingDetails, Subject};
 use crate::base::fact::EventId;
 use crate::base::sorting::Inserting;
-use crate::base::value::Row;
-use crate::engine::simulation::{Pass, UnmetCondition};
-use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{InstanceId, Relation, Request};
+use crate::base::value::{Row, Value};
+use crate::engine::simulation::Pass;
+use crate::model::program::{InstanceId, Relation};
 use std::collections::BTreeSet;
 
 /// Enough for a chain over several services with a few attempts each. Beyond that, only the first and last passes are kept.
@@ -33,6 +32,10 @@ impl TraceQuery<'_> {
         entry.map_or(&[], |entry| self.journeys.of_entry_at(entry, subject.made))
     }
 
+    pub fn is_key_of(&self, item: ItemId, value: &Value) -> bool {
+        self.journeys.items()[item.0].key.split(", ").next() == Some(&value.to_string())
+    }
+
     /// The item of an event, if it has a single one, of the kind of the subject and with another key.
     pub fn other_item(&self, id: EventId) -> Option<ItemId> {
         let &[item] = self.journeys.of_event(id) else {
@@ -52,7 +55,7 @@ impl TraceQuery<'_> {
             .filter_map(|own| self.journeys.row(own, Some(id)))
             .chain(sent)
             .flat_map(Row::values);
-        let has_key = values.any(|value| all[item.0].key.split(", ").next() == Some(&value.to_string()));
+        let has_key = values.any(|value| self.is_key_of(item, value));
         (is_other && (has_key || self.items_of(self.pass(id).into_iter()) == [item])).then_some(item)
     }
 }
@@ -193,54 +196,5 @@ impl<'a, 's> FindingJourney<'a, 's> {
             .chain(facts.iter().take(SHOWN_MAX))
             .copied()
             .inserted()
-    }
-
-    /// The services on the journey, those that should take its entries or calls, and those that wrote a row which it ran into.
-    pub fn services(&self) -> BTreeSet<u16> {
-        let (trace, program) = (self.trace, self.trace.program);
-        let steps = || self.steps_backwards().map(|(_, step)| step);
-        let mut crossed: BTreeSet<Entry> = steps().flat_map(|step| trace.found(step)).inserted();
-        let last_steps = self.passes.iter().filter_map(|pass| pass.steps.last());
-        let mut events: Vec<EventId> = last_steps.flat_map(|step| trace.upstream(*step)).collect();
-        for row in self.rows().take(PASSES_MAX) {
-            crossed.extend(self.rows_in_the_way(row));
-        }
-        let writes = |id: &EventId| trace.changed(*id).any(|row| crossed.contains(&row));
-        events.extend(trace.ids_from(0).filter(writes));
-        events.extend(&self.events);
-        let instances = events.into_iter().filter_map(|id| trace.who(id));
-        let instances = instances.chain(self.passes.iter().map(|pass| pass.instance));
-        let mut services: BTreeSet<u16> = instances.filter_map(|id| Some(program.process(id)?.0)).inserted();
-        let takes = |block: &TriggerBlock| {
-            let inputs = block.inputs(program);
-            self.entries.iter().any(|entry| inputs.contains(&entry.relation))
-        };
-        services.extend(TriggerBlock::all(program).filter(takes).map(|block| block.service));
-        services.extend(steps().filter_map(|step| match trace.request(step)? {
-            Request::CallService { service, .. } => Some(*service),
-            _ => None,
-        }));
-        services
-    }
-
-    /// The rows that decide whether a statement takes this one: those of its sub-selects and joins.
-    fn rows_in_the_way(&self, row: Entry) -> Vec<Entry> {
-        let Relation::Table { database, .. } = row.relation else {
-            return Vec::new();
-        };
-        let mut rows = Vec::new();
-        for condition in self.trace.statements_on(row).into_iter().flat_map(|used| used.unmet) {
-            let (table, identities) = match condition {
-                UnmetCondition::RowsInTheWay(table, identities) => (table, identities),
-                UnmetCondition::NoRows(table) => {
-                    let last = self.trace.facts(Relation::Table { database, table }).last();
-                    (table, Vec::from_iter(last.map(|fact| fact.identity)))
-                }
-                UnmetCondition::Columns(_) => continue,
-            };
-            let relation = Relation::Table { database, table };
-            rows.extend(identities.into_iter().map(|identity| Entry { relation, identity }));
-        }
-        rows
     }
 }

@@ -32,18 +32,20 @@ impl TraceQuery<'_> {
     /// The statement by which the pass of a step found the row of its item, and that row.
     pub fn row_taken(&self, step: EventId) -> Option<(EventId, Entry)> {
         let (items, pass) = (self.journeys.of_event(step), self.history.pass_of(step));
-        let earlier = self.before(step);
-        let hops = earlier.flat_map(|id| self.journeys.hops_of(id));
+        let sources = self.journeys.sources_of(step);
+        let hops = self.before(step).flat_map(|id| self.journeys.hops_of(id));
         let mut rows = hops.filter(|hop| {
             let is_row = matches!(hop.entry.relation, Relation::Table { .. }) && hop.kind != HopKind::Refused;
-            is_row && self.is_of(hop.entry, items)
+            // A poller's row has no item if each of its messages gets a new id.
+            is_row
+                && (self.is_of(hop.entry, items)
+                    || self.is_poll(step) && !sources.is_empty() && sources.iter().all(|own| *own == hop.entry))
         });
         let is_foreign = |row: Entry| match self.versions(row).next() {
             Some(first) => first.stamp == INITIAL || self.history.pass_of(first.stamp.event) != pass,
             None => false,
         };
         // If an item has several rows, prefer the row of the current loop round.
-        let sources = self.journeys.sources_of(step);
         let in_round = rows
             .clone()
             .find(|hop| sources.contains(&hop.entry) && is_foreign(hop.entry));

@@ -227,6 +227,7 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
 fn finished(trace: &TraceQuery<'_>, end: Incident) -> Option<Reason> {
     let pass = trace.pass_at(end.pass?)?;
     let is_over = pass.end == PassOutcome::ProcessEnded(end.event) && trace.is_finished(pass);
+    let is_over = is_over && !pass.has_step(|id| id > end.event && !trace.is_ack(id));
     say!(trace, [] => survived_finished(who(pass.instance))).filter(|_| is_over)
 }
 

@@ -115,7 +115,7 @@ fn step_clause(words: &ReasonWords<'_, '_>, id: EventId, outcome: &StepOutcome) 
         StepOutcome::RequestLost { .. } => texts::why_request_lost(language, &step, &who),
         StepOutcome::ReplyLost { .. } => texts::why_reply_lost(language, &step, &who),
         StepOutcome::Failed(failure) => {
-            let end = trace.end_of_callee(id).map(|end| words.aside(|| words.clause(end)));
+            let end = trace.end_of_callee(id).map(|end| words.clause(end));
             let error = end.unwrap_or_else(|| describe::failure(failure, language));
             texts::why_step_failed(language, &error, &step, &who)
         }

@@ -7,7 +7,7 @@ use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::EventId;
-use crate::base::value::Millis;
+use crate::base::value::{Millis, Value};
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::EventKind;
 use crate::model::program::{Fault, Relation, Request};
@@ -216,7 +216,9 @@ impl Crossing<'_, '_> {
         let (trace, (waiting, other)) = (self.trace, self.slow.message.zip(self.fast.message)?);
         let (queue, events) = (Relation::Queue(waiting.0), [self.fast.began_by?, self.slow.began_by?]);
         let is_done_before = |pass: &Pass| pass.instance == self.fast.instance && pass.began_by < self.fast.began_by;
+        let key = |message| trace.message(message)?.1.get("key").filter(|key| **key != Value::Null);
         match waiting.0 == other.0 {
+            _ if std::ptr::eq(self.slow, self.fast) => None,
             true if self.slow.instance != self.fast.instance && trace.attempts(waiting).any(is_done_before) => {
                 say!(trace, events => why_earlier_once_more(who(self.early), who(self.late)))
             }
@@ -224,7 +226,7 @@ impl Crossing<'_, '_> {
                 say!(trace, events => why_fetched_in_advance(who(self.early), who(self.late)))
             }
             true => say!(trace, events => why_other_partition(place(queue), who(self.early)))
-                .filter(|_| trace.is_partitioned(other.0)),
+                .filter(|_| trace.is_partitioned(other.0) && (key(waiting).is_none() || key(waiting) != key(other))),
             false => {
                 say!(trace, events => why_other_queue(place(Relation::Queue(other.0)), place(queue), who(self.early)))
             }
@@ -235,6 +237,6 @@ impl Crossing<'_, '_> {
     fn sent_later(&self) -> Option<Reason> {
         let (trace, late) = (self.trace, self.late);
         let is_source = trace.handed_by(late).is_none() || std::ptr::eq(self.slow, self.fast);
-        say!(trace, [late, self.early] => why_sent_later(who(late))).filter(|_| is_source)
+        say!(trace, [late, self.early] => why_sent_later(step(late), who(late))).filter(|_| is_source)
     }
 }

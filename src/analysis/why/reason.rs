@@ -1,6 +1,6 @@
-//! A reason: its sentences, the events that show it, and the services and incidents that it names.
+//! A reason: its sentences, the events that show it, and the incidents that it names.
 //!
-//! All names enter a sentence through [`ReasonWords`], which records them. So the checks see exactly the names that the reader sees.
+//! All incidents enter a sentence through [`ReasonWords`], which records them. So the checks see exactly those that the reader sees.
 
 use super::trace_query::TraceQuery;
 use crate::analysis::describe::{self, StepWords};
@@ -32,7 +32,6 @@ pub(super) struct Reason {
     pub sentences: Sentences,
     /// The decisive one first.
     pub events: Vec<EventId>,
-    pub instances: Vec<InstanceId>,
     /// Crashes, failed steps, pauses and outages.
     pub incidents: Vec<EventId>,
     pub signs: Vec<Sign>,
@@ -87,7 +86,6 @@ impl Reason {
             }
         }
         self.events.extend(next.events);
-        self.instances.extend(next.instances);
         self.incidents.extend(next.incidents);
         self.signs.extend(next.signs);
         self.names_interrupted_step |= next.names_interrupted_step;
@@ -187,7 +185,6 @@ impl ReasonWords<'_, '_> {
 
     pub fn who(&self, actor: impl Actor) -> String {
         let (instance, _) = actor.resolve(self.trace);
-        self.named.borrow_mut().instances.extend(instance);
         self.needed(instance.map(|instance| self.trace.program.instance_name(instance)))
     }
 
@@ -197,11 +194,6 @@ impl ReasonWords<'_, '_> {
             true => texts::why_other_pass(self.language, &self.who(actor)),
             false => self.who(actor),
         }
-    }
-
-    /// Names the writer of an entry that the item collided with.
-    pub fn writer(&self, event: EventId) -> String {
-        self.aside(|| self.who(event))
     }
 
     /// Adds the item that these words are about, if there is one.
@@ -246,14 +238,6 @@ impl ReasonWords<'_, '_> {
         self.needed(is_repeated.then(|| self.step(step)))
     }
 
-    /// Words about a service that may be outside the journey, such as a called one. It is exempt from that check.
-    pub fn aside(&self, words: impl FnOnce() -> String) -> String {
-        let count = self.named.borrow().instances.len();
-        let words = words();
-        self.named.borrow_mut().instances.truncate(count);
-        words
-    }
-
     pub fn note_incident(&self, incident: EventId) {
         self.named.borrow_mut().incidents.push(incident);
     }
@@ -266,13 +250,12 @@ impl ReasonWords<'_, '_> {
     /// The sentences of another reason.
     pub fn reason(&self, reason: &Reason) -> String {
         let mut named = self.named.borrow_mut();
-        named.instances.extend(&reason.instances);
         named.incidents.extend(&reason.incidents);
         named.names_interrupted_step |= reason.names_interrupted_step;
         self.quote(reason)
     }
 
-    /// The sentences of a reason from another run. Its names were checked there and are not recorded.
+    /// The sentences of a reason from another run. Its incidents were checked there and are not recorded.
     pub fn quote(&self, reason: &Reason) -> String {
         reason.sentences[self.language as usize].clone()
     }

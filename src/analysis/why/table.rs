@@ -124,19 +124,14 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::TooMany, growth::not_deleted),
 ];
 
-/// The reasons that fit and name only services of the journey, the best first.
+/// The reasons that fit, the best first.
 pub(super) fn reasons<'a>(case: &'a Case<'_, '_>) -> impl Iterator<Item = Reason> + 'a {
-    let (shape, services) = (shape(case), case.journey.services());
+    let shape = shape(case);
     let rules = TABLE.iter().filter(move |(rule_shape, _)| *rule_shape == shape);
     let is_surplus = matches!(shape, JourneyShape::Forks | JourneyShape::Unfounded);
     let aborted = is_surplus.then(|| client::read_aborted(case)).flatten();
     let found = rules.filter_map(|(_, rule)| rule(case));
-    found
-        .map(move |reason| reason.and(aborted.clone()))
-        .filter(move |reason| {
-            let mut named = reason.instances.iter().filter_map(|id| case.trace.program.process(*id));
-            named.all(|(service, ..)| services.contains(&service))
-        })
+    found.map(move |reason| reason.and(aborted.clone()))
 }
 
 fn shape(case: &Case<'_, '_>) -> JourneyShape {

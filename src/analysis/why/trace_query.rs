@@ -218,16 +218,16 @@ impl<'a> TraceQuery<'a> {
 
     /// True for a step that takes an item as done: an acknowledgement, an update or a deletion.
     pub fn is_closing(&self, id: EventId) -> bool {
-        self.is_ack(id) || matches!(self.statement(id), Some(Statement::Update(_) | Statement::Delete(_)))
+        self.is_ack(id) || self.access(id) == Some(TableAccess::Changes)
     }
 
     pub fn access(&self, id: EventId) -> Option<TableAccess> {
         Some(self.touches(id)?.1)
     }
 
-    /// The table of a step's statement.
+    /// The table of a step's statement. As in `found`, `changed` and `facts_of`, a table that cannot matter is left out.
     pub fn touches(&self, id: EventId) -> Option<(Relation, TableAccess)> {
-        TableAccess::of(self.request(id)?)
+        TableAccess::of(self.request(id)?).filter(|(table, _)| self.journeys.matters(*table))
     }
 
     pub fn reads(&self, id: EventId, table: Relation) -> bool {

@@ -109,6 +109,13 @@ impl TriggerBlock {
         columns
     }
 
+    pub(crate) fn followed_table(self, program: &Program) -> Option<Relation> {
+        match *self.kind(program) {
+            TriggerKind::Follow { database, table, .. } => Some(Relation::Table { database, table }),
+            _ => None,
+        }
+    }
+
     /// The table in which a follower stores its position.
     pub(crate) fn position_table(self, program: &Program) -> Option<Relation> {
         match *self.kind(program) {
@@ -128,8 +135,7 @@ impl TriggerBlock {
     pub fn inputs(self, program: &Program) -> Vec<Relation> {
         let mut inputs = match *self.kind(program) {
             TriggerKind::Receive { queue, .. } => vec![Relation::Queue(queue)],
-            TriggerKind::Follow { database, table, .. } => vec![Relation::Table { database, table }],
-            _ => Vec::new(),
+            _ => Vec::from_iter(self.followed_table(program)),
         };
         for (.., request) in self.steps(program) {
             match *request {

@@ -268,8 +268,16 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("earlier item still waited in", |s| {
         s.passes().filter(|pass| pass.message.is_some()).count() > 1
     }),
-    ("WHO sent the earlier item after the later one", |s| {
-        s.written().next().is_some()
+    ("WHO ran STEP for the earlier item only after the later item", |s| {
+        s.steps().any(|(id, ..)| {
+            Stated {
+                step: None,
+                item: None,
+                ..s.anyone()
+            }
+            .steps()
+            .any(|(other, ..)| other < id)
+        })
     }),
     ("WHO sent the earlier item with a delay", |s| {
         s.steps()

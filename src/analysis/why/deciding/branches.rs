@@ -4,7 +4,7 @@ use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
 use super::writes::DecidingWrite;
 use crate::analysis::journey::{Entry, ItemId};
-use crate::base::fact::{Change, EventId};
+use crate::base::fact::EventId;
 use crate::engine::simulation::{Branch, BranchRead, Lookup, MemoryContent, Pass};
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::{TriggerBlock, leads_to};
@@ -38,6 +38,30 @@ impl<'a> TraceQuery<'a> {
     /// True if only the side that was taken leads to an instruction.
     pub fn guards(&self, branch: &Branch, wanted: Pc) -> bool {
         self.sides_towards(branch, wanted) == (true, false)
+    }
+
+    /// The branches that asked for the result of a step, or handled its error.
+    pub fn branches_on(&self, look: EventId) -> impl Iterator<Item = &'a Branch> + use<'a> {
+        let branches = self.trace.decisions().of_pass(self.history.pass_of(look));
+        branches.filter(move |branch| branch.reads.iter().any(|read| is_result(read, look)))
+    }
+
+    /// True if a branch asked for the result of a statement before it chose a step.
+    pub fn is_guarded_by(&self, look: EventId, step: EventId) -> bool {
+        let step = self.history.step(step);
+        step.is_some_and(|step| self.branches_on(look).any(|branch| self.guards(branch, step.pc)))
+    }
+
+    /// True if a branch or a step has used the result of a statement, at the latest for the step `until`.
+    pub fn is_used(&self, look: EventId, until: EventId) -> bool {
+        let uses = |step| {
+            let parameters = self.lookup(step).map(|own| self.trace.decisions().parameters(own));
+            let mut reads = parameters.into_iter().flatten().flatten();
+            let sources = self.journeys.sources_of(step);
+            reads.any(|read| is_result(read, look)) || self.found(look).any(|row| sources.contains(&row))
+        };
+        let is_asked = self.branches_on(look).any(|branch| branch.execution.events <= until);
+        is_asked || self.up_to(until).any(|step| step > look && uses(step))
     }
 
     /// True if no other step can follow this one, except after an error.
@@ -75,7 +99,12 @@ impl<'a> TraceQuery<'a> {
     /// The place of the first step that a branch left out and that would have written or sent something.
     pub fn work_left_out(&self, branch: &Branch) -> Option<Pc> {
         let mut steps = self.block_of_branch(branch)?.steps(self.program);
-        let is_work = |request| !self.program.written_by(request).is_empty();
+        let is_work = |request| {
+            self.program
+                .written_by(request)
+                .into_iter()
+                .any(|own| self.journeys.matters(own))
+        };
         let (pc, ..) = steps.find(|(pc, _, request)| is_work(request) && self.leaves_out(branch, *pc))?;
         Some(pc)
     }
@@ -99,11 +128,11 @@ impl<'a> TraceQuery<'a> {
         let Instruction::Step { step, .. } = *self.instruction(instance, wanted)? else {
             return None;
         };
-        // The one row of an aggregate is no row of the table.
+        // The one row of an aggregate is no row of the table, and an offset hides rows that match.
         let counts = |read: &BranchRead| {
             let BranchRead::Result(lookup) = read else { return false };
             let sql = self.step_at(*lookup).and_then(|(_, request)| request.sql());
-            matches!(sql, Some((_, Statement::Select(select))) if select.items.aggregates)
+            matches!(sql, Some((_, Statement::Select(select))) if select.items.aggregates || select.offset.is_some())
         };
         let has_aggregate = branch.reads.iter().any(counts);
         let reads = branch.reads.iter().filter(|_| !has_aggregate);
@@ -173,11 +202,10 @@ impl<'a> TraceQuery<'a> {
         let columns = block.columns_asked(self.program, branch.execution.pc, row.relation);
         // With several columns, or several rows and none of these items, the trace does not show which value decided.
         (columns.is_empty() || columns.len() == 1 && (of_item.is_some() || found.len() == 1)).then_some(())?;
-        // If the branch only asks whether there is a row, the update that made it meet the condition decided.
-        let asked = read.event.filter(|_| columns.is_empty());
-        let update = asked.and_then(|look| self.last_write(row, &self.columns_of_condition(look, row), before));
-        let update = update.filter(|own| own.is(Change::Update));
-        let write = update.or_else(|| self.last_write(row, &columns, before));
+        let write = match columns[..] {
+            [] => self.write_of_state(row, read.event.unwrap_or(before)),
+            _ => self.last_write(row, &columns, before),
+        };
         let last = self.versions_before(row, before).pop();
         let cell = last.and_then(|last| last.row.fields().nth(usize::from(*columns.first()?)));
         let table = row.relation;
@@ -193,7 +221,7 @@ impl<'a> TraceQuery<'a> {
             && let Some(by) = newer.event.filter(|by| *by > look)
         {
             let stale =
-                say!(self, [look, by] => why_left_out_for_old_read(writer(by), place(table), step(step), who(who)));
+                say!(self, [look, by] => why_left_out_for_old_read(who(by), place(table), step(step), who(who)));
             return stale.map(|reason| Skip { reason, write });
         }
         let reason = reason?.and(self.state_write(write.clone()));
@@ -216,6 +244,10 @@ impl<'a> TraceQuery<'a> {
         };
         say!(self, [look] => why_left_loop(who(look), plain(word)))
     }
+}
+
+fn is_result(read: &BranchRead, step: EventId) -> bool {
+    matches!(read, BranchRead::Result(lookup) if lookup.event == Some(step))
 }
 
 pub(in super::super) fn reads_memory(branch: &Branch) -> bool {

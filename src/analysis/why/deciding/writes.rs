@@ -11,6 +11,7 @@ use crate::base::value::{Name, Value};
 use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{BranchRead, MemoryContent};
 use crate::model::expression::Slot;
+use crate::model::program::conditions::condition_columns;
 use crate::model::program::{InstanceId, Instruction, Pc};
 
 #[derive(Clone, Debug)]
@@ -68,7 +69,7 @@ impl DecidingWrite {
 }
 
 impl ReasonWords<'_, '_> {
-    /// A write as a main clause: "Rescuer set state = 'ready' in the table “jobs”". Its process is exempt from the journey check.
+    /// A write as a main clause: "Rescuer set state = 'ready' in the table “jobs”".
     pub fn write(&self, write: &DecidingWrite) -> String {
         let other = write.event.and_then(|id| self.trace.other_item(id));
         self.for_other(other, self.write_alone(write))
@@ -164,6 +165,19 @@ impl<'a> TraceQuery<'a> {
     /// See [`TraceQuery::writes_of`]. `None` for initial values.
     pub fn last_write(&self, row: Entry, columns: &[u16], before: EventId) -> Option<DecidingWrite> {
         self.writes_of(row, columns, before).next()
+    }
+
+    /// The last update of a column for which a step asks, or else the insert. If it asks for none, those of all statements count.
+    pub fn write_of_state(&self, row: Entry, before: EventId) -> Option<DecidingWrite> {
+        let mut asked = self.columns_of_condition(before, row);
+        let others = self.statements_on(row).into_iter().filter(|_| asked.is_empty());
+        asked.extend(Vec::from_iter(
+            others.flat_map(|used| condition_columns(used.statement, row.relation)),
+        ));
+        let update = self
+            .last_write(row, &asked, before)
+            .filter(|own| own.is(Change::Update) && !asked.is_empty());
+        update.or_else(|| self.writes_of(row, &[], before).find(|own| own.is(Change::Insert)))
     }
 
     /// A sentence about a write, to follow the sentence about its read.

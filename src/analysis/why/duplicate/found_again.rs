@@ -27,18 +27,32 @@ impl<'s> Fork<'_, 's> {
         let goes_on = first.has_step(|id| id > looked && trace.step_of(id).is_some() && !is_abandoned(id));
         let is_at_work = goes_on && first.outlasts(looked) || matches!(first.end, PassOutcome::Running(_));
         if let Some((_, row)) = shared.filter(|_| is_at_work) {
-            return self.found_at_work(attempts, row, looked);
+            // A pass that had claimed nothing and acted last is the one that came too late.
+            let claims = |id| id < looked && trace.changed(id).next().is_some() && trace.inserter(row) != Some(id);
+            let swapped = TwoAttempts::of((second, other), (first, one));
+            let late = self
+                .shared_row(swapped)
+                .filter(|_| other < one && !first.has_step(claims));
+            let late = late.and_then(|(looked, row)| self.found_at_work(swapped, row, looked));
+            return late.or_else(|| self.found_at_work(attempts, row, looked));
         }
         let (interruption, failure) = (
             trace.interruption(one),
             trace.failures(first).find(|own| own.event >= one),
         );
-        // A later failure in the handler of the first one is only its consequence.
+        // A `fail` or another failure in the handler of the first one is only its consequence.
         let fault = |own: Incident| trace.fault_behind(own.event);
-        let is_first =
-            |own: &Incident| interruption.is_none_or(|end| end.event > own.event && fault(end) == fault(*own));
-        if let Some(failure) = failure.filter(is_first) {
-            return self.again_after(failure, other);
+        let follows = |end: Incident, own: Incident| end.event > own.event && [None, fault(own)].contains(&fault(end));
+        if let Some(failure) = failure.filter(|own| interruption.is_none_or(|end| follows(end, *own))) {
+            let write = shared.and_then(|(_, row)| {
+                trace
+                    .write_of_state(row, looked)
+                    .filter(|_| self.stands_for(row, other))
+            });
+            let write = write.filter(|own| own.after > failure.event && first.steps.contains(&own.after));
+            let reopened = write.and_then(|own| self.done_after(&own, other));
+            let reopened = reopened.map(|own| own.after(trace.state(Some(failure))));
+            return reopened.or_else(|| self.again_after(failure, other));
         }
         // The process may also have ended after the pass, before the position was stored.
         let end = interruption.or_else(|| Some(trace.incident(trace.process_end(first.instance, one, other)?)));
@@ -111,7 +125,7 @@ impl<'s> Fork<'_, 's> {
         match marks.filter(|mark| trace.took_effect_at(*mark) > looked).last() {
             Some(mark) if !trace.is_same_pass(mark, looked) => self.found_before_mark(looked, mark, row),
             Some(_) => say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again))),
-            None if reads_behind(trace.statement(looked)?, table) => None,
+            None if reads_behind(trace.statement(looked)?, table) || !self.checked().is_empty() => None,
             None if trace.block(first) != trace.block_at(looked) || trace.ids_from(0).any(is_mark) => None,
             None => say!(trace, [looked] => why_never_marked(place(table), again(again), who(again))),
         }
@@ -131,7 +145,7 @@ impl<'s> Fork<'_, 's> {
                 .filter(|id| trace.took_effect_at(*id) > looked),
         );
         // Otherwise a read after the work would have led to the effect, too.
-        let is_race = !marks.is_empty() || self.is_guarded_by(looked, attempts.other);
+        let is_race = !marks.is_empty() || trace.is_guarded_by(looked, attempts.other);
         let mark = marks.into_iter().rfind(|id| *id > looked && first.steps.contains(id));
         let mark = mark.or_else(|| first.first_step(|id| *id > looked && trace.changes_row(*id, row)));
         match (self.taken_over(attempts, looked), mark) {
@@ -166,9 +180,12 @@ impl<'s> Fork<'_, 's> {
 
     /// A row that the first pass had written before `looked`, such as a lock, and that the second one changed before its own effect.
     fn taken_over(&self, attempts: TwoAttempts<'s>, looked: EventId) -> Option<(EventId, Entry)> {
-        let (trace, first, second, other) = (self.trace, attempts.first, attempts.second, attempts.other);
-        let steps = second.steps.iter().copied().filter(|id| *id < other);
-        let mut taken = steps.flat_map(|id| trace.changed(id).map(move |row| (id, row)));
+        let (trace, first, other) = (self.trace, attempts.first, attempts.other);
+        let changes = trace
+            .before(other)
+            .flat_map(|id| trace.changed(id).map(move |row| (id, row)));
+        // Both passes can also change a counter that keeps nobody out.
+        let mut taken = changes.filter(|(id, row)| trace.is_used(*id, other) || self.stands_for(*row, other));
         // A claim comes before all work. A later write marks another item as done.
         let is_claim = |id: &&EventId| **id < looked && !trace.is_same_step(**id, attempts.one);
         let claims = first.steps.iter().take_while(is_claim);
@@ -193,7 +210,12 @@ impl<'s> Fork<'_, 's> {
         let is_before = |id: &EventId, until: EventId| *id < until && trace.error_class(*id).is_none();
         let earlier = first.steps.iter().copied().filter(|id| is_before(id, one));
         let earlier = Vec::from_iter(earlier.flat_map(|id| trace.found(id).chain(trace.changed(id))));
-        let later = second.steps.iter().copied().filter(|id| is_before(id, other));
+        let is_used = |id| trace.access(id) != Some(TableAccess::Reads) || trace.is_used(id, other);
+        let later = second
+            .steps
+            .iter()
+            .copied()
+            .filter(|id| is_before(id, other) && is_used(*id));
         let later = later.flat_map(|id| trace.found(id).map(move |row| (id, row)));
         // Prefer a row that the first pass changes, then the item's row. Other rows, such as settings, come last.
         let taken = trace.row_taken(other).map(|(_, row)| row);

@@ -34,13 +34,7 @@ impl<'s> Fork<'_, 's> {
     pub(super) fn attempts(&self, one: EventId, other: EventId) -> Option<TwoAttempts<'s>> {
         let mut both = [(self.trace.pass_at(one)?, one), (self.trace.pass_at(other)?, other)];
         both.sort_shared_by_key(|(pass, _)| pass.received_at());
-        let [(first, one), (second, other)] = both;
-        (!std::ptr::eq(first, second)).then_some(TwoAttempts {
-            first,
-            second,
-            one,
-            other,
-        })
+        (!std::ptr::eq(both[0].0, both[1].0)).then(|| TwoAttempts::of(both[0], both[1]))
     }
 
     /// The first attempt tried to mark the row, but changed nothing, so the second attempt found it.
@@ -59,21 +53,22 @@ impl<'s> Fork<'_, 's> {
     fn failed_claim_ignored(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
         let (trace, TwoAttempts { one, other, .. }) = (self.trace, attempts);
         let found = [(other, one), (one, other)].into_iter().find_map(|(work, rival)| {
-            let is_own = |id| [&[], trace.journeys.of_event(work)].contains(&trace.journeys.of_event(id));
-            let claim = trace.before(work).rfind(|id| self.is_idle_write(*id) && is_own(*id))?;
+            let claim = trace.before(work).rfind(|id| self.is_idle_write(*id))?;
             let pc = trace.history.step(work)?.pc;
             let mut branches = trace.branches(trace.pass_at(work)?);
             let is_asked = branches
                 .any(|branch| (claim + 1..=work).contains(&branch.execution.events) && trace.guards(branch, pc));
             let won = trace.before(rival).rfind(|id| trace.is_same_step(*id, claim));
-            let row = trace.changed(won?).next().filter(|_| !is_asked)?;
+            let row = trace
+                .changed(won?)
+                .find(|row| !is_asked && self.stands_for(*row, work))?;
             // A later statement that chooses its rows by a condition is the one that decided.
             let is_search = |statement| !is_by_key(trace.program, row.relation, statement);
             let chooses = |id| trace.finds(id, row) && trace.statement(id).is_some_and(is_search);
             (!trace.before(work).any(|id| id > claim && chooses(id))).then_some(())?;
             let cause = match trace.touches(claim)?.1 {
                 TableAccess::Inserts if !trace.finds(claim, row) => return None,
-                TableAccess::Inserts => trace.state_write(trace.last_write(row, &[], claim)),
+                TableAccess::Inserts => trace.state_write(trace.write_of_state(row, claim)),
                 _ => {
                     let miss = trace.miss(trace.lookup(claim)?, Some(row));
                     Some(trace.state_miss(miss.filter(|miss| miss.write.is_some()))?)
@@ -82,6 +77,16 @@ impl<'s> Fork<'_, 's> {
             Some(say!(trace, [claim] => why_went_on_unchanged(noun(claim), who(claim)))?.and(cause))
         });
         Some(found?.and(self.came_again(attempts)))
+    }
+
+    /// True if a row has the key of the item of a step, or the id of its message.
+    pub(super) fn stands_for(&self, row: Entry, step: EventId) -> bool {
+        let (trace, values) = (self.trace, self.trace.versions(row).flat_map(|fact| fact.row.values()));
+        let id = trace.message_at(step).and_then(|own| trace.message(own)?.1.get("id"));
+        let items = trace.journeys.of_event(step);
+        values
+            .into_iter()
+            .any(|value| Some(value) == id || items.iter().any(|item| trace.is_key_of(*item, value)))
     }
 
     fn is_idle_write(&self, id: EventId) -> bool {
@@ -99,11 +104,8 @@ impl<'s> Fork<'_, 's> {
         let is_needed = |write: &DecidingWrite| self.case.needs(write).unwrap_or(write.is(Change::Delete));
         let needed = writes.into_iter().take(WRITES_MAX).find(is_needed);
         let write = &needed.or_else(|| self.mark_undone(attempts))?;
-        let events = || write.event.into_iter().chain([other]);
-        let reason = say!(trace, events() => why_did_again(again(other), who(other), write(write)))
-            .or_else(|| say!(trace, events() => why_did_too(step(other), who(other), write(write))))?;
         let at_work = say!(trace, [one] => why_still_at_work(who(one))).filter(|_| first.outlasts(write.after));
-        let reason = reason.and(at_work);
+        let reason = self.done_after(write, other)?.and(at_work);
         let is_sender = |step| write.event.is_some_and(|by| trace.is_same_pass(by, step));
         Some(match self.came_again(attempts) {
             Some(again) if !trace.upstream(other).skip(1).any(is_sender) => reason.and(Some(again)),
@@ -114,6 +116,13 @@ impl<'s> Fork<'_, 's> {
                 reason.after(trace.state(end.filter(|end| end.event <= write.after)))
             }
         })
+    }
+
+    /// Says that a write let the second attempt do its work.
+    pub(super) fn done_after(&self, write: &DecidingWrite, work: EventId) -> Option<Reason> {
+        let events = || write.event.into_iter().chain([work]);
+        say!(self.trace, events() => why_did_again(again(work), who(work), write(write)))
+            .or_else(|| say!(self.trace, events() => why_did_too(step(work), who(work), write(write))))
     }
 
     /// The step that stored the row ran again and undid the mark of the first attempt, as an upsert does. A run without that step cannot

@@ -10,7 +10,6 @@ use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::{BranchRead, MemoryContent, PassOutcome};
 use crate::model::program::{AssignTarget, Instruction, Relation};
-use crate::model::sql::{Default as ColumnDefault, Unique};
 
 impl Fork<'_, '_> {
     /// Why nothing recognised the second attempt as a duplicate of the first.
@@ -26,12 +25,14 @@ impl Fork<'_, '_> {
         if let Some(queue) = self.forgetful_filter() {
             return Some(say!(trace, [self.second] => why_id_forgotten(place(queue)))?.showing(Sign::Leads));
         }
-        // Only handlers are expected to detect duplicates. For a sender or poller, the repetition is the whole reason.
-        let handles = |id| trace.is_in_handler(id);
-        if !handles(self.first) || !handles(self.second) {
-            return None;
-        }
         let (checked, is_one_pass) = (self.checked(), trace.is_same_pass(self.first, self.second));
+        // Only handlers are expected to detect duplicates. For a sender or poller, a repetition or a race is the whole reason.
+        if !trace.is_in_handler(self.first) || !trace.is_in_handler(self.second) {
+            let is_race = !is_one_pass && self.repeated().is_none();
+            return self
+                .record_not_found(&checked)
+                .filter(|own| is_race && own.signs.contains(&Sign::Leads));
+        }
         match checked[..] {
             // One check cannot tell two effects of its own pass apart.
             [(table, check), ..] if is_one_pass && checked.iter().all(|(_, own)| *own <= self.first) => {
@@ -57,13 +58,19 @@ impl Fork<'_, '_> {
         checked.iter().find_map(
             |&(table, looked)| match recorded.iter().find(|(row, _)| row.relation == table) {
                 Some(&(row, written)) if written < looked => {
-                    let is_guard = trace.found(looked).next().is_none() && self.is_guarded_by(looked, self.second);
+                    let is_missed = trace.found(looked).next().is_none() && !trace.had_row(trace.pass_at(looked)?, row);
+                    let is_guard = is_missed && trace.is_guarded_by(looked, self.second);
                     (is_guard && trace.is_same_pass(trace.inserter(row)?, written)).then_some(())?;
                     let miss = trace.miss(trace.lookup(looked)?, Some(row));
                     let reason = say!(trace, [looked] => why_record_missed(place(table), who(looked)))?;
                     Some(reason.and(Some(trace.state_miss(miss)?)).showing(Sign::Leads))
                 }
-                Some(&(_, written)) if trace.who(written) == trace.who(looked) => {
+                Some(&(_, written))
+                    if trace.who(written) == trace.who(looked)
+                        || !trace
+                            .up_to(written)
+                            .any(|id| trace.reads(id, table) || trace.access(looked) == Some(TableAccess::Inserts)) =>
+                {
                     say!(trace, [looked, written] => why_checked_too_early(place(table), who(looked)))
                 }
                 Some(&(_, written)) => {
@@ -74,20 +81,18 @@ impl Fork<'_, '_> {
                         .is_some_and(|own| Some(own) == trace.message_at(written));
                     Some(if is_redelivery { race } else { race.showing(Sign::Leads) })
                 }
+                // The attempt that began later can have won the race.
+                None if self.second < self.first => {
+                    let swapped = Fork {
+                        first: self.second,
+                        second: self.first,
+                        ..*self
+                    };
+                    swapped.record_not_found(&swapped.checked())
+                }
                 None => self.record_missing(table).filter(|_| trace.failure(looked).is_none()),
             },
         )
-    }
-
-    /// True if a branch asked for the result of a statement before it chose a step.
-    pub(super) fn is_guarded_by(&self, look: EventId, step: EventId) -> bool {
-        let trace = self.trace;
-        let (Some(pass), Some(effect)) = (trace.pass_at(look), trace.history.step(step)) else {
-            return false;
-        };
-        let is_own = |read: &BranchRead| matches!(read, BranchRead::Result(lookup) if lookup.event == Some(look));
-        let mut guards = trace.branches(pass).filter(|branch| trace.guards(branch, effect.pc));
-        guards.any(|branch| branch.reads.iter().any(is_own))
     }
 
     /// A branch compared the item with a variable in memory that its own block writes, and let it pass.
@@ -143,7 +148,7 @@ impl Fork<'_, '_> {
         let rows = self.rows.zip(trace.program.table_schema(self.relation));
         let of_effects = rows.and_then(|((one, other), schema)| {
             let keys = schema.uniques.iter();
-            let keys = keys.filter(|unique| self.is_chosen(self.relation, unique));
+            let keys = keys.filter(|unique| schema.is_chosen(unique));
             let name = keys
                 .flat_map(|unique| &unique.columns)
                 .find_map(|column| schema.names.get(usize::from(*column)))?;
@@ -183,29 +188,20 @@ impl Fork<'_, '_> {
     }
 
     /// The tables in which the second attempt looked for the first one, or whose unique indexes could have refused it.
-    fn checked(&self) -> Vec<(Relation, EventId)> {
+    pub(super) fn checked(&self) -> Vec<(Relation, EventId)> {
         let trace = self.trace;
         let touched = trace.up_to(self.second).filter_map(|id| {
             let (table, access) = trace.touches(id)?;
             let (is_effect, schema) = (table == self.relation.source(), trace.program.table_schema(table)?);
             let asks = match access {
-                TableAccess::Reads => (trace.rows(id) == Some(0) || !is_effect) && self.is_guarded_by(id, self.second),
-                TableAccess::Inserts => !is_effect && schema.uniques.iter().any(|unique| self.is_chosen(table, unique)),
+                TableAccess::Reads => (trace.rows(id) == Some(0) || !is_effect) && trace.is_guarded_by(id, self.second),
+                TableAccess::Inserts => !is_effect && schema.uniques.iter().any(|unique| schema.is_chosen(unique)),
                 TableAccess::Changes => false,
             };
             // A table that the service never writes has no record of its work.
             (asks && trace.program.is_made_by(table, trace.service(trace.who(id)?)?)).then_some((table, id))
         });
         touched.collect()
-    }
-
-    /// True for a unique key that has no serial number.
-    fn is_chosen(&self, table: Relation, key: &Unique) -> bool {
-        let schema = self.trace.program.table_schema(table);
-        let is_serial = |column: &u16| {
-            schema.is_some_and(|schema| schema.columns[usize::from(*column)].default == ColumnDefault::Serial)
-        };
-        !key.columns.iter().any(is_serial)
     }
 
     /// The first attempt had its effect and left no row in a table.

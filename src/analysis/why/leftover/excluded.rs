@@ -109,7 +109,7 @@ impl LeftRow<'_, '_> {
 
     /// `not in (select …)` finds a row, or `exists (select …)` finds none.
     fn excluded_by_rows(&self, used: &UsedStatement<'_>, change: Option<EventId>) -> Option<Reason> {
-        let (trace, step) = (self.trace, (used.instance, used.step));
+        let (trace, who) = (self.trace, used.instance);
         let Relation::Table { database, .. } = self.row.relation else {
             return None;
         };
@@ -118,7 +118,7 @@ impl LeftRow<'_, '_> {
                 let (relation, identity) = (Relation::Table { database, table }, *rows.first()?);
                 // A row that excludes itself is kept out by its state.
                 let row = Some(Entry { relation, identity }).filter(|row| *row != self.row)?;
-                let mut reason = row_reason(trace, step, row)?;
+                let mut reason = row_reason(trace, who, row)?;
                 reason.events.extend(change);
                 Some(reason)
             }
@@ -128,7 +128,7 @@ impl LeftRow<'_, '_> {
                 let last = changes.next().filter(|_| changes.next().is_none());
                 let write = last.and_then(|fact| trace.last_write(entry_of(table, fact), &[], EventId::MAX));
                 let events = write.as_ref().and_then(|write| write.event).or(change);
-                let reason = say!(trace, events => why_needs_row(place(table), who(step.0)))?;
+                let reason = say!(trace, events => why_needs_row(place(table), who(who)))?;
                 Some(reason.and(trace.state_write(write)))
             }
             UnmetCondition::Columns(_) => None,

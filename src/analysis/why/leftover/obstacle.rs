@@ -61,7 +61,10 @@ pub(in super::super) fn fails(trace: &TraceQuery<'_>, step: EventId) -> Option<R
 
 fn last_look(trace: &TraceQuery<'_>, pass: &Pass) -> Option<EventId> {
     let looks = |id: &EventId| matches!(trace.touches(*id), Some((_, TableAccess::Reads | TableAccess::Changes)));
-    pass.steps.iter().copied().rfind(looks)
+    pass.steps
+        .iter()
+        .copied()
+        .rfind(|id| looks(id) && trace.branches_on(*id).next().is_some())
 }
 
 /// `fail`, after a look-up without a result if there was one.
@@ -116,8 +119,7 @@ fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
 
 /// A row that makes a step fail, or from which its handler concludes that there is nothing to do.
 fn row_in_the_way(trace: &TraceQuery<'_>, step: EventId, row: Entry) -> Option<Reason> {
-    let reason =
-        own_attempt(trace, step, row).or_else(|| row_reason(trace, trace.who(step).zip(trace.step_of(step))?, row));
+    let reason = own_attempt(trace, step, row).or_else(|| row_reason(trace, trace.who(step)?, row));
     Some(reason?.and_shows(step))
 }
 
@@ -131,15 +133,15 @@ fn own_attempt(trace: &TraceQuery<'_>, look: EventId, row: Entry) -> Option<Reas
 }
 
 /// Names the writer of a row that blocks a step, and the reason why the row stays.
-pub(super) fn row_reason(trace: &TraceQuery<'_>, step: (InstanceId, u16), row: Entry) -> Option<Reason> {
-    let (who, table) = (step.0, row.relation);
+pub(super) fn row_reason(trace: &TraceQuery<'_>, who: InstanceId, row: Entry) -> Option<Reason> {
+    let table = row.relation;
     trace.left(row)?;
     let Some(change) = trace.last_change(row) else {
         return say!(trace, [] => why_row_in_the_way(place(table), who(who)));
     };
     let end = trace.interruption_after(change).or_else(|| trace.failure(change));
     let writers = trace.versions(row).filter_map(|fact| trace.writer(table, fact));
-    let write = trace.last_write(row, &[], EventId::MAX);
+    let write = trace.write_of_state(row, EventId::MAX);
     let is_time = matches!(write.as_ref().and_then(DecidingWrite::value), Some((_, Value::Time(_))));
     if end.is_none() && is_time && writers.filter(|id| trace.is_same_step(*id, change)).count() > 2 {
         return say!(trace, [change] => why_renewed_row_in_the_way(place(table), who(change)));

@@ -92,14 +92,21 @@ impl<'s> LeftRow<'_, 's> {
     /// A service finds the row and cannot finish its work.
     fn found(&self) -> Option<Reason> {
         let trace = self.trace;
-        let whole = self.finders().find(|(pass, _)| !is_cut_off(trace, pass));
+        let whole = self
+            .finders()
+            .find(|(pass, _)| !is_cut_off(trace, pass) && !pass.is_kept);
         let (pass, look) = whole.or_else(|| self.finders().next())?;
         // The row must still match the statement that found it.
         let is_own = |used: &&UsedStatement<'_>| {
             trace.is_same_service(used.instance, pass.instance) && trace.step_of(look) == Some(used.step)
         };
         let mut statements = self.statements.iter().filter(is_own);
-        let asking = statements.find(|used| used.unmet.is_empty())?;
+        let Some(asking) = statements.find(|used| used.unmet.is_empty()) else {
+            return match pass.end {
+                PassOutcome::Running(step) if whole.is_some() => waits(trace, pass, step),
+                _ => None,
+            };
+        };
         // If a later poll did not find the row, this failure is not what blocks the other rows.
         let ended_at = trace.event(pass.last_event()?)?.at;
         let is_passed_over = (ended_at + 1..trace.trace.ended_at - POLL_TIME).contains(&asking.at);

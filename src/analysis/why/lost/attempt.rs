@@ -141,7 +141,7 @@ impl LostItem<'_, '_> {
         (!self.journey.events.contains(&accepted) || trace.was_delivered((queue, u64::from(first)), id))
             .then_some(())?;
         let reason = self.dropped(step, queue)?.and_shows(id);
-        Some(reason.and(say!(trace, [accepted] => why_id_used_by(writer(accepted)))))
+        Some(reason.and(say!(trace, [accepted] => why_id_used_by(who(accepted)))))
     }
 
     /// A queue took a message for a copy, and a run without that filter holds.
@@ -161,8 +161,8 @@ impl LostItem<'_, '_> {
     fn dropped(&self, step: EventId, queue: u16) -> Option<Reason> {
         let (trace, queue) = (self.trace, Relation::Queue(queue));
         match self.sent(step)?.get("id")? {
-            Value::Null => say!(trace, [step] => why_same_content(place(queue), writer(step))),
-            key => say!(trace, [step] => why_deduplicated(value(key), place(queue), writer(step))),
+            Value::Null => say!(trace, [step] => why_same_content(place(queue), who(step))),
+            key => say!(trace, [step] => why_deduplicated(value(key), place(queue), who(step))),
         }
     }
 

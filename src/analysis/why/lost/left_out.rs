@@ -29,7 +29,7 @@ impl<'s> LostItem<'_, 's> {
             return trace.changed_no_row(step, trace.miss(trace.lookup(step)?, None));
         };
         let reason = say!(trace, [step] => why_key_exists(place(row.relation), step(step), who(step)))?;
-        Some(reason.and(trace.state_write(trace.last_write(row, &[], step))))
+        Some(reason.and(trace.state_write(trace.write_of_state(row, step))))
     }
 
     /// The last pass with the item ended without a step that leads to the effect.

@@ -190,7 +190,9 @@ impl LostItem<'_, '_> {
         let works = |step: &EventId| trace.changed(*step).next().is_some() || !trace.facts_of(*step).is_empty();
         let is_work =
             |step: &EventId| *step > id && !trace.is_ack(*step) && works(step) && trace.concerns(*step, message);
-        if trace.pass(id).iter().any(is_work) {
+        if trace.pass(id).iter().any(is_work)
+            || trace.branches_on(id).next().is_none() && !self.routes.reaches(trace.request(id)?)
+        {
             return None;
         }
         let written = trace
@@ -218,7 +220,7 @@ impl LostItem<'_, '_> {
             true => say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id))),
             false => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
         };
-        let other = trace.state_write(trace.other_item(insert).and(trace.last_write(row, &[], id)));
+        let other = trace.state_write(trace.other_item(insert).and(trace.write_of_state(row, id)));
         Some(
             reason?
                 .and(other)

@@ -79,7 +79,9 @@ impl LostItem<'_, '_> {
             .filter(|row| self.routes.has(row.relation) || self.waiting.contains(&row.relation));
         let closed = rows.filter(|row| !self.was_sent_on(*row)).filter_map(|row| {
             let versions: Vec<&Fact> = self.trace.versions(row).collect();
-            let [.., before, last] = versions.as_slice() else {
+            // A later update of another column, such as a timestamp, closes nothing.
+            let closes = |two: &&[&Fact]| two[1].change == Change::Delete || self.is_excluded_by(row, two[0], two[1]);
+            let &[before, last] = versions.windows(2).rfind(closes).or(versions.windows(2).last())? else {
                 return None;
             };
             // Deleting an effect or an inbox record does not end the journey.

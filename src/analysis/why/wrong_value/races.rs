@@ -22,6 +22,7 @@ fn races<'a>(trace: &'a TraceQuery<'_>, acts: Vec<EventId>) -> impl Iterator<Ite
     let reads = acts
         .into_iter()
         .flat_map(|act| trace.before(act).rev().map(move |read| (read, act)));
+    let reads = reads.filter(|(read, act)| trace.is_used(*read, *act));
     reads.flat_map(move |(read, act)| {
         let table = trace
             .touches(read)
