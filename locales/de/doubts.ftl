@@ -13,7 +13,7 @@ doubt-rows = { $place } hat am Ende { $found ->
     [one] 1 Zeile
    *[other] { $found } Zeilen
 } statt { $usual }
-doubt-messages = { $place } hat am Ende { $found ->
+doubt-messages = { $place } erhält { $found ->
     [one] 1 Nachricht
    *[other] { $found } Nachrichten
 } statt { $usual }

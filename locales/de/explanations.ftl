@@ -55,8 +55,8 @@ why-also-without-faults = Das Versprechen wird auch ohne jede Störung gebrochen
 why-without-faults = Auch ein anderer Lauf, ohne jede Störung, bricht das Versprechen: { $reason }
 why-with-fewer-faults = Auch ein anderer Lauf, mit weniger Störungen, bricht das Versprechen: { $reason }
 why-others-play-no-part = { $count ->
-    [one] Die andere Störung ist dafür nicht nötig.
-   *[other] Die anderen Störungen sind dafür nicht nötig.
+    [one] Das Versprechen bricht auch ohne die andere Störung.
+   *[other] Das Versprechen bricht auch ohne die anderen Störungen.
 }
 why-also-enough = Auch das allein genügt: { $faults }
 why-too-long-to-compare = Die Vergleichsläufe sind zu lang, um zu prüfen, welche Störungen dafür nötig sind.

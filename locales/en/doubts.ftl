@@ -20,7 +20,7 @@ doubt-rows = { $place } ends with { $found ->
    *[other] { $found } rows
 } instead of { $usual }
 # Arguments: $found, $place, $usual
-doubt-messages = { $place } ends with { $found ->
+doubt-messages = { $place } gets { $found ->
     [one] 1 message
    *[other] { $found } messages
 } instead of { $usual }

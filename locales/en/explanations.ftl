@@ -89,8 +89,8 @@ why-also-without-faults = The promise also breaks without any fault.
 why-without-faults = Another run, without any fault, breaks the promise too: { $reason }
 why-with-fewer-faults = Another run, with fewer faults, breaks the promise too: { $reason }
 why-others-play-no-part = { $count ->
-    [one] It does not need the other fault.
-   *[other] It does not need the other faults.
+    [one] The promise also breaks without the other fault.
+   *[other] The promise also breaks without the other faults.
 }
 why-also-enough = This alone is enough, too: { $faults }
 why-too-long-to-compare = The runs to compare are too long to find out which faults this needs.

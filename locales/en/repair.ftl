@@ -210,9 +210,9 @@ offer-longer-faults = Other timing, or a longer pause or outage, may bring the f
 offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A failure of that call rolls them back, unless a handler catches it.
 offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
 offer-hidden-repetition = The call is still made more than once, even without any fault. The key does not remove the cause of that.
-offer-allowed-repeats = A message or call can be repeated after a crash or a failure, which “at least one” allows.
+offer-allowed-repeats = A message or call can be repeated after a crash, a shutdown or a failure, which “at least one” allows.
 # Arguments: $holder, $time
-offer-slow-lock = { $holder } now holds its row locks for up to { $time }. Other transactions that change these rows must wait, and none sees its changes before the commit.
+offer-slow-lock = { $holder } now holds its row locks for up to { $time }, and longer if it is paused or slow. Other transactions that change these rows must wait, and none sees its changes before the commit.
 offer-borrowed-id = The inbox takes { $field } for the id. A later message or call with the same { $field } is skipped, so each needs a value of its own there.
 offer-relayed-call = The work is committed before { $party } is called, and stays if { $party } refuses. A call that always fails can hold up the later ones.
 # Arguments: $label, $value

@@ -24,7 +24,7 @@ use crate::base::fact::{Change, EventId};
 use crate::base::texts::Language;
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::{Lineage, Source, Trace};
-use crate::model::program::{InstanceId, Program, Promise, Relation, Scenario};
+use crate::model::program::{InstanceId, Program, Promise, Relation, Request, Scenario};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use writes::Writes;
@@ -131,6 +131,19 @@ impl Journeys {
     /// False for a table that no promise names and that the services only write, such as an audit log.
     pub(crate) fn matters(&self, relation: Relation) -> bool {
         !self.write_only.contains(&relation)
+    }
+
+    /// True for a request that sends something, or writes to a table that [matters](Journeys::matters).
+    pub(crate) fn changes_what_matters(&self, request: &Request) -> bool {
+        self.program
+            .written_by(request)
+            .into_iter()
+            .any(|own| self.matters(own))
+    }
+
+    /// True for the value by which an item is named, or the first of them.
+    pub(crate) fn is_key_of(&self, item: ItemId, value: &Value) -> bool {
+        self.items[item.0].key.split(", ").next() == Some(&value.to_string())
     }
 
     /// By [`ItemId`].

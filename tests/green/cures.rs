@@ -198,7 +198,7 @@ fn a_lock_during_slow_work_says_how_long_it_is_held() {
     assert!(
         caveats
             .iter()
-            .any(|own| own.contains("holds its row locks for up to 10 min.")),
+            .any(|own| own.contains("holds its row locks for up to 10 min,")),
         "{caveats:?}"
     );
 }

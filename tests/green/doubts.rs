@@ -25,7 +25,7 @@ const DOUBTS: [[&str; 4]; 13] = [
         "output-is-lost",
         "difference",
         "insert into results",
-        "the queue “output” ends with 0 messages instead of 1",
+        "the queue “output” gets 0 messages instead of 1",
     ],
     [
         "marks-all-rows",

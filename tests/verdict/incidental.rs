@@ -13,7 +13,7 @@ const EVENTS_MAX: u32 = 400;
 const STATEMENTS: [&str; 3] = [
     "update TABLE set n = n + 1",
     "delete from TABLE where id = 1",
-    "insert into TABLE (id, n) values (2, 0) on conflict do nothing",
+    "insert into TABLE (id, n) values (777, 0) on conflict do nothing",
 ];
 
 /// Puts the statement before each publish, call and acknowledgement of a service that has a database.

@@ -60,7 +60,7 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
             {
                 false
             }
-            NumberKind::Lease | NumberKind::Age | NumberKind::Retention | NumberKind::Dedupe => {
+            NumberKind::Lease | NumberKind::Grace | NumberKind::Age | NumberKind::Retention | NumberKind::Dedupe => {
                 number.value.is_some_and(|own| *value > own)
             }
             // No wait brings back what is lost. A longer one only lets a lease or another timer end first.

@@ -84,18 +84,15 @@ impl<'a> TraceQuery<'a> {
         let found = step.into_iter().flat_map(|step| &step.found);
         let found = found.map(|&(relation, identity)| Entry { relation, identity });
         let read = read.map(|hop| hop.entry).filter(move |_| is_replied);
-        self.that_matter(read.chain(found.filter(move |_| !is_replied)))
+        let (rows, journeys) = (read.chain(found.filter(move |_| !is_replied)), self.journeys);
+        rows.filter(|row| journeys.matters(row.relation))
     }
 
     /// The rows that a statement changed, also without a commit.
     pub fn changed(&self, id: EventId) -> impl Iterator<Item = Entry> + use<'a> {
         let changed = self.history.step(id).into_iter().flat_map(|step| &step.changed);
-        self.that_matter(changed.map(changed_entry))
-    }
-
-    fn that_matter<I: Iterator<Item = Entry>>(&self, rows: I) -> impl Iterator<Item = Entry> + use<'a, I> {
         let journeys = self.journeys;
-        rows.filter(|row| journeys.matters(row.relation))
+        changed.map(changed_entry).filter(|row| journeys.matters(row.relation))
     }
 
     pub fn finds(&self, id: EventId, row: Entry) -> bool {

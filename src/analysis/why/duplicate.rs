@@ -21,6 +21,7 @@ use crate::engine::simulation::trace::EventKind;
 use crate::model::program::Relation;
 
 /// Two effects of one item.
+#[derive(Clone, Copy)]
 pub(super) struct Fork<'a, 's> {
     pub case: &'a Case<'a, 's>,
     pub trace: &'a TraceQuery<'s>,

@@ -5,7 +5,7 @@ use crate::analysis::journey::{Entry, HopKind, ItemId};
 use crate::analysis::verdict::{Finding, FindingDetails, Subject};
 use crate::base::fact::EventId;
 use crate::base::sorting::Inserting;
-use crate::base::value::{Row, Value};
+use crate::base::value::Row;
 use crate::engine::simulation::Pass;
 use crate::model::program::{InstanceId, Relation};
 use std::collections::BTreeSet;
@@ -32,10 +32,6 @@ impl TraceQuery<'_> {
         entry.map_or(&[], |entry| self.journeys.of_entry_at(entry, subject.made))
     }
 
-    pub fn is_key_of(&self, item: ItemId, value: &Value) -> bool {
-        self.journeys.items()[item.0].key.split(", ").next() == Some(&value.to_string())
-    }
-
     /// The item of an event, if it has a single one, of the kind of the subject and with another key.
     pub fn other_item(&self, id: EventId) -> Option<ItemId> {
         let &[item] = self.journeys.of_event(id) else {
@@ -55,7 +51,7 @@ impl TraceQuery<'_> {
             .filter_map(|own| self.journeys.row(own, Some(id)))
             .chain(sent)
             .flat_map(Row::values);
-        let has_key = values.any(|value| self.is_key_of(item, value));
+        let has_key = values.any(|value| self.journeys.is_key_of(item, value));
         (is_other && (has_key || self.items_of(self.pass(id).into_iter()) == [item])).then_some(item)
     }
 }

@@ -37,9 +37,8 @@ impl TraceQuery<'_> {
         let mut rows = hops.filter(|hop| {
             let is_row = matches!(hop.entry.relation, Relation::Table { .. }) && hop.kind != HopKind::Refused;
             // A poller's row has no item if each of its messages gets a new id.
-            is_row
-                && (self.is_of(hop.entry, items)
-                    || self.is_poll(step) && !sources.is_empty() && sources.iter().all(|own| *own == hop.entry))
+            let is_only_source = !sources.is_empty() && sources.iter().all(|own| *own == hop.entry);
+            is_row && (self.is_of(hop.entry, items) || is_only_source && self.is_poll(step))
         });
         let is_foreign = |row: Entry| match self.versions(row).next() {
             Some(first) => first.stamp == INITIAL || self.history.pass_of(first.stamp.event) != pass,

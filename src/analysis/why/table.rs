@@ -61,11 +61,12 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).message_gone()),
     // A copy that got an old value last looks complete to every later pass.
     (JourneyShape::Ends, wrong_value::outdated_copy),
+    // A receiver that gives up because its row is missing has only come too early.
+    (JourneyShape::Ends, |case| LostItem::of(case).read_too_early()),
     // An interruption loses the item only if no message or row is left for a retry.
     (JourneyShape::Ends, |case| LostItem::of(case).never_sent()),
     (JourneyShape::Ends, |case| LostItem::of(case).error_not_retried()),
     // From here on nothing failed: the timing or the program is the cause.
-    (JourneyShape::Ends, |case| LostItem::of(case).read_too_early()),
     (JourneyShape::Ends, |case| LostItem::of(case).acked_into_memory()),
     (JourneyShape::Ends, |case| LostItem::of(case).no_service_makes_effect()),
     // A service that had the item and skipped it got further than a service that never took it.

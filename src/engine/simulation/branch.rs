@@ -50,6 +50,12 @@ pub(crate) enum BranchRead {
     },
 }
 
+impl BranchRead {
+    fn is_result_of(&self, step: EventId) -> bool {
+        matches!(self, BranchRead::Result(lookup) if lookup.event == Some(step))
+    }
+}
+
 #[derive(Clone, Debug)]
 pub(crate) enum MemoryContent {
     Value(Value),
@@ -87,6 +93,20 @@ impl Decisions {
     pub fn of_pass(&self, pass: Option<usize>) -> impl DoubleEndedIterator<Item = &Branch> {
         let indices = pass.and_then(|pass| self.by_pass.get(&pass));
         indices.into_iter().flatten().map(|index| &self.branches[*index])
+    }
+
+    /// The branches of a pass that asked for the result of a step, or handled its error.
+    pub fn on_result(&self, pass: Option<usize>, step: EventId) -> impl Iterator<Item = &Branch> {
+        self.of_pass(pass)
+            .filter(move |branch| branch.reads.iter().any(|read| read.is_result_of(step)))
+    }
+
+    /// True if a parameter of a statement comes from the result of a step.
+    pub fn takes_result(&self, lookup: Lookup, step: EventId) -> bool {
+        self.parameters(lookup)
+            .iter()
+            .flatten()
+            .any(|read| read.is_result_of(step))
     }
 
     /// Returns the reads behind each parameter of a statement.

@@ -157,6 +157,11 @@ impl Statement {
         exprs.into_iter().any(|expr| expr.calls(wanted))
     }
 
+    /// True for an insert with `on conflict`, which no unique key can make fail.
+    pub(crate) fn ignores_conflict(&self) -> bool {
+        matches!(self.main(), Statement::Insert(insert) if insert.on_conflict.is_some())
+    }
+
     /// The tables whose rows it selects, updates or deletes, also in sub-selects; each once.
     pub fn tables_read(&self) -> Vec<u16> {
         let mut found = Vec::new();

@@ -40,10 +40,12 @@ impl<'a> TraceQuery<'a> {
         self.sides_towards(branch, wanted) == (true, false)
     }
 
-    /// The branches that asked for the result of a step, or handled its error.
     pub fn branches_on(&self, look: EventId) -> impl Iterator<Item = &'a Branch> + use<'a> {
-        let branches = self.trace.decisions().of_pass(self.history.pass_of(look));
-        branches.filter(move |branch| branch.reads.iter().any(|read| is_result(read, look)))
+        self.trace.decisions().on_result(self.history.pass_of(look), look)
+    }
+
+    pub fn is_asked(&self, look: EventId) -> bool {
+        self.branches_on(look).next().is_some()
     }
 
     /// True if a branch asked for the result of a statement before it chose a step.
@@ -55,10 +57,11 @@ impl<'a> TraceQuery<'a> {
     /// True if a branch or a step has used the result of a statement, at the latest for the step `until`.
     pub fn is_used(&self, look: EventId, until: EventId) -> bool {
         let uses = |step| {
-            let parameters = self.lookup(step).map(|own| self.trace.decisions().parameters(own));
-            let mut reads = parameters.into_iter().flatten().flatten();
-            let sources = self.journeys.sources_of(step);
-            reads.any(|read| is_result(read, look)) || self.found(look).any(|row| sources.contains(&row))
+            self.lookup(step)
+                .is_some_and(|own| self.trace.decisions().takes_result(own, look))
+                || self
+                    .found(look)
+                    .any(|row| self.journeys.sources_of(step).contains(&row))
         };
         let is_asked = self.branches_on(look).any(|branch| branch.execution.events <= until);
         is_asked || self.up_to(until).any(|step| step > look && uses(step))
@@ -99,12 +102,7 @@ impl<'a> TraceQuery<'a> {
     /// The place of the first step that a branch left out and that would have written or sent something.
     pub fn work_left_out(&self, branch: &Branch) -> Option<Pc> {
         let mut steps = self.block_of_branch(branch)?.steps(self.program);
-        let is_work = |request| {
-            self.program
-                .written_by(request)
-                .into_iter()
-                .any(|own| self.journeys.matters(own))
-        };
+        let is_work = |request| self.journeys.changes_what_matters(request);
         let (pc, ..) = steps.find(|(pc, _, request)| is_work(request) && self.leaves_out(branch, *pc))?;
         Some(pc)
     }
@@ -244,10 +242,6 @@ impl<'a> TraceQuery<'a> {
         };
         say!(self, [look] => why_left_loop(who(look), plain(word)))
     }
-}
-
-fn is_result(read: &BranchRead, step: EventId) -> bool {
-    matches!(read, BranchRead::Result(lookup) if lookup.event == Some(step))
 }
 
 pub(in super::super) fn reads_memory(branch: &Branch) -> bool {

@@ -170,13 +170,12 @@ impl<'a> TraceQuery<'a> {
     /// The last update of a column for which a step asks, or else the insert. If it asks for none, those of all statements count.
     pub fn write_of_state(&self, row: Entry, before: EventId) -> Option<DecidingWrite> {
         let mut asked = self.columns_of_condition(before, row);
-        let others = self.statements_on(row).into_iter().filter(|_| asked.is_empty());
-        asked.extend(Vec::from_iter(
-            others.flat_map(|used| condition_columns(used.statement, row.relation)),
-        ));
-        let update = self
-            .last_write(row, &asked, before)
-            .filter(|own| own.is(Change::Update) && !asked.is_empty());
+        if asked.is_empty() {
+            let uses = self.statements_on(row).into_iter();
+            asked.extend(uses.flat_map(|used| condition_columns(used.statement, row.relation)));
+        }
+        let is_update = |own: &DecidingWrite| own.is(Change::Update) && !asked.is_empty();
+        let update = self.last_write(row, &asked, before).filter(is_update);
         update.or_else(|| self.writes_of(row, &[], before).find(|own| own.is(Change::Insert)))
     }
 

@@ -44,11 +44,8 @@ impl<'s> Fork<'_, 's> {
         let fault = |own: Incident| trace.fault_behind(own.event);
         let follows = |end: Incident, own: Incident| end.event > own.event && [None, fault(own)].contains(&fault(end));
         if let Some(failure) = failure.filter(|own| interruption.is_none_or(|end| follows(end, *own))) {
-            let write = shared.and_then(|(_, row)| {
-                trace
-                    .write_of_state(row, looked)
-                    .filter(|_| self.stands_for(row, other))
-            });
+            let row = shared.filter(|(_, row)| self.stands_for(*row, other));
+            let write = row.and_then(|(_, row)| trace.write_of_state(row, looked));
             let write = write.filter(|own| own.after > failure.event && first.steps.contains(&own.after));
             let reopened = write.and_then(|own| self.done_after(&own, other));
             let reopened = reopened.map(|own| own.after(trace.state(Some(failure))));
@@ -205,17 +202,12 @@ impl<'s> Fork<'_, 's> {
 
     /// The event at which the second pass found a row that the first one had before its effect, and that row.
     pub(super) fn shared_row(&self, attempts: TwoAttempts<'s>) -> Option<(EventId, Entry)> {
-        let (trace, first, second) = (self.trace, attempts.first, attempts.second);
-        let (one, other) = (attempts.one, attempts.other);
+        let (trace, TwoAttempts { first, one, other, .. }) = (self.trace, attempts);
         let is_before = |id: &EventId, until: EventId| *id < until && trace.error_class(*id).is_none();
         let earlier = first.steps.iter().copied().filter(|id| is_before(id, one));
         let earlier = Vec::from_iter(earlier.flat_map(|id| trace.found(id).chain(trace.changed(id))));
-        let is_used = |id| trace.access(id) != Some(TableAccess::Reads) || trace.is_used(id, other);
-        let later = second
-            .steps
-            .iter()
-            .copied()
-            .filter(|id| is_before(id, other) && is_used(*id));
+        let is_used = |id: &EventId| trace.access(*id) != Some(TableAccess::Reads) || trace.is_used(*id, other);
+        let later = trace.before(other).filter(|id| is_before(id, other) && is_used(id));
         let later = later.flat_map(|id| trace.found(id).map(move |row| (id, row)));
         // Prefer a row that the first pass changes, then the item's row. Other rows, such as settings, come last.
         let taken = trace.row_taken(other).map(|(_, row)| row);

@@ -81,12 +81,10 @@ impl<'s> Fork<'_, 's> {
 
     /// True if a row has the key of the item of a step, or the id of its message.
     pub(super) fn stands_for(&self, row: Entry, step: EventId) -> bool {
-        let (trace, values) = (self.trace, self.trace.versions(row).flat_map(|fact| fact.row.values()));
+        let (trace, items) = (self.trace, self.trace.journeys.of_event(step));
         let id = trace.message_at(step).and_then(|own| trace.message(own)?.1.get("id"));
-        let items = trace.journeys.of_event(step);
-        values
-            .into_iter()
-            .any(|value| Some(value) == id || items.iter().any(|item| trace.is_key_of(*item, value)))
+        let mut values = trace.versions(row).flat_map(|fact| fact.row.values());
+        values.any(|own| Some(own) == id || items.iter().any(|item| trace.journeys.is_key_of(*item, own)))
     }
 
     fn is_idle_write(&self, id: EventId) -> bool {

@@ -195,8 +195,8 @@ impl EndedDelivery<'_, '_> {
     fn lease_expired(&self) -> Option<Reason> {
         let (trace, expired, who) = (self.trace, self.released?, self.one);
         let (delivered, ended_at) = (trace.event(self.one)?.at, trace.event(expired)?.at);
-        let begun = self.pass.steps.first().and_then(|id| trace.event(*id));
-        let begun = begun.map(|event| event.sent_at);
+        let steps = self.pass.steps.iter().filter(|id| trace.concerns(**id, self.message));
+        let begun = steps.filter_map(|id| Some(trace.event(*id)?.sent_at)).min();
         let reason = match begun {
             _ if self.pass.end == PassOutcome::Done && !self.is_answered() => {
                 return say!(trace, [expired] => why_not_acknowledged(who(who)));

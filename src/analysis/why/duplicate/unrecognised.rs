@@ -55,6 +55,11 @@ impl Fork<'_, '_> {
             fact.change != Change::Delete && checked.iter().any(|(table, _)| *table == row.relation)
         });
         let recorded: Vec<(Entry, EventId)> = recorded.map(|(row, fact)| (row, fact.stamp.event)).collect();
+        let has_looked = |written, looked| {
+            trace
+                .up_to(written)
+                .any(|id| trace.touches(id) == trace.touches(looked))
+        };
         checked.iter().find_map(
             |&(table, looked)| match recorded.iter().find(|(row, _)| row.relation == table) {
                 Some(&(row, written)) if written < looked => {
@@ -65,12 +70,7 @@ impl Fork<'_, '_> {
                     let reason = say!(trace, [looked] => why_record_missed(place(table), who(looked)))?;
                     Some(reason.and(Some(trace.state_miss(miss)?)).showing(Sign::Leads))
                 }
-                Some(&(_, written))
-                    if trace.who(written) == trace.who(looked)
-                        || !trace
-                            .up_to(written)
-                            .any(|id| trace.reads(id, table) || trace.access(looked) == Some(TableAccess::Inserts)) =>
-                {
+                Some(&(_, written)) if trace.who(written) == trace.who(looked) || !has_looked(written, looked) => {
                     say!(trace, [looked, written] => why_checked_too_early(place(table), who(looked)))
                 }
                 Some(&(_, written)) => {
@@ -83,11 +83,8 @@ impl Fork<'_, '_> {
                 }
                 // The attempt that began later can have won the race.
                 None if self.second < self.first => {
-                    let swapped = Fork {
-                        first: self.second,
-                        second: self.first,
-                        ..*self
-                    };
+                    let mut swapped = *self;
+                    std::mem::swap(&mut swapped.first, &mut swapped.second);
                     swapped.record_not_found(&swapped.checked())
                 }
                 None => self.record_missing(table).filter(|_| trace.failure(looked).is_none()),
@@ -195,6 +192,7 @@ impl Fork<'_, '_> {
             let (is_effect, schema) = (table == self.relation.source(), trace.program.table_schema(table)?);
             let asks = match access {
                 TableAccess::Reads => (trace.rows(id) == Some(0) || !is_effect) && trace.is_guarded_by(id, self.second),
+                TableAccess::Inserts if !trace.is_asked(id) && trace.statement(id)?.ignores_conflict() => false,
                 TableAccess::Inserts => !is_effect && schema.uniques.iter().any(|unique| schema.is_chosen(unique)),
                 TableAccess::Changes => false,
             };

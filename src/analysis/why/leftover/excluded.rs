@@ -21,7 +21,10 @@ impl LeftRow<'_, '_> {
         let mut asking: Vec<&UsedStatement<'_>> = self.statements.iter().collect();
         asking.retain(|used| !is_by_key(trace.program, table, used.statement));
         asking.sort_shared_by_key(|used| (!trace.trace.last.instance(used.instance).up, used.unmet.len()));
-        if let Some(found) = asking.iter().find_map(|used| self.excluded_by_rows(used, change)) {
+        // A statement that has not run since the last change of the row, such as a recovery at the start, did not exclude it.
+        let changed_at = trace.left(self.row).map(|last| last.stamp.at);
+        let mut current = asking.iter().filter(|used| Some(used.at) >= changed_at);
+        if let Some(found) = current.find_map(|used| self.excluded_by_rows(used, change)) {
             return Some(found);
         }
         let end = change.and_then(|id| trace.interruption_after(id).or_else(|| trace.failure(id)));
@@ -62,7 +65,6 @@ impl LeftRow<'_, '_> {
             (None, _) if asking.is_empty() && trace.program.table_schema(table)?.uniques.is_empty() => None,
             // A statement does ask for such rows. Another condition keeps this one out, or the statement did not run.
             (Some(cell), _) => {
-                let changed_at = trace.left(self.row).map(|last| last.stamp.at);
                 let nearness = |used: &&&UsedStatement<'_>| {
                     let own = trace.excluding_cell(self.row, [**used]);
                     own.map(|own| (Some(used.at) > changed_at, rank_of_value(&own.1), own != *cell))

@@ -7,7 +7,7 @@ use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
 use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
-use crate::engine::simulation::{Pass, PassOutcome};
+use crate::engine::simulation::{Branch, Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{InstanceId, Request};
 use crate::model::sql::{Isolation, Statement};
@@ -61,10 +61,7 @@ pub(in super::super) fn fails(trace: &TraceQuery<'_>, step: EventId) -> Option<R
 
 fn last_look(trace: &TraceQuery<'_>, pass: &Pass) -> Option<EventId> {
     let looks = |id: &EventId| matches!(trace.touches(*id), Some((_, TableAccess::Reads | TableAccess::Changes)));
-    pass.steps
-        .iter()
-        .copied()
-        .rfind(|id| looks(id) && trace.branches_on(*id).next().is_some())
+    pass.steps.iter().copied().rfind(|id| looks(id) && trace.is_asked(*id))
 }
 
 /// `fail`, after a look-up without a result if there was one.
@@ -93,7 +90,21 @@ fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
     }
     let look = last_look(trace, pass).filter(|look| trace.changed(*look).next().is_none());
     if let Some((look, row)) = look.and_then(|look| Some((look, trace.found(look).next()?))) {
-        return row_in_the_way(trace, look, row);
+        // If a branch compares a value of the row, it is not the row itself that is in the way.
+        let asked = |own: &Branch| {
+            Some(
+                trace
+                    .block_of_branch(own)?
+                    .columns_asked(trace.program, own.execution.pc, row.relation),
+            )
+        };
+        if trace
+            .branches_on(look)
+            .filter_map(asked)
+            .all(|columns| columns.is_empty())
+        {
+            return row_in_the_way(trace, look, row);
+        }
     }
     let nack = pass.first_step(|id| trace.is_nack(*id));
     if let Some(look) = look.filter(|look| trace.rows(*look) == Some(0) && nack.is_some()) {

@@ -92,9 +92,8 @@ impl<'s> LeftRow<'_, 's> {
     /// A service finds the row and cannot finish its work.
     fn found(&self) -> Option<Reason> {
         let trace = self.trace;
-        let whole = self
-            .finders()
-            .find(|(pass, _)| !is_cut_off(trace, pass) && !pass.is_kept);
+        let is_whole = |pass: &Pass| !is_cut_off(trace, pass) && !pass.is_kept;
+        let whole = self.finders().find(|(pass, _)| is_whole(pass));
         let (pass, look) = whole.or_else(|| self.finders().next())?;
         // The row must still match the statement that found it.
         let is_own = |used: &&UsedStatement<'_>| {

@@ -190,9 +190,7 @@ impl LostItem<'_, '_> {
         let works = |step: &EventId| trace.changed(*step).next().is_some() || !trace.facts_of(*step).is_empty();
         let is_work =
             |step: &EventId| *step > id && !trace.is_ack(*step) && works(step) && trace.concerns(*step, message);
-        if trace.pass(id).iter().any(is_work)
-            || trace.branches_on(id).next().is_none() && !self.routes.reaches(trace.request(id)?)
-        {
+        if trace.pass(id).iter().any(is_work) || !trace.is_asked(id) && !self.routes.reaches(trace.request(id)?) {
             return None;
         }
         let written = trace

@@ -44,7 +44,11 @@ impl Kernel<'_> {
             PassEnd::Failed { line, failure } => {
                 let detail = Failure {
                     class: ErrorClass::Refused,
-                    detail: failure.detail.clone(),
+                    // The caller would take "the party is down" for the service that it has called.
+                    detail: match failure.class {
+                        ErrorClass::Unreachable => "it could not reach another party".into(),
+                        _ => failure.detail.clone(),
+                    },
                 };
                 if live {
                     let kind = EventKind::PassFailed {
