@@ -93,6 +93,8 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
         designs.retain(|own| match place {
             _ if !own.candidate.holds_locks_longer() => true,
             OfferSlot::LesserRepair => true,
+            // A crash during the call would roll back the mark on which "at most one" relies.
+            OfferSlot::Choice(_) => false,
             _ => own.proposal().only_locks(),
         });
         finalists.extend(

@@ -49,8 +49,8 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
     {
         // Rarer polls and fewer attempts only make a failure less likely, and a shorter lease or memory can end during any work.
         let may_cure = |value: &i64| match number.kind {
-            // Under a fault, another interval only moves a poll out of its way.
-            NumberKind::Every => scenario.faults.is_empty() && Some(*value) < number.value,
+            // Another interval only moves a poll out of the way of this run, and into that of another.
+            NumberKind::Every => false,
             // A retention that the text states ends messages which the product's default leaves in their queue.
             NumberKind::Retention
                 if !outline

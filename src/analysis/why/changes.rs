@@ -203,9 +203,17 @@ impl<'a> TraceQuery<'a> {
             is_begin(*step) || ends && (*step < id || self.failure(id).is_none())
         };
         let boundary = self.up_to(id).rfind(is_boundary);
-        let in_code = || Some(is_begun_before(self.service(self.who(id)?)?, self.history.step(id)?.pc));
-        let in_trace = boundary.map(|own| is_begin(own) && self.failure(own).is_none());
-        in_trace.or_else(in_code) == Some(true)
+        boundary.map_or_else(
+            || self.is_begun_in_code(id),
+            |own| is_begin(own) && self.failure(own).is_none(),
+        )
+    }
+
+    pub fn is_begun_in_code(&self, id: EventId) -> bool {
+        let service = self.who(id).and_then(|who| self.service(who));
+        service
+            .zip(self.history.step(id))
+            .is_some_and(|(service, step)| is_begun_before(service, step.pc))
     }
 
     /// See [`crate::engine::simulation::RunHistory::statements_on`].

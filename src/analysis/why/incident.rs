@@ -7,7 +7,8 @@ use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
 use crate::base::texts;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
-use crate::engine::simulation::{Pass, PassOutcome};
+use crate::engine::simulation::{Branch, Pass, PassOutcome};
+use crate::model::expression::ErrorClass;
 use crate::model::program::{Fault, InstanceId, Instruction, Relation, Request, Side};
 
 /// A process that ends later than this after a step is in the middle of the next one.
@@ -154,6 +155,7 @@ impl TraceQuery<'_> {
     /// The failure of a step, also if only its reply was lost or its caller stopped waiting.
     pub fn failure(&self, id: EventId) -> Option<Incident> {
         let has_failed = match &self.event(id)?.kind {
+            EventKind::Step { .. } if self.is_tolerated(id) => false,
             EventKind::Step { outcome, .. } => {
                 !matches!(outcome, StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held)
             }
@@ -161,6 +163,20 @@ impl TraceQuery<'_> {
         };
         let (event, pass) = (id, Some(id));
         has_failed.then_some(Incident { event, pass })
+    }
+
+    /// True for a duplicate whose handler goes on with all steps, as `on conflict do nothing` does. In a transaction it cannot.
+    fn is_tolerated(&self, id: EventId) -> bool {
+        let goes_on = |own: &Branch| {
+            let mut steps = self
+                .block_of_branch(own)
+                .into_iter()
+                .flat_map(|block| block.steps(self.program));
+            !steps.any(|(pc, ..)| self.leaves_out(own, pc))
+        };
+        self.error_class(id) == Some(ErrorClass::Duplicate)
+            && !self.is_begun_in_code(id)
+            && self.branches_on(id).any(goes_on)
     }
 
     /// The failures of a pass, in their order.

@@ -20,7 +20,11 @@ type OrderRule = fn(&Crossing<'_, '_>) -> Option<Reason>;
 
 /// Causes of the earlier item's delay rank above the rules that only name its place.
 const RULES: [OrderRule; 10] = [
-    |crossing| crossing.retried(),
+    |crossing| {
+        crossing
+            .retried()
+            .filter(|_| crossing.trace.gave_up_on(crossing.late).is_none())
+    },
     |crossing| crossing.held_back(),
     |crossing| crossing.not_yet_due(),
     |crossing| crossing.arrived_later(),

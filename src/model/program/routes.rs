@@ -82,6 +82,13 @@ impl TriggerBlock {
         })
     }
 
+    /// True for an instruction within a `for`.
+    pub(crate) fn is_in_for(self, program: &Program, pc: Pc) -> bool {
+        let code = &self.service(program).code;
+        let mut earlier = self.range(program).start..pc;
+        earlier.any(|start| matches!(code[start as usize], Instruction::ForNext { end, .. } if end > pc))
+    }
+
     /// True if no other step can follow that at `pc`, except after an error.
     pub(crate) fn ends_with(self, program: &Program, pc: Pc) -> bool {
         let follows = |(other, _, _)| leads_to(self.service(program), pc + 1, other);

@@ -104,6 +104,10 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
         if blocks.iter().any(is_skipped) {
             return None;
         }
+        // So would it skip the update of a row that exists. Without a handler the message comes again, and finds the row.
+        if has(&[&format!("update {name} set")]) {
+            return body.trigger.is("receive").then_some(splices);
+        }
         let has_transaction = blocks
             .iter()
             .any(|block| block.is("begin") && block.line < insert.block.line);

@@ -130,17 +130,18 @@ fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
 
 /// A row that makes a step fail, or from which its handler concludes that there is nothing to do.
 fn row_in_the_way(trace: &TraceQuery<'_>, step: EventId, row: Entry) -> Option<Reason> {
-    let reason = own_attempt(trace, step, row).or_else(|| row_reason(trace, trace.who(step)?, row));
+    let (written, now) = (trace.commits(row).next(), trace.pass_at(step)?);
+    let first = written.and_then(|id| trace.pass_at(id));
+    let reason =
+        match first.filter(|own| own.message.is_some() && own.message == now.message && !std::ptr::eq(*own, now)) {
+            // The row of an earlier attempt matters only if an incident kept that one from its acknowledgement.
+            Some(first) => {
+                let end = trace.interruption(written?).or(trace.failures(first).next())?;
+                say!(trace, [end.event] => why_found_own_attempt(clause(end), place(row.relation), who(step)))
+            }
+            None => row_reason(trace, trace.who(step)?, row),
+        };
     Some(reason?.and_shows(step))
-}
-
-/// The row of an earlier attempt at the same message, which was interrupted before the acknowledgement.
-fn own_attempt(trace: &TraceQuery<'_>, look: EventId, row: Entry) -> Option<Reason> {
-    let written = trace.commits(row).next()?;
-    let (first, now) = (trace.pass_at(written)?, trace.pass_at(look)?);
-    (first.message.is_some() && first.message == now.message && !std::ptr::eq(first, now)).then_some(())?;
-    let end = trace.interruption(written).or(trace.failures(first).next())?;
-    say!(trace, [end.event] => why_found_own_attempt(clause(end), place(row.relation), who(look)))
 }
 
 /// Names the writer of a row that blocks a step, and the reason why the row stays.

@@ -135,9 +135,13 @@ impl<'s> LeftRow<'_, 's> {
         let (trace, last) = (self.trace, self.trace.interruption(look)?.event);
         let mut earlier = trace.found(look).take_while(|row| *row != self.row);
         let is_about = |id: EventId, row: Entry| id > look && trace.journeys.sources_of(id).contains(&row);
+        let fails_in_round = || {
+            let branch = trace.branches(pass).next_back()?;
+            Some(trace.block_of_branch(branch)?.is_in_for(trace.program, branch.execution.pc))
+        };
         let head = earlier.find(|row| match trace.failure(last) {
             Some(_) => is_about(last, *row),
-            None => !pass.has_step(|id| trace.changes_row(id, *row)),
+            None => fails_in_round() == Some(true) && !pass.has_step(|id| trace.changes_row(id, *row)),
         });
         let is_failed_poll = matches!(pass.end, PassOutcome::Failed(_)) && trace.is_poll(look);
         head.filter(|_| is_failed_poll && !pass.has_step(|id| is_about(id, self.row)))

@@ -128,8 +128,8 @@ impl LostItem<'_, '_> {
     fn acknowledged(&self, ack: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
         let before = || trace.before(ack).rev().filter(|id| trace.concerns(*id, message));
-        let is_failure = |own: &StepOutcome| matches!(own, StepOutcome::Failed(_) | StepOutcome::RequestLost { .. });
-        let has_failed = |id: &EventId| trace.outcome(*id).is_some_and(is_failure) && !self.succeeded_on_retry(*id);
+        let has_failed =
+            |id: &EventId| trace.failure(*id).is_some() && !trace.is_unanswered(*id) && !self.succeeded_on_retry(*id);
         (!before().any(|id| self.is_kept_for_retry(id))).then_some(())?;
         if let Some(reason) = self.stale_ack(ack, message) {
             return Some(reason);
@@ -187,10 +187,10 @@ impl LostItem<'_, '_> {
             _ => trace.row_that_refused(id)?,
         };
         // A handler that went on to its work has not taken the message for a duplicate.
-        let works = |step: &EventId| trace.changed(*step).next().is_some() || !trace.facts_of(*step).is_empty();
+        let leads_on = |step| trace.request(step).is_some_and(|own| self.routes.leads_on(own));
         let is_work =
-            |step: &EventId| *step > id && !trace.is_ack(*step) && works(step) && trace.concerns(*step, message);
-        if trace.pass(id).iter().any(is_work) || !trace.is_asked(id) && !self.routes.reaches(trace.request(id)?) {
+            |step| step > id && leads_on(step) && trace.rows(step) != Some(0) && trace.concerns(step, message);
+        if trace.pass_at(id)?.has_step(is_work) || !trace.is_asked(id) && !self.routes.reaches(trace.request(id)?) {
             return None;
         }
         let written = trace
@@ -215,8 +215,10 @@ impl LostItem<'_, '_> {
             .filter(|id| trace.inserter(row) == Some(*id))?;
         let reason = match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
             true if first.is_none_or(|first| first == message) => None,
-            true => say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id))),
-            false => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
+            true if trace.who(insert) == trace.who(id) => {
+                say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id)))
+            }
+            _ => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
         };
         let other = trace.state_write(trace.other_item(insert).and(trace.write_of_state(row, id)));
         Some(

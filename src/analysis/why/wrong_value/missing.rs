@@ -19,13 +19,15 @@ pub(in super::super) fn update_missed(case: &Case<'_, '_>) -> Option<Reason> {
         |id: &EventId| trace.touches(*id) == Some((table, TableAccess::Changes)) && trace.rows(*id) == Some(0);
     let is_repeated = |id| (trace.pass(id).into_iter()).any(|later| later > id && trace.is_same_step(later, id));
     let idle = trace.ids_from(0).rev().filter(is_idle).take(UPDATES_MAX);
-    idle.filter(|id| !is_repeated(*id)).find_map(|step| {
-        let miss = trace
-            .miss(trace.lookup(step)?, None)
-            .filter(|miss| miss.write.is_some())?;
-        let is_wrong = wrong_rows(case).is_none_or(|rows| rows.is_empty() || rows.contains(&miss.row.identity));
-        trace.changed_no_row(step, Some(miss)).filter(|_| is_wrong)
-    })
+    let is_heartbeat = |id| trace.pass_at(id).is_some_and(|pass| pass.is_kept);
+    idle.filter(|id| !is_repeated(*id) && !is_heartbeat(*id))
+        .find_map(|step| {
+            let miss = trace
+                .miss(trace.lookup(step)?, None)
+                .filter(|miss| miss.write.is_some())?;
+            let is_wrong = wrong_rows(case).is_none_or(|rows| rows.is_empty() || rows.contains(&miss.row.identity));
+            trace.changed_no_row(step, Some(miss)).filter(|_| is_wrong)
+        })
 }
 
 /// An item on the route to the value never got there.
