@@ -94,7 +94,7 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
             _ if !own.candidate.holds_locks_longer() => true,
             OfferSlot::LesserRepair => true,
             // A crash during the call would roll back the mark on which "at most one" relies.
-            OfferSlot::Choice(_) => false,
+            OfferSlot::Choice(Weaker::AtMostOne) => false,
             _ => own.proposal().only_locks(),
         });
         finalists.extend(

@@ -161,8 +161,7 @@ impl<'a> TraceQuery<'a> {
 
     /// The event that rolled back the transaction of a step, and the failure that caused it. No failure: the program chose to.
     pub fn rollback_after(&self, step: EventId) -> Option<(EventId, Option<Incident>)> {
-        let pass = self.pass_at(step)?;
-        let later = || pass.steps.iter().copied().filter(|id| *id > step);
+        let later = || self.after(step);
         let rollback = later().find(|id| {
             matches!(
                 self.statement(*id),
@@ -188,10 +187,9 @@ impl<'a> TraceQuery<'a> {
 
     /// The pass of a step came to its end with the transaction still open.
     pub fn never_committed(&self, step: EventId) -> Option<Reason> {
-        let pass = self.pass_at(step).filter(|pass| pass.end == PassOutcome::Done)?;
         let is_border = |own: &Request| own.sql().is_some() && TableAccess::of(own).is_none();
         let ends = |id| self.broker_action(id).is_some() || self.request(id).is_some_and(is_border);
-        let is_open = !pass.has_step(|id| id > step && ends(id));
+        let is_open = self.pass_at(step)?.end == PassOutcome::Done && !self.after(step).any(ends);
         say!(self, [step] => why_never_committed(step(step), who(step))).filter(|_| is_open)
     }
 

@@ -41,14 +41,10 @@ struct TwoAttempts<'s> {
     other: EventId,
 }
 
-impl<'s> TwoAttempts<'s> {
-    fn of((first, one): (&'s Pass, EventId), (second, other): (&'s Pass, EventId)) -> TwoAttempts<'s> {
-        TwoAttempts {
-            first,
-            second,
-            one,
-            other,
-        }
+impl TwoAttempts<'_> {
+    fn swapped(mut self) -> Self {
+        (self.first, self.second, self.one, self.other) = (self.second, self.first, self.other, self.one);
+        self
     }
 }
 
@@ -151,10 +147,9 @@ impl<'a, 's> Fork<'a, 's> {
 
     /// Why the step at the fork was executed again.
     fn repeated(&self) -> Option<Reason> {
-        let (trace, (mut one, mut other)) = (self.trace, self.top());
-        if trace.pass_at(one)?.received_at() > trace.pass_at(other)?.received_at() {
-            (one, other) = (other, one);
-        }
+        let (trace, (one, other)) = (self.trace, self.top());
+        let ordered = self.attempts(one, other).map(|own| (own.one, own.other));
+        let (one, other) = ordered.unwrap_or((one, other));
         let (first, second) = (trace.pass_at(one)?, trace.pass_at(other)?);
         match (trace.message_at(one), trace.message_at(other)) {
             _ if one == other => None,

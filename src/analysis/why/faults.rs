@@ -74,10 +74,8 @@ impl TraceQuery<'_> {
             _ => return None,
         };
         // An outage during the pass has ended its connection.
-        let began = self
-            .pass_at(id)
-            .and_then(|pass| self.event(pass.began_at()))
-            .map_or(event.at, |first| first.at);
+        let first = self.pass_at(id).and_then(|pass| self.event(pass.began_at()));
+        let began = first.unwrap_or(event).at;
         self.last_before(id, |down| {
             matches!(down.kind, EventKind::Down { party: other, until, .. } if other == party && (event.sent_at <= until || until >= began))
         })

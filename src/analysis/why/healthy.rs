@@ -102,10 +102,8 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
     let ended = trace.passes().filter_map(|pass| trace.interruption(pass.began_at()));
     let failures = trace.ids_from(0).filter_map(|id| trace.failure(id));
     let is_absorbing = |incident: &Incident| absorbed.iter().any(|own| own.events.contains(&incident.event));
-    let incident = ended
-        .chain(failures)
-        .filter(|incident| !is_absorbing(incident))
-        .min_by_key(|incident| incident.event);
+    let incidents = ended.chain(failures).filter(|incident| !is_absorbing(incident));
+    let incident = incidents.min_by_key(|incident| incident.event);
     let is_lease_end = |id: &EventId| matches!(trace.kind(*id), Some(EventKind::LeaseEnded { .. }));
     let lease = trace.ids_from(0).find(is_lease_end);
     let parts = match (incident, lease) {
@@ -164,10 +162,8 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
         return say!(trace, [again] => survived_tried_again(step(again), who(again)));
     }
     if let Some(message) = trace.message_at(at).or(pass.message) {
-        let later = trace
-            .attempts(message)
-            .filter_map(|other| other.began_by)
-            .find(|began| Some(*began) > pass.began_by);
+        let mut deliveries = trace.attempts(message).filter_map(|other| other.began_by);
+        let later = deliveries.find(|began| Some(*began) > pass.began_by);
         let redrive = trace.ids_from(at).find(|id| trace.is_redrive(*id));
         let moved = redrive.filter(|_| trace.is_given_up(message));
         let moved = moved.and_then(|moved| say!(trace, [moved] => why_redriven(who(moved))));

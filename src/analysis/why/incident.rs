@@ -266,12 +266,9 @@ impl TraceQuery<'_> {
         let in_flight = pass.iter().copied().find(|id| *id > end);
         let pause = self.who(end).and_then(|who| self.pause_between(who, last?, end));
         let is_killed = self.kind(end).is_some_and(|kind| self.is_kill(kind));
-        let answered = last
-            .filter(|id| self.failure(*id).is_none())
-            .and_then(|id| self.event(id));
-        let gap = answered
-            .zip(self.event(end))
-            .map(|(last, end)| end.at - last.replied_at.unwrap_or(last.at));
+        let answered = last.filter(|id| self.failure(*id).is_none());
+        let replied_at = answered.and_then(|id| self.event(id).map(|own| own.replied_at.unwrap_or(own.at)));
+        let gap = replied_at.zip(self.event(end)).map(|(at, end)| end.at - at);
         let is_late = pause.is_none() && (is_killed || gap > Some(STEP_GAP));
         // A sleep has no event before its end.
         let struck = self.struck_step(end, Side::During);

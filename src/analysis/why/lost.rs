@@ -72,6 +72,15 @@ impl<'a, 's> LostItem<'a, 's> {
         self.cause()?.made
     }
 
+    /// True for a step that would make the effect.
+    fn reaches(&self, step: EventId) -> bool {
+        self.trace.request(step).is_some_and(|own| self.routes.reaches(own))
+    }
+
+    fn leads_on(&self, step: EventId) -> bool {
+        self.trace.request(step).is_some_and(|own| self.routes.leads_on(own))
+    }
+
     /// True if a row would be an effect of the cause.
     fn matches(&self, row: &Row) -> bool {
         let promised = self
@@ -114,20 +123,15 @@ impl<'a, 's> LostItem<'a, 's> {
         let failure = failures.find(|own| is_open(own.event))?;
         let id = failure.event;
         // A failed call or publish leaves the transaction intact.
-        let commits = |later: &EventId| *later > id && !trace.facts_of(*later).is_empty();
-        let is_rolled_back = trace.is_in_transaction(id) && !trace.pass(id).iter().any(commits);
+        let is_rolled_back = trace.is_in_transaction(id) && trace.after(id).all(|own| trace.facts_of(own).is_empty());
         self.not_retried(failure, is_rolled_back)
     }
 
     fn not_retried(&self, failure: Incident, is_rolled_back: bool) -> Option<Reason> {
         let (trace, id) = (self.trace, failure.event);
-        let is_repeated = trace.is_in_loop(id)
-            && trace
-                .pass_at(id)?
-                .has_step(|own| own > id && trace.is_same_step(own, id));
-        let times = trace
-            .times_failed(id)
-            .filter(|_| !is_repeated && !self.is_tried_again(id))?;
+        let is_repeated = trace.is_in_loop(id) && trace.after(id).any(|own| trace.is_same_step(own, id));
+        let is_last = !is_repeated && !self.is_tried_again(id);
+        let times = trace.times_failed(id).filter(|_| is_last)?;
         let reason = self.keeps_failing(failure).or_else(|| match is_rolled_back {
             true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),
             false => say!(trace, [id] => why_not_retried(clause(failure), plain(times))),

@@ -68,13 +68,8 @@ pub(super) fn out_of_order(trace: &TraceQuery<'_>, mut late: EventId, mut early:
 
 /// The message of the later item was committed last, but its transaction had taken its place in the log before.
 fn placed_by_send(trace: &TraceQuery<'_>, late: EventId, early: EventId) -> Option<Reason> {
-    let of_pass = |id| {
-        trace
-            .pass_at(id)?
-            .message
-            .filter(|_| trace.is_ack(id) || trace.handled(id).is_none())
-    };
-    let message = |id| of_pass(id).or_else(|| trace.handled(id));
+    let of_pass = |id| trace.pass_at(id)?.message.filter(|_| trace.is_ack(id));
+    let message = |id| of_pass(id).or(trace.handled(id)).or_else(|| trace.pass_at(id)?.message);
     let (behind, ahead) = (message(late)?, message(early)?);
     let (accepted, committed) = (trace.message(behind)?.0?, trace.message(ahead)?.0?);
     (behind.0 == ahead.0 && ahead.1 < behind.1 && accepted < committed).then_some(())?;

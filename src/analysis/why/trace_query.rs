@@ -255,6 +255,10 @@ impl<'a> TraceQuery<'a> {
         self.up_to(id).filter(move |step| *step < id)
     }
 
+    pub fn after(&self, id: EventId) -> impl Iterator<Item = EventId> + Clone + use<> {
+        self.pass(id).into_iter().filter(move |step| *step > id)
+    }
+
     pub fn passes(&self) -> std::slice::Iter<'a, Pass> {
         self.history.passes.iter()
     }

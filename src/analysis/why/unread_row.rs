@@ -41,7 +41,7 @@ impl<'a> TraceQuery<'a> {
     }
 
     /// The branch that left out a step in the last pass of a block, if that is so in each running instance.
-    pub fn last_branch_without(&self, block: TriggerBlock, wanted: Pc) -> Option<&'a Branch> {
+    fn last_branch_without(&self, block: TriggerBlock, wanted: Pc) -> Option<&'a Branch> {
         let (.., instances) = self.program.processes().nth(usize::from(block.service))?;
         let (range, all) = (block.range(self.program), &self.trace.decisions().branches);
         let last_of = |instance| {
@@ -60,7 +60,7 @@ impl<'a> TraceQuery<'a> {
     }
 
     /// Explains a branch that is taken until the end of the run, if a write of the run decides it.
-    pub fn never_again(&self, branch: &Branch, wanted: Pc) -> Option<Reason> {
+    fn never_again(&self, branch: &Branch, wanted: Pc) -> Option<Reason> {
         let write = self.skip_alone(branch, wanted, &[])?.write?;
         if let Written::Row { row, cell, .. } = &write.written {
             let stays =

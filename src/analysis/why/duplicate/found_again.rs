@@ -29,11 +29,9 @@ impl<'s> Fork<'_, 's> {
         if let Some((_, row)) = shared.filter(|_| is_at_work) {
             // A pass that had claimed nothing and acted last is the one that came too late.
             let claims = |id| id < looked && trace.changed(id).next().is_some() && trace.inserter(row) != Some(id);
-            let swapped = TwoAttempts::of((second, other), (first, one));
-            let late = self
-                .shared_row(swapped)
-                .filter(|_| other < one && !first.has_step(claims));
-            let late = late.and_then(|(looked, row)| self.found_at_work(swapped, row, looked));
+            let is_late = other < one && !first.has_step(claims);
+            let late = self.shared_row(attempts.swapped()).filter(|_| is_late);
+            let late = late.and_then(|(looked, row)| self.found_at_work(attempts.swapped(), row, looked));
             return late.or_else(|| self.found_at_work(attempts, row, looked));
         }
         let (interruption, failure) = (

@@ -24,17 +24,24 @@ impl<'s> Fork<'_, 's> {
         let pairs = self.pairs().into_iter();
         let mut attempts = pairs.filter_map(|(one, other)| self.attempts(one, other));
         attempts.find_map(|attempts| {
-            let reason = self
-                .mark_changed_nothing(attempts)
-                .or_else(|| self.failed_claim_ignored(attempts));
-            reason.or_else(|| self.undone_by_another_pass(attempts))
+            self.mark_changed_nothing(attempts)
+                .or_else(|| self.failed_claim_ignored(attempts))
+                .or_else(|| self.undone_by_another_pass(attempts))
         })
     }
 
     pub(super) fn attempts(&self, one: EventId, other: EventId) -> Option<TwoAttempts<'s>> {
-        let mut both = [(self.trace.pass_at(one)?, one), (self.trace.pass_at(other)?, other)];
-        both.sort_shared_by_key(|(pass, _)| pass.received_at());
-        (!std::ptr::eq(both[0].0, both[1].0)).then(|| TwoAttempts::of(both[0], both[1]))
+        let [first, second] = [self.trace.pass_at(one)?, self.trace.pass_at(other)?];
+        let attempts = TwoAttempts {
+            first,
+            second,
+            one,
+            other,
+        };
+        match first.received_at() > second.received_at() {
+            true => Some(attempts.swapped()),
+            false => Some(attempts).filter(|_| !std::ptr::eq(first, second)),
+        }
     }
 
     /// The first attempt tried to mark the row, but changed nothing, so the second attempt found it.
@@ -100,8 +107,7 @@ impl<'s> Fork<'_, 's> {
         writes.retain(|write| self.is_foreign(write, first));
         writes.dedup_by_key(|write| (write.instance, write.pc));
         let is_needed = |write: &DecidingWrite| self.case.needs(write).unwrap_or(write.is(Change::Delete));
-        let needed = writes.into_iter().take(WRITES_MAX).find(is_needed);
-        let write = &needed.or_else(|| self.mark_undone(attempts))?;
+        let write = &writes.into_iter().take(WRITES_MAX).find(is_needed)?;
         let at_work = say!(trace, [one] => why_still_at_work(who(one))).filter(|_| first.outlasts(write.after));
         let reason = self.done_after(write, other)?.and(at_work);
         let is_sender = |step| write.event.is_some_and(|by| trace.is_same_pass(by, step));
@@ -121,17 +127,6 @@ impl<'s> Fork<'_, 's> {
         let events = || write.event.into_iter().chain([work]);
         say!(self.trace, events() => why_did_again(again(work), who(work), write(write)))
             .or_else(|| say!(self.trace, events() => why_did_too(step(work), who(work), write(write))))
-    }
-
-    /// The step that stored the row ran again and undid the mark of the first attempt, as an upsert does. A run without that step cannot
-    /// prove this, because the row would not exist.
-    fn mark_undone(&self, attempts: TwoAttempts<'s>) -> Option<DecidingWrite> {
-        let (trace, (looked, row)) = (self.trace, self.shared_row(attempts)?);
-        let mut writes = trace.writes_of(row, &trace.columns_of_condition(looked, row), looked);
-        let (last, mark) = (writes.next()?, writes.next()?.event?);
-        let (again, stored, own) = (last.event?, trace.inserter(row)?, &attempts.first.steps);
-        let is_mark = own.contains(&mark) && !trace.is_same_step(mark, stored);
-        Some(last).filter(|_| is_mark && trace.is_same_step(again, stored) && !own.contains(&again))
     }
 
     /// Why the second attempt got its message or call. `None` for a poller, which only needs to find the row.

@@ -58,8 +58,8 @@ pub(super) fn is_work(trace: &TraceQuery<'_>, id: EventId) -> bool {
 }
 
 fn goes_on_working(trace: &TraceQuery<'_>, id: EventId) -> bool {
-    let is_alike = |step| step > id && trace.message_at(step) == trace.message_at(id);
-    trace.pass(id).iter().any(|own| is_alike(*own) && is_work(trace, *own))
+    let mut later = trace.after(id);
+    later.any(|own| trace.message_at(own) == trace.message_at(id) && is_work(trace, own))
 }
 
 /// True if the passes of two steps had a message or an item in common.
@@ -88,9 +88,8 @@ fn skipped(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>) -> Opti
             .event()
             .filter(|_| branch.execution.events > from && !branch.reads.is_empty())?;
         let work = trace.work_left_out(branch)?;
-        let is_idle = !trace
-            .pass_at(event)?
-            .has_step(|id| id >= branch.execution.events && !trace.facts_of(id).is_empty());
+        let writes = |id| id >= branch.execution.events && !trace.facts_of(id).is_empty();
+        let is_idle = !trace.pass_at(event)?.has_step(writes);
         (is_idle && !trace.journeys.of_event(event).is_empty()).then_some((branch, event, work))
     });
     skips.take(SKIPS_MAX).find_map(|(branch, event, work)| {
@@ -159,10 +158,8 @@ fn is_outdated_transaction(trace: &TraceQuery<'_>, id: EventId) -> bool {
 /// The step had no effect because its row already existed, or no longer belonged to the pass.
 fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Option<Reason> {
     let (table, access) = trace.touches(id)?;
-    let row = trace
-        .found(id)
-        .next()
-        .filter(|row| trace.commits(*row).next().is_some());
+    let is_committed = |row: &Entry| trace.commits(*row).next().is_some();
+    let row = trace.found(id).next().filter(is_committed);
     let is_empty = trace.rows(id) == Some(0);
     let goes_on_working = goes_on_working(trace, id);
     match access {

@@ -137,7 +137,11 @@ impl<'s> LeftRow<'_, 's> {
         let is_about = |id: EventId, row: Entry| id > look && trace.journeys.sources_of(id).contains(&row);
         let fails_in_round = || {
             let branch = trace.branches(pass).next_back()?;
-            Some(trace.block_of_branch(branch)?.is_in_for(trace.program, branch.execution.pc))
+            Some(
+                trace
+                    .block_of_branch(branch)?
+                    .is_in_for(trace.program, branch.execution.pc),
+            )
         };
         let head = earlier.find(|row| match trace.failure(last) {
             Some(_) => is_about(last, *row),
@@ -154,8 +158,7 @@ impl<'s> LeftRow<'_, 's> {
     /// A pass found the row and came to its end without changing it.
     fn left_as_it_is(&self, pass: &'s Pass, look: EventId) -> Option<Reason> {
         let (trace, table, items) = (self.trace, self.row.relation, self.trace.journeys.of_entry(self.row));
-        let mut later = pass.steps.iter().filter(|id| **id > look);
-        if let Some(reason) = later.find_map(|mark| trace.mark_missed(*mark, self.row)) {
+        if let Some(reason) = trace.after(look).find_map(|mark| trace.mark_missed(mark, self.row)) {
             return Some(reason);
         }
         let closes = |_, request: &Request| TableAccess::of(request) == Some((table, TableAccess::Changes));

@@ -74,8 +74,7 @@ impl LostItem<'_, '_> {
         let queues = self.trace.written_by(step);
         // A partial commit stores the message in only some queues.
         let is_own = |queue| queues.contains(&queue) && self.routes.has(queue);
-        let mut later = self.trace.pass(step).into_iter().filter(|id| *id > step);
-        later.any(|id| {
+        self.trace.after(step).any(|id| {
             let mut facts = self.trace.facts_of(id).into_iter();
             facts.any(|(entry, fact)| is_own(entry.relation) && Some(&fact.row) == self.sent(step))
         })

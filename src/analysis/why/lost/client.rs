@@ -27,9 +27,8 @@ impl LostItem<'_, '_> {
     pub fn buffer_lost(&self) -> Option<Reason> {
         let (trace, (lost, _, sent)) = (self.trace, self.of_client(ClientChange::BufferLost)?);
         let crash = trace.last_end_before(lost)?;
-        let done = trace
-            .pass_at(sent)?
-            .first_step(|id| *id > sent && trace.is_closing(*id) && trace.failure(*id).is_none());
+        let closes = |id: &EventId| trace.is_closing(*id) && trace.failure(*id).is_none();
+        let done = trace.after(sent).find(closes);
         let done = done.and_then(|done| say!(trace, [done] => why_went_on_unconfirmed(step(done), who(done))));
         let reason = say!(trace, [crash, lost, sent] => why_send_buffer_lost(clause(trace.incident(crash))))?;
         Some(reason.led_by(done))

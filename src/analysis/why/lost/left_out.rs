@@ -1,10 +1,9 @@
 //! A service had the item or should have read it, but did not forward it: a step wrote nothing, or a branch skipped a step.
 
-use super::super::deciding::{DecidingWrite, Skip};
+use super::super::deciding::Skip;
 use super::super::reason::Reason;
 use super::LostItem;
 use crate::analysis::journey::Entry;
-use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::expression::ErrorClass;
@@ -16,14 +15,10 @@ impl<'s> LostItem<'_, 's> {
     /// The statement that should have made the effect, or a row on the way to it, was executed, and changed no row.
     pub fn wrote_nothing(&self) -> Option<Reason> {
         let trace = self.trace;
-        let is_insert =
-            |id, own| trace.row_that_refused(id).is_some() && self.routes.leads_on(own) && self.is_new_place(own);
+        let is_new = |id| trace.request(id).is_some_and(|own| self.is_new_place(own));
+        let is_insert = |id| trace.row_that_refused(id).is_some() && self.leads_on(id) && is_new(id);
         let mut steps = self.journey.steps_backwards().map(|(_, step)| step);
-        let step = steps.find(|id| {
-            trace
-                .request(*id)
-                .is_some_and(|own| self.routes.reaches(own) || is_insert(*id, own))
-        })?;
+        let step = steps.find(|id| self.reaches(*id) || is_insert(*id))?;
         (trace.rows(step) == Some(0) || trace.error_class(step) == Some(ErrorClass::Duplicate)).then_some(())?;
         let Some(row) = trace.row_that_refused(step) else {
             return trace.changed_no_row(step, trace.miss(trace.lookup(step)?, None));
@@ -63,46 +58,17 @@ impl<'s> LostItem<'_, 's> {
 
     /// The rows of the item that no step has forwarded, the last one first.
     pub(super) fn open_rows(&self) -> impl Iterator<Item = Entry> {
-        let trace = self.trace;
-        let is_done = self.journey.steps_backwards().any(|(_, id)| {
-            let is_sent = trace.outcome(id).is_some() && trace.failure(id).is_none();
-            is_sent && trace.request(id).is_some_and(|request| self.routes.reaches(request))
-        });
-        self.journey
-            .rows()
-            .rev()
-            .filter(move |row| !is_done && !self.was_sent_on(*row))
+        let is_sent = |id| self.trace.failure(id).is_none() && self.reaches(id);
+        let is_done = self.journey.steps_backwards().any(|(_, id)| is_sent(id));
+        let rows = self.journey.rows().rev();
+        rows.filter(move |row| !is_done && !self.was_sent_on(*row))
     }
 
     /// A flag or a lock makes the reader of the item's row skip its statement, or makes a poller skip the work.
     pub fn skipped_by_reader(&self) -> Option<Reason> {
-        let from_row = self.open_rows().find_map(|row| {
+        self.open_rows().find_map(|row| {
             let mut takers = self.routes.takers(row.relation);
             takers.find_map(|block| self.trace.skipped_by_reader(block, row))
-        });
-        from_row.or_else(|| self.flag_left_set())
-    }
-
-    /// The last process with the item has a flag that a failed pass left behind, or that another block set.
-    fn flag_left_set(&self) -> Option<Reason> {
-        let (trace, last) = (self.trace, self.journey.passes.last()?);
-        let (service, declared, _) = trace.program.process(last.instance)?;
-        let since = last.last_event().filter(|_| !declared.memory.is_empty())?;
-        if trace.process_end(last.instance, since, EventId::MAX).is_some() {
-            return None;
-        }
-        let blocks = TriggerBlock::all(trace.program).filter(|block| block.service == service);
-        let mut pollers = blocks.filter(|block| block.polls(trace.program));
-        pollers.find_map(|block| {
-            let (pc, step, _) = block
-                .steps(trace.program)
-                .find(|(.., request)| self.routes.reaches(request))?;
-            let branch = trace.last_branch_without(block, pc)?;
-            let write = branch.reads.iter().find_map(DecidingWrite::of_memory)?;
-            let is_left = trace.end_after(&write).is_some() || !block.range(trace.program).contains(&write.pc);
-            let is_sent = self.journey.succeeded_later((last.instance, step), 0);
-            (is_left && branch.execution.events > since && !is_sent).then_some(())?;
-            trace.never_again(branch, pc)
         })
     }
 

@@ -111,11 +111,8 @@ impl LostItem<'_, '_> {
             .failures(attempt)
             .rfind(|failure| trace.concerns(failure.event, message));
         let incident = incident.or_else(|| trace.interruption(began))?;
-        if incident.event > ack
-            && trace
-                .pass_at(ack)
-                .is_some_and(|later| trace.are_side_by_side(attempt, later))
-        {
+        let is_beside = |later| trace.are_side_by_side(attempt, later);
+        if incident.event > ack && trace.pass_at(ack).is_some_and(is_beside) {
             let passed = say!(trace, [ack] => why_offset_passed_side_by_side(who(ack)))?;
             // The handler was in the middle of a step, so no place between two steps is named.
             let is_crash = matches!(trace.kind(incident.event), Some(EventKind::Crash { .. }));
@@ -140,7 +137,7 @@ impl LostItem<'_, '_> {
         if let Some(failure) = before().find(has_failed).and_then(|id| trace.failure(id)) {
             return say!(trace, [failure.event, ack] => why_acked_after_failure(clause(failure)));
         }
-        let caught = || trace.failure(trace.pass_at(ack)?.first_step(|id| *id > ack && has_failed(id))?);
+        let caught = || trace.failure(trace.after(ack).find(has_failed)?);
         let end = trace.interruption_after(ack).or_else(caught);
         if let Some(end) = end.filter(|end| {
             !trace.event(end.event).is_some_and(is_end) || !trace.pass_at(ack).is_some_and(|own| trace.is_finished(own))
@@ -187,16 +184,12 @@ impl LostItem<'_, '_> {
             _ => trace.row_that_refused(id)?,
         };
         // A handler that went on to its work has not taken the message for a duplicate.
-        let leads_on = |step| trace.request(step).is_some_and(|own| self.routes.leads_on(own));
-        let is_work =
-            |step| step > id && leads_on(step) && trace.rows(step) != Some(0) && trace.concerns(step, message);
-        if trace.pass_at(id)?.has_step(is_work) || !trace.is_asked(id) && !self.routes.reaches(trace.request(id)?) {
+        let works = |step| self.leads_on(step) && trace.rows(step) != Some(0) && trace.concerns(step, message);
+        if trace.after(id).any(works) || !trace.is_asked(id) && !self.reaches(id) {
             return None;
         }
-        let written = trace
-            .commits(row)
-            .filter(|commit| *commit < id && !trace.is_same_pass(*commit, id))
-            .last()?;
+        let is_earlier = |commit: &EventId| *commit < id && !trace.is_same_pass(*commit, id);
+        let written = trace.commits(row).filter(is_earlier).last()?;
         let first = trace.delivery(written).map(|(_, other)| other);
         let shared_id = first.and_then(|first| self.shared_id(first, message));
         if first == Some(message) || shared_id.is_some() {

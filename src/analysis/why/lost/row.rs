@@ -47,7 +47,7 @@ impl LostItem<'_, '_> {
                 return Some(reason.and_shows(claim));
             }
         }
-        let is_work = |id| trace.request(id).is_some_and(|own| self.routes.reaches(own)) && trace.failure(id).is_none();
+        let is_work = |id| self.reaches(id) && trace.failure(id).is_none();
         let has_worked = |pass| trace.had_row(pass, row) && pass.has_step(is_work);
         let is_unsent = self.promised.is_some() && !trace.passes().any(has_worked);
         match self.read_before_insert(by, row) {

@@ -17,7 +17,7 @@ pub(in super::super) fn update_missed(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, table) = (case.trace, case.effect().source());
     let is_idle =
         |id: &EventId| trace.touches(*id) == Some((table, TableAccess::Changes)) && trace.rows(*id) == Some(0);
-    let is_repeated = |id| (trace.pass(id).into_iter()).any(|later| later > id && trace.is_same_step(later, id));
+    let is_repeated = |id| trace.after(id).any(|later| trace.is_same_step(later, id));
     let idle = trace.ids_from(0).rev().filter(is_idle).take(UPDATES_MAX);
     let is_heartbeat = |id| trace.pass_at(id).is_some_and(|pass| pass.is_kept);
     idle.filter(|id| !is_repeated(*id) && !is_heartbeat(*id))
