@@ -53,6 +53,10 @@ fn a_change_that_does_harm_is_not_offered() {
         ("order-id-as-argument", "inbox"),
         // A refused entry raises no error.
         ("error-in-entries", "raise-error"),
+        // The new transaction would be aborted by a duplicate that the code handles.
+        ("duplicate-handled-in-handler", "lock-rows"),
+        // A crash during the call would roll back the mark.
+        ("mark-in-locked-batch", "mark-before-sending"),
     ] {
         assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
     }
@@ -223,13 +227,31 @@ fn an_outbox_is_in_the_database_of_the_work() {
 
 #[test]
 fn the_argument_of_an_input_is_no_setting() {
-    for offer in offers(&text("duration-as-argument")) {
-        assert!(
-            offer.text.contains("submit('a', 35s)") && offer.text.matches("10s)").count() == 2,
-            "{}",
-            offer.text
-        );
-    }
+    let said = command(&["repair"], &text("duration-as-argument")).1;
+    assert!(said.contains("Tried: one transaction, lock rows."), "{said}");
+}
+
+#[test]
+fn an_inbox_is_in_the_database_of_the_promised_work() {
+    let offer = with_edit(&text("audit-in-first-database"), "inbox").expect("an inbox");
+    assert!(
+        offer.after.holding == offer.after.points && offer.text.contains("begin on shop"),
+        "{}",
+        offer.text
+    );
+}
+
+#[test]
+fn a_new_unique_index_skips_no_update() {
+    let offer = with_edit(&text("update-or-insert"), "unique-index").expect("an index");
+    assert!(!offer.text.contains("on duplicate"), "{}", offer.text);
+}
+
+#[test]
+fn no_offer_changes_the_interval_of_a_poll() {
+    let original = text("poll-before-disabling");
+    let said = command(&["repair"], &original).1;
+    assert!(said.contains("Tried: ") && !said.contains("Interval of"), "{said}");
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! Questions about the statements of a service.
 
 use super::table::editable::{Editable, is_on};
-use crate::language::outline::{Block, Body, Outline, Statement, Word, Words};
+use crate::language::outline::{Block, Body, Outline, Statement, StatementKind, Word, Words};
 use crate::model::program::{Request, Service};
 
 /// Words that begin a line with a block, or with one statement in its place.
@@ -177,9 +177,13 @@ pub fn database_at<'d>(editable: &'d Editable<'d>, body: &Body<'_>, line: u32) -
     editable.declared("database").nth(usize::from(index?))
 }
 
-/// The database of the first write of a trigger, or else the first one of its service.
+/// The database of the work of a block: of its first write that a promise counts, or else of its first write, or of the first one of its
+/// trigger, or the first database of its service.
 pub fn database_of_work<'d>(editable: &'d Editable<'d>, body: &Body<'_>) -> Option<&'d Block<'d>> {
-    let write = main_path(body.trigger).into_iter().find(|block| writes(block));
+    let own = || body.of_kind(StatementKind::Write).map(|(_, write)| write.block);
+    let counted = own().find(|write| table(action(write)).is_some_and(|name| is_promised(editable, name)));
+    let first = || main_path(body.trigger).into_iter().find(|block| writes(block));
+    let write = counted.or_else(|| own().next()).or_else(first);
     write
         .and_then(|write| database_at(editable, body, write.line))
         .or_else(|| {

@@ -86,11 +86,12 @@ impl OfferSearch {
         let remark = match &self.findings {
             _ if !self.is_over() => return None,
             Some(findings) if findings.original.kinds_to_cure().is_empty() => return None,
+            // A failure without any fault can be avoided, whatever the party does.
             Some(Findings {
                 party_of_choice: Some(party),
                 original,
                 ..
-            }) if original.candidate.undisturbed.kind().is_none() || !has_repair => OfferRemark::NoExactlyOnce {
+            }) if original.candidate.undisturbed.kind().is_none() => OfferRemark::NoExactlyOnce {
                 may_take_key: !takes_no_key(party),
                 party: party.clone(),
             },

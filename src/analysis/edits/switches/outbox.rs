@@ -67,13 +67,8 @@ fn site<'d>(
 }
 
 fn direct<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>, at: usize) -> Option<Site<'d>> {
-    let first = main_path(body.trigger).into_iter().find(|block| writes(block))?;
-    // With several databases, the work is the first write beside the request, and not one in an earlier branch.
-    let work = body
-        .of_kind(StatementKind::Write)
-        .next()
-        .map_or(first, |(_, write)| write.block);
-    let database = database_at(editable, body, work.line).or_else(|| database_of_work(editable, body))?;
+    main_path(body.trigger).into_iter().find(|block| writes(block))?;
+    let database = database_of_work(editable, body)?;
     let send = &body.statements[at];
     Some(site((body, send), send.block, OFF, move |_| {
         let splices = begun_late(with_relay(editable, body, database, at)?, &body.statements[..at]);
