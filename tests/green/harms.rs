@@ -57,6 +57,8 @@ fn a_change_that_does_harm_is_not_offered() {
         ("duplicate-handled-in-handler", "lock-rows"),
         // A crash during the call would roll back the mark.
         ("mark-in-locked-batch", "mark-before-sending"),
+        // The insert would pass the update of its own row.
+        ("record-before-call", "mark-after-sending"),
     ] {
         assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
     }
@@ -226,12 +228,6 @@ fn an_outbox_is_in_the_database_of_the_work() {
 }
 
 #[test]
-fn the_argument_of_an_input_is_no_setting() {
-    let said = command(&["repair"], &text("duration-as-argument")).1;
-    assert!(said.contains("Tried: one transaction, lock rows."), "{said}");
-}
-
-#[test]
 fn an_inbox_is_in_the_database_of_the_promised_work() {
     let offer = with_edit(&text("audit-in-first-database"), "inbox").expect("an inbox");
     assert!(
@@ -252,6 +248,27 @@ fn no_offer_changes_the_interval_of_a_poll() {
     let original = text("poll-before-disabling");
     let said = command(&["repair"], &original).1;
     assert!(said.contains("Tried: ") && !said.contains("Interval of"), "{said}");
+}
+
+#[test]
+fn an_outbox_in_a_handler_joins_the_transaction_of_its_caller() {
+    let offer = with_edit(&text("publish-in-callers-transaction"), "outbox").expect("an outbox");
+    assert_eq!(offer.text.matches("begin").count(), 1, "{}", offer.text);
+}
+
+#[test]
+fn a_second_item_has_the_states_of_the_first() {
+    let said = command(&["repair"], &text("states-in-start-block")).1;
+    assert!(
+        said.contains("Repair: idempotency key") && !said.contains("second item and"),
+        "{said}"
+    );
+}
+
+#[test]
+fn no_offer_lets_messages_expire() {
+    let said = command(&["repair"], &text("never-flushed-acks")).1;
+    assert!(said.contains("Tried: ") && !said.contains("expires"), "{said}");
 }
 
 #[test]

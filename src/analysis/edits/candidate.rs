@@ -172,7 +172,9 @@ impl Candidate {
             return None;
         }
         let (before, now) = (&original.side_effects, &candidate.side_effects);
-        if now.drops_changes && !before.drops_changes || harm::disables_write(&original.writes, &candidate.writes) {
+        if now.misuses_transaction && !before.misuses_transaction
+            || harm::disables_write(&original.writes, &candidate.writes)
+        {
             return None;
         }
         candidate.party_in_transaction = now

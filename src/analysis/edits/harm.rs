@@ -1,7 +1,9 @@
 //! Harm that no promise sees: an edit changes the outcome of a run that was right, or the conditions under which a statement runs.
 
 use super::hazards;
-use super::reading::{all_borders, counted_columns, does, ends_pass, is_of_broker, sends, transaction_at, writes};
+use super::reading::{
+    action, all_borders, counted_columns, does, ends_pass, is_of_broker, sends, table, transaction_at, writes,
+};
 use crate::base::fact::{Change, Fact};
 use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Row, Value};
@@ -166,6 +168,7 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
             same.is_some_and(|(_, others)| {
                 crosses_exit(lines, others)
                     || passes_request(lines, others)
+                    || passes_own_update(lines, others)
                     || acknowledges_before_exit(lines, others)
                     || relays_recorded_call(lines, others)
                     || leaves_transaction(lines, others)
@@ -181,6 +184,8 @@ struct Line {
     is_send: bool,
     is_call: bool,
     is_update: bool,
+    /// The table that it writes.
+    table: Option<String>,
     /// A write with a sub-select.
     reads: bool,
     is_in_transaction: bool,
@@ -234,6 +239,7 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
             is_send: sends(block),
             is_call: does(block, &["call"]),
             is_update: does(block, &["update"]),
+            table: table(action(block)).filter(|_| writes(block)).map(str::to_owned),
             reads: writes(block) && block.words.has("select"),
             is_in_transaction: transaction_at(borders, block.line).is_some() && !does(block, &["call"]),
         })
@@ -264,6 +270,22 @@ fn passes_request(before: &[Line], after: &[Line]) -> bool {
     let order = |lines: &[Line], others: &[Line]| {
         let is_kept = |line: &&Line| (line.is_send || line.reads) && others.iter().any(|own| own.code == line.code);
         Vec::from_iter(lines.iter().filter(is_kept).map(|line| line.code.clone()))
+    };
+    order(before, after) != order(after, before)
+}
+
+/// True if two writes of one table have changed places, such as an insert and the update of its row.
+fn passes_own_update(before: &[Line], after: &[Line]) -> bool {
+    let order = |lines: &[Line], others: &[Line]| {
+        let is_kept = |line: &&Line| line.table.is_some() && others.iter().any(|own| own.code == line.code);
+        let mut kept = Vec::from_iter(
+            lines
+                .iter()
+                .filter(is_kept)
+                .map(|own| (own.table.clone(), own.code.clone())),
+        );
+        kept.sort_shared_by_key(|(table, _)| table.clone());
+        kept
     };
     order(before, after) != order(after, before)
 }

@@ -202,6 +202,15 @@ pub fn inlined<'b>(service: &'b Block<'b>, block: &'b Block<'b>) -> Option<(&'b 
     Some((handle, words[call.start..].inside()?.items()))
 }
 
+/// True for a handler that its own service runs within a transaction of this database.
+pub fn is_run_in_transaction(body: &Body<'_>, database: &Block<'_>) -> bool {
+    let runs_it = |line: &&Block<'_>| inlined(body.service, line).is_some_and(|(own, _)| own.line == body.trigger.line);
+    body.service.children.iter().any(|caller| {
+        let mut calls = caller.descendants().into_iter().filter(runs_it);
+        calls.any(|call| transaction_at(&borders(caller, database), call.line).is_some())
+    })
+}
+
 /// True if another service can call this handler more than once: from two places, in a loop, or in a pass that can itself come again.
 pub fn is_called_again(editable: &Editable<'_>, service: &Block<'_>, handle: &Block<'_>) -> bool {
     let mut callee = (service, handle);

@@ -86,15 +86,17 @@ impl OfferSearch {
         let remark = match &self.findings {
             _ if !self.is_over() => return None,
             Some(findings) if findings.original.kinds_to_cure().is_empty() => return None,
-            // A failure without any fault can be avoided, whatever the party does.
+            // For a failure without any fault it would point away from the cure, unless the party never takes a key.
             Some(Findings {
                 party_of_choice: Some(party),
                 original,
                 ..
-            }) if original.candidate.undisturbed.kind().is_none() => OfferRemark::NoExactlyOnce {
-                may_take_key: !takes_no_key(party),
-                party: party.clone(),
-            },
+            }) if original.candidate.undisturbed.kind().is_none() || !has_repair && takes_no_key(party) => {
+                OfferRemark::NoExactlyOnce {
+                    may_take_key: !takes_no_key(party),
+                    party: party.clone(),
+                }
+            }
             _ if has_repair => return None,
             _ if self.is_cut => OfferRemark::Incomplete,
             _ if self.offers().is_empty() => OfferRemark::NothingQualifies(self.findings.as_ref()?.tried_edits.clone()),

@@ -51,8 +51,8 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
         let may_cure = |value: &i64| match number.kind {
             // Another interval only moves a poll out of the way of this run, and into that of another.
             NumberKind::Every => false,
-            // A retention that the text states ends messages which the product's default leaves in their queue.
-            NumberKind::Retention
+            // An expiry that the text states ends messages which the product's default leaves in their queue.
+            NumberKind::Expires
                 if !outline
                     .declared("broker")
                     .flat_map(Block::descendants)
@@ -60,9 +60,12 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
             {
                 false
             }
-            NumberKind::Lease | NumberKind::Grace | NumberKind::Age | NumberKind::Retention | NumberKind::Dedupe => {
-                number.value.is_some_and(|own| *value > own)
-            }
+            NumberKind::Lease
+            | NumberKind::Grace
+            | NumberKind::Age
+            | NumberKind::Retention
+            | NumberKind::Expires
+            | NumberKind::Dedupe => number.value.is_some_and(|own| *value > own),
             // No wait brings back what is lost. A longer one only lets a lease or another timer end first.
             NumberKind::Within if has_loss => false,
             // A shorter one ends work that is slow and sound.
@@ -80,4 +83,17 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
         }));
     }
     changes
+}
+
+#[cfg(test)]
+mod tests {
+    #[test]
+    fn the_argument_of_an_input_is_no_setting() {
+        let text = include_str!("../../../tests/fixtures/offers/duration-as-argument.crash");
+        let scenario = super::super::read(text).expect("a scenario");
+        let inputs =
+            |text: &str| Vec::from_iter(text.lines().filter(|line| line.contains("if self")).map(str::to_owned));
+        let changed = super::all(text, &scenario);
+        assert!(!changed.is_empty() && changed.iter().all(|(_, own)| inputs(own) == inputs(text)));
+    }
 }

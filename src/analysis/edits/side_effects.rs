@@ -30,8 +30,8 @@ pub(super) struct SideEffects {
     /// Outside parties that are called while a transaction is open.
     pub spanned: Vec<Name>,
     /// A pass ends without an error, and without `commit` or `rollback` for the rows that it has changed. Or it goes on in a
-    /// transaction that an error has aborted.
-    pub drops_changes: bool,
+    /// transaction that an error has aborted, or begins one within another, whose commit then ends both.
+    pub misuses_transaction: bool,
     pub slow_lock: Option<SlowLock>,
 }
 
@@ -82,7 +82,10 @@ impl SideEffects {
             match request {
                 Some(Request::Sql { statement, .. }) => match (statement.main(), outcome) {
                     (_, StepOutcome::Failed(failure)) if failure.class == ErrorClass::Aborted => {
-                        self.drops_changes = true
+                        self.misuses_transaction = true
+                    }
+                    (Statement::Begin(_), _) if has_changed == Some(true) && trace.program.databases.len() == 1 => {
+                        self.misuses_transaction = true
                     }
                     (Statement::Begin(_), _) => has_changed = Some(false),
                     (Statement::Commit | Statement::Rollback | Statement::PrepareTransaction(_), _) => {
@@ -98,7 +101,7 @@ impl SideEffects {
                 _ => {}
             }
         }
-        self.drops_changes |= has_changed == Some(true) && pass.end == PassOutcome::Done;
+        self.misuses_transaction |= has_changed == Some(true) && pass.end == PassOutcome::Done;
     }
 
     fn note_lock(&mut self, holder: &Service, time: Millis) {

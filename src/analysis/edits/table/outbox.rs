@@ -1,7 +1,7 @@
 //! The outbox: the message is stored in the transaction of the work, and a relay sends it.
 
 use super::editable::{Editable, free, is_on, name_before_columns, on_database};
-use crate::analysis::edits::reading::{ends_pass, lines_of};
+use crate::analysis::edits::reading::{ends_pass, is_run_in_transaction, lines_of};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 
 /// Columns that every outbox has.
@@ -92,7 +92,8 @@ fn stored(
         .descendants()
         .into_iter()
         .filter(|block| block.line < send.block.line);
-    let is_open = earlier.rev().find(is_border).is_some_and(|border| border.is("begin"));
+    let border = earlier.rev().find(is_border);
+    let is_open = border.map_or_else(|| is_run_in_transaction(body, database), |own| own.is("begin"));
     let commits = || {
         body.of_kind(StatementKind::Commit)
             .filter(|(_, commit)| is_of_database(commit.block))
