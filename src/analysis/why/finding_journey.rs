@@ -38,13 +38,12 @@ impl TraceQuery<'_> {
             return None;
         };
         let all = self.journeys.items();
-        let mut alike = self
-            .subject
-            .iter()
-            .filter(|own| all[own.0].relation == all[item.0].relation);
+        let is_alike = |own: &&ItemId| all[own.0].relation == all[item.0].relation;
+        let mut alike = self.subject.iter().filter(is_alike);
         let is_other = alike.clone().next().is_some() && alike.all(|own| all[own.0].key != all[item.0].key);
         // In a pass with several items a step can get that of its neighbour, so the key must be in what it used.
-        let used = self.journeys.sources_of(id).into_iter().chain(self.found(id));
+        let found = self.found(id).filter(|_| self.row_that_refused(id).is_none());
+        let used = self.journeys.sources_of(id).into_iter().chain(found);
         let rows = used.chain(self.handled(id).map(entry)).chain(self.changed(id));
         let sent = self.history.step(id).and_then(|step| step.sent.as_ref());
         let mut values = rows

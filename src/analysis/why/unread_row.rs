@@ -8,7 +8,7 @@ use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Value};
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Branch, Lookup, UsedStatement};
-use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, reads_behind};
+use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, names_key, reads_behind};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Pc, Request};
 use crate::model::sql::Statement;
@@ -155,8 +155,8 @@ impl<'a> TraceQuery<'a> {
 
     pub fn condition_misses(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let ((column, value), step) = (&self.excluding_cell(row, [used])?, (used.instance, used.step));
-        // A statement that names another id is meant for another row.
-        let is_for_other = &**column == "id" && !reads_behind(used.statement, row.relation);
+        // A statement that names another key is meant for another row.
+        let is_for_other = names_key(self.program, used.statement, row.relation, column);
         say!(self, self.last_change(row) =>
             why_condition_misses(plain(column), place(row.relation), value(value), who(step.0)))
         .filter(|_| !is_for_other)

@@ -3,7 +3,7 @@
 use super::{Program, Relation};
 use crate::base::value::Value;
 use crate::model::expression::{Expr, Function, Operator};
-use crate::model::sql::Statement;
+use crate::model::sql::{Statement, TableSchema};
 
 /// Visits each `where` on a table: that of the statement, and those of its selects.
 pub(crate) fn visit_conditions<'e>(statement: &'e Statement, on: Relation, each: &mut dyn FnMut(&'e Expr)) {
@@ -67,6 +67,19 @@ pub(crate) fn reads_behind(statement: &Statement, table: Relation) -> bool {
     has_condition(statement, table, |part| {
         matches!(part, Expr::Binary(Operator::Greater | Operator::GreaterOrEqual, ..))
     })
+}
+
+/// True if the statement picks its rows by this column, which is the id or a unique key, and compares nothing by size.
+pub(crate) fn names_key(program: &Program, statement: &Statement, table: Relation, column: &str) -> bool {
+    use Operator::{Greater, GreaterOrEqual, Less, LessOrEqual};
+    let is_key = |schema: &TableSchema| {
+        schema
+            .uniques
+            .iter()
+            .any(|key| schema.column(column).as_slice() == key.columns)
+    };
+    let is_range = |part: &Expr| matches!(part, Expr::Binary(Greater | GreaterOrEqual | Less | LessOrEqual, ..));
+    (column == "id" || program.table_schema(table).is_some_and(is_key)) && !has_condition(statement, table, is_range)
 }
 
 /// True for a condition such as `state = 'new'` with this value.

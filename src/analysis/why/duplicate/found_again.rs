@@ -76,10 +76,8 @@ impl<'s> Fork<'_, 's> {
     fn still_open(&self, first: &'s Pass, row: Entry, looked: EventId, again: EventId) -> Option<Reason> {
         let (trace, table) = (self.trace, row.relation);
         // The work may have gone on in another pass, to which the first one had handed it.
-        let working = trace
-            .pass_at(self.first)
-            .filter(|pass| pass.began_at() < looked && pass.outlasts(looked));
-        if working.is_some_and(|pass| trace.had_row(pass, row)) {
+        let is_at_work = |pass: &Pass| pass.began_at() < looked && pass.outlasts(looked) && trace.had_row(pass, row);
+        if trace.pass_at(self.first).is_some_and(is_at_work) {
             return say!(trace, [looked, self.first] => why_found_at_work(rival(self.first, again), place(table), who(again)));
         }
         let is_own = |id: &EventId| first.steps.contains(id) || trace.is_same_pass(*id, self.first);
@@ -89,13 +87,14 @@ impl<'s> Fork<'_, 's> {
         let updates = trace.writes_of(row, &[], looked).filter(is_update);
         let is_same_poll = trace.block(first) == trace.block_at(again);
         let is_work = trace.row_taken(again).is_none_or(|(_, taken)| taken == row);
+        let is_last = |mark| first.steps.contains(&mark) && reopening.as_ref().is_none_or(|own| own.after <= mark);
+        let mut claims = trace
+            .writes_of(row, &asked, looked)
+            .filter(|own| first.steps.contains(&own.after));
         match updates.filter_map(|write| write.event).find(is_own) {
-            Some(mark)
-                if is_same_poll
-                    && is_work
-                    && reopening.as_ref().is_none_or(|own| own.after <= mark)
-                    && first.steps.contains(&mark) =>
-            {
+            // The pass took the row and released it.
+            Some(mark) if is_last(mark) && claims.nth(1).is_some() => self.done_after(&reopening?, again),
+            Some(mark) if is_same_poll && is_work && is_last(mark) => {
                 say!(trace, [looked, mark] => why_found_despite_mark(place(table), again(again), who(again)))
             }
             Some(_) if is_same_poll => None,
@@ -140,7 +139,8 @@ impl<'s> Fork<'_, 's> {
                 .filter(|id| trace.took_effect_at(*id) > looked),
         );
         // Otherwise a read after the work would have led to the effect, too.
-        let is_race = !marks.is_empty() || trace.is_guarded_by(looked, attempts.other);
+        let writes = first.has_step(|id| trace.changed(id).next().is_some());
+        let is_race = !marks.is_empty() || writes && trace.is_guarded_by(looked, attempts.other);
         let mark = marks.into_iter().rfind(|id| *id > looked && first.steps.contains(id));
         let mark = mark.or_else(|| first.first_step(|id| *id > looked && trace.changes_row(*id, row)));
         match (self.taken_over(attempts, looked), mark) {
