@@ -3,7 +3,7 @@
 use super::{Program, Relation};
 use crate::base::value::Value;
 use crate::model::expression::{Expr, Function, Operator};
-use crate::model::sql::{Statement, TableSchema};
+use crate::model::sql::Statement;
 
 /// Visits each `where` on a table: that of the statement, and those of its selects.
 pub(crate) fn visit_conditions<'e>(statement: &'e Statement, on: Relation, each: &mut dyn FnMut(&'e Expr)) {
@@ -69,17 +69,19 @@ pub(crate) fn reads_behind(statement: &Statement, table: Relation) -> bool {
     })
 }
 
-/// True if the statement picks its rows by this column, which is the id or a unique key, and compares nothing by size.
-pub(crate) fn names_key(program: &Program, statement: &Statement, table: Relation, column: &str) -> bool {
+/// True for a column that is the id or a unique key, unless the statement compares it by size.
+pub(crate) fn names_key(program: &Program, statement: &Statement, table: Relation, name: &str) -> bool {
     use Operator::{Greater, GreaterOrEqual, Less, LessOrEqual};
-    let is_key = |schema: &TableSchema| {
-        schema
-            .uniques
-            .iter()
-            .any(|key| schema.column(column).as_slice() == key.columns)
+    let Some((schema, column)) = program
+        .table_schema(table)
+        .and_then(|own| Some((own, own.column(name)?)))
+    else {
+        return false;
     };
-    let is_range = |part: &Expr| matches!(part, Expr::Binary(Greater | GreaterOrEqual | Less | LessOrEqual, ..));
-    (column == "id" || program.table_schema(table).is_some_and(is_key)) && !has_condition(statement, table, is_range)
+    let is_it = |side: &Expr| matches!(side, Expr::Column { depth: 0, column: own } if *own == column);
+    let is_range = |part: &Expr| matches!(part, Expr::Binary(Greater | GreaterOrEqual | Less | LessOrEqual, one, other) if is_it(one) || is_it(other));
+    let is_key = name == "id" || schema.uniques.iter().any(|key| key.columns == [column]);
+    is_key && !has_condition(statement, table, is_range)
 }
 
 /// True for a condition such as `state = 'new'` with this value.
