@@ -59,6 +59,8 @@ fn a_change_that_does_harm_is_not_offered() {
         ("mark-in-locked-batch", "mark-before-sending"),
         // The insert would pass the update of its own row.
         ("record-before-call", "mark-after-sending"),
+        // One key for two actions would drop the second one.
+        ("refund-or-release", "idempotency-key"),
     ] {
         assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
     }

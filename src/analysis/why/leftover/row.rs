@@ -213,10 +213,10 @@ impl<'s> LeftRow<'_, 's> {
             let look = pass.first_step(|id| trace.step_of(*id) == Some(used.step))?;
             Some((pass, look))
         })?;
-        let head = trace
-            .found(look)
-            .next()
-            .filter(|head| *head != self.row && head.relation == table)?;
+        // A statement that ran before the row was there has not passed it over.
+        let was_there = trace.commits(self.row).next().is_none_or(|commit| commit < look);
+        let is_other = |head: &Entry| *head != self.row && head.relation == table;
+        let head = trace.found(look).next().filter(|head| was_there && is_other(head))?;
         let is_asked = |other: &UsedStatement<'_>| other.step == used.step && other.unmet.is_empty();
         trace.statements_on(head).into_iter().find(is_asked)?;
         let is_left = !pass.has_step(|id| trace.changes_row(id, head));
