@@ -155,6 +155,7 @@ impl Candidate {
         if trace.ended == Ended::Bound
             || is_complete && harm::adds_copies((&original.run.scenario.program, &original.end), &trace)
             || harm::misplaces_statement(&original.proposal.text, &proposal.text)
+            || harm::merges_actions(&original.run.scenario.program, &scenario.program)
             || harm::swaps_calls((&original.run.scenario.program, &original.end), &trace)
             || original.undisturbed.is_healthy() && changes_outcome()
         {

@@ -10,6 +10,7 @@ use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::trace::{Ended, EventKind, StepOutcome};
 use crate::engine::simulation::{Trace, World};
 use crate::language::outline::{Block, Outline, Words};
+use crate::model::expression::Expr;
 use crate::model::program::value_flow::{Holder, ValueFlow};
 use crate::model::program::{Outside, Program, Relation, Request, Service};
 use std::collections::BTreeMap;
@@ -84,6 +85,29 @@ pub(super) fn swaps_calls((program, end): (&Program, &World), edited: &Trace) ->
         .iter()
         .filter(|name| after.contains(name))
         .ne(after.iter().filter(|name| before.contains(name)))
+}
+
+/// True if a party gets a key although two of its calls have different words in one field, such as 'refund' and 'release'. The key would
+/// drop the second action.
+pub(super) fn merges_actions(original: &Program, edited: &Program) -> bool {
+    let requests = original.services.iter().flat_map(Service::requests);
+    let gets_key = |party: u16| {
+        let keys = |program: &Program| {
+            program
+                .outsides
+                .get(usize::from(party))
+                .map(|own| own.record.uniques.len())
+        };
+        keys(edited) > keys(original)
+    };
+    let calls = Vec::from_iter(requests.filter_map(|(.., request)| match request {
+        Request::CallOutside { outside, fields } if gets_key(*outside) => Some((*outside, fields)),
+        _ => None,
+    }));
+    let is_word = |field: &Expr| matches!(field, Expr::Literal(Value::Text(_)));
+    let differ = |(one, other): (&Expr, &Expr)| is_word(one) && is_word(other) && one != other;
+    let mut pairs = calls.iter().flat_map(|one| calls.iter().map(move |other| (one, other)));
+    pairs.any(|(one, other)| one.0 == other.0 && one.1.iter().zip(other.1).any(differ))
 }
 
 /// True if a state that a row had in the original, such as 'running', is never committed now. Nobody could see it.

@@ -5,11 +5,9 @@ use super::editable::{Editable, name_before_columns};
 use super::inbox::{identity, is_message_id};
 use super::messages::field;
 use super::promises::takes_no_key;
-use crate::base::value::Value;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
-use crate::model::expression::Expr;
 use crate::model::program::product::{self, Clause};
-use crate::model::program::{Exhausted, Program, PromiseKind, QueueSchema, Relation, Request, Service};
+use crate::model::program::{Exhausted, PromiseKind, QueueSchema, Relation};
 
 /// Deliveries of a message after [`more_attempts`]. The message `edit-clause` and docs/change-a-design.md repeat the number.
 const ATTEMPTS: u32 = 10;
@@ -118,22 +116,7 @@ pub fn delete_processed(editable: &Editable<'_>) -> Vec<String> {
 /// The outside party deduplicates calls by the fields that identify the effect in a promise.
 pub fn idempotency_key(editable: &Editable<'_>) -> Vec<String> {
     let parties = (0..).zip(editable.declared("outside"));
-    let parties = parties.filter(|(index, _)| !has_several_actions(&editable.scenario.program, *index));
     editable.each(parties.filter_map(|(index, party)| with_key(editable, index, party)))
-}
-
-/// True if two calls of a party have different words in one field, such as 'refund' and 'release'. One key would drop the second action.
-fn has_several_actions(program: &Program, party: u16) -> bool {
-    let requests = program.services.iter().flat_map(Service::requests);
-    let calls = Vec::from_iter(requests.filter_map(|(.., request)| match request {
-        Request::CallOutside { outside, fields } if *outside == party => Some(fields),
-        _ => None,
-    }));
-    let is_word = |field: &Expr| matches!(field, Expr::Literal(Value::Text(_)));
-    let differ = |(one, other): (&Expr, &Expr)| is_word(one) && is_word(other) && one != other;
-    calls
-        .iter()
-        .any(|one| calls.iter().any(|other| one.iter().zip(*other).any(differ)))
 }
 
 /// Adds a unique key to the outside party at this index. `None` if it already has one or accepts no idempotency key.
