@@ -291,25 +291,20 @@ fn crosses_exit(before: &[Line], after: &[Line]) -> bool {
 
 /// True if a request has passed another one, or a write that reads the database. That write would now see other rows.
 fn passes_request(before: &[Line], after: &[Line]) -> bool {
-    let order = |lines: &[Line], others: &[Line]| {
-        let is_kept = |line: &&Line| (line.is_send || line.reads) && others.iter().any(|own| own.code == line.code);
-        Vec::from_iter(lines.iter().filter(is_kept).map(|line| line.code.clone()))
-    };
-    order(before, after) != order(after, before)
+    changes_order(before, after, |line| line.is_send || line.reads)
 }
 
 /// True if two writes of one table have changed places, such as an insert and the update of its row.
 fn passes_own_update(before: &[Line], after: &[Line]) -> bool {
+    let mut writes = before.iter().filter(|line| line.table.is_some());
+    writes.any(|write| changes_order(before, after, |line| line.table == write.table))
+}
+
+/// True if the lines of a kind that both texts have are in another order.
+fn changes_order(before: &[Line], after: &[Line], is_it: impl Fn(&Line) -> bool) -> bool {
     let order = |lines: &[Line], others: &[Line]| {
-        let is_kept = |line: &&Line| line.table.is_some() && others.iter().any(|own| own.code == line.code);
-        let mut kept = Vec::from_iter(
-            lines
-                .iter()
-                .filter(is_kept)
-                .map(|own| (own.table.clone(), own.code.clone())),
-        );
-        kept.sort_shared_by_key(|(table, _)| table.clone());
-        kept
+        let is_kept = |line: &&Line| is_it(line) && others.iter().any(|own| own.code == line.code);
+        Vec::from_iter(lines.iter().filter(is_kept).map(|line| line.code.clone()))
     };
     order(before, after) != order(after, before)
 }

@@ -30,7 +30,7 @@ impl<'s> Fork<'_, 's> {
             // A pass that had claimed nothing and acted last is the one that came too late.
             let claims = |id| id < looked && trace.changed(id).next().is_some() && trace.inserter(row) != Some(id);
             let is_late = other < one && !first.has_step(claims);
-            let late = self.shared_row(attempts.swapped()).filter(|_| is_late);
+            let late = is_late.then(|| self.shared_row(attempts.swapped())).flatten();
             let late = late.and_then(|(looked, row)| self.found_at_work(attempts.swapped(), row, looked));
             return late.or_else(|| self.found_at_work(attempts, row, looked));
         }

@@ -29,9 +29,8 @@ impl Fork<'_, '_> {
         // Only handlers are expected to detect duplicates. For a sender or poller, a repetition or a race is the whole reason.
         if !trace.is_in_handler(self.first) || !trace.is_in_handler(self.second) {
             let is_race = !is_one_pass && self.repeated().is_none();
-            return self
-                .record_not_found(&checked)
-                .filter(|own| is_race && own.signs.contains(&Sign::Leads));
+            let found = is_race.then(|| self.record_not_found(&checked))?;
+            return found.filter(|own| own.signs.contains(&Sign::Leads));
         }
         match checked[..] {
             // One check cannot tell two effects of its own pass apart.
