@@ -25,6 +25,7 @@ why-wrote-row = { $who } schrieb die Zeile in { $place }
 why-set-cell = { $who } setzte { $column } = { $value } in { $place }
 why-marked-row = { $who } markierte die Zeile in { $place } als „{ $column }“
 why-set-time = { $who } setzte { $column } in { $place }
+why-left-null = { $who } schrieb die Zeile in { $place } ohne Wert für { $column }
 why-deleted-row = { $who } löschte die Zeile in { $place }
 why-set-variable = { $who } setzte { $name } = { $value } im Arbeitsspeicher (Zeile { $line })
 why-appended = { $who } trug { $value } in { $name } im Arbeitsspeicher ein (Zeile { $line })
@@ -32,18 +33,17 @@ why-changed-variable = { $who } änderte { $name } im Arbeitsspeicher (Zeile { $
 why-written-earlier = Zuvor: { $write }.
 why-written-then = Danach: { $write }.
 why-written-later = { $write }, aber erst danach.
-why-never-reset = { $write }, und nichts machte das rückgängig. Deshalb lässt { $who } { $step } in späteren Durchläufen aus.
+why-never-reset = { $write }, und nichts machte das rückgängig. Deshalb lässt { $who } { $step } von da an aus.
 why-missed = Die Bedingung trifft die Zeile nicht: Sie hat { $column } = { $value }.
 why-missed-since = Zuvor: { $write }, deshalb traf die Bedingung die Zeile nicht mehr.
 why-mark-missed = { $who } änderte beim { $step } 0 Zeilen, deshalb blieb die Zeile in { $place } offen.
 why-went-on-unchanged = { $who } machte weiter, obwohl beim { $step } keine Zeile geändert wurde.
 why-did-again = { $write }, deshalb wiederholte { $who } { $step }.
 why-did-too = { $write }, deshalb führte auch { $who } { $step } aus.
-why-still-at-work = Der erste Durchlauf von { $who } lief bei dieser Änderung noch.
+why-still-at-work = Ein Durchlauf von { $who } lief bei dieser Änderung noch.
 why-no-longer-found = { $write }, deshalb findet { $who } { $item } nicht mehr.
 why-behind-position = { $who } liest ab einer Position, die schon hinter { $item } liegt.
-why-written-too-late = { $write }, und danach suchte nichts mehr nach solchen Zeilen.
-why-last-looked = { $who } hatte { $step } schon vorher zum letzten Mal ausgeführt.
+why-written-too-late = { $write }, aber { $who } hatte { $step } schon vorher zum letzten Mal ausgeführt.
 # Welche Störungen ein Befund braucht.
 why-left-loop = { $who } fand die Zeile, aber `{ $word }` beendete die Schleife, bevor sie an der Reihe war.
 why-incident = { $cause }.
@@ -96,7 +96,7 @@ why-found-before-mark = { $who } las die Zeile in { $place }, bevor { $other } s
 why-found-at-work = { $who } las die Zeile in { $place }, während { $other } noch daran arbeitete.
 why-never-marked = Nichts markiert die Zeile in { $place } als erledigt, deshalb wiederholt { $who } { $step }.
 why-stayed-open = Die Zeile in { $place } blieb offen, deshalb wiederholte { $who } { $step }.
-why-found-despite-mark = Die Zeile in { $place } erfüllt die Bedingung von { $who } auch nach der Änderung, deshalb wiederholt es { $step }.
+why-found-despite-mark = Die Zeile in { $place } erfüllt die Bedingung von { $who } trotz der Änderung erneut, deshalb wiederholt es { $step }.
 why-position-forgotten = { $who } hatte seinen Stand nur im Arbeitsspeicher und wiederholte deshalb nach dem Neustart { $step }. { $cause }.
 why-each-change = { $who } folgt jeder Änderung von { $place }, nicht nur neuen Zeilen. Deshalb führte es { $step } noch einmal aus, als { $other } die Zeile änderte.
 why-two-queues = Die Nachricht von { $who } ging an { $place } und an { $other }, und jede Kopie führte zur Wirkung.
@@ -131,7 +131,7 @@ why-only-copy-lost = { $place } speichert keine Nachrichten, deshalb hatte der E
 why-not-awaited = { $who } führte { $done } aus, bevor der Broker { $step } bestätigt hatte. { $cause }.
 why-rolled-back = { $cause }, deshalb machte ein Rollback { $step } rückgängig, und nichts holte es nach.
 why-failed-and-rolled-back = { $cause }, deshalb wurde die Transaktion zurückgerollt, und nichts holte sie nach.
-why-rolled-back-after-commit = { $cause }, deshalb machte ein Rollback { $step } rückgängig. Die Zeile in { $place } war schon festgeschrieben, deshalb holt es nichts nach.
+why-rolled-back-after-commit = { $cause }, deshalb machte ein Rollback { $step } rückgängig. Die Zeile in { $place } war schon festgeschrieben, und nichts holte das Fehlende nach.
 why-rolled-back-by = { $who } rollte { $step } zurück, und nichts holte es nach.
 why-same-content = { $place } verwarf die Nachricht von { $who } als Duplikat: Sie hat keine Id, und eine frühere Nachricht hatte dieselben Felder.
 why-deduplicated = { $place } verwarf die Nachricht von { $who } als Duplikat: Eine frühere Nachricht hatte dieselbe Id ({ $key }).
@@ -171,7 +171,6 @@ why-left-out = { $who } ließ { $step } wegen des `if` in Zeile { $line } aus.
 why-left-out-without-row = { $who } fand keine passende Zeile in { $place } und ließ deshalb { $step } aus.
 why-left-out-for-row = { $who } fand eine Zeile in { $place } und ließ deshalb { $step } aus.
 why-left-out-for-cell = { $who } ließ { $step } aus, weil die Zeile in { $place } { $column } = { $value } hatte.
-why-left-out-for-old-read = { $who } las { $place }, bevor { $other } dort eine Änderung committet hatte, und ließ { $step } wegen des alten Werts aus.
 why-left-out-unchanged = { $who } ließ { $step } aus, weil beim { $look } 0 Zeilen geändert wurden.
 why-left-out-for-value = { $who } ließ { $step } aus, weil im Arbeitsspeicher { $name } = { $value } stand.
 why-left-out-for-member = { $who } ließ { $step } aus, weil { $value } schon in { $name } im Arbeitsspeicher stand.
@@ -192,7 +191,7 @@ why-effect-after-rollback = Die Zeile in { $place } wurde zurückgerollt, aber {
 why-cause-missing = { $who } führte { $step } aus, bevor die Zeile in { $place } geschrieben war. { $cause }, deshalb wurde sie nie geschrieben.
 why-effect-after-failure = { $who } führte { $step } aus, obwohl { $place } keine Zeile dafür hat. { $cause }.
 why-effect-without-row = { $who } führte { $step } aus, obwohl seine Anweisung 0 Zeilen in { $place } änderte.
-why-cause-outside-promise = { $who } führte { $step } aus, obwohl die Zeile in { $place } die Bedingung des Versprechens nie erfüllte.
+why-cause-outside-promise = { $who } führte { $step } aus, obwohl der Eintrag in { $place } die Bedingung des Versprechens nie erfüllte.
 why-no-cause = { $who } führte { $step } ohne passenden Eintrag in { $place } aus.
 why-overtaken = { $who } arbeitete noch am früheren Eintrag, während { $other } den späteren verarbeitete.
 why-overtaken-in-pause = { $who } war mit dem früheren Eintrag angehalten, während { $other } den späteren verarbeitete.
@@ -223,12 +222,12 @@ why-fetched-behind = { $who } hatte die Nachricht im Voraus geholt und war noch 
 why-behind-other = Der Eintrag wartet hinter { $head }. { $reason }
 why-blocks-others = { $reason } Die Zeilen dahinter warten.
 why-row-in-the-way = Eine Zeile in { $place } ist { $who } im Weg, und nichts löscht sie.
-why-found-own-attempt = { $who } findet in { $place } die Zeile seines ersten Versuchs und bestätigt die Nachricht nicht. { $cause }.
+why-found-own-attempt = { $who } stößt in { $place } auf die Zeile seines ersten Versuchs und bestätigt die Nachricht nicht. { $cause }.
 why-nobody-asks = Die Zeile in { $place } hat { $column } = { $value }, und kein Service sucht nach solchen Zeilen.
 why-nobody-asks-since = { $write }, und kein Service sucht nach solchen Zeilen.
 why-not-due = Die Zeit in dieser Zeile in { $place } erfüllt am Ende des Laufs nicht die Bedingung von { $who }.
 why-retried-in-vain = Die Zeile in { $place } hat noch { $column } = { $value }, deshalb bricht { $who } jeden neuen Versuch ab. { $cause }.
-why-no-recovery = { $cause }, und kein Service sucht nach solchen Zeilen in { $place }.
+why-no-recovery = { $cause }, und kein Service sucht in { $place } nach liegen gebliebenen Zeilen.
 why-not-restarted = { $cause }, und der Prozess startet nicht wieder. Kein anderer übernimmt seine Arbeit.
 why-no-service = Kein Service sucht nach der Zeile in { $place }.
 why-needs-row = { $who } nimmt die Zeile nur, wenn eine Zeile in { $place } die Bedingung erfüllt, und das tut keine.
@@ -248,7 +247,7 @@ why-last-lease-expired = Die { $lease } der Nachricht lief ab, bevor { $who } mi
 why-lease-too-short = Die { $lease } der Nachricht läuft ab, bevor { $who } mit ihr fertig ist. Deshalb lehnt die Queue die Bestätigung ab und stellt die Nachricht erneut zu.
 why-lock-held = Die Transaktion von { $who } auf { $place } ist noch offen, und andere warten auf ihre Sperre.
 why-in-doubt = Eine vorbereitete Transaktion behält ihre Sperren, weil nichts sie festschreibt oder zurückrollt. { $cause }.
-why-moved-to-dead = { $who } gab die Nachricht in die Dead-Letter-Queue.
+why-moved-to-dead = { $who } lehnte die Nachricht mit `nack … dead` ab, deshalb gab die Queue sie auf.
 why-never-deleted = Nichts löscht Zeilen aus { $place }.
 why-not-yet-deleted = { $who } löscht keine Zeilen von { $place } mit { $column } = { $value }.
 why-changed-at-work = { $who } änderte die Zeile in { $place }, während { $other } noch damit arbeitete.

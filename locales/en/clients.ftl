@@ -34,7 +34,7 @@ why-send-buffer-lost = The message was still in the send buffer, and a crash emp
 why-transaction-timed-out = { $broker } aborted the transaction of { $who }, which was open for longer than its timeout of { $time }.
 # Arguments: $time, $who
 why-client-gave-up = Before that, the client of { $who } had repeated the request by itself for { $time }.
-why-auto-committed = The offset behind the message was committed automatically before the work was done. { $cause }, and the message is not delivered again.
+why-auto-committed = The offset behind the message was committed automatically although the work was not done. { $cause }, and the message is not delivered again.
 # Arguments: $group, $place
 why-began-at-end = Group { $group } had no committed offset, so it began at the end of { $place }, behind this message.
 # Arguments: $place, $who

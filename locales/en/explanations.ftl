@@ -35,7 +35,7 @@ why-asked-to-stop = { $who } was asked to stop
 why-other-pass = another pass of { $who }
 # Arguments: $item, $words
 why-for-other = { $words } for { $item }
-# The deciding read. `$write` is one of the next seven main clauses.
+# The deciding read. `$write` is one of the next nine main clauses.
 # Arguments: $place, $who
 why-wrote-row = { $who } wrote the row in { $place }
 # Arguments: $column, $place, $value, $who
@@ -44,6 +44,8 @@ why-set-cell = { $who } set { $column } = { $value } in { $place }
 why-marked-row = { $who } marked the row in { $place } as “{ $column }”
 # Arguments: $column, $place, $who
 why-set-time = { $who } set { $column } in { $place }
+# Arguments: $column, $place, $who
+why-left-null = { $who } wrote the row in { $place } without a value for { $column }
 # Arguments: $place, $who
 why-deleted-row = { $who } deleted the row in { $place }
 # Arguments: $line, $name, $value, $who
@@ -56,7 +58,7 @@ why-written-earlier = Earlier, { $write }.
 why-written-then = Then { $write }.
 why-written-later = { $write } only after that.
 # Arguments: $step, $who, $write
-why-never-reset = { $write }, and nothing undid that. So { $who } leaves out { $step } in later passes.
+why-never-reset = { $write }, and nothing undid that. So { $who } leaves out { $step } from then on.
 # Arguments: $column, $value
 why-missed = The condition misses the row, which has { $column } = { $value }.
 why-missed-since = Earlier, { $write }, so the condition missed the row.
@@ -68,14 +70,13 @@ why-went-on-unchanged = { $who } went on although { $step } had changed no row.
 why-did-again = { $write }, so { $who } repeated { $step }.
 # Arguments: $step, $who, $write
 why-did-too = { $write }, so { $who } ran { $step }, too.
-why-still-at-work = The first pass of { $who } was still in progress at that change.
+why-still-at-work = A pass of { $who } was still in progress at that change.
 # Arguments: $item, $who, $write
 why-no-longer-found = { $write }, so { $who } does not find { $item } any more.
 # Arguments: $item, $who
 why-behind-position = { $who } reads from a position that has moved past { $item }.
-why-written-too-late = { $write }, and nothing looked for such rows after that.
-# Arguments: $step, $who
-why-last-looked = { $who } had run { $step } for the last time before that.
+# Arguments: $step, $who, $write
+why-written-too-late = { $write }, but { $who } had run { $step } for the last time before that.
 # Arguments: $who, $word
 why-left-loop = { $who } found the row, but `{ $word }` ended the loop before its turn.
 # Which faults a finding needs.
@@ -154,7 +155,7 @@ why-never-marked = Nothing marks the row in { $place } as done, so { $who } repe
 # Arguments: $place, $step, $who
 why-stayed-open = The row in { $place } stayed open, so { $who } repeated { $step }.
 # Arguments: $place, $step, $who
-why-found-despite-mark = The row in { $place } still meets the condition of { $who } after its change, so it repeats { $step }.
+why-found-despite-mark = Despite its change, the row in { $place } meets the condition of { $who } again, so it repeats { $step }.
 # Arguments: $cause, $step, $who
 why-position-forgotten = Only the memory of { $who } knew how far it had got, so it repeated { $step } after a restart. { $cause }.
 # Arguments: $other, $place, $step, $who
@@ -210,7 +211,7 @@ why-not-awaited = { $who } ran { $done } before the broker had confirmed { $step
 why-rolled-back = { $cause }, so { $step } was rolled back, and nothing did it again.
 why-failed-and-rolled-back = { $cause }, so the transaction was rolled back, and nothing did it again.
 # Arguments: $cause, $place, $step
-why-rolled-back-after-commit = { $cause }, so { $step } was rolled back. The row in { $place } was already committed, so nothing does it again.
+why-rolled-back-after-commit = { $cause }, so { $step } was rolled back. The row in { $place } was already committed, and nothing made up for the rollback.
 # Arguments: $step, $who
 why-rolled-back-by = { $who } rolled back { $step }, and nothing did it again.
 # Arguments: $place, $who
@@ -275,8 +276,6 @@ why-left-out-without-row = { $who } found no matching row in { $place }, so it l
 why-left-out-for-row = { $who } found a row in { $place }, so it left out { $step }.
 # Arguments: $column, $place, $step, $value, $who
 why-left-out-for-cell = { $who } left out { $step }, because the row in { $place } had { $column } = { $value }.
-# Arguments: $other, $place, $step, $who
-why-left-out-for-old-read = { $who } read { $place } before { $other } had committed a change there, and left out { $step } because of that old value.
 # Arguments: $look, $step, $who
 why-left-out-unchanged = { $who } left out { $step }, because { $look } changed 0 rows.
 # Arguments: $name, $step, $value, $who
@@ -315,7 +314,7 @@ why-effect-after-failure = { $who } ran { $step } although { $place } has no row
 # Arguments: $place, $step, $who
 why-effect-without-row = { $who } ran { $step } although its statement changed 0 rows in { $place }.
 # Arguments: $place, $step, $who
-why-cause-outside-promise = { $who } ran { $step } although the row in { $place } never met the condition of the promise.
+why-cause-outside-promise = { $who } ran { $step } although its entry in { $place } never met the condition of the promise.
 # Arguments: $place, $step, $who
 why-no-cause = { $who } ran { $step } without a matching entry in { $place }.
 # Arguments: $other, $who
@@ -378,7 +377,7 @@ why-blocks-others = { $reason } The rows behind it wait.
 # Arguments: $place, $who
 why-row-in-the-way = A row in { $place } is in the way of { $who }, and nothing deletes it.
 # Arguments: $cause, $place, $who
-why-found-own-attempt = { $who } finds the row in { $place } that its first attempt wrote, and does not acknowledge the message. { $cause }.
+why-found-own-attempt = { $who } runs into the row in { $place } that its first attempt wrote, and does not acknowledge the message. { $cause }.
 # Arguments: $column, $place, $value
 why-nobody-asks = The row in { $place } has { $column } = { $value }, and no service looks for such rows.
 why-nobody-asks-since = { $write }, and no service looks for such rows.
@@ -387,7 +386,7 @@ why-not-due = The time in this row of { $place } does not meet the condition of 
 # Arguments: $cause, $column, $place, $value, $who
 why-retried-in-vain = The row in { $place } still has { $column } = { $value }, so { $who } gives up each new attempt. { $cause }.
 # Arguments: $cause, $place
-why-no-recovery = { $cause }, and no service looks for such rows in { $place }.
+why-no-recovery = { $cause }, and no service searches { $place } for rows that are left behind.
 why-not-restarted = { $cause }, and does not restart. No other process does its work.
 why-no-service = No service looks for the row in { $place }.
 # Arguments: $place, $who
@@ -421,7 +420,7 @@ why-lease-too-short = The { $lease } of the message ends before { $who } has fin
 # Arguments: $place, $who
 why-lock-held = The transaction of { $who } on { $place } is still open, and others wait for its lock.
 why-in-doubt = A prepared transaction keeps its locks, because nothing commits it or rolls it back. { $cause }.
-why-moved-to-dead = { $who } sent the message to the dead-letter queue.
+why-moved-to-dead = { $who } rejected the message with `nack … dead`, so the queue gave it up.
 why-never-deleted = Nothing deletes rows from { $place }.
 # Arguments: $column, $place, $value, $who
 why-not-yet-deleted = { $who } does not delete rows of { $place } with { $column } = { $value }.

@@ -268,5 +268,5 @@ service Worker
 crash before Worker.call-bank.1
 promise one bank for each mq.log matching effect.id = cause.id
 ";
-    assert_says(text, "was committed automatically before the work was done");
+    assert_says(text, "was committed automatically although the work was not done");
 }

@@ -70,10 +70,8 @@ impl TraceQuery<'_> {
     pub fn failed_with_batch(&self, delivery: EventId, failure: EventId) -> Option<Reason> {
         let pass = self.pass_at(delivery).filter(|_| !self.is_ack(failure))?;
         let is_other = !self.concerns(failure, self.handled(delivery)?) && matches!(pass.end, PassOutcome::Failed(_));
-        let (incident, count) = (
-            self.failure(failure).filter(|_| is_other)?,
-            self.history.batch(pass).len(),
-        );
+        let incident = self.failure(failure).filter(|_| is_other)?;
+        let count = self.history.batch(pass).len();
         say!(self, [failure] => why_whole_batch_again(clause(incident), plain(count)))
     }
 

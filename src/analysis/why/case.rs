@@ -1,13 +1,15 @@
 //! A finding with its run and its journey: the input of every reason.
 
 use super::counterfactual::{Counterfactuals, is_same};
-use super::deciding::DecidingWrite;
+use super::deciding::{DecidingWrite, Written};
 use super::finding_journey::FindingJourney;
 use super::reason::Reason;
 use super::trace_query::TraceQuery;
-use crate::analysis::journey::ItemId;
+use crate::analysis::journey::{Entry, ItemId};
 use crate::analysis::verdict::{Finding, FindingDetails};
 use crate::base::fact::EventId;
+use crate::base::value::Value;
+use crate::engine::simulation::MemoryContent;
 use crate::model::program::{FindingKind, PromiseKind, Relation, Scenario};
 
 /// A finding with its run and its journey.
@@ -55,11 +57,25 @@ impl<'a, 's> Case<'a, 's> {
 
     /// True if the finding disappears without the instruction of this write. `None` if that run cannot be tried.
     pub fn needs(&self, write: &DecidingWrite) -> Option<bool> {
-        let findings = self.counterfactuals.findings_without(write.instance, write.pc)?;
+        let findings = self.counterfactuals.findings_without(write.instance, write.pc, None)?;
         // A run in which the work is not done at all proves nothing about its repetition.
         let is_undone = |own: &Finding| (self.finding.kind, own.kind) == (FindingKind::Duplicate, FindingKind::Lost);
         let stays = |other| is_same(other, self.finding) || self.is_other_value(other) || is_undone(other);
         Some(!findings.iter().any(stays))
+    }
+
+    /// True if the finding is the same when a write does not set its column or flag.
+    pub fn stays_without_value(&self, write: &DecidingWrite) -> bool {
+        let schema = |row: &Entry| self.trace.program.table_schema(row.relation);
+        let column = match &write.written {
+            Written::Row { row, cell, .. } if let Some((name, _)) = cell => {
+                schema(row).and_then(|own| own.column(name))
+            }
+            Written::Memory { content, .. } if matches!(content, MemoryContent::Value(Value::Bool(_))) => None,
+            _ => return false,
+        };
+        let findings = self.counterfactuals.findings_without(write.instance, write.pc, column);
+        findings.iter().flatten().any(|other| is_same(other, self.finding))
     }
 
     /// True if both findings are wrong values of one promise.
@@ -71,7 +87,7 @@ impl<'a, 's> Case<'a, 's> {
     pub fn is_routine(&self, reason: &Reason) -> bool {
         let change = reason.events.first().filter(|id| self.trace.is_closing(**id));
         let step = change.and_then(|id| self.trace.lookup(*id));
-        let findings = || self.counterfactuals.findings_without(step?.instance, step?.pc);
+        let findings = || self.counterfactuals.findings_without(step?.instance, step?.pc, None);
         self.counterfactuals.happen_without_faults(&reason.events)
             && findings().is_none_or(|all| all.iter().any(|other| other.promise == self.finding.promise))
     }
@@ -133,10 +149,7 @@ fn attempts_at_effect(trace: &TraceQuery<'_>, finding: &Finding, scenario: &Scen
         return Vec::new();
     };
     let sends = trace.history.steps().filter(|(id, step)| {
-        let is_sent = step
-            .sent
-            .as_ref()
-            .is_some_and(|sent| trace.is_pair(matching, cause, sent));
+        let is_sent = step.sent.iter().any(|sent| trace.is_pair(matching, cause, sent));
         finding.kind == FindingKind::Lost && is_sent && trace.written_by(*id).contains(&effect.relation)
     });
     sends.map(|(id, _)| id).collect()

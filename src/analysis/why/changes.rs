@@ -2,16 +2,17 @@
 
 use super::incident::Incident;
 use super::reason::Reason;
-use super::trace_query::{TableAccess, TraceQuery};
+use super::trace_query::{MessageRef, TableAccess, TraceQuery};
 use crate::analysis::journey::{Entry, HopKind};
 use crate::analysis::verdict::{PromiseRows, Subject, subject::shown_key};
 use crate::base::fact::{Change, EventId, Fact, INITIAL};
 use crate::base::value::{Name, Row, Value};
+use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{ChangedRow, Pass, PassOutcome, UsedStatement};
 use crate::model::expression::{ErrorClass, Expr, is_true};
 use crate::model::program::conditions::condition_columns;
 use crate::model::program::routes::is_begun_before;
-use crate::model::program::{CAUSE, EFFECT, Relation, Request, TransactionAction, TriggerKind};
+use crate::model::program::{CAUSE, Destination, EFFECT, Relation, Request, TransactionAction, TriggerKind};
 use crate::model::sql::Statement;
 
 impl<'a> TraceQuery<'a> {
@@ -46,10 +47,6 @@ impl<'a> TraceQuery<'a> {
             .map(|fact| fact.stamp.event)
     }
 
-    pub fn commit_before(&self, row: Entry, event: EventId) -> Option<EventId> {
-        self.commits(row).take_while(|commit| *commit < event).last()
-    }
-
     /// False for a row that was rolled back, and for a message that no queue accepted.
     pub fn is_stored(&self, entry: Entry) -> bool {
         self.versions(entry).next().is_some()
@@ -59,6 +56,11 @@ impl<'a> TraceQuery<'a> {
     pub fn took_effect_at(&self, step: EventId) -> EventId {
         let commit = self.changed(step).find_map(|row| self.committed_at(step, row));
         commit.unwrap_or(step)
+    }
+
+    /// True if the changes of a step were committed, or its message or call was accepted.
+    pub fn has_effect(&self, step: EventId) -> bool {
+        !self.facts_of(self.took_effect_at(step)).is_empty()
     }
 
     /// The facts that an event committed.
@@ -162,11 +164,11 @@ impl<'a> TraceQuery<'a> {
     /// The event that rolled back the transaction of a step, and the failure that caused it. No failure: the program chose to.
     pub fn rollback_after(&self, step: EventId) -> Option<(EventId, Option<Incident>)> {
         let later = || self.after(step);
-        let rollback = later().find(|id| {
-            matches!(
-                self.statement(*id),
-                Some(Statement::Rollback | Statement::RollbackTo(_))
-            ) || self.broker_action(*id) == Some(&TransactionAction::Rollback)
+        let sets = |id, name| matches!(self.statement(id), Some(Statement::Savepoint(own)) if own == name);
+        let rollback = later().find(|id| match self.statement(*id) {
+            Some(Statement::RollbackTo(name)) => !later().any(|own| own < *id && sets(own, name)),
+            Some(statement) => *statement == Statement::Rollback,
+            None => self.broker_action(*id) == Some(&TransactionAction::Rollback),
         });
         let failed = later().take_while(|id| rollback.is_none_or(|rollback| *id < rollback));
         let failure = failed.filter_map(|id| self.failure(id)).last();
@@ -175,6 +177,17 @@ impl<'a> TraceQuery<'a> {
             None => failure
                 .or_else(|| self.interruption(step))
                 .map(|end| (end.event, Some(end))),
+        }
+    }
+
+    /// The queue that discarded a message, and the message of which it was a copy.
+    pub fn discarded_copy(&self, id: EventId) -> Option<MessageRef> {
+        match *self.kind(id)? {
+            EventKind::Discarded {
+                destination: Destination::Queue(queue),
+                copy_of,
+            } => Some((queue, copy_of?.into())),
+            _ => None,
         }
     }
 
@@ -231,10 +244,8 @@ impl<'a> TraceQuery<'a> {
         let is_asked_for = |column: u16| {
             let tests = |used: &&&UsedStatement<'_>| condition_columns(used.statement, row.relation).contains(&column);
             let accepts = |used: &&UsedStatement<'_>| used.unmet_columns().all(|own| own != column);
-            statements
-                .iter()
-                .filter(tests)
-                .any(|own| own.at > stamp.at && accepts(own))
+            let mut later = statements.iter().filter(|own| own.at > stamp.at);
+            later.any(|own| tests(&own) && accepts(own))
         };
         let columns = statements.iter().flat_map(|used| used.unmet_columns());
         let cells = columns.filter_map(|column| Some((column, last.fields().nth(usize::from(column))?)));
@@ -254,22 +265,18 @@ impl<'a> TraceQuery<'a> {
             fact.stamp.event > id && fact.change != Change::Delete && row.is_none_or(|row| row == fact.identity)
         });
         let wanted = later.find(|fact| {
-            let asked = self.statements_on(entry_of(table, fact));
-            // Two statements of a service can have one step name.
-            let is_same =
-                |used: &&UsedStatement<'_>| self.statement(id).is_some_and(|statement| statement == used.statement);
-            let mut asked = asked
-                .iter()
-                .filter(|used| (used.instance, used.step) == writer)
-                .filter(is_same);
-            // Skip a statement that ran again after the commit, as in a poller.
-            asked.any(|used| used.unmet.is_empty() && used.at < fact.stamp.at)
+            // Two statements of a service can have one step name. One that ran again after the commit, as in a poller, is skipped.
+            self.statements_on(entry_of(table, fact)).iter().any(|used| {
+                let is_same = (used.instance, used.step) == writer && self.statement(id) == Some(used.statement);
+                is_same && used.unmet.is_empty() && used.at < fact.stamp.at
+            })
         })?;
         // A pass that then inserts the row itself has expected to miss it.
         let inserts = |own| self.changes_row(own, entry_of(table, wanted));
         let wanted = Some(wanted).filter(|_| !self.pass(id).into_iter().any(inserts))?;
         let (events, by) = ([id, wanted.stamp.event], self.last_change(entry_of(table, wanted))?);
         let is_rival = |other| self.block_at(id) != self.block_at(other);
+        let write = |before| self.last_write(entry_of(table, wanted), &[], before);
         match wanted.change {
             Change::Insert if is_read && is_rival(by) && is_rival(events[1]) => {
                 say!(self, events => why_read_too_early(place(table), step(id), who(id)))
@@ -277,13 +284,9 @@ impl<'a> TraceQuery<'a> {
             // A process that starts expects no work.
             _ if is_read || matches!(self.block_at(id)?.kind(self.program), TriggerKind::Start) => None,
             Change::Insert => say!(self, events => why_changed_too_early(place(table), step(id), who(id))),
-            // The row was taken from this statement, not prepared for it.
-            _ if self
-                .last_write(entry_of(table, wanted), &[], id)
-                .is_some_and(|own| own.is(Change::Update)) =>
-            {
-                None
-            }
+            // The row was taken from this statement, not prepared for it. Nor does another amount prepare it.
+            _ if write(id).is_some_and(|own| own.is(Change::Update)) => None,
+            _ if matches!(write(events[1] + 1)?.value(), Some((_, Value::Int(_)))) => None,
             _ => say!(self, events => why_changed_before_state(rival(by, id), place(table), step(id), who(id))),
         }
     }

@@ -67,12 +67,9 @@ impl TraceQuery<'_> {
     /// The process of a pass crashed after it, and before the timer had committed its offset.
     pub fn before_auto_commit(&self, queue: u16, pass: &Pass, again: EventId) -> Option<Reason> {
         let (began, broker) = (pass.began_by?, self.program.queues[usize::from(queue)].broker);
-        let every = self
-            .client(began, broker)?
-            .auto_commit
-            .filter(|_| self.is_partitioned(queue))?;
+        let every = self.client(began, broker)?.auto_commit?;
         let end = self.process_end(pass.instance, began, again)?;
-        let is_acked = pass.has_step(|id| self.is_ack(id));
-        say!(self, [end] => why_before_auto_commit(clause(self.incident(end)), duration(every))).filter(|_| !is_acked)
+        let is_it = self.is_partitioned(queue) && !pass.has_step(|id| self.is_ack(id));
+        say!(self, [end] => why_before_auto_commit(clause(self.incident(end)), duration(every))).filter(|_| is_it)
     }
 }

@@ -44,8 +44,8 @@ pub(super) struct Counterfactuals<'a> {
     trace: &'a Trace,
     struck: FaultSet,
     findings: RefCell<BTreeMap<FaultSet, RunFindings>>,
-    /// By the service and the place of the instruction that was left out.
-    without: RefCell<BTreeMap<(u16, Pc), RunFindings>>,
+    /// By the service, the place of the instruction and the column that were left out.
+    without: RefCell<BTreeMap<(u16, Pc, Option<u16>), RunFindings>>,
     undisturbed: OnceCell<Trace>,
 }
 
@@ -112,16 +112,17 @@ impl<'a> Counterfactuals<'a> {
         known.entry(set.to_vec()).or_insert_with(run).clone()
     }
 
-    /// The findings of a run in which a service skips an instruction.
-    pub fn findings_without(&self, instance: InstanceId, pc: Pc) -> RunFindings {
+    /// The findings of a run in which a service skips an instruction, or only its update of a column.
+    pub fn findings_without(&self, instance: InstanceId, pc: Pc, column: Option<u16>) -> RunFindings {
         let (service, ..) = self.trace.program.process(instance)?;
         let mut known = self.without.borrow_mut();
         let has_room = self.trace.cost() * (known.len() + 1) <= COUNTERFACTUAL_EVENTS;
-        let findings = known.entry((service, pc)).or_insert_with(|| {
+        let findings = known.entry((service, pc, column)).or_insert_with(|| {
             let mut program = Program::clone(&self.trace.program);
             let changed = &mut program.services[usize::from(service)];
             (has_room && !changed.is_batch_entry(pc)).then_some(())?;
-            changed.code[pc as usize] = Instruction::Jump(pc + 1);
+            let instruction = &mut changed.code[pc as usize];
+            *instruction = column.map_or(Some(Instruction::Jump(pc + 1)), |own| instruction.keeping_column(own))?;
             self.findings_of(&Rc::new(program), self.trace.faults())
         });
         findings.clone()

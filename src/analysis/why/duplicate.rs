@@ -113,6 +113,13 @@ impl<'a, 's> Fork<'a, 's> {
         }
     }
 
+    /// True if the effects are updates by different statements of handlers.
+    pub fn is_of_two_steps(&self) -> bool {
+        self.trace.is_in_handler(self.first)
+            && self.trace.is_closing(self.first)
+            && !self.trace.is_same_step(self.first, self.second)
+    }
+
     /// The two steps at which the journey forks. Before them, both branches share a step or have none.
     fn top(&self) -> (EventId, EventId) {
         self.pairs().pop().unwrap_or((self.first, self.second))
@@ -123,10 +130,7 @@ impl<'a, 's> Fork<'a, 's> {
         let (trace, mut pairs) = (self.trace, Vec::new());
         let (mut one, mut other) = (self.first, self.second);
         for _ in 0..HAND_OVERS_MAX {
-            (one, other) = (
-                trace.gave_up_on(one).unwrap_or(one),
-                trace.gave_up_on(other).unwrap_or(other),
-            );
+            [one, other] = [one, other].map(|step| trace.gave_up_on(step).unwrap_or(step));
             pairs.push((one, other));
             let is_called = |step| trace.pass_at(step).is_some_and(|pass| trace.call_of(pass).is_some());
             (one, other) = match (trace.handed_by(one), trace.handed_by(other)) {

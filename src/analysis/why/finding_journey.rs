@@ -92,10 +92,7 @@ impl<'a, 's> FindingJourney<'a, 's> {
         };
         for id in trace.ids_from(0) {
             let message = trace.handled(id).map(entry);
-            let is_known = message
-                .into_iter()
-                .chain(trace.found(id))
-                .any(|other| entries.contains(&other));
+            let is_known = trace.found(id).chain(message).any(|other| entries.contains(&other));
             if journey.has_item(trace.journeys.of_event(id)) || is_known && journey.is_about(id) {
                 journey.events.insert(id);
             }
@@ -105,10 +102,7 @@ impl<'a, 's> FindingJourney<'a, 's> {
             hops.filter(|hop| hop.kind != HopKind::Refused && journey.has_item(trace.journeys.of_entry(hop.entry)));
         let mut known = BTreeSet::new();
         let all = entries.first().copied().into_iter().chain(of_item.map(|hop| hop.entry));
-        journey.entries = all
-            .chain(entries.iter().copied())
-            .filter(|entry| known.insert(*entry))
-            .collect();
+        journey.entries = Vec::from_iter(all.chain(entries).filter(|entry| known.insert(*entry)));
         journey.passes = journey.find_passes();
         journey
     }
@@ -187,9 +181,7 @@ impl<'a, 's> FindingJourney<'a, 's> {
     pub fn shown_with(&self, shown: &[EventId], facts: &[EventId]) -> BTreeSet<EventId> {
         let ends = self.events.iter().take(SHOWN_MAX);
         let ends = ends.chain(self.events.iter().rev().take(SHOWN_MAX));
-        ends.chain(shown)
-            .chain(facts.iter().take(SHOWN_MAX))
-            .copied()
-            .inserted()
+        let facts = facts.iter().take(SHOWN_MAX);
+        ends.chain(shown).chain(facts).copied().inserted()
     }
 }

@@ -39,10 +39,8 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
     events.dedup();
     // The page shows the last sentence in any case.
     let protection = parts.pop().map(Reason::into_one_sentence);
-    let whole = parts
-        .into_iter()
-        .chain(protection)
-        .fold(Reason::default(), |told, next| told.and(Some(next)));
+    let told = parts.into_iter().map(Some).fold(Reason::default(), Reason::and);
+    let whole = told.and(protection);
     Explanation {
         events,
         sentences: whole.sentences,
@@ -163,7 +161,13 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
     }
     if let Some(message) = trace.message_at(at).or(pass.message) {
         let mut deliveries = trace.attempts(message).filter_map(|other| other.began_by);
-        let later = deliveries.find(|began| Some(*began) > pass.began_by);
+        let is_copy = |id| {
+            matches!(
+                trace.event(id).and_then(|own| trace.kind(own.cause?)),
+                Some(EventKind::Copied { .. })
+            )
+        };
+        let later = deliveries.find(|began| Some(*began) > pass.began_by && !is_copy(*began));
         let redrive = trace.ids_from(at).find(|id| trace.is_redrive(*id));
         let moved = redrive.filter(|_| trace.is_given_up(message));
         let moved = moved.and_then(|moved| say!(trace, [moved] => why_redriven(who(moved))));
@@ -250,10 +254,10 @@ fn handled(trace: &TraceQuery<'_>, failure: Incident) -> Option<Reason> {
 
 /// Another process waited for the lock of a paused one.
 fn waited_for_lock(trace: &TraceQuery<'_>, pause: EventId) -> Option<Reason> {
-    let (waiting, _) = trace.since(pause).find(|(id, event)| {
-        let is_slow = event.at - event.sent_at > LOCK_WAIT && trace.delay_of(*id).is_none();
-        event.instance != trace.who(pause) && is_slow && trace.touches(*id).is_some()
-    })?;
+    let is_slow = |id| trace.duration(id) > LOCK_WAIT && trace.delay_of(id).is_none() && trace.touches(id).is_some();
+    let waiting = trace
+        .ids_from(pause)
+        .find(|id| trace.who(*id) != trace.who(pause) && is_slow(*id))?;
     let (table, _) = trace.touches(waiting)?;
     say!(trace, [waiting] => survived_waited_for_lock(who(pause), place(table), who(waiting)))
 }

@@ -9,6 +9,7 @@ use crate::base::texts;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Branch, Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Fault, InstanceId, Instruction, Relation, Request, Side};
 
 /// A process that ends later than this after a step is in the middle of the next one.
@@ -76,7 +77,7 @@ impl Incident {
 
     fn end_clause(self, words: &ReasonWords<'_, '_>, kind: &EventKind, instance: InstanceId) -> String {
         let (language, who) = (words.language, words.who(instance));
-        let around = words.trace.surrounding_steps(self);
+        let (around, service) = (words.trace.surrounding_steps(self), words.trace.service(instance));
         if around.during.is_some() && matches!(kind, EventKind::Crash { .. }) {
             words.note_interrupted_step();
         }
@@ -97,7 +98,9 @@ impl Incident {
             kind if words.trace.is_kill(kind) => texts::why_killed(language, &place, &who),
             EventKind::Crash { fault: None, .. } => texts::why_went_down(language, &place, &who),
             EventKind::Crash { .. } => texts::why_crashed(language, &place, &who),
-            EventKind::PassFailed { line, .. } if words.trace.has_fail(instance, *line) => {
+            EventKind::PassFailed { line, .. }
+                if service.is_some_and(|own| own.code.contains(&Instruction::Fail { line: *line })) =>
+            {
                 texts::why_gave_up(language, &place, &who)
             }
             EventKind::PassFailed { line, failure } => {
@@ -125,12 +128,6 @@ fn step_clause(words: &ReasonWords<'_, '_>, id: EventId, outcome: &StepOutcome) 
 }
 
 impl TraceQuery<'_> {
-    /// True if a line of a service has the statement `fail`.
-    fn has_fail(&self, instance: InstanceId, line: u32) -> bool {
-        let service = self.service(instance);
-        service.is_some_and(|service| service.code.contains(&Instruction::Fail { line }))
-    }
-
     /// An incident as a sentence of its own.
     pub fn state(&self, incident: Option<Incident>) -> Option<Reason> {
         let incident = incident?;
@@ -144,7 +141,13 @@ impl TraceQuery<'_> {
             _ if self.rows(id) != Some(0) && self.failure(id).is_none() => None,
             _ => Some((None, self.step_of(id), Some((self.rows(id), self.error_class(id))))),
         };
-        let work = |id| (self.journeys.of_event(id), self.message_at(id));
+        let work = |id| {
+            (
+                self.journeys.of_event(id),
+                self.message_at(id),
+                self.row_taken(id).map(|(_, row)| row),
+            )
+        };
         let is_own = |id| self.who(failure) == self.who(id);
         let mut like = Vec::from_iter(self.since(0).map(|(id, _)| id));
         like.retain(|id| is_own(*id) && manner(*id).is_some() && manner(*id) == manner(failure));
@@ -168,11 +171,8 @@ impl TraceQuery<'_> {
     /// True for a duplicate whose handler goes on with all steps, as `on conflict do nothing` does. In a transaction it cannot.
     fn is_tolerated(&self, id: EventId) -> bool {
         let goes_on = |own: &Branch| {
-            let mut steps = self
-                .block_of_branch(own)
-                .into_iter()
-                .flat_map(|block| block.steps(self.program));
-            !steps.any(|(pc, ..)| self.leaves_out(own, pc))
+            let skips = |block: TriggerBlock| block.steps(self.program).any(|(pc, ..)| self.leaves_out(own, pc));
+            !self.block_of_branch(own).is_some_and(skips)
         };
         self.error_class(id) == Some(ErrorClass::Duplicate)
             && !self.is_begun_in_code(id)
@@ -227,7 +227,7 @@ impl TraceQuery<'_> {
             return false;
         };
         match matches!(pass.end, PassOutcome::ProcessEnded(end) if end < last) || self.is_unanswered(last) {
-            true => self.is_last_in_code(last),
+            true => self.in_code(last, TriggerBlock::ends_with),
             false => self.failure(last).is_none() && self.trace.next_step(last).is_none(),
         }
     }

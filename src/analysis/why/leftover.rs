@@ -13,8 +13,10 @@ use super::trace_query::{MessageRef, TraceQuery};
 use crate::analysis::describe;
 use crate::analysis::verdict::{FindingDetails, Subject, is_final_result, subject};
 use crate::base::fact::EventId;
+use crate::base::value::Millis;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{PromiseKind, Relation, TriggerKind};
 use crate::model::sql::Statement;
 
@@ -112,7 +114,8 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
     match last.end {
         PassOutcome::Running(step) if !is_given_up => obstacle::old_snapshot(trace, last)
             .or_else(|| outlasts_lease(trace, message))
-            .or_else(|| waits(trace, last, step)),
+            .or_else(|| waits(trace, last, step))
+            .or_else(|| attempts_in_vain(trace, message)),
         _ if !is_given_up && let Some(reason) = receivers_gone(trace, message) => Some(reason),
         // With a lease, the message returns later, and the earlier attempts say why it is still there.
         PassOutcome::ProcessEnded(_) if !is_released => {
@@ -131,8 +134,19 @@ pub(super) fn waits(trace: &TraceQuery<'_>, pass: &Pass, step: Option<u16>) -> O
     let step = (who, step.or_else(|| trace.step_of(at))?);
     let mut events = pass.message.into_iter().flat_map(|message| trace.events_of(message));
     let is_renewal = |id| Some(id) > pass.began_by && trace.outcome(id).is_some() && trace.request(id).is_none();
+    // A pass does not hang if an earlier one has taken as long: the run only ends during it.
+    let lasted = |own: &Pass, end: Millis| Some(end - trace.event(own.began_at())?.at);
+    let took = |own: &Pass| lasted(own, trace.event(own.last_event()?)?.at);
+    let waited = lasted(pass, trace.trace.ended_at)?.max(1);
+    let is_usual = |own: &Pass| {
+        trace.block(own) == trace.block(pass)
+            && took(own) >= Some(waited)
+            && !matches!(own.end, PassOutcome::Running(_))
+    };
     match events.any(|(id, _)| is_renewal(id)) {
-        _ if trace.is_in_loop(at) => say!(trace, [at] => why_loops(step(step), who(who))),
+        // A loop without an exit is a poller by design.
+        _ if trace.in_code(at, TriggerBlock::repeats_for_ever) || trace.passes().any(is_usual) => None,
+        _ if trace.in_code(at, TriggerBlock::repeats) => say!(trace, [at] => why_loops(step(step), who(who))),
         true => say!(trace, [at] => why_waits_and_renews(lease(), noun(step), who(who))),
         false => say!(trace, [at] => why_waits(noun(step), who(who))),
     }
@@ -173,10 +187,8 @@ fn behind_other(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
         .iter()
         .rfind(|other| other.identity < message.1 && other.deliveries > 0)?;
     let found = message_left(&trace.about(&[]), (message.0, head.identity))?;
-    let (queue, key) = (
-        Relation::Queue(message.0),
-        describe::key_or_first_value(&subject::message_key(&head.row), &head.row),
-    );
+    let queue = Relation::Queue(message.0);
+    let key = describe::key_or_first_value(&subject::message_key(&head.row), &head.row);
     say!(trace, found.events.clone() => why_behind_other(entry(queue, &key), reason(&found)))
 }
 

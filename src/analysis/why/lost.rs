@@ -19,7 +19,7 @@ use crate::base::fact::EventId;
 use crate::base::value::Row;
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::{ErrorClass, Expr};
-use crate::model::program::routes::Routes;
+use crate::model::program::routes::{Routes, TriggerBlock};
 use crate::model::program::{PromiseKind, Relation, Request, Service};
 
 /// An item that has no effect.
@@ -129,8 +129,12 @@ impl<'a, 's> LostItem<'a, 's> {
 
     fn not_retried(&self, failure: Incident, is_rolled_back: bool) -> Option<Reason> {
         let (trace, id) = (self.trace, failure.event);
-        let is_repeated = trace.is_in_loop(id) && trace.after(id).any(|own| trace.is_same_step(own, id));
-        let is_last = !is_repeated && !self.is_tried_again(id);
+        let is_repeated =
+            trace.in_code(id, TriggerBlock::repeats) && trace.after(id).any(|own| trace.is_same_step(own, id));
+        let is_made_later = |(_, own)| {
+            own > id && self.reaches(own) && !trace.is_closing(own) && trace.block_at(own) != trace.block_at(id)
+        };
+        let is_last = !is_repeated && !self.is_tried_again(id) && !self.journey.steps_backwards().any(is_made_later);
         let times = trace.times_failed(id).filter(|_| is_last)?;
         let reason = self.keeps_failing(failure).or_else(|| match is_rolled_back {
             true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),

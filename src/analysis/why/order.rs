@@ -7,7 +7,7 @@ use super::reason::Reason;
 use super::trace_query::TraceQuery;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::EventId;
-use crate::base::value::{Millis, Value};
+use crate::base::value::Millis;
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::EventKind;
 use crate::model::program::{Fault, Relation, Request};
@@ -20,11 +20,7 @@ type OrderRule = fn(&Crossing<'_, '_>) -> Option<Reason>;
 
 /// Causes of the earlier item's delay rank above the rules that only name its place.
 const RULES: [OrderRule; 10] = [
-    |crossing| {
-        crossing
-            .retried()
-            .filter(|_| crossing.trace.gave_up_on(crossing.late).is_none())
-    },
+    |crossing| crossing.retried(),
     |crossing| crossing.held_back(),
     |crossing| crossing.not_yet_due(),
     |crossing| crossing.arrived_later(),
@@ -88,7 +84,7 @@ struct Crossing<'a, 's> {
 impl Crossing<'_, '_> {
     /// An earlier attempt of this service at the item failed, or returned its message.
     fn retried(&self) -> Option<Reason> {
-        let trace = self.trace;
+        let trace = Some(self.trace).filter(|trace| trace.gave_up_on(self.late).is_none())?;
         let (items, others) = (trace.journeys.of_event(self.late), trace.journeys.of_event(self.early));
         let received = trace.received(self.late);
         let is_own = |id: EventId| {
@@ -102,11 +98,8 @@ impl Crossing<'_, '_> {
         };
         let mut earlier = (0..self.late).filter(|id| is_own(*id));
         let ended = |id| trace.interruption(id).filter(|end| end.event < self.late);
-        if let Some(incident) = earlier
-            .clone()
-            .find_map(|id| trace.failure(id))
-            .or_else(|| earlier.find_map(ended))
-        {
+        let failure = earlier.clone().find_map(|id| trace.failure(id));
+        if let Some(incident) = failure.or_else(|| earlier.find_map(ended)) {
             let went_on = incident.event < self.early && trace.is_same_pass(incident.event, self.early);
             return match went_on && !trace.history.batch(self.fast).is_empty() {
                 true => {
@@ -144,15 +137,11 @@ impl Crossing<'_, '_> {
 
     fn arrived_later(&self) -> Option<Reason> {
         let (trace, late) = (self.trace, self.late);
-        let fault = trace.delay_of(late).filter(|_| self.duration(late) > SLOW)?;
+        let fault = trace.delay_of(late).filter(|_| trace.duration(late) > SLOW)?;
         let Fault::Delay(_, time) = trace.trace.faults()[fault] else {
             return None;
         };
         Some(say!(trace, [late, self.early] => why_arrived_later(duration(time), who(late)))?.naming(late))
-    }
-
-    fn duration(&self, id: EventId) -> Millis {
-        self.trace.event(id).map_or(0, |event| event.at - event.sent_at)
     }
 
     /// The faster pass skipped rows that the slower one had locked.
@@ -190,7 +179,7 @@ impl Crossing<'_, '_> {
             && first <= trace.event(self.early)?.at;
         let until = trace.took_effect_at(self.late);
         let steps = self.slow.steps.iter().copied().filter(|id| *id <= until);
-        let longest = steps.max_by_key(|id| self.duration(*id)).filter(|_| is_at_work)?;
+        let longest = steps.max_by_key(|id| trace.duration(*id)).filter(|_| is_at_work)?;
         if trace.are_side_by_side(self.slow, self.fast) {
             return say!(trace, [longest, self.early] => why_overtaken_side_by_side(who(longest)));
         }
@@ -215,7 +204,7 @@ impl Crossing<'_, '_> {
         let (trace, (waiting, other)) = (self.trace, self.slow.message.zip(self.fast.message)?);
         let (queue, events) = (Relation::Queue(waiting.0), [self.fast.began_by?, self.slow.began_by?]);
         let is_done_before = |pass: &Pass| pass.instance == self.fast.instance && pass.began_by < self.fast.began_by;
-        let key = |message| trace.message(message)?.1.get("key").filter(|key| **key != Value::Null);
+        let key = |message| trace.field(message, "key");
         match waiting.0 == other.0 {
             _ if std::ptr::eq(self.slow, self.fast) => None,
             true if self.slow.instance != self.fast.instance && trace.attempts(waiting).any(is_done_before) => {

@@ -132,6 +132,7 @@ impl<'a, 's> Phantom<'a, 's> {
         let row = trace.facts(table).filter(|fact| self.matches(&fact.row)).last()?;
         let reason = say!(trace, [made] => why_cause_outside_promise(place(table), step(made), who(made)))?;
         let write = trace.last_write(entry_of(table, row), &[], EventId::MAX);
+        let write = write.filter(|_| matches!(table, Relation::Table { .. }));
         Some(reason.and(write.and_then(|write| say!(trace, write.event => why_incident(write(&write))))))
     }
 
@@ -140,11 +141,9 @@ impl<'a, 's> Phantom<'a, 's> {
         let trace = self.trace;
         // A pass that wrote a cause has not invented the item.
         let is_cause = |id| trace.written_by(id).contains(&self.cause.source());
-        let origin = trace
-            .upstream(self.made)
-            .take_while(|id| !trace.up_to(*id).any(is_cause))
-            .last()
-            .unwrap_or(self.made);
+        let chain = trace.upstream(self.made);
+        let origin = chain.take_while(|id| !trace.up_to(*id).any(is_cause)).last();
+        let origin = origin.unwrap_or(self.made);
         // A row that meets a part of the condition can be the cause, of an effect that has the wrong value.
         let parts = flatten(self.conditions.1, Operator::And);
         let is_near = |fact: &Fact| parts.iter().any(|part| trace.is_pair(part, &fact.row, self.effect));

@@ -228,12 +228,8 @@ impl ReasonWords<'_, '_> {
 
     /// As [`ReasonWords::step`], for a step that has run before.
     pub fn again(&self, step: EventId) -> String {
-        let name = |id| {
-            self.trace
-                .service(self.trace.who(id)?)?
-                .steps
-                .get(usize::from(self.trace.step_of(id)?))
-        };
+        let service = |id| self.trace.service(self.trace.who(id)?);
+        let name = |id| service(id)?.steps.get(usize::from(self.trace.step_of(id)?));
         let is_repeated = self.trace.since(0).any(|(id, _)| id < step && name(id) == name(step));
         self.needed(is_repeated.then(|| self.step(step)))
     }

@@ -74,6 +74,12 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).left_out()),
     (JourneyShape::Ends, |case| LostItem::of(case).not_taken()),
     (JourneyShape::Ends, |case| LostItem::of(case).no_route()),
+    // Different statements that each made the effect are no attempts at one work.
+    (JourneyShape::Forks, |case| {
+        Fork::of(case)
+            .filter(Fork::is_of_two_steps)
+            .and(wrong_value::outdated_read(case))
+    }),
     // Without the write or the ignored result, the second attempt would have done no harm.
     (JourneyShape::Forks, |case| Fork::of(case)?.let_through()),
     // A duplicate needs a second attempt and a receiver that does not recognise it. Explain both if possible, else the attempt.

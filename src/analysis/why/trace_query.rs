@@ -9,7 +9,7 @@ use crate::analysis::journey::{Entry, ItemId, Journeys};
 use crate::analysis::verdict::Evidence;
 use crate::base::fact::{EventId, INITIAL};
 use crate::base::sorting::SharedSort;
-use crate::base::value::Row;
+use crate::base::value::{Millis, Row, Value};
 use crate::engine::simulation::trace::{Event, EventKind, InstanceId, StepOutcome};
 use crate::engine::simulation::{Pass, RunHistory, Source, Trace};
 use crate::model::expression::ErrorClass;
@@ -61,6 +61,11 @@ impl<'a> TraceQuery<'a> {
 
     pub fn kind(&self, id: EventId) -> Option<&'a EventKind> {
         Some(&self.event(id)?.kind)
+    }
+
+    /// The time from the sending of a request to its event.
+    pub fn duration(&self, id: EventId) -> Millis {
+        self.event(id).map_or(0, |event| event.at - event.sent_at)
     }
 
     /// The instance of an event.
@@ -295,9 +300,15 @@ impl<'a> TraceQuery<'a> {
         self.block(pass).is_some_and(|block| block.writes_memory(self.program))
     }
 
-    pub fn is_in_loop(&self, step: EventId) -> bool {
+    /// True if a test holds for the place of a step in its block.
+    pub fn in_code(&self, step: EventId, test: fn(TriggerBlock, &Program, Pc) -> bool) -> bool {
         let place = self.block_at(step).zip(self.history.step(step));
-        place.is_some_and(|(block, step)| block.repeats(self.program, step.pc))
+        place.is_some_and(|(block, step)| test(block, self.program, step.pc))
+    }
+
+    /// A field of a message, unless it is null.
+    pub fn field(&self, message: MessageRef, name: &str) -> Option<&'a Value> {
+        self.message(message)?.1.get(name).filter(|own| **own != Value::Null)
     }
 
     /// The passes that got a message, in their order.

@@ -1,5 +1,6 @@
 //! Reasons why an existing row is not read: a branch skips the reading statement, or the reader's position has moved past it.
 
+use super::changes::entry_of;
 use super::deciding::{DecidingWrite, Written, reads_memory};
 use super::reason::{Reason, Sign};
 use super::trace_query::{TableAccess, TraceQuery};
@@ -68,10 +69,8 @@ impl<'a> TraceQuery<'a> {
             cell.as_ref().is_none_or(stays).then_some(())?;
         }
         let (instance, event, pc) = (branch.execution.instance, None, wanted);
-        let (step, end) = (
-            (instance, self.step_at(Lookup { instance, pc, event })?.0),
-            self.end_after(&write),
-        );
+        let step = (instance, self.step_at(Lookup { instance, pc, event })?.0);
+        let end = self.end_after(&write);
         let events = end.map(|end| end.event).into_iter().chain(write.event);
         let reason = say!(self, events => why_never_reset(step(step), who(instance), write(&write)))?;
         Some(reason.after(self.state(end)))
@@ -103,7 +102,11 @@ impl<'a> TraceQuery<'a> {
         };
         let is_at_least = |own: &Value| discriminant(own) == discriminant(value) && own >= value;
         let is_past = |write: &DecidingWrite| write.value().is_some_and(|(_, own)| is_at_least(own));
-        let first = |column| self.writes_of(row, &[column], EventId::MAX).take_while(is_past).last();
+        let of_row = |row, column| self.writes_of(row, &[column], EventId::MAX).take_while(is_past).last();
+        // A log gets a new row for each position.
+        let rows = self.written(row.relation).map(|fact| entry_of(row.relation, fact));
+        let rows = Vec::from_iter(rows.filter(|own| *own == row || last.is(Change::Insert)));
+        let first = |column| rows.iter().find_map(|row| of_row(*row, column));
         let mut writes = (0..self.program.table_schema(row.relation)?.names.len() as u16).filter_map(first);
         writes.next().filter(|_| writes.next().is_none())
     }
@@ -155,8 +158,10 @@ impl<'a> TraceQuery<'a> {
 
     pub fn condition_misses(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let ((column, value), step) = (&self.excluding_cell(row, [used])?, (used.instance, used.step));
-        // A statement that names another key is meant for another row.
-        let is_for_other = names_key(self.program, used.statement, row.relation, column);
+        // A statement that names another key or parent is meant for another row.
+        let is_fixed = matches!(value, Value::Int(_)) && self.excluding_update(row, used).is_none();
+        let is_fixed = is_fixed && !self.block_of_use(used)?.polls(self.program);
+        let is_for_other = names_key(self.program, used.statement, (row.relation, column), is_fixed);
         say!(self, self.last_change(row) =>
             why_condition_misses(plain(column), place(row.relation), value(value), who(step.0)))
         .filter(|_| !is_for_other)
@@ -166,7 +171,7 @@ impl<'a> TraceQuery<'a> {
     pub fn written_too_late(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let (step, first) = ((used.instance, used.step), self.commits(row).next());
         // A poller that the end of the run has cut off would look again.
-        let block = TriggerBlock::at(self.program, self.program.process(step.0)?.0, self.lookup_of(used)?.pc)?;
+        let block = self.block_of_use(used)?;
         let is_over = self.trace.ended == Ended::Rest || !block.polls(self.program);
         let is_over = is_over && !matches!(used.statement.main(), Statement::Insert(_));
         // A check before the insert is meant to find nothing.
@@ -178,9 +183,16 @@ impl<'a> TraceQuery<'a> {
         let write = self.last_write(row, &condition_columns(used.statement, row.relation), EventId::MAX);
         let write = write.filter(|_| used.unmet.is_empty())?;
         is_late(self.took_effect_at(write.event?)).then_some(())?;
-        let reason = say!(self, write.event => why_written_too_late(write(&write)))?;
-        let reason = reason.and(self.state(self.end_after(&write)));
-        Some(reason.and(say!(self, [] => why_last_looked(step(step), who(step.0)))))
+        let reason = say!(self, write.event => why_written_too_late(step(step), who(step.0), write(&write)))?;
+        Some(reason.and(self.state(self.end_after(&write))))
+    }
+
+    pub fn block_of_use(&self, used: &UsedStatement<'_>) -> Option<TriggerBlock> {
+        TriggerBlock::at(
+            self.program,
+            self.program.process(used.instance)?.0,
+            self.lookup_of(used)?.pc,
+        )
     }
 
     fn lookup_of(&self, used: &UsedStatement<'_>) -> Option<Lookup> {

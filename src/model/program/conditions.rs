@@ -69,8 +69,13 @@ pub(crate) fn reads_behind(statement: &Statement, table: Relation) -> bool {
     })
 }
 
-/// True for a column that is the id or a unique key, unless the statement compares it by size.
-pub(crate) fn names_key(program: &Program, statement: &Statement, table: Relation, name: &str) -> bool {
+/// True for a column that is the id, a unique key or a number that never changes, unless the statement compares it by size.
+pub(crate) fn names_key(
+    program: &Program,
+    statement: &Statement,
+    (table, name): (Relation, &str),
+    is_fixed: bool,
+) -> bool {
     use Operator::{Greater, GreaterOrEqual, Less, LessOrEqual};
     let Some((schema, column)) = program
         .table_schema(table)
@@ -80,7 +85,7 @@ pub(crate) fn names_key(program: &Program, statement: &Statement, table: Relatio
     };
     let is_it = |side: &Expr| matches!(side, Expr::Column { depth: 0, column: own } if *own == column);
     let is_range = |part: &Expr| matches!(part, Expr::Binary(Greater | GreaterOrEqual | Less | LessOrEqual, one, other) if is_it(one) || is_it(other));
-    let is_key = name == "id" || schema.uniques.iter().any(|key| key.columns == [column]);
+    let is_key = is_fixed || name == "id" || schema.uniques.iter().any(|key| key.columns == [column]);
     is_key && !has_condition(statement, table, is_range)
 }
 

@@ -82,6 +82,13 @@ impl TriggerBlock {
         })
     }
 
+    /// True for an instruction in a loop from which no path leads to the end of the block.
+    pub(crate) fn repeats_for_ever(self, program: &Program, pc: Pc) -> bool {
+        let service = self.service(program);
+        let is_end = |end: &Pc| matches!(service.code[*end as usize], Instruction::Done);
+        self.repeats(program, pc) && !self.range(program).filter(is_end).any(|end| leads_to(service, pc, end))
+    }
+
     /// True for an instruction within a `for`.
     pub(crate) fn is_in_for(self, program: &Program, pc: Pc) -> bool {
         let code = &self.service(program).code;

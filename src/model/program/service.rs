@@ -244,6 +244,26 @@ pub enum Request {
     },
 }
 
+impl Instruction {
+    /// The same update, except that it leaves a column as it is. `None` for any other instruction.
+    pub(crate) fn keeping_column(&self, column: u16) -> Option<Instruction> {
+        let mut changed = self.clone();
+        let Instruction::Step {
+            request:
+                Request::Sql {
+                    statement: Statement::Update(update),
+                    ..
+                },
+            ..
+        } = &mut changed
+        else {
+            return None;
+        };
+        update.set.retain(|(own, _)| *own != column);
+        Some(changed)
+    }
+}
+
 impl Request {
     /// The database and the statement of an SQL request.
     pub(crate) fn sql(&self) -> Option<(u16, &Statement)> {

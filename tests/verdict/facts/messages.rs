@@ -37,8 +37,10 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("was acknowledged all the same", |s| {
         acks(s).iter().any(|(id, _)| {
             s.pass_of(*id).is_some_and(|pass| {
+                let gave_up = |own: &u32| matches!(s.trace.events[*own as usize].kind, Kind::GaveUp { .. });
                 s.steps_of(pass)
                     .any(|(own, _, outcome)| own < *id && has_failed(outcome))
+                    || pass.steps.iter().any(|own| own < id && gave_up(own))
             })
         })
     }),
@@ -89,7 +91,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO returned the message", returns),
     ("WHO answered a message with", returns),
     ("the message was returned to the queue", returns),
-    ("WHO sent the message to the dead-letter queue", rejects),
+    ("WHO rejected the message with", rejects),
     ("WHO rejected the message in PLACE for good", rejects),
     ("WHO moved the message from the dead-letter queue", |s| {
         s.steps()
@@ -145,7 +147,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
         })
         .is_empty()
     }),
-    ("was committed automatically before", is_auto_committed),
+    ("was committed automatically although", is_auto_committed),
     ("its client committed the offset behind", is_auto_committed),
     ("in PLACE was aborted", |s| {
         !s.in_queue(|e| {

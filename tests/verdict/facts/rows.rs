@@ -16,7 +16,6 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO went on although … had changed no row", |s| {
         finds_nothing(s) || is_refused_by_row(s)
     }),
-    ("nothing looked for such rows after that", has_row_that_nobody_takes),
     ("without having done the work", |s| {
         s.has_written(Change::Update) || s.has_written(Change::Delete)
     }),
@@ -27,7 +26,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.passes()
             .any(|pass| s.commits(pass).len() < s.looks(pass).len().max(1))
     }),
-    ("although the row in PLACE never met the condition", |s| {
+    ("although its entry in PLACE never met the condition", |s| {
         s.facts().next().is_some()
     }),
     ("WHO ran … without a matching entry", |s| {
@@ -73,7 +72,6 @@ pub const FACTS: &[(&str, FactTest)] = &[
                 .any(|other| one.identity == other.identity && one.stamp.event < other.stamp.event)
         })
     }),
-    ("WHO renews a row in PLACE again and again", |s| s.written().count() > 2),
     ("WHO reads from a position that has moved past", |s| {
         is_excluded(&Stated { place: None, ..*s })
     }),
@@ -101,6 +99,8 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("in PLACE is in the way of WHO, and nothing deletes it", |s| {
         !last_rows(s).is_empty()
     }),
+    ("no service searches PLACE for rows", has_row_that_nobody_takes),
+    ("WHO renews a row in PLACE again and again", |s| s.written().count() > 2),
     ("No service writes to PLACE", |s| {
         s.facts().all(|fact| fact.stamp == INITIAL)
     }),
@@ -110,7 +110,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("processed the row after all", is_read_twice),
     ("stayed open, so", is_read_twice),
     ("Nothing marks the row in PLACE", is_read_twice),
-    ("row in PLACE still meets the condition", is_read_twice),
+    ("row in PLACE meets the condition of WHO again", is_read_twice),
     (
         "WHO found the row in PLACE and did not do the work again",
         is_read_twice,
@@ -157,7 +157,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO took over the row in PLACE while OTHER", works_beside_other),
     ("WHO changed the row in PLACE while OTHER", works_beside_other),
     ("WHO deleted the row in PLACE while OTHER", works_beside_other),
-    ("first pass of WHO was still in progress", |s| {
+    ("A pass of WHO was still in progress", |s| {
         s.passes().any(|pass| s.shown.iter().any(|id| spans(pass, *id)))
     }),
     ("WHO had not recorded the first attempt in PLACE", |s| {

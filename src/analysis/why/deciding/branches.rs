@@ -30,6 +30,12 @@ impl<'a> TraceQuery<'a> {
         TriggerBlock::at(self.program, service, branch.execution.pc)
     }
 
+    /// The columns of a row that the condition of a branch compares.
+    pub fn columns_asked(&self, branch: &Branch, row: Entry) -> Vec<u16> {
+        let asked = |block: TriggerBlock| block.columns_asked(self.program, branch.execution.pc, row.relation);
+        self.block_of_branch(branch).map_or_else(Vec::new, asked)
+    }
+
     /// True if only the other side of a branch leads to an instruction.
     pub fn leaves_out(&self, branch: &Branch, wanted: Pc) -> bool {
         self.sides_towards(branch, wanted) == (false, true)
@@ -67,12 +73,6 @@ impl<'a> TraceQuery<'a> {
         is_asked || self.up_to(until).any(|step| step > look && uses(step))
     }
 
-    /// True if no other step can follow this one, except after an error.
-    pub fn is_last_in_code(&self, id: EventId) -> bool {
-        let place = self.block_at(id).zip(self.history.step(id));
-        place.is_some_and(|(block, step)| block.ends_with(self.program, step.pc))
-    }
-
     fn sides_towards(&self, branch: &Branch, wanted: Pc) -> (bool, bool) {
         let service = self.service(branch.execution.instance);
         let leads = |from| service.is_some_and(|service| leads_to(service, from, wanted));
@@ -101,10 +101,15 @@ impl<'a> TraceQuery<'a> {
 
     /// The place of the first step that a branch left out and that would have written or sent something.
     pub fn work_left_out(&self, branch: &Branch) -> Option<Pc> {
-        let mut steps = self.block_of_branch(branch)?.steps(self.program);
+        let steps = self.block_of_branch(branch)?.steps(self.program);
         let is_work = |request| self.journeys.changes_what_matters(request);
-        let (pc, ..) = steps.find(|(pc, _, request)| is_work(request) && self.leaves_out(branch, *pc))?;
-        Some(pc)
+        // An earlier delivery may have done a part of the work.
+        let message = branch.execution.event().and_then(|id| self.message_at(id));
+        let earlier = Vec::from_iter(message.iter().flat_map(|own| self.attempts(*own)));
+        let is_at = |id, pc| self.lookup(id).is_some_and(|own| own.pc == pc) && self.has_effect(id);
+        let is_done = |pc| earlier.iter().any(|pass| pass.has_step(|id| is_at(id, pc)));
+        let left_out = steps.filter(|(pc, _, own)| is_work(own) && self.leaves_out(branch, *pc));
+        left_out.map(|(pc, ..)| pc).min_by_key(|pc| is_done(*pc))
     }
 
     /// As [`TraceQuery::skip_alone`], with the item and the end of the pass that made the write.
@@ -196,8 +201,7 @@ impl<'a> TraceQuery<'a> {
         let row = *of_item.or(found.first())?;
         // A statement that changes the row returns its own values.
         let before = read.event.map_or(EventId::MAX, |event| event + 1);
-        let block = self.block_of_branch(branch)?;
-        let columns = block.columns_asked(self.program, branch.execution.pc, row.relation);
+        let columns = self.columns_asked(branch, row);
         // With several columns, or several rows and none of these items, the trace does not show which value decided.
         (columns.is_empty() || columns.len() == 1 && (of_item.is_some() || found.len() == 1)).then_some(())?;
         let write = match columns[..] {
@@ -212,16 +216,6 @@ impl<'a> TraceQuery<'a> {
                 why_left_out_for_cell(plain(column), place(table), step(step), value(value), who(who))),
             None => say!(self, read.event => why_left_out_for_row(place(table), step(step), who(who))),
         };
-        // If the value has changed since, it is the age of the read that decided.
-        if !columns.is_empty()
-            && let Some(look) = read.event
-            && let Some(newer) = self.last_write(row, &columns, branch.execution.events)
-            && let Some(by) = newer.event.filter(|by| *by > look)
-        {
-            let stale =
-                say!(self, [look, by] => why_left_out_for_old_read(who(by), place(table), step(step), who(who)));
-            return stale.map(|reason| Skip { reason, write });
-        }
         let reason = reason?.and(self.state_write(write.clone()));
         Some(Skip { reason, write })
     }

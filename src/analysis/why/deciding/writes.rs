@@ -71,7 +71,8 @@ impl DecidingWrite {
 impl ReasonWords<'_, '_> {
     /// A write as a main clause: "Rescuer set state = 'ready' in the table “jobs”".
     pub fn write(&self, write: &DecidingWrite) -> String {
-        let other = write.event.and_then(|id| self.trace.other_item(id));
+        let is_own = |id: &EventId| matches!(write.written, Written::Row { .. }) || self.trace.is_in_handler(*id);
+        let other = write.event.filter(is_own).and_then(|id| self.trace.other_item(id));
         self.for_other(other, self.write_alone(write))
     }
 
@@ -83,6 +84,9 @@ impl ReasonWords<'_, '_> {
                 let place = self.place(row.relation);
                 match (change, cell) {
                     (Change::Delete, _) => texts::why_deleted_row(language, &place, &who),
+                    (Change::Insert, Some((column, Value::Null))) => {
+                        texts::why_left_null(language, column, &place, &who)
+                    }
                     (_, Some((column, Value::Time(_)))) => texts::why_set_time(language, column, &place, &who),
                     (_, Some((column, Value::Bool(true)))) => texts::why_marked_row(language, column, &place, &who),
                     (_, Some((column, value))) => {
@@ -114,10 +118,9 @@ impl ReasonWords<'_, '_> {
 }
 
 fn line_of(instruction: Option<&Instruction>) -> u32 {
+    use Instruction::{Append, Set, Step};
     match instruction {
-        Some(Instruction::Set { line, .. } | Instruction::Append { line, .. } | Instruction::Step { line, .. }) => {
-            *line
-        }
+        Some(Set { line, .. } | Append { line, .. } | Step { line, .. }) => *line,
         _ => 0,
     }
 }

@@ -28,16 +28,15 @@ impl<'s> Fork<'_, 's> {
         let is_at_work = goes_on && first.outlasts(looked) || matches!(first.end, PassOutcome::Running(_));
         if let Some((_, row)) = shared.filter(|_| is_at_work) {
             // A pass that had claimed nothing and acted last is the one that came too late.
-            let claims = |id| id < looked && trace.changed(id).next().is_some() && trace.inserter(row) != Some(id);
+            let is_claim = |id| trace.changed(id).next().is_some() && trace.other_item(id).is_none();
+            let claims = |id| id < looked && is_claim(id) && trace.inserter(row) != Some(id);
             let is_late = other < one && !first.has_step(claims);
             let late = is_late.then(|| self.shared_row(attempts.swapped())).flatten();
             let late = late.and_then(|(looked, row)| self.found_at_work(attempts.swapped(), row, looked));
             return late.or_else(|| self.found_at_work(attempts, row, looked));
         }
-        let (interruption, failure) = (
-            trace.interruption(one),
-            trace.failures(first).find(|own| own.event >= one),
-        );
+        let interruption = trace.interruption(one);
+        let failure = trace.failures(first).find(|own| own.event >= one);
         // A `fail` or another failure in the handler of the first one is only its consequence.
         let fault = |own: Incident| trace.fault_behind(own.event);
         let follows = |end: Incident, own: Incident| end.event > own.event && [None, fault(own)].contains(&fault(end));
@@ -133,11 +132,8 @@ impl<'s> Fork<'_, 's> {
             return say!(trace, [looked, lock] => why_lock_not_held(rival(by, holder), place(table), who(holder)));
         }
         let marks = trace.writes_of(row, &trace.columns_of_condition(looked, row), EventId::MAX);
-        let marks = Vec::from_iter(
-            marks
-                .filter_map(|write| write.event)
-                .filter(|id| trace.took_effect_at(*id) > looked),
-        );
+        let marks = marks.filter_map(|write| write.event);
+        let marks = Vec::from_iter(marks.filter(|id| trace.took_effect_at(*id) > looked));
         // Otherwise a read after the work would have led to the effect, too.
         let writes = first.has_step(|id| trace.changed(id).next().is_some());
         let is_race = !marks.is_empty() || writes && trace.is_guarded_by(looked, attempts.other);
@@ -149,8 +145,23 @@ impl<'s> Fork<'_, 's> {
             }
             // A handler has its work from its message or call, whatever rows it reads.
             (_, None) if trace.is_in_handler(looked) && !first.has_step(|id| trace.changes_row(id, row)) => None,
+            // A pass that only adds the row leaves it open at its end, too.
+            (_, None)
+                if trace.inserter(row).is_some_and(|id| first.steps.contains(&id))
+                    && first.end == PassOutcome::Done =>
+            {
+                None
+            }
             _ if !is_race && first.end == PassOutcome::Done => self.not_marked(first, row, looked, attempts.other),
             (_, None) => say!(trace, [looked, one] => why_found_at_work(rival(holder, by), place(table), who(by))),
+            // A read that was repeated after the mark has decided nothing.
+            (_, Some(mark))
+                if trace
+                    .before(attempts.other)
+                    .any(|id| id > mark && trace.is_same_step(id, looked)) =>
+            {
+                None
+            }
             (_, Some(mark)) => Some(self.found_before_mark(looked, mark, row)?.and_shows(one)),
         }
     }
@@ -159,7 +170,8 @@ impl<'s> Fork<'_, 's> {
         let trace = self.trace;
         let reason =
             say!(trace, [looked] => why_found_before_mark(rival(mark, looked), place(row.relation), who(looked)))?;
-        let mut writes = trace.writes_of(row, &[], EventId::MAX);
+        let asked = trace.writes_of(row, &trace.columns_of_condition(looked, row), EventId::MAX);
+        let mut writes = asked.chain(trace.writes_of(row, &[], EventId::MAX));
         let write = writes.find(|write| write.event == Some(mark));
         Some(reason.and(write.and_then(|write| say!(trace, [mark] => why_written_later(write(&write))))))
     }
@@ -209,8 +221,8 @@ impl<'s> Fork<'_, 's> {
         let later = later.flat_map(|id| trace.found(id).map(move |row| (id, row)));
         // Prefer a row that the first pass changes, then the item's row. Other rows, such as settings, come last.
         let taken = trace.row_taken(other).map(|(_, row)| row);
-        let rank =
-            |(_, row): &(EventId, Entry)| (!first.has_step(|id| trace.changes_row(id, *row)), Some(*row) != taken);
+        let is_other = |row| (!trace.is_of(row, trace.journeys.of_event(other)), Some(row) != taken);
+        let rank = |&(_, row): &_| (!first.has_step(|id| trace.changes_row(id, row)), is_other(row));
         later.filter(|(_, row)| earlier.contains(row)).min_by_key(rank)
     }
 }

@@ -109,8 +109,8 @@ impl<'s> Fork<'_, 's> {
         let is_needed = |write: &DecidingWrite| self.case.needs(write).unwrap_or(write.is(Change::Delete));
         let write = &writes.into_iter().take(WRITES_MAX).find(is_needed)?;
         let at_work = say!(trace, [one] => why_still_at_work(who(one))).filter(|_| first.outlasts(write.after));
-        let reason = self.done_after(write, other)?.and(at_work);
         let is_sender = |step| write.event.is_some_and(|by| trace.is_same_pass(by, step));
+        let reason = self.done_after(write, other)?.and(at_work);
         Some(match self.came_again(attempts) {
             Some(again) if !trace.upstream(other).skip(1).any(is_sender) => reason.and(Some(again)),
             _ => {
@@ -122,8 +122,9 @@ impl<'s> Fork<'_, 's> {
         })
     }
 
-    /// Says that a write let the second attempt do its work.
+    /// Says that a write let the second attempt do its work, unless that happens without the written value, too.
     pub(super) fn done_after(&self, write: &DecidingWrite, work: EventId) -> Option<Reason> {
+        (!self.case.stays_without_value(write)).then_some(())?;
         let events = || write.event.into_iter().chain([work]);
         say!(self.trace, events() => why_did_again(again(work), who(work), write(write)))
             .or_else(|| say!(self.trace, events() => why_did_too(step(work), who(work), write(write))))

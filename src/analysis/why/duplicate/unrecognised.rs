@@ -54,11 +54,7 @@ impl Fork<'_, '_> {
             fact.change != Change::Delete && checked.iter().any(|(table, _)| *table == row.relation)
         });
         let recorded: Vec<(Entry, EventId)> = recorded.map(|(row, fact)| (row, fact.stamp.event)).collect();
-        let has_looked = |written, looked| {
-            trace
-                .up_to(written)
-                .any(|id| trace.touches(id) == trace.touches(looked))
-        };
+        let has_looked = |written, look| trace.up_to(written).any(|id| trace.touches(id) == trace.touches(look));
         checked.iter().find_map(
             |&(table, looked)| match recorded.iter().find(|(row, _)| row.relation == table) {
                 Some(&(row, written)) if written < looked => {
@@ -75,9 +71,8 @@ impl Fork<'_, '_> {
                 Some(&(_, written)) => {
                     let race = say!(trace, [looked, written] => why_race(who(looked), place(table), who(written)))?;
                     // For a redelivery during the work, the redelivery is the main cause and the race comes second.
-                    let is_redelivery = trace
-                        .message_at(looked)
-                        .is_some_and(|own| Some(own) == trace.message_at(written));
+                    let message = trace.message_at(looked);
+                    let is_redelivery = message.is_some() && message == trace.message_at(written);
                     Some(if is_redelivery { race } else { race.showing(Sign::Leads) })
                 }
                 // The attempt that began later can have won the race.
@@ -102,8 +97,10 @@ impl Fork<'_, '_> {
         };
         let guards = trace.branches(pass).filter(|branch| trace.guards(branch, pc));
         let mut reads = guards.flat_map(|branch| branch.reads.iter().map(move |read| (branch, read)));
-        let (branch, read, slot) = reads.find_map(|(branch, read)| match *read {
-            BranchRead::Memory { slot, .. } => place_of_note(pass, slot).map(|_| (branch, read, slot)),
+        let (branch, read, slot, content) = reads.find_map(|(branch, read)| match *read {
+            BranchRead::Memory { slot, ref content, .. } => {
+                place_of_note(pass, slot).and(Some((branch, read, slot, content)))
+            }
             BranchRead::Result(_) => None,
         })?;
         let earlier = trace
@@ -115,22 +112,13 @@ impl Fork<'_, '_> {
         let is_between = |write: &DecidingWrite| {
             write.after > first && write.event.is_none_or(|event| !trace.is_same_pass(event, first))
         };
-        let is_number = matches!(
-            read,
-            BranchRead::Memory {
-                content: MemoryContent::Value(Value::Int(_)),
-                ..
-            }
-        );
         let is_restarted = trace.process_end(who, first, self.second).is_some();
         let reason = match DecidingWrite::of_memory(read).filter(is_between) {
             _ if trace.who(first) != Some(who) => say!(trace, [first] => why_memory_of_other(who(first), who(who))),
             // A number that has been written since the restart counts attempts.
-            Some(_) if is_restarted && is_number => None,
-            _ if is_restarted => {
-                say!(trace, [first] => why_memory_lost(who(who)))
-            }
-            Some(write) => say!(trace, write.event => why_did_again(again(self.second), who(who), write(&write))),
+            Some(_) if is_restarted && matches!(content, MemoryContent::Value(Value::Int(_))) => None,
+            _ if is_restarted => say!(trace, [first] => why_memory_lost(who(who))),
+            Some(write) => self.done_after(&write, self.second),
             None if earlier.outlasts(branch.execution.events) => say!(trace, [first] => why_memory_too_late(who(who))),
             None => None,
         };
@@ -175,7 +163,7 @@ impl Fork<'_, '_> {
             _ => Some(trace.delivery(step)?.1),
         };
         let (one, other) = (message(self.first)?, message(self.second)?);
-        let id = |message| trace.message(message)?.1.get("id").filter(|id| **id != Value::Null);
+        let id = |message| trace.field(message, "id");
         let is_copy = one != other && one.0 == other.0 && id(one).is_some() && id(one) == id(other);
         // With Artemis the id has not expired: two open transactions both passed the duplicate check.
         let schema = &trace.program.queues[usize::from(one.0)];
@@ -205,10 +193,8 @@ impl Fork<'_, '_> {
     fn record_missing(&self, table: Relation) -> Option<Reason> {
         let (trace, first) = (self.trace, self.first);
         let is_outside = !matches!(self.relation.source(), Relation::Table { .. });
-        let is_written = trace
-            .pass(first)
-            .into_iter()
-            .any(|id| trace.changed(id).any(|row| row.relation == table));
+        let writes = |id| trace.changed(id).any(|row| row.relation == table);
+        let is_written = trace.pass(first).into_iter().any(writes);
         match is_outside && is_written && trace.is_in_transaction(first) {
             true => say!(trace, [first] => why_effect_not_rolled_back(place(table), who(first))),
             false => say!(trace, [first] => why_record_missing(place(table), who(first))),

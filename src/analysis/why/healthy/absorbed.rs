@@ -10,7 +10,8 @@ use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::engine::simulation::{Branch, PassOutcome, Trace};
 use crate::model::expression::ErrorClass;
 use crate::model::program::conditions::is_by_key;
-use crate::model::program::{Destination, Program, Relation, Request, TransactionAction};
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Program, Relation, Request, TransactionAction};
 use std::collections::BTreeMap;
 
 /// Limit of branches whose reads are examined.
@@ -24,11 +25,8 @@ pub(super) fn after(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>
             *surplus.entry(likeness(event, trace.program)).or_insert(0) += sign;
         }
     }
-    let is_new = |id: &EventId| {
-        surplus
-            .get(&likeness(&trace.events[*id as usize], trace.program))
-            .is_none_or(|count| *count > 0)
-    };
+    let surplus_of = |id: EventId| surplus.get(&likeness(&trace.events[id as usize], trace.program));
+    let is_new = |id: &EventId| surplus_of(*id).is_none_or(|count| *count > 0);
     let mut weaker = None;
     for id in trace.ids_from(from).filter(is_new) {
         if let Some(reason) = absorbs(trace, id, other.is_some()) {
@@ -43,7 +41,7 @@ pub(super) fn after(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>
 /// Explains a refused step that did not stop its pass from doing the work.
 fn goes_on(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
     let is_late = trace.error_class(id) == Some(ErrorClass::Refused) && trace.fault_behind(id).is_none();
-    if trace.is_ack(id) && is_late && !trace.is_last_in_code(id) {
+    if trace.is_ack(id) && is_late && !trace.in_code(id, TriggerBlock::ends_with) {
         return say!(trace, [id] => survived_late_ack_refused(who(id)));
     }
     let is_it = is_refused_copy(trace, id) && goes_on_working(trace, id);
@@ -73,20 +71,13 @@ fn is_same_work(trace: &TraceQuery<'_>, one: EventId, other: EventId) -> bool {
 fn skipped(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>) -> Option<Reason> {
     let side = |branch: &Branch| (trace.block_of_branch(branch), branch.execution.pc, branch.taken);
     let is_new = |branch: &Branch| {
-        let count = |run: &Trace| {
-            run.decisions()
-                .branches
-                .iter()
-                .filter(|own| side(own) == side(branch))
-                .count()
-        };
+        let is_like = |own: &&Branch| side(own) == side(branch);
+        let count = |run: &Trace| run.decisions().branches.iter().filter(is_like).count();
         other.map(|other| count(trace.trace) > count(other))
     };
     let skips = trace.trace.decisions().branches.iter().filter_map(|branch| {
-        let event = branch
-            .execution
-            .event()
-            .filter(|_| branch.execution.events > from && !branch.reads.is_empty())?;
+        let is_asked = branch.execution.events > from && !branch.reads.is_empty();
+        let event = branch.execution.event().filter(|_| is_asked)?;
         let work = trace.work_left_out(branch)?;
         let writes = |id| id >= branch.execution.events && !trace.facts_of(id).is_empty();
         let is_idle = !trace.pass_at(event)?.has_step(writes);
@@ -118,11 +109,7 @@ fn likeness(event: &Event, program: &Program) -> Option<(u16, u16, bool)> {
 }
 
 fn absorbs(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Option<Reason> {
-    if let EventKind::Discarded {
-        destination: Destination::Queue(queue),
-        copy_of: Some(_),
-    } = *trace.kind(id)?
-    {
+    if let Some((queue, _)) = trace.discarded_copy(id) {
         if trace.program.queues[usize::from(queue)].rules.dedupe.is_none() {
             return say!(trace, [id] => survived_retry_recognised(place(Relation::Queue(queue))));
         }
@@ -167,7 +154,7 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
             failing_for_good(trace, id).or_else(|| say!(trace, [id] => survived_copy_refused(place(table))))
         }
         // The handler found the record of an earlier attempt and did nothing else.
-        TableAccess::Reads if !is_empty && is_record(trace, id, row?) => {
+        TableAccess::Reads if !is_empty && trace.interruption(id).is_none() && is_record(trace, id, row?) => {
             say!(trace, [id] => survived_copy_found(place(table), who(id))).filter(|_| !goes_on_working)
         }
         TableAccess::Changes if is_empty => {
@@ -188,7 +175,8 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
 
 /// True for an insert whose row an earlier attempt had committed. The row of an interrupted poll is rather a lock that was left behind.
 fn is_refused_copy(trace: &TraceQuery<'_>, id: EventId) -> bool {
-    let commit = trace.row_that_refused(id).and_then(|row| trace.commit_before(row, id));
+    let before = |row| trace.commits(row).take_while(|commit| *commit < id).last();
+    let commit = trace.row_that_refused(id).and_then(before);
     let is_left = |first| trace.is_poll(first) && trace.interruption(first).is_some();
     commit.is_some_and(|commit| is_same_work(trace, commit, id) && !is_left(commit))
 }

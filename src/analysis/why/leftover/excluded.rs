@@ -28,25 +28,21 @@ impl LeftRow<'_, '_> {
             return Some(found);
         }
         let end = change.and_then(|id| trace.interruption_after(id).or_else(|| trace.failure(id)));
-        if let Some(found) = end
-            .filter(|_| asking.is_empty())
-            .and_then(|end| self.retried_in_vain(end))
-        {
+        if let Some(found) = end.and_then(|end| self.retried_in_vain(end).filter(|_| asking.is_empty())) {
             return Some(found);
         }
         if let Some(used) = asking.iter().find(|used| used.unmet.is_empty()) {
             return self.no_longer_asked(used, change);
         }
-        if let Some(reason) = asking
-            .iter()
-            .find_map(|used| trace.behind_reader_position(used, self.row))
-        {
+        let is_behind = |used: &&UsedStatement<'_>| trace.behind_reader_position(used, self.row);
+        if let Some(reason) = asking.iter().find_map(is_behind) {
             return Some(reason);
         }
         let waits_for_time = |used: &&&UsedStatement<'_>| {
             let is_time = matches!(trace.excluding_cell(self.row, [**used]), Some((_, Value::Time(_))));
             let is_up = trace.trace.last.instance(used.instance).up;
-            is_time && is_up && used.unmet.len() == 1 && compares_time(used.statement, table)
+            let polls = trace.block_of_use(used).is_some_and(|block| block.polls(trace.program));
+            is_time && is_up && polls && used.unmet.len() == 1 && compares_time(used.statement, table)
         };
         if let Some(used) = asking.iter().find(waits_for_time) {
             let reason = say!(trace, change => why_not_due(place(table), who(used.instance)))?;
@@ -70,10 +66,8 @@ impl LeftRow<'_, '_> {
                     own.map(|own| (Some(used.at) > changed_at, rank_of_value(&own.1), own != *cell))
                 };
                 let used = asking.iter().rev().max_by_key(nearness)?;
-                let (reason, write) = (
-                    trace.condition_misses(used, self.row)?,
-                    trace.excluding_update(self.row, used),
-                );
+                let reason = trace.condition_misses(used, self.row)?;
+                let write = trace.excluding_update(self.row, used);
                 Some(reason.and(trace.state_write(write)).after(trace.state(end)))
             }
             (None, Some(end)) => say!(trace, [end.event, change?] => why_no_recovery(clause(end), place(table))),

@@ -1,13 +1,12 @@
 //! Finds the obstacle that kept a pass from finishing its work: a step that fails, a row that is in the way, or an old snapshot.
 
-use super::super::deciding::{DecidingWrite, Skip};
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
 use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
-use crate::engine::simulation::{Branch, Pass, PassOutcome};
+use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{InstanceId, Request};
 use crate::model::sql::{Isolation, Statement};
@@ -81,27 +80,17 @@ fn finds_nothing(trace: &TraceQuery<'_>, look: EventId) -> Option<Reason> {
 fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
     let is_ack = |id, message| trace.is_ack(id) && trace.failure(id).is_none() && trace.concerns(id, message);
     let message = pass.message.filter(|own| !pass.has_step(|id| is_ack(id, *own)))?;
-    let times = trace
-        .events_of(message)
-        .filter(|(_, kind)| matches!(kind, EventKind::Delivery { .. }))
-        .count();
+    let is_delivery = |(_, kind): &(_, &EventKind)| matches!(kind, EventKind::Delivery { .. });
+    let times = trace.events_of(message).filter(is_delivery).count();
     if pass.steps.is_empty() && times < 2 {
         return None;
     }
     let look = last_look(trace, pass).filter(|look| trace.changed(*look).next().is_none());
     if let Some((look, row)) = look.and_then(|look| Some((look, trace.found(look).next()?))) {
         // If a branch compares a value of the row, it is not the row itself that is in the way.
-        let asked = |own: &Branch| {
-            Some(
-                trace
-                    .block_of_branch(own)?
-                    .columns_asked(trace.program, own.execution.pc, row.relation),
-            )
-        };
         if trace
             .branches_on(look)
-            .filter_map(asked)
-            .all(|columns| columns.is_empty())
+            .all(|own| trace.columns_asked(own, row).is_empty())
         {
             return row_in_the_way(trace, look, row);
         }
@@ -117,15 +106,10 @@ fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
     let branch = branch.filter(|_| !pass.has_step(|id| trace.is_ack(id)));
     // A handler that returns the message skipped its work, so name the work instead of the `ack`.
     let wanted = |branch, ack| trace.work_left_out(branch).filter(|_| nack.is_some()).unwrap_or(ack);
-    Some(
-        match branch.and_then(|(branch, ack)| trace.skip(branch, wanted(branch, ack), &[])) {
-            Some(Skip {
-                reason: skip,
-                write: Some(_),
-            }) => reason.led_by(Some(skip)),
-            skip => reason.and(skip.map(|skip| skip.reason)),
-        },
-    )
+    match branch.and_then(|(branch, ack)| trace.skip(branch, wanted(branch, ack), &[])) {
+        Some(skip) if skip.write.is_some() => Some(reason.led_by(Some(skip.reason))),
+        skip => Some(reason.and(skip.map(|skip| skip.reason))),
+    }
 }
 
 /// A row that makes a step fail, or from which its handler concludes that there is nothing to do.
@@ -154,7 +138,7 @@ pub(super) fn row_reason(trace: &TraceQuery<'_>, who: InstanceId, row: Entry) ->
     let end = trace.interruption_after(change).or_else(|| trace.failure(change));
     let writers = trace.versions(row).filter_map(|fact| trace.writer(table, fact));
     let write = trace.write_of_state(row, EventId::MAX);
-    let is_time = matches!(write.as_ref().and_then(DecidingWrite::value), Some((_, Value::Time(_))));
+    let is_time = matches!(write.as_ref().and_then(|own| own.value()), Some((_, Value::Time(_))));
     if end.is_none() && is_time && writers.filter(|id| trace.is_same_step(*id, change)).count() > 2 {
         return say!(trace, [change] => why_renewed_row_in_the_way(place(table), who(change)));
     }
@@ -165,17 +149,16 @@ pub(super) fn row_reason(trace: &TraceQuery<'_>, who: InstanceId, row: Entry) ->
 /// A transaction that reads a snapshot older than the row it looks for.
 pub(super) fn old_snapshot(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
     let steps = || pass.steps.iter().copied();
-    let began = steps().rfind(|id| {
+    let keeps_snapshot = |own: &_| {
         matches!(
-            trace.statement(*id),
-            Some(Statement::Begin(Isolation::RepeatableRead | Isolation::Serializable))
+            own,
+            Statement::Begin(Isolation::RepeatableRead | Isolation::Serializable)
         )
-    })?;
+    };
+    let began = steps().rfind(|id| trace.statement(*id).is_some_and(keeps_snapshot))?;
     let mut reads = steps().filter(|id| *id > began && matches!(trace.statement(*id), Some(Statement::Select(_))));
-    let (first, last) = (
-        reads.next()?,
-        reads.next_back().filter(|last| trace.rows(*last) == Some(0))?,
-    );
+    let first = reads.next()?;
+    let last = reads.next_back().filter(|last| trace.rows(*last) == Some(0))?;
     let (table, _) = trace.touches(last)?;
     let newer = trace
         .written(table)

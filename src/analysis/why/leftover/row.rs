@@ -7,7 +7,7 @@ use super::obstacle::obstacle;
 use super::{POLL_TIME, is_cut_off, waits};
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
-use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
+use crate::engine::simulation::{Branch, ChangedRow, Pass, PassOutcome, UsedStatement};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Relation, Request};
 use crate::model::sql::{Default as ColumnDefault, Statement};
@@ -15,8 +15,9 @@ use crate::model::sql::{Default as ColumnDefault, Statement};
 type LeftoverRule = fn(&LeftRow<'_, '_>) -> Option<Reason>;
 
 /// Ordered from the most specific rule to the most general.
-const RULES: [LeftoverRule; 7] = [
+const RULES: [LeftoverRule; 8] = [
     |row| row.locked(),
+    |row| row.mark_failed(),
     |row| row.skipped_by_reader(),
     |row| row.asked_too_early(),
     |row| row.found(),
@@ -54,17 +55,24 @@ impl<'s> LeftRow<'_, 's> {
         say!(trace, [change] => why_lock_held(place(self.row.relation), who(change)))
     }
 
+    /// The pass that wrote the row last failed at its next change of that table, and that step never ran again.
+    fn mark_failed(&self) -> Option<Reason> {
+        let (trace, change) = (self.trace, self.trace.last_change(self.row)?);
+        let is_mark = |id: &EventId| trace.touches(*id) == Some((self.row.relation, TableAccess::Changes));
+        let mark = trace.after(change).find(is_mark)?;
+        let failure = trace.failure(mark).filter(|_| trace.interruption(mark).is_none())?;
+        let is_last = !trace.ids_from(mark + 1).any(|id| trace.is_same_step(id, mark));
+        say!(trace, [mark] => why_not_retried(clause(failure), plain(1_u32))).filter(|_| is_last)
+    }
+
     /// A poll that fails at its first statement has no events.
     fn poll_fails(&self) -> Option<Reason> {
         let (trace, poll) = (self.trace, self.trace.trace.last.failing_poll(self.trace.program)?);
         let ((line, failure), service) = (poll.failure?, trace.service(poll.instance)?);
         let is_it =
             |used: &&UsedStatement<'_>| used.instance == poll.instance && service.request(used.step, line).is_some();
-        let used = self
-            .statements
-            .iter()
-            .find(is_it)
-            .filter(|used| used.unmet.is_empty())?;
+        let used = self.statements.iter().find(is_it)?;
+        used.unmet.is_empty().then_some(())?;
         say!(trace, [] => why_poll_fails(error(&failure), noun((used.instance, used.step)), who(used.instance)))
     }
 
@@ -118,10 +126,13 @@ impl<'s> LeftRow<'_, 's> {
                 false => Some(found),
             };
         }
+        // A read that only asks whether there is such a row, and then ends its pass, does not look for work.
+        let ends = |own| trace.columns_asked(own, self.row).is_empty() && trace.work_left_out(own).is_some();
+        let is_guard = trace.after(look).next().is_none() && trace.branches_on(look).any(ends);
         match (pass.end, trace.interruption(look)) {
             (PassOutcome::Running(step), _) => waits(trace, pass, step),
             (_, Some(end)) => say!(trace, [end.event] => why_unfinished(clause(end))),
-            (_, None) if pass.has_step(|id| trace.changes_row(id, self.row)) => None,
+            (_, None) if pass.has_step(|id| trace.changes_row(id, self.row)) || is_guard => None,
             (_, None) => Some(
                 self.gap()
                     .unwrap_or_default()
@@ -135,14 +146,8 @@ impl<'s> LeftRow<'_, 's> {
         let (trace, last) = (self.trace, self.trace.interruption(look)?.event);
         let mut earlier = trace.found(look).take_while(|row| *row != self.row);
         let is_about = |id: EventId, row: Entry| id > look && trace.journeys.sources_of(id).contains(&row);
-        let fails_in_round = || {
-            let branch = trace.branches(pass).next_back()?;
-            Some(
-                trace
-                    .block_of_branch(branch)?
-                    .is_in_for(trace.program, branch.execution.pc),
-            )
-        };
+        let is_in_for = |own: &Branch| Some(trace.block_of_branch(own)?.is_in_for(trace.program, own.execution.pc));
+        let fails_in_round = || is_in_for(trace.branches(pass).next_back()?);
         let head = earlier.find(|row| match trace.failure(last) {
             Some(_) => is_about(last, *row),
             None => fails_in_round() == Some(true) && !pass.has_step(|id| trace.changes_row(id, *row)),
@@ -192,10 +197,8 @@ impl<'s> LeftRow<'_, 's> {
         let columns = &trace.program.table_schema(table)?.columns;
         let serial = columns.iter().position(|own| own.default == ColumnDefault::Serial)?;
         trace.history.steps().find_map(|(id, step)| {
-            let mut rows = step
-                .changed
-                .iter()
-                .filter(|own| own.relation == table && own.identity < self.row.identity);
+            let is_earlier = |own: &&ChangedRow| own.relation == table && own.identity < self.row.identity;
+            let mut rows = step.changed.iter().filter(is_earlier);
             let lost = rows.find(|own| trace.facts(table).all(|fact| fact.identity != own.identity))?;
             let (number, (rollback, _)) = (lost.row.as_ref()?.values().get(serial)?, trace.rollback_after(id)?);
             say!(trace, [rollback, id] => why_behind_gap(value(number), who(id)))

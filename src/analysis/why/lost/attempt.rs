@@ -11,7 +11,8 @@ use crate::base::value::{Row, Value};
 use crate::engine::simulation::trace::{DisconnectReason, EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
-use crate::model::program::{Destination, Relation, Request};
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Relation, Request};
 
 impl LostItem<'_, '_> {
     /// The last attempt to make the effect, or to send something on the way to it.
@@ -112,7 +113,10 @@ impl LostItem<'_, '_> {
         let is_noted = pass.has_step(|id| id > step && !trace.facts_of(id).is_empty());
         // A retry from memory ends with the process.
         match trace.process_end(pass.instance, step, EventId::MAX) {
-            Some(end) if trace.is_in_loop(step) && pass.outlasts(end - 1) || trace.writes_memory(pass) => {
+            Some(end)
+                if trace.in_code(step, TriggerBlock::repeats) && pass.outlasts(end - 1)
+                    || trace.writes_memory(pass) =>
+            {
                 Some(say!(trace, [end, step] => why_retry_forgotten(clause(failure), who(step)))?.naming(end))
             }
             Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end && !is_noted) => {
@@ -126,32 +130,22 @@ impl LostItem<'_, '_> {
     fn discarded(&self, step: EventId) -> Option<Reason> {
         let trace = self.trace;
         let id = trace.caused_by(step, |kind| matches!(kind, EventKind::Discarded { .. }))?;
-        let EventKind::Discarded {
-            destination: Destination::Queue(queue),
-            copy_of: Some(first),
-        } = *trace.kind(id)?
-        else {
+        let Some(first @ (queue, _)) = trace.discarded_copy(id) else {
             return say!(trace, [step, id] => why_unroutable(who(step)));
         };
         // If the queue has no `dedupe` rule, the discarded copy was a retry of the client.
         trace.program.queues[usize::from(queue)].rules.dedupe?;
         // Discarding a second copy of the item's message is not a loss.
-        let accepted = trace.message((queue, u64::from(first)))?.0?;
-        (!self.journey.events.contains(&accepted) || trace.was_delivered((queue, u64::from(first)), id))
-            .then_some(())?;
+        let accepted = trace.message(first)?.0?;
+        (!self.journey.events.contains(&accepted) || trace.was_delivered(first, id)).then_some(())?;
         let reason = self.dropped(step, queue)?.and_shows(id);
         Some(reason.and(say!(trace, [accepted] => why_id_used_by(who(accepted)))))
     }
 
     /// A queue took a message for a copy, and a run without that filter holds.
     pub fn dropped_as_copy(&self, case: &Case<'_, '_>) -> Option<Reason> {
-        let (id, queue) = self.trace.since(0).find_map(|(id, event)| match event.kind {
-            EventKind::Discarded {
-                destination: Destination::Queue(queue),
-                ..
-            } => Some((id, queue)),
-            _ => None,
-        })?;
+        let discarded = |(id, _)| Some((id, self.trace.discarded_copy(id)?));
+        let (id, (queue, _)) = self.trace.since(0).find_map(discarded)?;
         let reason = self.dropped(self.trace.event(id)?.cause?, queue)?;
         case.holds_without_filter(queue).then(|| reason.and_shows(id))
     }

@@ -2,12 +2,14 @@
 
 use super::super::deciding::Skip;
 use super::super::reason::Reason;
+use super::super::trace_query::entry;
 use super::LostItem;
 use crate::analysis::journey::Entry;
 use crate::base::sorting::SharedSort;
 use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::expression::ErrorClass;
 use crate::model::program::Request;
+use crate::model::program::conditions::is_by_key;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::sql::Statement;
 
@@ -18,7 +20,11 @@ impl<'s> LostItem<'_, 's> {
         let is_new = |id| trace.request(id).is_some_and(|own| self.is_new_place(own));
         let is_insert = |id| trace.row_that_refused(id).is_some() && self.leads_on(id) && is_new(id);
         let mut steps = self.journey.steps_backwards().map(|(_, step)| step);
-        let step = steps.find(|id| self.reaches(*id) || is_insert(*id))?;
+        // An update that searches for work changes nothing in most polls.
+        let has_key = |id| Some(is_by_key(trace.program, trace.touches(id)?.0, trace.statement(id)?));
+        let is_search = |id| trace.is_poll(id) && trace.is_closing(id) && has_key(id) == Some(false);
+        let step = steps
+            .find(|id| (self.reaches(*id) || is_insert(*id)) && trace.other_item(*id).is_none() && !is_search(*id))?;
         (trace.rows(step) == Some(0) || trace.error_class(step) == Some(ErrorClass::Duplicate)).then_some(())?;
         let Some(row) = trace.row_that_refused(step) else {
             return trace.changed_no_row(step, trace.miss(trace.lookup(step)?, None));
@@ -29,8 +35,15 @@ impl<'s> LostItem<'_, 's> {
 
     /// The last pass with the item ended without a step that leads to the effect.
     pub fn left_out(&self) -> Option<Reason> {
-        let done = self.journey.passes.iter().rev();
-        let mut done = done.filter(|pass| pass.end == PassOutcome::Done);
+        let (trace, done) = (self.trace, self.journey.passes.iter().rev());
+        // Other messages of the queue can be about the same item.
+        let cause = self.cause().and_then(|own| trace.journeys.entry_of(own, trace.trace));
+        let is_other = |pass: &Pass| {
+            pass.message.map(entry).zip(cause).is_some_and(|(own, cause)| {
+                own.relation == cause.relation && own != cause && trace.history.batch(pass).is_empty()
+            })
+        };
+        let mut done = done.filter(|pass| pass.end == PassOutcome::Done && !is_other(pass));
         Some(done.find_map(|pass| self.left_out_in(pass))?.reason)
     }
 
@@ -79,13 +92,8 @@ impl<'s> LostItem<'_, 's> {
         let is_last = |row: &Entry| self.closed().is_none_or(|(_, closed)| closed == *row);
         self.open_rows().filter(is_last).find_map(|row| {
             let mut asking = trace.asking(row);
-            let block_of = |used: &UsedStatement<'_>| {
-                let service = trace.program.process(used.instance)?.0;
-                let has_step = |block: &TriggerBlock| block.steps(trace.program).any(|(_, step, _)| step == used.step);
-                self.routes
-                    .takers(row.relation)
-                    .find(|block| block.service == service && has_step(block))
-            };
+            let is_taker = |block: &TriggerBlock| self.routes.takers(row.relation).any(|own| own == *block);
+            let block_of = |used: &UsedStatement<'_>| trace.block_of_use(used).filter(is_taker);
             asking.retain(|used| block_of(used).is_some());
             // Prefer readers that send: a reader that only moves a shared position is on the route too.
             let sends = |(.., request): (_, _, &Request)| {

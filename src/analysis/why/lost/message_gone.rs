@@ -6,7 +6,6 @@ use super::super::reason::Reason;
 use super::super::trace_query::{MessageRef, TableAccess, is_end};
 use super::LostItem;
 use crate::base::fact::EventId;
-use crate::base::value::Value;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::model::program::{Party, Relation};
 
@@ -77,12 +76,7 @@ impl LostItem<'_, '_> {
 
     /// True for an acknowledgement that the broker has accepted, even if its reply was lost.
     fn is_effective_ack(&self, id: EventId) -> bool {
-        let is_accepted = |own| {
-            matches!(
-                own,
-                &StepOutcome::Ok | StepOutcome::ReplyLost { .. } | StepOutcome::Held
-            )
-        };
+        let is_accepted = |own: &_| matches!(own, StepOutcome::Ok | StepOutcome::ReplyLost { .. } | StepOutcome::Held);
         self.trace.is_ack(id) && self.trace.outcome(id).is_some_and(is_accepted)
     }
 
@@ -125,8 +119,11 @@ impl LostItem<'_, '_> {
     fn acknowledged(&self, ack: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
         let before = || trace.before(ack).rev().filter(|id| trace.concerns(*id, message));
-        let has_failed =
-            |id: &EventId| trace.failure(*id).is_some() && !trace.is_unanswered(*id) && !self.succeeded_on_retry(*id);
+        // A request without an answer may have done the work.
+        let has_failed = |id: &EventId| match trace.is_unanswered(*id) {
+            true => trace.trace.request(*id).is_some_and(|own| !self.routes.leads_on(own)),
+            false => trace.failure(*id).is_some() && !self.succeeded_on_retry(*id),
+        };
         (!before().any(|id| self.is_kept_for_retry(id))).then_some(())?;
         if let Some(reason) = self.stale_ack(ack, message) {
             return Some(reason);
@@ -191,15 +188,24 @@ impl LostItem<'_, '_> {
         let is_earlier = |commit: &EventId| *commit < id && !trace.is_same_pass(*commit, id);
         let written = trace.commits(row).filter(is_earlier).last()?;
         let first = trace.delivery(written).map(|(_, other)| other);
-        let shared_id = first.and_then(|first| self.shared_id(first, message));
+        let twin = first.filter(|own| *own != message && own.0 == message.0);
+        let shared_id = twin.and_then(|own| {
+            trace
+                .field(own, "id")
+                .filter(|id| Some(*id) == trace.field(message, "id"))
+        });
         if first == Some(message) || shared_id.is_some() {
             let end = trace.interruption(written);
             if trace.pass(written).iter().any(|later| *later > id) {
                 let reason = say!(trace, [id, written] => why_ack_of_duplicate(rival(written, id), who(id)))?;
                 return Some(reason.and(trace.state(end)));
             }
-            let failure = || trace.failures(trace.pass_at(written)?).rfind(|own| own.event > written);
-            if let Some(end) = end.or_else(failure) {
+            let recorded = trace.commits(row).next()?;
+            let failure = trace
+                .failures(trace.pass_at(written)?)
+                .rfind(|own| own.event > recorded);
+            let crash = end.filter(|end| trace.event(end.event).is_some_and(is_end));
+            if let Some(end) = crash.or(failure).or(end) {
                 return say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table), who(written)));
             }
         }
@@ -219,11 +225,5 @@ impl LostItem<'_, '_> {
                 .and(other)
                 .and(shared_id.and_then(|key| say!(trace, [] => why_same_id(value(key))))),
         )
-    }
-
-    /// The id of two different messages of one queue, if they have the same.
-    fn shared_id(&self, one: MessageRef, other: MessageRef) -> Option<&Value> {
-        let id = |message| self.trace.message(message).and_then(|(_, row)| row.get("id"));
-        id(one).filter(|own| one != other && one.0 == other.0 && **own != Value::Null && Some(*own) == id(other))
     }
 }

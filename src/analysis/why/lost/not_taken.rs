@@ -16,19 +16,17 @@ impl<'s> LostItem<'_, 's> {
     /// A row that was committed after rows with later numbers, when a reader had already read past it.
     pub fn committed_late(&self) -> Option<Reason> {
         let trace = self.trace;
-        self.journey
-            .rows()
-            .filter(|row| !self.was_sent_on(*row))
-            .find_map(|row| {
-                let committed = trace.commits(row).next()?;
-                let is_ahead = |other: Entry| other.relation == row.relation && other.identity > row.identity;
-                let (read, ahead) = (0..committed).find_map(|id| {
-                    let ahead = trace.found(id).find(|other| is_ahead(*other))?;
-                    (self.has_passed(id, row)).then_some((id, ahead))
-                })?;
-                let events = [vec![committed, trace.commits(ahead).next()?], trace.pass(read)].concat();
-                say!(trace, events => why_committed_late(place(row.relation), who(read)))
-            })
+        let mut rows = self.journey.rows().filter(|row| !self.was_sent_on(*row));
+        rows.find_map(|row| {
+            let committed = trace.commits(row).next()?;
+            let is_ahead = |other: Entry| other.relation == row.relation && other.identity > row.identity;
+            let (read, ahead) = (0..committed).find_map(|id| {
+                let ahead = trace.found(id).find(|other| is_ahead(*other))?;
+                (self.has_passed(id, row)).then_some((id, ahead))
+            })?;
+            let events = [vec![committed, trace.commits(ahead).next()?], trace.pass(read)].concat();
+            say!(trace, events => why_committed_late(place(row.relation), who(read)))
+        })
     }
 
     /// True if the statement of a read never found the row, and at the end excludes it by a number or time, not by a state.
@@ -54,7 +52,7 @@ impl<'s> LostItem<'_, 's> {
     pub fn read_too_early(&self) -> Option<Reason> {
         let trace = self.trace;
         self.journey.rows().find_map(|row| {
-            let committed = trace.commits(row).next()?;
+            let committed = trace.inserter(row).and(trace.commits(row).next())?;
             let (_, read) = self.journey.steps_backwards().find(|(_, id)| {
                 let is_own = trace.touches(*id).is_some_and(|(table, _)| table == row.relation);
                 *id < committed && is_own && trace.rows(*id) == Some(0) && !trace.is_same_pass(*id, committed)
@@ -98,12 +96,9 @@ impl<'s> LostItem<'_, 's> {
                 self.began_behind(instances.start, row)
             }
             _ => {
-                let is_of_block = |used: &&UsedStatement<'_>| {
-                    instances.contains(&used.instance)
-                        && block.steps(trace.program).any(|(_, step, _)| step == used.step)
-                };
-                let asking = trace.asking(row);
-                self.not_read(asking.iter().filter(is_of_block).max_by_key(|used| used.at)?, row)
+                let mut asking = trace.asking(row);
+                asking.retain(|used| trace.block_of_use(used) == Some(block));
+                self.not_read(asking.iter().max_by_key(|used| used.at)?, row)
             }
         }
     }

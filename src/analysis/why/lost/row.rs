@@ -73,10 +73,8 @@ impl LostItem<'_, '_> {
 
     /// The last commit that deleted a row of the item or hid it from its readers, unless the item was forwarded before.
     pub(super) fn closed(&self) -> Option<(EventId, Entry)> {
-        let rows = self
-            .journey
-            .rows()
-            .filter(|row| self.routes.has(row.relation) || self.waiting.contains(&row.relation));
+        let holds_item = |row: &Entry| self.routes.has(row.relation) || self.waiting.contains(&row.relation);
+        let rows = self.journey.rows().filter(holds_item);
         let closed = rows.filter(|row| !self.was_sent_on(*row)).filter_map(|row| {
             let versions: Vec<&Fact> = self.trace.versions(row).collect();
             // A later update of another column, such as a timestamp, closes nothing.
@@ -100,11 +98,8 @@ impl LostItem<'_, '_> {
     fn is_excluded_by(&self, row: Entry, before: &Fact, last: &Fact) -> bool {
         let differs =
             |column: u16| before.row.values().get(usize::from(column)) != last.row.values().get(usize::from(column));
-        self.trace
-            .statements_on(row)
-            .iter()
-            .flat_map(UsedStatement::unmet_columns)
-            .any(differs)
+        let statements = self.trace.statements_on(row);
+        statements.iter().flat_map(UsedStatement::unmet_columns).any(differs)
     }
 
     /// True if a pass that had the row sent the item to a queue or a service.
