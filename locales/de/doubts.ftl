@@ -17,6 +17,10 @@ doubt-messages = { $place } erhält { $found ->
     [one] 1 Nachricht
    *[other] { $found } Nachrichten
 } statt { $usual }
+doubt-messages-left = { $place } hat am Ende { $found ->
+    [one] 1 offene Nachricht
+   *[other] { $found } offene Nachrichten
+} statt { $usual }
 doubt-calls = { $place } bekommt { $found ->
     [one] 1 Aufruf
    *[other] { $found } Aufrufe

@@ -5,6 +5,7 @@ healthy-not-saved = { $cause } gibt es nicht, also braucht es auch { $effect } n
 healthy-nothing-owed = Der Lauf hinterließ keine Arbeit, für die ein Versprechen gilt, also fehlt auch nichts.
 no-finding = Kein Versprechen ist gebrochen.
 cause-committed = { $about } ist gespeichert
+cause-deleted = { $about } ist gelöscht
 cause-accepted = { $about } wurde gesendet
 cause-happened = { $place } wurde für { $key } aufgerufen
 lost-message = { $cause }, aber die Nachricht dazu kommt nie in { $place } an.

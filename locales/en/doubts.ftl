@@ -25,6 +25,11 @@ doubt-messages = { $place } gets { $found ->
    *[other] { $found } messages
 } instead of { $usual }
 # Arguments: $found, $place, $usual
+doubt-messages-left = { $place } ends with { $found ->
+    [one] 1 open message
+   *[other] { $found } open messages
+} instead of { $usual }
+# Arguments: $found, $place, $usual
 doubt-calls = { $place } gets { $found ->
     [one] 1 call
    *[other] { $found } calls

@@ -7,6 +7,7 @@ healthy-not-saved = { $cause } was not saved, so { $effect } is not owed.
 healthy-nothing-owed = The run left no work that a promise is about, so nothing is owed.
 no-finding = No promise is broken.
 cause-committed = { $about } is saved
+cause-deleted = { $about } is deleted
 cause-accepted = { $about } was sent
 # Arguments: $key, $place
 cause-happened = { $place } was called for { $key }

@@ -106,7 +106,18 @@ fn own_verdict(scenario: &Scenario) -> Verdict {
 
 fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> io::Result<()> {
     let state = match (check.count(), check.verdict()) {
-        (None, _) if let Some(reason) = endless(scenario) => format!("{}. {reason}", check.verdict().word(LANGUAGE)),
+        (None, _) if let Some(reason) = endless(scenario) => {
+            let has_crash = scenario
+                .faults
+                .iter()
+                .any(|line| line.fault.kind().is_replaced_in_sweeps());
+            let other_run = if has_crash {
+                "Without the crash, pause or stop of the text: "
+            } else {
+                ""
+            };
+            format!("{}. {other_run}{reason}", check.verdict().word(LANGUAGE))
+        }
         (Some(PointCount { holding, points }), _)
             if let Some(own) = check.own_failure().filter(|_| holding == points) =>
         {

@@ -10,6 +10,7 @@ use crate::analysis::verdict::{self, Finding, Verdict};
 use crate::base::texts::{self, Language};
 use crate::base::value::{Name, Value};
 use crate::language::edit;
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Fault, Program, Relation, Scenario};
 
 /// The restart of a deployment that hangs.
@@ -197,9 +198,14 @@ impl Harm<'_> {
 
 fn difference(Difference { relation, change }: &Difference, program: &Program, language: Language) -> String {
     let place = &describe::relation(program, *relation, language);
+    // Of a queue with a receiver, only the messages that are left are compared.
+    let is_read = TriggerBlock::all(program).any(|block| block.inputs(program).contains(relation));
     match (change, relation) {
         (Change::Count { usual, found }, _) if usual == found => texts::doubt_other_entries(language, place),
         (Change::Count { usual, found }, Relation::Outside(_)) => texts::doubt_calls(language, found, place, usual),
+        (Change::Count { usual, found }, Relation::Queue(_)) if is_read => {
+            texts::doubt_messages_left(language, found, place, usual)
+        }
         (Change::Count { usual, found }, Relation::Queue(_)) => texts::doubt_messages(language, found, place, usual),
         (Change::Count { usual, found }, _) => texts::doubt_rows(language, found, place, usual),
         (Change::Value { usual, found, column }, _) => {

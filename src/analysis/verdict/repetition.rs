@@ -48,11 +48,15 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
                 .then(|| texts::repeats_unacknowledged(language).to_owned()),
         );
         let lease = program.queues[usize::from(queue)].rules.lease;
-        let mut requests = program
-            .service_of(repetition.instance)
-            .into_iter()
-            .flat_map(Service::requests);
-        let lease = lease.filter(|_| !requests.any(|(.., request)| matches!(request, Request::Nack { .. })));
+        let service = program.service_of(repetition.instance);
+        let has = |is_it: fn(&Request) -> bool| {
+            service
+                .into_iter()
+                .flat_map(Service::requests)
+                .any(|(.., own)| is_it(own))
+        };
+        let lease = lease
+            .filter(|_| has(|own| matches!(own, Request::Ack(_))) && !has(|own| matches!(own, Request::Nack { .. })));
         sentences.extend(
             lease
                 .filter(|lease| repetition.every.is_none_or(|every| every >= *lease))

@@ -324,9 +324,12 @@ impl SentenceWriter<'_> {
     /// "Order 1001 is saved", without a full stop.
     fn cause(&self, cause: &Subject) -> String {
         let (about, place) = (&self.subject(cause), &self.relation(cause.relation));
+        let change = cause.row.as_ref().and_then(|row| row.get("change"));
+        let is_deletion = matches!(change, Some(Value::Text(own)) if &**own == "delete");
         match cause.relation {
             Relation::Queue(_) | Relation::Dead(_) => texts::cause_accepted(self.language, about),
             Relation::Outside(_) => texts::cause_happened(self.language, &cause.shown_key(), place),
+            Relation::Changes { .. } if is_deletion => texts::cause_deleted(self.language, about),
             Relation::Table { .. } | Relation::Changes { .. } => texts::cause_committed(self.language, about),
         }
     }

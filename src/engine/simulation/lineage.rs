@@ -137,6 +137,17 @@ impl Lineage {
 }
 
 impl Trace {
+    /// The queue and the number with which a message was published, if it has been moved since.
+    pub(crate) fn origin(&self, queue: u16, number: u64) -> Option<Entry> {
+        let lineage = self.lineage.get_or_init(|| Lineage::of(self).into());
+        Some(
+            lineage
+                .moved
+                .get(&Entry::message(queue, u32::try_from(number).ok()?))?
+                .entry,
+        )
+    }
+
     /// Returns the request of a step; none for other events and for lease renewals.
     pub fn request(&self, event: EventId) -> Option<&Request> {
         let event = self.events.get(event as usize)?;

@@ -4,6 +4,7 @@ use super::agenda::AgendaEntry;
 use super::branch::Decisions;
 use super::history::RunHistory;
 use super::kernel::{Budget, Kernel};
+use super::lineage::Lineage;
 use super::recorder::{NullRecorder, Recorder};
 use super::start::begin;
 use super::trace::{CrashPoint, Ended, Event, EventKind, InstanceId, StepOccurrence};
@@ -53,6 +54,7 @@ pub struct Trace {
     budget: u32,
     pub(super) history: OnceCell<Rc<RunHistory>>,
     pub(super) decisions: OnceCell<Rc<Decisions>>,
+    pub(super) lineage: OnceCell<Rc<Lineage>>,
 }
 
 /// Runs a program under faults until it is quiescent, reaches its `until`, or has used its budget.
@@ -148,6 +150,7 @@ impl RunInProgress {
             budget: self.events_max,
             history: OnceCell::new(),
             decisions: OnceCell::new(),
+            lineage: OnceCell::new(),
         }
     }
 }
