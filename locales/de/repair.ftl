@@ -30,6 +30,7 @@ repair-rule = { $rule ->
     [one-handler] nur ein Handler
     [resend-failed] gescheiterte Einträge erneut senden
     [check-claim] Reservierung prüfen
+    [recheck] Zeile erneut prüfen
     [reclaim] verwaiste Jobs freigeben
     [acknowledge-each] jede Nachricht einzeln bestätigen
     [park-row] fehlerhafte Zeile parken
@@ -73,6 +74,7 @@ edit-clause = { $edit ->
     [one-handler] der Consumer schließt eine Nachricht ab, bevor er die nächste beginnt
     [resend-failed] die gescheiterten Einträge der Anfrage werden erneut gesendet, bis keiner übrig ist
     [check-claim] das Update nimmt die Zeile nur, wenn sie noch offen ist, und nur dann folgt die Arbeit
+    [recheck] der Schreibzugriff wiederholt die Bedingung des Selects und überspringt so eine Zeile, die sie nicht mehr erfüllt
     [reclaim] die Reservierung speichert ihren Zeitpunkt, und ein Sweeper gibt zu alte Reservierungen frei
     [acknowledge-each] jede Nachricht des Batches wird nach ihrer eigenen Arbeit bestätigt
     [park-row] der Poller macht nach einer fehlerhaften Zeile weiter und holt sie nach 5 Fehlschlägen nicht mehr
@@ -88,7 +90,8 @@ edit-cost = { $edit ->
     [resend-failed] Ein dauerhaft abgelehnter Eintrag hält alle spätere Arbeit auf; wenn das vorkommen kann, braucht die Schleife ein Limit.
     [more-attempts] Ein Fehler, der länger anhält, verbraucht trotzdem alle Versuche.
     [unlimited-attempts] Eine Nachricht, die immer fehlschlägt, kommt endlos wieder.
-    [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen.
+    [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen, selbst wenn er andere Werte hat oder neue Arbeit ist.
+    [number] Der neue Wert gilt auch, wenn nichts fehlschlägt. Was auf ihn wartet oder seinetwegen ausgelassen wird, ändert sich mit ihm.
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
     [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen.
     [acknowledge-last] Nach einem Absturz oder Fehler kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt. Eine Nachricht, die immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann die späteren aufhalten.
@@ -96,7 +99,8 @@ edit-cost = { $edit ->
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
     [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
-    [reclaim] Der Sweeper unterscheidet langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen.
+    [recheck] Eine Zeile, die sich seit dem Select geändert hat, wird ohne Fehler übersprungen.
+    [reclaim] Der Sweeper unterscheidet langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen. Eine Zeile, die immer fehlschlägt, wird ohne Limit erneut genommen.
     [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung und wird verworfen, auch wenn sie neu ist oder andere Werte hat.
     [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet. Eine Zeile, die immer fehlschlägt, kann die späteren aufhalten, und eine Markierung ohne Bedingung überschreibt, was sich während der Anfrage geändert hat. Bis zur Markierung sehen andere Durchläufe die alte Zeile und können deshalb Arbeit wiederholen oder auslassen.
@@ -111,11 +115,11 @@ edit-cost = { $edit ->
     [start-at-beginning] Eine neue Gruppe verarbeitet alle alten Nachrichten des Topics.
     [raise-error] Die Arbeit vor dem Fehler geschieht erneut. Was immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann Späteres aufhalten.
     [fetch-one] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
-    [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf.
+    [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf. Bei einem Rückstau kann die Lease oder die Zeit für einen Poll ablaufen, und Arbeit geschieht dann doppelt.
     [lock-rows] Andere Transaktionen warten auf diese Zeilen. Sperrt eine in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen.
     [send-after-commit] Schlägt die Anfrage fehl oder kommt ihr ein Absturz zuvor, bleiben die Änderungen committet und zeigen nicht, dass sie fehlt.
     [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
-    [outbox] Das Relay sendet später als das Original, und nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut.
+    [outbox] Das Relay sendet später als das Original, andere Nachrichten können also früher ankommen. Nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut, und eine Zeile, die immer fehlschlägt, hält die späteren auf.
    *[other] { "" }
 }
 
@@ -161,7 +165,7 @@ offer-points-fail = { $points ->
     [duplicate] zu doppelter Verarbeitung
     [wrong-value] zu einem falschen Wert
     [out-of-order] zu einer falschen Reihenfolge
-    [stuck] dazu, dass etwas festhängt
+    [stuck] zum Ergebnis „Hängt fest“
     [blocked] zu einer Blockade
     [dead-lettered] zu einem Dead Letter
     [growth] zu überzähligen Einträgen
@@ -186,13 +190,13 @@ offer-no-second-item = Nur mit den Vorgängen dieses Textes geprüft. Ergänze e
 offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Produkts.
 offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
 offer-longer-faults = Ein anderes Timing, eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
-offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen. Ein Fehler des Aufrufs rollt sie zurück, wenn kein Handler ihn abfängt.
+offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen. Ein Fehler des Aufrufs rollt sie zurück, wenn kein Handler ihn abfängt. Ein Vorgang, dessen Aufruf immer fehlschlägt, wird dann immer wieder genommen und kann die späteren aufhalten.
 offer-shared-transaction = Ein Fehler bei einer Zeile rollt auch die Zeilen davor zurück, deren Nachrichten und Aufrufe sich dann wiederholen.
-offer-hidden-repetition = Der Aufruf erfolgt weiterhin mehrmals, auch ohne jede Störung. Die Ursache dafür behebt der Schlüssel nicht.
-offer-allowed-repeats = Nach einem Absturz, Herunterfahren oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
-offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }, bei einer Pause oder Verzögerung länger. Andere Transaktionen, die diese Zeilen ändern, müssen warten, und keine sieht seine Änderungen vor dem Commit.
+offer-difference = { $doubt } Beide Ergebnisse stammen aus dem geänderten Entwurf.
+offer-allowed-repeats = Allgemein gilt: Nach einem Absturz, Herunterfahren oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
+offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }, bei einer Pause oder Verzögerung länger. Andere Transaktionen, die diese Zeilen ändern, müssen warten, und keine sieht seine Änderungen vor dem Commit. Bis dahin liefert `now()` die Zeit von `begin`.
 offer-borrowed-id = Die Inbox verwendet { $field } als ID. Eine spätere Nachricht oder ein späterer Aufruf mit demselben Wert in { $field } wird übersprungen. Der Wert muss daher eindeutig sein.
-offer-relayed-call = Die Arbeit wird vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt. Ein Aufruf, der immer fehlschlägt, kann die späteren aufhalten.
+offer-relayed-call = Die Arbeit wird vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt.
 offer-setting = „{ $label }“ wird auf { $value } gesetzt.
 offer-other-faults = „{ $kind }“ ist bei anderen Störungen möglich: { $faults }.
 offer-new-dead-letters = Diese Störungen können einen Dead Letter hinterlassen: { $faults }.

@@ -31,6 +31,7 @@ repair-rule = { $rule ->
     [one-handler] one handler
     [resend-failed] send failed entries again
     [check-claim] check the claim
+    [recheck] check the row again
     [reclaim] take back stale claims
     [acknowledge-each] acknowledge each message
     [park-row] park a failing row
@@ -75,6 +76,7 @@ edit-clause = { $edit ->
     [one-handler] the consumer finishes a message before it begins the next one
     [resend-failed] the failed entries of the request are sent again until none is left
     [check-claim] the update takes the row only if it is still open, and the work follows only if it did
+    [recheck] the write repeats the condition of the select, so it skips a row that no longer meets it
     [reclaim] a claim stores its time, and a sweeper releases a claim that is too old
     [acknowledge-each] each message of the batch is acknowledged after its own work
     [park-row] the poller goes on after a row that fails, and no longer takes it after 5 failures
@@ -90,7 +92,8 @@ edit-cost = { $edit ->
     [resend-failed] An entry that is refused for good holds up all later work; give the loop a limit if that can happen.
     [more-attempts] A failure that lasts longer still uses up all attempts.
     [unlimited-attempts] A message that always fails comes back for ever.
-    [idempotency-key] Another call with the same key is dropped, too.
+    [idempotency-key] Another call with the same key is dropped, too, even if it has other values or is new work.
+    [number] The new value also applies when nothing fails. Whatever waits for it, or is skipped because of it, changes with it.
     [perhaps-never] A call that fails can be lost without a crash, too.
     [inbox] Another message with the same id is skipped, too.
     [acknowledge-last] After a crash or a failure the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
@@ -98,7 +101,8 @@ edit-cost = { $edit ->
     [deduplication] Another message with the same id is dropped, too.
     [no-deduplication] A message that is sent again now arrives twice.
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
-    [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times.
+    [recheck] A row that has changed since the select is skipped without an error.
+    [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times. A row that always fails is taken again without a limit.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
     [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.
     [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones, and a mark without a condition overwrites what changed during the request. Until the mark, other passes see the old row and can repeat or skip work for that reason.
@@ -113,11 +117,11 @@ edit-cost = { $edit ->
     [start-at-beginning] A new group processes all old messages of the topic.
     [raise-error] Work before the error is done again. An item that always fails comes back until its attempts are used up, and can hold up the later ones.
     [fetch-one] The consumer makes more requests, and its throughput falls.
-    [one-handler] Throughput falls, and a slow message holds up the later ones.
+    [one-handler] Throughput falls, and a slow message holds up the later ones. With a backlog, the lease or the time for a poll can run out, and work is then done twice.
     [lock-rows] Other transactions wait for these rows. One that locks rows in the opposite order can deadlock with this one, and one of them is then aborted.
     [send-after-commit] If the request fails, or a crash comes before it, the changes stay committed and do not show that it is missing.
     [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
-    [outbox] The relay sends later than the original, and after a crash or a failure it sends all requests of a row again.
+    [outbox] The relay sends later than the original, so other messages can come first. After a crash or a failure it sends all requests of a row again, and a row that always fails holds up the later ones.
    *[other] { "" }
 }
 
@@ -166,7 +170,7 @@ offer-points-fail = { $points ->
         [duplicate] does the work twice
         [wrong-value] ends with a wrong value
         [out-of-order] changes the order
-        [stuck] leaves the item stuck
+        [stuck] ends as “Stuck”
         [blocked] leaves the item blocked
         [dead-lettered] ends in a dead letter
         [growth] leaves too many entries
@@ -180,7 +184,7 @@ offer-points-fail = { $points ->
         [duplicate] do the work twice
         [wrong-value] end with a wrong value
         [out-of-order] change the order
-        [stuck] leave the item stuck
+        [stuck] end as “Stuck”
         [blocked] leave the item blocked
         [dead-lettered] end in a dead letter
         [growth] leave too many entries
@@ -207,14 +211,14 @@ offer-no-second-item = Checked only with the items of this text; add another one
 offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
 offer-longer-faults = Other timing, or a longer pause or outage, may bring the failure back.
-offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A failure of that call rolls them back, unless a handler catches it.
+offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A failure of that call rolls them back, unless a handler catches it. An item whose call always fails is then taken again and again, and can hold up the later ones.
 offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
-offer-hidden-repetition = The call is still made more than once, even without any fault. The key does not remove the cause of that.
-offer-allowed-repeats = A message or call can be repeated after a crash, a shutdown or a failure, which “at least one” allows.
+offer-difference = { $doubt } Both results are from the changed design.
+offer-allowed-repeats = In general: A message or call can be repeated after a crash, a shutdown or a failure, which “at least one” allows.
 # Arguments: $holder, $time
-offer-slow-lock = { $holder } now holds its row locks for up to { $time }, and longer if it is paused or slow. Other transactions that change these rows must wait, and none sees its changes before the commit.
+offer-slow-lock = { $holder } now holds its row locks for up to { $time }, and longer if it is paused or slow. Other transactions that change these rows must wait, and none sees its changes before the commit. Until then, `now()` gives the time of `begin`.
 offer-borrowed-id = The inbox takes { $field } for the id. A later message or call with the same { $field } is skipped, so each needs a value of its own there.
-offer-relayed-call = The work is committed before { $party } is called, and stays if { $party } refuses. A call that always fails can hold up the later ones.
+offer-relayed-call = The work is committed before { $party } is called, and stays if { $party } refuses.
 # Arguments: $label, $value
 offer-setting = “{ $label }” is set to { $value }.
 # Arguments: $faults, $kind

@@ -168,7 +168,10 @@ fn an_offer_has_the_doubts_of_its_text() {
     for offer in search.offers() {
         for doubt in crashpoint::load(&offer.text).expect("a valid text").sweep().doubts() {
             assert!(
-                offer.caveats(Language::En).contains(&doubt.message),
+                offer
+                    .caveats(Language::En)
+                    .iter()
+                    .any(|own| own.starts_with(&doubt.message)),
                 "{doubt}\n{}",
                 offer.text
             );

@@ -285,6 +285,7 @@ fn skipped_polls_give_the_trace_of_executed_ones() {
 #[test]
 fn public_reports_get_their_cause_and_no_harmful_offer() {
     // Reports without a line do not get their decisive cause. `-`: there is no offer. `?`: the offer is not tested.
+    let mut wrong = Vec::new();
     for row in include_str!("../fixtures/public-reports/results.txt").lines() {
         let [name, said, offer] = Vec::from_iter(row.split(" | "))[..] else {
             panic!("{row}")
@@ -292,9 +293,11 @@ fn public_reports_get_their_cause_and_no_harmful_offer() {
         let text = fixture(&format!("../public-reports/{name}"));
         assert!(cause(&text).contains(said), "{name}: {}", cause(&text));
         if offer != "?" {
-            assert_eq!(offers(&text).first().map_or("-".to_owned(), named), offer, "{name}");
+            let first = offers(&text).first().map_or("-".to_owned(), named);
+            wrong.extend((first != offer).then(|| format!("{name}: {first} instead of {offer}")));
         }
     }
+    assert_eq!(wrong, [""; 0]);
 }
 
 #[test]

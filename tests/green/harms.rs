@@ -61,6 +61,32 @@ fn a_change_that_does_harm_is_not_offered() {
         ("record-before-call", "mark-after-sending"),
         // One key for two actions would drop the second one.
         ("refund-or-release", "idempotency-key"),
+        // PostgreSQL refuses `for update` on the nullable side of a join.
+        ("lock-on-outer-join", "lock-rows"),
+        // Only inserts compete with the poller, and a row lock does not stop them.
+        ("lock-beside-inserts", "lock-rows"),
+        // The inbox would be committed before the handler that does the work.
+        ("work-in-own-handler", "inbox"),
+        // The key would drop every later renewal, and leave the cause.
+        ("renewal-not-due", "idempotency-key"),
+        // The outbox only moves the work to the instance that is not paused.
+        ("pause-of-one-instance", "outbox"),
+        // The batch is acknowledged first already.
+        ("batch-acknowledged-first", "acknowledge-first"),
+        // The inbox would answer “new” for a known id.
+        ("handler-says-whether-new", "inbox"),
+        // The row would never reach the age at which it is given up.
+        ("sweeper-that-gives-up", "reclaim"),
+        // The sweeper would send every finished row again.
+        ("final-state-is-no-claim", "reclaim"),
+        // The first outbox would mark rows that are not sent yet.
+        ("outbox-beside-outbox", "outbox"),
+        // A later failure would roll back the record of a mail that was sent.
+        ("commit-after-each-mail", "one-transaction"),
+        // The sweeper would reopen drafts that are sent.
+        ("recovery-with-two-outcomes", "reclaim"),
+        // A retry after a conflict would have no key.
+        ("key-reset-on-conflict", "stable-key"),
     ] {
         assert_eq!(with_edit(&text(name), edit).map(|offer| offer.text), None, "{name}");
     }
@@ -110,6 +136,13 @@ fn the_cure_of_the_report_comes_first() {
         ("counter-in-parallel", &["lock-rows"]),
         ("lease-shorter-than-call", &["renew-lease", "idempotency-key"]),
         ("../public-reports/192", &["fetch-one"]),
+        ("retry-without-key", &["idempotency-key"]),
+        ("write-in-own-handler", &["one-transaction"]),
+        ("publish-before-state", &["send-after-commit"]),
+        ("publish-before-commit", &["send-after-commit"]),
+        ("transaction-in-branch", &["lock-rows"]),
+        ("error-swallowed-in-handler", &["raise-error"]),
+        ("expiry-of-claimed-job", &["recheck"]),
     ] {
         assert_eq!(offers(&text(name))[0].edits, edits, "{name}");
     }
@@ -128,17 +161,12 @@ fn no_offer_puts_a_request_behind_the_mark_of_its_success() {
 }
 
 #[test]
-fn a_key_alone_says_that_the_call_is_still_repeated() {
-    let said = |text: &str| {
-        with_edit(text, "idempotency-key")
-            .expect("a key")
-            .caveats(Language::En)
-            .join(" ")
-    };
-    assert!(said(&fixture("../public-reports/252")).contains("still made more than once"));
+fn a_key_alone_is_no_offer_for_a_call_that_is_repeated_without_any_fault() {
+    let is_key_alone = |text: &str| offers(text).iter().any(|offer| offer.edits == ["idempotency-key"]);
+    assert!(!is_key_alone(&fixture("../public-reports/252")));
     let after_crash = "scenario T\nbroker b\n  queue q\noutside bank (id int)\nservice A\n  at 0s publish q (id = 1)\n\
         service B\n  receive q as m\n    call bank (id = m.id)\n    ack m\npromise one bank for each b.q matching effect.id = cause.id";
-    assert!(!said(after_crash).contains("still made more than once"));
+    assert!(is_key_alone(after_crash));
 }
 
 #[test]
@@ -292,4 +320,45 @@ fn a_count_of_changes_says_that_it_is_filtered() {
         promise no d.t.changes where change = 'delete'";
     let (_, said) = command(&["run"], text);
     assert!(said.contains("0 changes of t meeting the condition"), "{said}");
+}
+
+#[test]
+fn more_attempts_come_only_with_the_cure_of_a_failure_that_needs_no_fault() {
+    let offer = with_edit(&text("job-before-commit"), "more-attempts").expect("an offer");
+    assert!(offer.edits.contains(&"outbox"), "{:?}", offer.edits);
+}
+
+#[test]
+fn a_sweeper_leaves_finished_rows_alone() {
+    let offer = with_edit(&text("finished-row-keeps-owner"), "reclaim").expect("a sweeper");
+    let (before, _) = offer.text.split_once("\ndelay ").expect("a fault");
+    let later = replaced(before, "\ndatabase", "\n  until 10min\ndatabase");
+    let promises = "\npromise no pg.batches where processor is null\npromise at most 1 inference\n";
+    let (status, said) = command(&["run"], &(later + promises));
+    assert_eq!(status, 0, "{said}");
+}
+
+#[test]
+fn an_offer_names_its_costs_and_no_fault_that_plays_no_part() {
+    let said = |name| offers(&text(name))[0].caveats(Language::En).join(" ");
+    for (name, cost) in [
+        ("lock-over-two-calls", "stays open while mail works"),
+        ("lock-over-two-calls", "stays open while mollie_api works"),
+        (
+            "lock-over-two-calls",
+            "“Duplicate” under other faults: lose request, lose reply",
+        ),
+        ("refused-commit-hides-key", "Holds only if clickhouse drops repeats"),
+        (
+            "previous-message-acknowledged",
+            "ends with 2 open messages instead of 1",
+        ),
+        ("mark-behind-async-loop", "can be repeated"),
+        (
+            "refused-commit-leaves-dead-letter",
+            "leave a dead letter: lose request, refuse request",
+        ),
+    ] {
+        assert!(said(name).contains(cost), "{name}: {}", said(name));
+    }
 }

@@ -2,6 +2,8 @@
 
 use super::offers::offers;
 use super::{command, fixture, replaced};
+use crate::support;
+use crashpoint::analysis::edits::switches;
 use crashpoint::base::texts::Language;
 
 fn text(name: &str) -> String {
@@ -290,11 +292,16 @@ fn a_cause_or_a_suggestion_names_only_what_has_to_do_with_the_item() {
 
 #[test]
 fn an_inbox_commits_also_if_the_branch_with_the_work_is_skipped() {
-    let all = offers(&text("commit-inside-branch"));
-    let inbox = all.iter().find(|offer| offer.edits == ["inbox"]).expect("an inbox");
+    let original = text("commit-inside-branch");
+    let scenario = support::read(&original);
+    let all = switches::switches(&original, &scenario);
+    let switch = switches::find(&all, "inbox").expect("the switch");
+    let inbox = switch
+        .apply(&original, &scenario, "same-transaction")
+        .expect("an inbox");
     let second = "  at 9s publish hooks (id = 'evt-2', topup = 't1')\nservice Api";
     let logged = "promise one app.hooklog for each stripe.hooks matching effect.event = cause.id\n";
-    let (status, said) = command(&["run"], &(replaced(&inbox.text, "service Api", second) + logged));
+    let (status, said) = command(&["run"], &(replaced(&inbox, "service Api", second) + logged));
     assert_eq!(status, 0, "{said}");
 }
 
@@ -333,7 +340,7 @@ fn a_check_before_an_insert_is_no_read_that_came_too_early() {
 fn an_offer_names_no_edit_that_a_later_one_has_undone() {
     let all = offers(&text("task-before-its-row"));
     assert_eq!(all[0].edits, ["outbox", "acknowledge-last", "idempotency-key"]);
-    assert_eq!(all[1].edits, ["perhaps-twice", "outbox", "acknowledge-last"]);
+    assert_eq!(all[2].edits, ["perhaps-twice", "outbox", "acknowledge-last"]);
 }
 
 #[test]
@@ -403,4 +410,25 @@ fn an_item_is_named_by_what_identifies_it() {
         let (_, out) = command(&["run"], &text(name));
         assert!(out.contains(said), "{out}");
     }
+}
+
+#[test]
+fn a_deleted_row_is_not_called_saved() {
+    let (_, said) = command(&["run"], &text("deletion-as-cause"));
+    assert!(said.contains("File 1 is deleted, but"), "{said}");
+}
+
+#[test]
+fn a_message_keeps_its_name_when_it_is_moved_back() {
+    let (_, said) = command(&["trace"], &text("redriven-message"));
+    assert_eq!(said.matches("receives message 7 of orders").count(), 2, "{said}");
+}
+
+#[test]
+fn a_receiver_without_an_acknowledgement_is_not_called_slow() {
+    let (_, said) = command(&["run"], &text("never-acknowledged"));
+    assert!(
+        said.contains("stays unacknowledged") && !said.contains("comes too late"),
+        "{said}"
+    );
 }

@@ -88,6 +88,7 @@ pub fn edit_names() -> Vec<&'static str> {
     let released = crashpoint::analysis::edits::EDITS.iter().map(|edit| edit.name);
     released
         .chain([
+            "recheck",
             "check-claim",
             "reclaim",
             "acknowledge-each",

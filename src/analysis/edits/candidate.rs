@@ -57,8 +57,8 @@ pub(super) struct Candidate {
     writes: harm::Writes,
     /// For each fault of the text, the block in which it strikes.
     struck_blocks: Vec<Option<StruckBlock>>,
-    /// An outside party that is now called within a transaction, and was not in the original.
-    pub party_in_transaction: Option<Name>,
+    /// The outside parties that are now called within a transaction, and were not in the original.
+    pub parties_in_transaction: BTreeSet<Name>,
     /// Slow work that is now done with locks.
     pub slow_lock: Option<SlowLock>,
 }
@@ -178,11 +178,8 @@ impl Candidate {
         {
             return None;
         }
-        candidate.party_in_transaction = now
-            .spanned
-            .iter()
-            .find(|party| !before.spanned.contains(party))
-            .cloned();
+        let spanned = now.spanned.iter().filter(|party| !before.spanned.contains(party));
+        candidate.parties_in_transaction = spanned.cloned().inserted();
         let held_before = before.slow_lock.as_ref().map_or(0, |lock| lock.time);
         candidate.slow_lock = now.slow_lock.clone().filter(|lock| lock.time > held_before);
         let is_wider = candidate.holds_locks_longer() && !candidate.proposal.only_locks();
@@ -213,7 +210,7 @@ impl Candidate {
             end: undisturbed.last.clone(),
             struck_blocks: disturbed.as_ref().map_or_else(Vec::new, struck_blocks),
             writes: harm::writes_of(undisturbed),
-            party_in_transaction: None,
+            parties_in_transaction: BTreeSet::new(),
             slow_lock: None,
             evidence: evidence.collect(),
             undisturbed: assessment.verdict,
@@ -224,7 +221,7 @@ impl Candidate {
 
     /// True if it holds locks during a call or other slow work, where the original did not.
     pub fn holds_locks_longer(&self) -> bool {
-        self.party_in_transaction.is_some() || self.slow_lock.is_some()
+        !self.parties_in_transaction.is_empty() || self.slow_lock.is_some()
     }
 
     /// A check of every crash point, not yet begun.

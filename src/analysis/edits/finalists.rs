@@ -10,7 +10,7 @@ use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::catalog::scenarios::{self, Preset};
 use crate::model::program::FindingKind::{Blocked, Duplicate, Lost, Stuck};
-use crate::model::program::{Design, Scenario};
+use crate::model::program::{Design, FaultKind, Scenario};
 use std::cmp::Reverse;
 use std::rc::Rc;
 
@@ -28,6 +28,8 @@ const REBUILDING: [&str; 5] = [
     "mark-after-sending",
     "send-after-commit",
 ];
+
+const ABSORBING: [&str; 3] = ["idempotency-key", "more-attempts", "unlimited-attempts"];
 
 /// A position in the list of offers. It takes one offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -91,6 +93,8 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     let mut add = |place: OfferSlot, mut designs: Vec<&Rc<Swept>>| {
         // A transaction over a call or other slow work is worth its price only as a complete cure, or if the lock is the cure.
         designs.retain(|own| match place {
+            _ if own.candidate.undisturbed.kind().is_some() && original.candidate.undisturbed.kind().is_none() => false,
+            _ if only_hides(original, own.proposal(), tried) => false,
             _ if !own.candidate.holds_locks_longer() => true,
             OfferSlot::LesserRepair => true,
             // A crash during the call would roll back the mark on which "at most one" relies.
@@ -119,30 +123,17 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
         design.proposal().has(EditRole::Assumption) && !design.proposal().has(EditRole::AtMostOnce)
     };
     let mut assuming: Vec<_> = tried.iter().filter(|design| design.holds()).filter(assumes).collect();
-    // A key only hides work that is repeated without any fault, so it comes with the cure of that repetition.
-    let cures =
-        |own: &&Rc<Swept>| own.proposal().is_own() && own.candidate.undisturbed > original.candidate.undisturbed;
-    let has_cure = |design: &Swept| {
-        let mut parts = tried.iter().filter(cures).map(|own| own.proposal());
-        parts.any(|own| own.setting.is_none() && design.proposal().edits.starts_with(&own.edits))
-    };
-    assuming.sort_shared_by_key(|design| {
-        (
-            design.candidate.holds_locks_longer(),
-            !has_cure(design),
-            design.proposal().size,
-        )
-    });
+    assuming.sort_shared_by_key(|design| (design.candidate.holds_locks_longer(), design.proposal().size));
     add(OfferSlot::AssumingRepair, assuming);
-    // To accept losses is no answer to a run that loses its item without a crash.
-    let is_lost = original.fails_without_crash()
-        && matches!(
-            original.candidate.run.assessment.verdict.kind(),
-            Some(Lost | Stuck | Blocked)
-        );
+    // To accept losses is no answer to a run that loses its item without a crash, or fails because of a refusal.
+    let is_lost = matches!(
+        original.candidate.run.assessment.verdict.kind(),
+        Some(Lost | Stuck | Blocked)
+    );
+    let may_lose = !original.fails_without_crash() || !is_lost && !has_fault(original, FaultKind::Refuse);
     for weaker in [Weaker::AtLeastOne]
         .into_iter()
-        .chain((!is_lost).then_some(Weaker::AtMostOne))
+        .chain(may_lose.then_some(Weaker::AtMostOne))
     {
         let mut choices: Vec<_> = tried
             .iter()
@@ -163,6 +154,28 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
     finalists
 }
 
+/// True if a failure that needs no fault would stay, and only be absorbed by a key or by further attempts.
+pub(super) fn only_hides(original: &Swept, proposal: &Proposal, tried: &[Rc<Swept>]) -> bool {
+    let absorbs = |own: &Proposal| own.names().iter().any(|name| ABSORBING.contains(name));
+    let is_cure = |part: &Rc<Swept>| {
+        let is_part = part
+            .proposal()
+            .names()
+            .iter()
+            .all(|name| proposal.names().contains(name));
+        is_part
+            && part.proposal().is_own()
+            && !absorbs(part.proposal())
+            && part.candidate.undisturbed.kind() != original.candidate.undisturbed.kind()
+    };
+    original.candidate.undisturbed.kind().is_some() && absorbs(proposal) && !tried.iter().any(is_cure)
+}
+
+fn has_fault(original: &Swept, kind: FaultKind) -> bool {
+    let mut faults = original.scenario().faults.iter();
+    faults.any(|line| line.fault.kind() == kind)
+}
+
 fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) -> Vec<&'t Rc<Swept>> {
     let is_step = |design: &&Rc<Swept>| match (design.proposal(), repair) {
         (proposal, Some(repair)) => {
@@ -171,6 +184,10 @@ fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[
             is_part && !design.holds() && design.worst() > original.worst()
         }
         (proposal, None) if proposal.has(EditRole::Receiver) => design.holds(),
+        // A caller that got no reply must ask again, so only a key helps. A design that holds with it has another slot.
+        (proposal, None) if proposal.names() == ["idempotency-key"] => {
+            has_fault(original, FaultKind::LoseReply) && !design.holds()
+        }
         // Three changes are too many for a part of a cure, and a higher limit must save at least one crash point.
         (proposal, None) if proposal.names().len() > 2 || proposal.is_limit() && design.count.holding == 0 => false,
         // Together with another change, one that rebuilds a block has effects that neither cost describes.

@@ -56,7 +56,11 @@ impl Findings {
             return;
         };
         let is_plain = design.proposal().setting.is_none() && !design.candidate.holds_locks_longer();
-        if design.holds() && design.proposal().is_own() && is_plain {
+        if design.holds()
+            && design.proposal().is_own()
+            && is_plain
+            && !finalists::only_hides(&self.original, design.proposal(), &self.tried)
+        {
             self.finalists
                 .push(Finalist::Edited(OfferSlot::OwnRepair, Rc::clone(&design)));
         }
@@ -139,7 +143,6 @@ impl Findings {
             relayed_call: None,
             shares_transaction: false,
             may_repeat: false,
-            hides_repetition: false,
             doubts: Vec::new(),
         };
         match finalist {
@@ -180,12 +183,15 @@ impl Findings {
         let is_at_queue = matches!(place, OfferSlot::Choice(_)) && finalists::party_of_choice(design).is_none();
         // Only the choice "perhaps never" accepts work that the record of a message can outlive.
         let may_skip = place == OfferSlot::Choice(Weaker::AtMostOne);
+        // A request before the commit fails without a crash. Behind it, it can be lost, as the offer says.
+        let is_known_trade =
+            is_partial && self.original.fails_without_crash() && design.proposal().names() == ["send-after-commit"];
         is_good
             && !hazards::skips_work(&self.original.proposal().text, &design.proposal().text, may_skip)
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
-            && !judgement::fails_where_original_held(&self.survived, check)
+            && (is_known_trade || !judgement::fails_where_original_held(&self.survived, check))
             && !judgement::only_outlasts_fault(&self.original, offered)
     }
 
@@ -207,9 +213,13 @@ impl Findings {
             _ => OfferKind::Repair,
         };
         offer.remaining = judgement::caveats(&self.original, &self.failures, design, check);
-        offer
-            .remaining
-            .extend(offered.party_in_transaction.clone().map(Caveat::CallInTransaction));
+        offer.remaining.extend(
+            offered
+                .parties_in_transaction
+                .iter()
+                .cloned()
+                .map(Caveat::CallInTransaction),
+        );
         if design.proposal().setting.is_some() {
             // A limit that outlasts the faults of the check still fails under longer faults.
             offer.kind = OfferKind::Step;
@@ -224,12 +234,21 @@ impl Findings {
                 .remaining
                 .insert(0, Caveat::RepeatsInQueue(self.original.failing.len()));
         }
+        // The faults of the text can hide that a feature is needed, so one that an edit declares is always named.
+        let [declared, before] =
+            [offered, &self.original.candidate].map(|own| Assumption::all(&own.run.scenario.program));
+        let unnamed = Vec::from_iter(
+            declared
+                .into_iter()
+                .filter(|own| !before.contains(own) && !offer.assumptions.contains(own)),
+        );
+        offer.assumptions.extend(unnamed);
         offer.text = offered.run.text_with_expectation();
         offer.difference = difference(&self.original.proposal().text, &offer.text);
         offer.slow_lock = offered
             .slow_lock
             .clone()
-            .filter(|_| offered.party_in_transaction.is_none());
+            .filter(|_| offered.parties_in_transaction.is_empty());
         let added = offer.difference.iter().filter(|line| line.change == LineChange::Added);
         let borrowed = added
             .filter_map(|line| stored_field(&line.text))
@@ -246,8 +265,6 @@ impl Findings {
         };
         offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
             && offer.edits.iter().any(|edit| REPEATING.contains(edit));
-        offer.hides_repetition =
-            offer.edits == ["idempotency-key"] && self.original.candidate.undisturbed.kind() == Some(Duplicate);
         offer.shares_transaction = hazards::shares_transaction(&self.original.proposal().text, &offer.text);
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer

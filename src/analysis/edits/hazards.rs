@@ -1,8 +1,8 @@
 //! Shapes of code that fail with other data or timing than those of the text, so that no check of that text shows it.
 
 use super::reading::{
-    action, all_borders, assignments, borders, counted_columns, does, is_about, is_inline, is_of_broker, leaves_pass,
-    main_path, mentions, sends, table, transaction_at, writes,
+    action, all_borders, assignments, borders, counted_columns, does, inlined, is_about, is_inline, is_of_broker,
+    leaves_pass, main_path, mentions, sends, table, transaction_at, variable, writes,
 };
 use super::table::editable::tables;
 use super::table::inbox::{INBOX_INSERT, is_message_id, stored_field};
@@ -12,7 +12,10 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 11] = [
+const HAZARDS: [Shape; 14] = [
+    second_outboxes,
+    inboxes_that_answer_own_service,
+    locks_of_derived_rows,
     answers_without_value,
     locks_outside_transaction,
     commits_only_in_branches,
@@ -70,6 +73,34 @@ fn answers_without_value(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
     bare.len() * with_value.len().min(1)
 }
 
+/// Inboxes in a handler whose result decides what its own service does next. The usual answer would let it do that work again.
+fn inboxes_that_answer_own_service(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let is_asked = outline.declared("service").any(|service| {
+        let runs_it = |line| inlined(service, line).is_some_and(|(handler, _)| handler.line == trigger.line);
+        service
+            .descendants()
+            .into_iter()
+            .any(|line| runs_it(line) && (variable(line).is_some() || line.is("if")))
+    });
+    let is_inbox = |line: &&Block<'_>| is_asked && outline.code(&line.words).contains(INBOX_INSERT);
+    trigger.descendants().into_iter().filter(is_inbox).count()
+}
+
+/// Relays of a new outbox for a queue that has one. Their messages would pass those of the first, or be marked there before they are sent.
+fn second_outboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let queues = |relay: &Block<'_>, outbox: &str| {
+        let lines = relay.descendants();
+        let is_relay = lines.iter().any(|line| line.words.has(&format!("from {outbox}")));
+        let publishes = lines.into_iter().filter(|line| is_relay && does(line, &["publish"]));
+        Vec::from_iter(publishes.filter_map(|line| Some(action(line).get(1)?.text.to_owned())))
+    };
+    let served = Vec::from_iter(triggers(outline).flat_map(|own| queues(own, "outbox")));
+    queues(trigger, "outbox2")
+        .iter()
+        .filter(|queue| served.contains(queue))
+        .count()
+}
+
 /// Selects that lock their rows outside a transaction. Such a lock ends with the select.
 fn locks_outside_transaction(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let borders = all_borders(trigger);
@@ -78,6 +109,21 @@ fn locks_outside_transaction(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
     lines
         .filter(|line| transaction_at(&borders, line.line).is_none())
         .count()
+}
+
+/// Locks that PostgreSQL refuses, because a row of the result may have no row of a table or several.
+fn locks_of_derived_rows(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    const CLAUSES: [&str; 7] = [
+        "left join",
+        "right join",
+        "full join",
+        "outer join",
+        "group by",
+        "select distinct",
+        "union",
+    ];
+    let is_it = |line: &&Block<'_>| line.words.has("for update") && CLAUSES.iter().any(|own| line.words.has(own));
+    trigger.descendants().into_iter().filter(is_it).count()
 }
 
 /// Blocks that begin a transaction and leave its commit to a branch. A pass that skips the branch loses all its writes.
@@ -224,13 +270,18 @@ pub(super) fn skips_work(original: &str, edited: &str, may_lose: bool) -> bool {
 
 fn early_inboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let mut path = main_path(trigger).into_iter();
+    let runs_handler = |line| {
+        outline
+            .declared("service")
+            .any(|service| inlined(service, line).is_some())
+    };
     let commits = |(_, handler): (_, &Block<'_>)| {
         !handler.words.begins("on duplicate") && handler.descendants().iter().any(|line| does(line, &["commit"]))
     };
     let is_early = path.any(|line| outline.code(&line.words).contains(INBOX_INSERT))
         && (handled(trigger).into_iter().any(commits)
             || path.any(|line| does(line, &["commit"]))
-                && path.any(|line| sends(line) || writes(line) || does(line, &["sleep"])));
+                && path.any(|line| sends(line) || writes(line) || does(line, &["sleep"]) || runs_handler(line)));
     usize::from(is_early)
 }
 
@@ -289,11 +340,12 @@ fn locks_without_rival(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let mut services = outline.declared("service");
     let is_alone = services
         .any(|own| own.children.iter().any(|child| child.line == trigger.line) && !own.words.iter().any(has_several));
+    let is_plain_insert = |line: &Block<'_>| does(line, &["insert"]) && !line.words.has("do update");
     let has_rival = |name: &str| {
         let others = triggers(outline).filter(|own| own.line != trigger.line);
         others
             .flat_map(Block::descendants)
-            .any(|line| writes(line) && is_about(action(line), name))
+            .any(|line| writes(line) && !is_plain_insert(line) && is_about(action(line), name))
     };
     let locks = trigger
         .descendants()

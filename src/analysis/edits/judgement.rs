@@ -209,8 +209,11 @@ fn at_crash_points(design: &Swept, mut gone: Option<FindingKind>) -> Vec<Caveat>
     design.verdicts().into_iter().map(caveat).collect()
 }
 
-/// New dead letters, and the kinds of failure that only other faults show, or that these did not cause in the original.
+/// New dead letters, and the kinds of failure under other faults. Even one that the original had can now strike in other runs.
 fn under_other_faults(before: &[DesignFailure], check: &DesignCheck, known: &BTreeSet<Verdict>) -> Vec<Caveat> {
+    let is_own = |own: &DesignFailure| own.fault.is_none() && !needs_no_fault(own);
+    let has_own_dead_letter =
+        under_faults(check.failures()).any(|own| is_own(own) && own.verdict.kind() == Some(DeadLettered));
     let failures = || {
         let is_single =
             |failure: &&DesignFailure| matches!(failure.circumstance, Circumstance::Fault { alone: true, .. });
@@ -219,11 +222,11 @@ fn under_other_faults(before: &[DesignFailure], check: &DesignCheck, known: &BTr
             move |failure: &DesignFailure| !has(before, &failure.circumstance, failure.verdict.kind().as_slice());
         // The caveats about crash points tell of crashes only.
         let is_told = move |failure: &DesignFailure| {
-            known.contains(&failure.verdict)
-                && (!is_new(failure) || failure.fault.as_ref().is_some_and(|own| own.kind() == FaultKind::Crash))
+            known.contains(&failure.verdict) && failure.fault.as_ref().is_some_and(|own| own.kind() == FaultKind::Crash)
         };
         under_faults(check.failures()).filter(move |failure| match is_dead_letter(failure) {
-            true => is_new(failure),
+            // With the faults of the text, an added one plays no part if those leave a dead letter by themselves.
+            true => is_new(failure) && (is_single(failure) || !has_own_dead_letter),
             false => is_single(failure) && failure.fault.is_some() && !is_told(failure),
         })
     };

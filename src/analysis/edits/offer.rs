@@ -63,8 +63,6 @@ pub struct Offer {
     pub(super) relayed_call: Option<Name>,
     /// An edit trades losses for repetitions, and a promise hides them.
     pub(super) may_repeat: bool,
-    /// Only a key is added, and the work is repeated without any fault.
-    pub(super) hides_repetition: bool,
     /// A new transaction spans a loop that sends.
     pub(super) shares_transaction: bool,
     /// Those of the offered text.
@@ -197,10 +195,6 @@ impl Offer {
                 self.may_repeat
                     .then(|| texts::offer_allowed_repeats(language).to_owned()),
             )
-            .chain(
-                self.hides_repetition
-                    .then(|| texts::offer_hidden_repetition(language).to_owned()),
-            )
             .chain(self.slow_lock.iter().map(|lock| lock.sentence(language)))
             .chain(
                 self.borrowed_id
@@ -212,7 +206,10 @@ impl Offer {
                     .iter()
                     .map(|party| texts::offer_relayed_call(language, party)),
             )
-            .chain(self.doubts.iter().map(|doubt| doubt.sentence(language).to_owned()))
+            .chain(self.doubts.iter().map(|doubt| match doubt.kind {
+                "difference" => texts::offer_difference(language, &doubt.sentence(language)),
+                _ => doubt.sentence(language).to_owned(),
+            }))
             .collect()
     }
 }

@@ -157,6 +157,7 @@ fn new_place<'t>(fault: &Fault, undisturbed: &'t Trace) -> Option<&'t Point> {
     let last = points(undisturbed).rfind(|point| point.step.service == step.service);
     let is_avoided =
         fault.kind() != FaultKind::Crash && undisturbed.program.missing_site(fault) == MissingSite::NotReached;
+    let same_step = same_step.filter(|point| !is_avoided || point.step.service != step.service);
     same_step.or(last.filter(|_| fault.kind().is_replaced_in_sweeps() && !is_avoided))
 }
 

@@ -134,7 +134,8 @@ pub const EDITS: [Edit; 29] = [
     plain("resend-failed", MISSING, batches::resend_failed),
 ];
 
-const MORE_EDITS: [Edit; 8] = [
+const MORE_EDITS: [Edit; 9] = [
+    plain("recheck", &[Lost, Stuck, Duplicate, WrongValue], claims::recheck),
     plain("check-claim", REPEATED, claims::check_claim),
     plain("reclaim", &[Lost, Stuck], claims::reclaim),
     plain(
@@ -158,7 +159,9 @@ pub(super) const ALL_EDITS: [Edit; EDITS.len() + MORE_EDITS.len()] = {
 };
 
 /// Edits after which a crash or a failure can repeat a message or a call.
-pub(super) const REPEATING: [&str; 8] = [
+pub(super) const REPEATING: [&str; 10] = [
+    "await-confirmation",
+    "resend-failed",
     "raise-error",
     "reclaim",
     "one-transaction",

@@ -57,7 +57,8 @@ pub fn position(place: &MessageScope<'_>) -> Option<&'static str> {
 }
 
 fn settles(place: &MessageScope<'_>, block: &Block<'_>, verbs: &[&str]) -> bool {
-    does(block, verbs) && action(block).get(1).map(|word| word.text) == place.message
+    let batch = action(block).behind("for each").and_then(<[_]>::last);
+    does(block, verbs) && batch.or(action(block).get(1)).map(|word| word.text) == place.message
 }
 
 /// Acknowledges first. Removes every later `ack`, `nack` and `extend`, because their receipt would be stale.

@@ -3,7 +3,8 @@
 use super::SwitchKind;
 use super::site::Site;
 use crate::analysis::edits::reading::{
-    action, borders, database_at, does, is_about, lines_of, located, main_path, table, transaction_at,
+    action, borders, database_at, does, is_about, is_inline, leaves_pass, lines_of, located, main_path, sends, table,
+    transaction_at,
 };
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::editable::on_database;
@@ -110,6 +111,26 @@ fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, chan
             let begin =
                 Some(&body.statements[index(begin)?]).filter(|statement| statement.kind == StatementKind::Begin)?;
             Some(editable.moved(&begin.lines, start))
+        }
+        // The transaction of a branch or loop grows to include the select.
+        [begin, commit]
+            if does(commit, &["commit"]) && commit.line == last.block.last_line && last.handlers.is_empty() =>
+        {
+            let inner = body.statements[index(select)?..=index(change)?]
+                .iter()
+                .flat_map(lines_of);
+            let ends = |line: &Block<'_>| leaves_pass(line) || sends(line) || does(line, &["ack", "nack"]);
+            let is_plain = [begin, commit].iter().all(|own| !is_inline(own)) && !inner.into_iter().any(ends);
+            is_plain.then(|| {
+                vec![
+                    editable.new_lines(start, start, &editable.code(action(begin))),
+                    (editable.lines(begin), String::new()),
+                    (
+                        editable.lines(commit),
+                        editable.new_lines(last.lines.end, start, &format!("commit{on}")).1,
+                    ),
+                ]
+            })
         }
         _ => None,
     }

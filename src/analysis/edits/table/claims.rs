@@ -4,7 +4,7 @@ use super::editable::{Editable, free};
 use super::loops::{indented, replaced};
 use crate::analysis::edits::hazards::guards_call;
 use crate::analysis::edits::reading::{
-    action, assignments, does, is_about, lines_of, mentions, name, sends, table, variable, writes,
+    action, assignments, does, inlined, is_about, lines_of, mentions, name, sends, table, variable, writes,
 };
 use crate::base::value::Millis;
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
@@ -76,6 +76,42 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
     Some(splices)
 }
 
+/// Repeats the condition of a select in the only statement that follows from its rows, an update or a deletion.
+pub fn recheck(editable: &Editable<'_>) -> Vec<String> {
+    let bodies = editable.bodies();
+    let outermost = bodies.iter().filter(|body| body.is_outermost());
+    editable.each(outermost.filter_map(|body| rechecked(editable, &body.trigger.descendants())))
+}
+
+fn rechecked(editable: &Editable<'_>, lines: &[&Block<'_>]) -> Option<Splice> {
+    let mut work = lines.iter().filter(|line| writes(line) || sends(line));
+    let change = work
+        .next()
+        .filter(|own| does(own, &["update", "delete"]) && work.next().is_none())?;
+    let (words, changed) = (action(change), table(action(change))?);
+    let is_read = |line: &&&Block<'_>| does(line, &["select"]) && is_about(action(line), changed);
+    let read = lines.iter().filter(is_read).rfind(|line| line.line < change.line)?;
+    let (condition, filter) = (action(read).behind("where")?, words.behind("where")?);
+    let condition = condition
+        .split(|word| ["order", "limit", "for", ";"].iter().any(|end| word.is(end)))
+        .next()?;
+    let is_plain = |own: &[Word<'_>]| {
+        ["or", "select", "between", "returning", "for"]
+            .iter()
+            .all(|word| !own.has(word))
+    };
+    if !is_plain(condition) || !is_plain(filter) || action(read).has("join") || condition.has(".") {
+        return None;
+    }
+    let parts = condition.split(|word| word.is("and")).map(|part| editable.code(part));
+    let missing = String::from_iter(
+        parts
+            .filter(|part| !editable.code(filter).contains(part))
+            .map(|part| format!(" and {part}")),
+    );
+    (!missing.is_empty()).then(|| editable.appended(words, &missing))
+}
+
 /// Stores the time of each claim, and adds a service that releases old ones.
 pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
@@ -85,18 +121,27 @@ pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
         .filter(|body| body.is_outermost() && body.trigger.is("every"))
     {
         let lines = body.trigger.descendants();
+        // An update in an error handler records a failure. It neither claims the row nor finishes it.
+        let handlers = lines.iter().filter(|line| line.is("on"));
+        let handled = Vec::from_iter(handlers.map(|handler| handler.line..=handler.last_line));
+        let is_handling = |line: &Block<'_>| handled.iter().any(|own| own.contains(&line.line));
         let is_followed = |claim: &Block<'_>| {
             // Without a later change of its table, the update is the final state of the row.
             let own = action(claim).behind("update").and_then(name).unwrap_or_default();
             let ends = |later: &Block<'_>| does(later, &["update", "delete"]) && is_about(action(later), own);
-            lines.iter().any(|later| later.line > claim.line && ends(later))
+            // Without work between them, they are two outcomes of one decision.
+            let works = |line: &Block<'_>| {
+                !ends(line)
+                    && (writes(line) || sends(line) || does(line, &["sleep"]) || inlined(body.service, line).is_some())
+            };
+            let later = lines.iter().filter(|later| later.line > claim.line);
+            later
+                .skip_while(|line| !works(line))
+                .any(|line| ends(line) && !is_handling(line))
         };
-        // An update in an error handler records a failure. It does not claim the row.
-        let handlers = lines.iter().filter(|line| line.is("on"));
-        let handled = Vec::from_iter(handlers.map(|handler| handler.line..=handler.last_line));
-        let mut claims = lines.iter().filter(|line| {
-            does(line, &["update", "with"]) && is_followed(line) && !handled.iter().any(|own| own.contains(&line.line))
-        });
+        let mut claims = lines
+            .iter()
+            .filter(|line| does(line, &["update", "with"]) && is_followed(line) && !is_handling(line));
         let database = body.database();
         changes.extend(claims.find_map(|claim| with_sweeper(editable, (body.service, database?), &lines, claim)));
     }
@@ -130,6 +175,17 @@ fn with_sweeper(
         "null" => format!("{column} is not null"),
         _ => format!("{column} = {}", editable.code(value)),
     };
+    // A second sweeper would get ahead of the author's, which may give a row up instead.
+    let sweeps = |own: &[Word<'_>]| {
+        own.has(&format!("update {table}"))
+            && own
+                .behind("where")
+                .is_some_and(|own| own.has(&claimed) && own.has("now"))
+    };
+    if editable.service_blocks().map(action).any(sweeps) {
+        return None;
+    }
+    let unfinished = unfinished(editable, lines, claim, (table, column), &asking)?;
     let mut splices = Vec::new();
     let stamped = changes
         .items()
@@ -153,7 +209,7 @@ fn with_sweeper(
     };
     let minutes = (MARGIN * longest_wait(editable) / MINUTE + 1).max(2);
     let sweeper = format!(
-        "\nservice {} on {database}\n  every 1min\n    update {table} set {column} = {open} where {claimed} and {time} < now() - interval '{minutes} minutes'",
+        "\nservice {} on {database}\n  every 1min\n    update {table} set {column} = {open} where {claimed}{unfinished} and {time} < now() - interval '{minutes} minutes'",
         editable.unused("Sweeper")
     );
     let place = editable.lines(service);
@@ -169,6 +225,35 @@ fn with_sweeper(
         ));
     }
     Some(splices)
+}
+
+/// The further condition of a sweeper, if a finished row keeps its claim: the poller's test of a column that the last update sets.
+fn unfinished(
+    editable: &Editable<'_>,
+    lines: &[&Block<'_>],
+    claim: &Block<'_>,
+    (table, column): (&str, &str),
+    asking: &[&[Word<'_>]],
+) -> Option<String> {
+    let is_end = |line: &&&Block<'_>| line.line > claim.line && writes(line) && is_about(action(line), table);
+    let ends = lines.iter().filter(is_end).map(|line| action(line).behind("set"));
+    let Some(ends) = ends.collect::<Option<Vec<_>>>() else {
+        return Some(String::new());
+    };
+    let items = ends.iter().flat_map(|own| assignments(own).items());
+    let set = Vec::from_iter(items.filter_map(|item| Some(item.first()?.text)));
+    if set.contains(&column) {
+        return Some(String::new());
+    }
+    let ends_part = |word: &Word<'_>| {
+        ["and", "where", "order", "limit", "for", "returning", "(", ")"]
+            .iter()
+            .any(|end| word.is(end))
+    };
+    let mut parts = asking.iter().flat_map(|own| own.split(ends_part));
+    let is_plain = |part: &[Word<'_>]| ["or", ":", ".", "in", "select"].iter().all(|word| !part.has(word));
+    let part = parts.find(|part| is_plain(part) && set.iter().any(|name| mentions(part, name)))?;
+    Some(format!(" and {}", editable.code(part)))
 }
 
 /// The value of a column that a poller looks for, if its claim sets another one.

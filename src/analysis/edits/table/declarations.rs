@@ -157,7 +157,12 @@ pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
     for block in editable.service_blocks() {
         changes.extend(known_id_for_fresh(editable, &block.words).map(|splice| vec![splice]));
         let made = block.children.iter().find(|child| child.words.has("= fresh ("));
-        if let Some(made) = made.filter(|_| block.is("repeat")) {
+        // Another assignment in the loop would still give a retry another key, or none.
+        let is_only = |made: &&Block<'_>| {
+            let sets = |line: &&Block<'_>| variable(line) == variable(made);
+            !made.is("if") && block.descendants().into_iter().filter(sets).count() == 1
+        };
+        if let Some(made) = made.filter(|_| block.is("repeat")).filter(is_only) {
             let at = editable.lines(block).start;
             let first = editable.new_lines(at, at, &editable.code(&made.words));
             changes.push(vec![first, (editable.lines(made), String::new())]);

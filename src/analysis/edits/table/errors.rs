@@ -1,7 +1,7 @@
 //! Edits of error handlers.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{does, sends, writes};
+use crate::analysis::edits::reading::{does, inlined, sends, writes};
 use crate::language::outline::{Block, Words};
 
 /// Before a handler that swallows every error, another one lets the pass fail at those that a later attempt may not meet.
@@ -15,7 +15,14 @@ pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
             move |own: &&Block<'_>| own.is("every") && !has_memory || own.is("receive") && !has_entries(own);
         // A refused entry of a request raises no error.
         let is_whole = |own: &&Block<'_>| !own.descendants().iter().any(|line| line.words.has("for each"));
-        service.children.iter().filter(is_retried).filter(is_whole)
+        let triggers = service.children.iter().filter(is_retried).filter(is_whole);
+        triggers.flat_map(move |trigger| {
+            let handlers = trigger
+                .descendants()
+                .into_iter()
+                .filter_map(move |line| Some(inlined(service, line)?.0));
+            std::iter::once(trigger).chain(handlers.filter(move |own| !has_entries(own)).filter(is_whole))
+        })
     });
     // A failure below `keep` ends only one round of it, and not the pass.
     let lines = retried.flat_map(|trigger| {

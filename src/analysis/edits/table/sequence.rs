@@ -1,7 +1,7 @@
 //! Edits that move a statement within its block.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{counted_columns, is_called_again, table};
+use crate::analysis::edits::reading::{all_borders, counted_columns, is_called_again, table};
 use crate::language::outline::{Body, Statement, StatementKind, Words};
 use std::ops::Range;
 
@@ -63,7 +63,14 @@ pub fn send_after_commit(editable: &Editable<'_>) -> Vec<String> {
         let commit = commit
             .filter(|_| !is_recorded || send.request().begins("publish"))
             .into_iter();
-        commit.map(|commit| (send.lines.clone(), commit.lines.end)).collect()
+        // Without a transaction, each write commits by itself.
+        let writes = body.statements[at + 1..]
+            .iter()
+            .take_while(|own| own.kind == StatementKind::Write);
+        let is_alone =
+            all_borders(body.trigger).is_empty() && body.trigger.is("at") && send.request().begins("publish");
+        let ends = commit.chain(writes.last().filter(|_| is_alone));
+        ends.map(|end| (send.lines.clone(), end.lines.end)).collect()
     })
 }
 

@@ -2,8 +2,8 @@
 
 use super::editable::Editable;
 use crate::analysis::edits::hazards::guards_call;
-use crate::analysis::edits::reading::{does, is_of_broker, lines_of};
-use crate::language::outline::{Body, Splice, Statement, StatementKind, Words};
+use crate::analysis::edits::reading::{does, inlined, is_of_broker, lines_of, sends};
+use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
 
 /// Merges separately committed statements into one transaction.
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
@@ -20,6 +20,14 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
         let covers_sql = |border: &Statement<'_>| !is_of_broker(editable, border.block);
         for (at, commit) in body.of_kind(StatementKind::Commit) {
             if let Some(begin) = body.next(StatementKind::Begin, at) {
+                // A commit behind a call saves the record of that call from a later failure.
+                if body.statements[..at]
+                    .iter()
+                    .flat_map(lines_of)
+                    .any(|line| does(line, &["call"]))
+                {
+                    continue;
+                }
                 changes.push(
                     [commit, begin]
                         .map(|border| (border.lines.clone(), String::new()))
@@ -106,7 +114,7 @@ fn enclosed(editable: &Editable<'_>, body: &Body<'_>) -> Option<[Splice; 2]> {
     let end = body
         .statements
         .iter()
-        .rfind(|statement| has_sql(statement))
+        .rfind(|statement| has_sql(body, statement))
         .map_or(first, |last| last.lines.end);
     Some([
         editable.new_lines(first, first, "begin"),
@@ -115,17 +123,19 @@ fn enclosed(editable: &Editable<'_>, body: &Body<'_>) -> Option<[Splice; 2]> {
 }
 
 fn has_several_sql(body: &Body<'_>) -> bool {
-    body.statements.iter().filter(|own| has_sql(own)).count() > 1
+    body.statements.iter().filter(|own| has_sql(body, own)).count() > 1
 }
 
-fn has_sql(statement: &Statement<'_>) -> bool {
-    let blocks = std::iter::once(statement.block).chain(statement.handlers);
-    let mut words = blocks
-        .flat_map(|block| block.descendants())
-        .flat_map(|block| &block.words);
-    words.any(|word| {
+/// True for SQL, and for the call of an own handler that only has SQL.
+fn has_sql(body: &Body<'_>, statement: &Statement<'_>) -> bool {
+    let is_sql = |line: &Block<'_>| {
         ["select", "insert", "update", "delete"]
             .iter()
-            .any(|verb| word.is(verb))
-    })
+            .any(|verb| line.words.has(verb))
+    };
+    let calls_sql = |line| {
+        let lines = inlined(body.service, line).map_or_else(Vec::new, |(handler, _)| handler.descendants());
+        lines.iter().any(|own| is_sql(own)) && !lines.iter().any(|own| sends(own) || does(own, &["begin", "sleep"]))
+    };
+    lines_of(statement).any(|line| is_sql(line) || calls_sql(line))
 }

@@ -43,7 +43,7 @@ impl Assumption {
     }
 
     /// Returns the features that a program declares.
-    pub(super) fn all(program: &Program) -> Vec<Assumption> {
+    pub(crate) fn all(program: &Program) -> Vec<Assumption> {
         let keys = program.outsides.iter().filter_map(|outside| {
             let record = &outside.record;
             let columns = record.uniques.first()?.columns.iter();
