@@ -1,7 +1,6 @@
 //! An event of the trace in one sentence.
 
 use super::{step, traced_place};
-use crate::analysis::journey::Entry;
 use crate::base::texts::{self, Language, duration, time_of_run};
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::Trace;
@@ -86,10 +85,7 @@ pub fn message_name(trace: &Trace, queue: u16, number: u64) -> String {
         .map(|fact| key_or_first_value(&message_key(&fact.row), &fact.row));
     // A message that was moved back into a queue has a new number, and no fact of its own.
     if key.is_none()
-        && let Some(Entry {
-            relation: Relation::Queue(first),
-            identity,
-        }) = trace.origin(queue, number)
+        && let Some((first, identity)) = trace.origin(queue, number)
     {
         return message_name(trace, first, identity);
     }

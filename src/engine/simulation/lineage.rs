@@ -11,6 +11,7 @@ use super::run::Trace;
 use super::trace::{EventKind, InstanceId};
 use super::world::World;
 use crate::base::fact::EventId;
+use crate::base::sorting::Inserting;
 use crate::model::program::{Relation, Request};
 use std::collections::BTreeMap;
 use variables::VariableRecorder;
@@ -138,14 +139,18 @@ impl Lineage {
 
 impl Trace {
     /// The queue and the number with which a message was published, if it has been moved since.
-    pub(crate) fn origin(&self, queue: u16, number: u64) -> Option<Entry> {
-        let lineage = self.lineage.get_or_init(|| Lineage::of(self).into());
-        Some(
-            lineage
-                .moved
-                .get(&Entry::message(queue, u32::try_from(number).ok()?))?
-                .entry,
-        )
+    pub(crate) fn origin(&self, queue: u16, number: u64) -> Option<(u16, u64)> {
+        let message = |entry: Entry| match entry.relation {
+            Relation::Queue(queue) => Some((queue, entry.identity)),
+            _ => None,
+        };
+        let origins = self.origins.get_or_init(|| {
+            let moved = Lineage::of(self).moved.into_iter();
+            moved
+                .filter_map(|(place, from)| message(place).zip(message(from.entry)))
+                .inserted()
+        });
+        origins.get(&(queue, number)).copied()
     }
 
     /// Returns the request of a step; none for other events and for lease renewals.

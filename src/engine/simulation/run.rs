@@ -4,7 +4,6 @@ use super::agenda::AgendaEntry;
 use super::branch::Decisions;
 use super::history::RunHistory;
 use super::kernel::{Budget, Kernel};
-use super::lineage::Lineage;
 use super::recorder::{NullRecorder, Recorder};
 use super::start::begin;
 use super::trace::{CrashPoint, Ended, Event, EventKind, InstanceId, StepOccurrence};
@@ -13,6 +12,7 @@ use crate::base::fact::EventId;
 use crate::base::value::{Millis, Name};
 use crate::model::program::{Fault, Program};
 use std::cell::OnceCell;
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Limit on events in the page.
@@ -54,7 +54,8 @@ pub struct Trace {
     budget: u32,
     pub(super) history: OnceCell<Rc<RunHistory>>,
     pub(super) decisions: OnceCell<Rc<Decisions>>,
-    pub(super) lineage: OnceCell<Rc<Lineage>>,
+    /// For each message that was moved, its first queue and number.
+    pub(super) origins: OnceCell<BTreeMap<(u16, u64), (u16, u64)>>,
 }
 
 /// Runs a program under faults until it is quiescent, reaches its `until`, or has used its budget.
@@ -150,7 +151,7 @@ impl RunInProgress {
             budget: self.events_max,
             history: OnceCell::new(),
             decisions: OnceCell::new(),
-            lineage: OnceCell::new(),
+            origins: OnceCell::new(),
         }
     }
 }
