@@ -167,7 +167,7 @@ why-no-maker = Kein Service schreibt in { $place }.
 why-no-route = { $who } schrieb es nach { $place }, und kein Service bringt von dort etwas nach { $effect }.
 why-key-exists = { $who } führte { $step } aus, aber { $place } hatte schon eine Zeile mit demselben Schlüssel, deshalb wurde nichts geschrieben.
 why-wrote-no-row = { $who } führte { $step } aus, änderte damit aber 0 Zeilen in { $place }.
-why-left-out = { $who } ließ { $step } wegen des `if` in Zeile { $line } aus.
+why-left-out = { $who } ließ { $step } wegen der Bedingung in Zeile { $line } aus.
 why-left-out-without-row = { $who } fand keine passende Zeile in { $place } und ließ deshalb { $step } aus.
 why-left-out-for-row = { $who } fand eine Zeile in { $place } und ließ deshalb { $step } aus.
 why-left-out-for-cell = { $who } ließ { $step } aus, weil die Zeile in { $place } { $column } = { $value } hatte.

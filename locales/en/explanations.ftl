@@ -269,7 +269,7 @@ why-key-exists = { $who } ran { $step }, but { $place } already had a row with t
 # Arguments: $place, $step, $who
 why-wrote-no-row = { $who } ran { $step }, but it changed 0 rows in { $place }.
 # Arguments: $line, $step, $who
-why-left-out = { $who } left out { $step } because of the `if` in line { $line }.
+why-left-out = { $who } left out { $step } because of the condition in line { $line }.
 # Arguments: $place, $step, $who
 why-left-out-without-row = { $who } found no matching row in { $place }, so it left out { $step }.
 # Arguments: $place, $step, $who

@@ -216,7 +216,7 @@ offer-shared-transaction = A failure at one row also rolls back the rows before 
 offer-difference = { $doubt } Both results are from the changed design.
 offer-allowed-repeats = In general: A message or call can be repeated after a crash, a shutdown or a failure, which “at least one” allows.
 # Arguments: $holder, $time
-offer-slow-lock = { $holder } now holds its row locks for up to { $time }, and longer if it is paused or slow. Other transactions that change these rows must wait, and none sees its changes before the commit. Until then, `now()` gives the time of `begin`.
+offer-slow-lock = { $holder } now holds its row locks for up to { $time }, and longer if it is paused or slow. Other transactions that change these rows must wait, so a cancellation comes too late, and none sees its changes before the commit. Until then, `now()` gives the time of `begin`.
 offer-borrowed-id = The inbox takes { $field } for the id. A later message or call with the same { $field } is skipped, so each needs a value of its own there.
 offer-relayed-call = The work is committed before { $party } is called, and stays if { $party } refuses.
 # Arguments: $label, $value

@@ -14,6 +14,17 @@ fn text(name: &str) -> String {
 fn a_run_is_told_as_it_happened() {
     let cases = [
         (
+            "../public-reports/341",
+            "Worker found a row in the table “jobs”",
+            "nothing tried again",
+        ),
+        ("../public-reports/372", "No known cause", "nothing undid that"),
+        (
+            "../public-reports/378",
+            "Resume set status = 'completed'",
+            "Foreach read",
+        ),
+        (
             "copy-without-id",
             "so Dispatcher repeated the publish",
             "remembers the id",

@@ -6,9 +6,9 @@ use super::reason::{Reason, Sign};
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
-use crate::base::value::{Name, Value};
+use crate::base::value::Value;
 use crate::engine::simulation::trace::Ended;
-use crate::engine::simulation::{Branch, Lookup, UsedStatement};
+use crate::engine::simulation::{Branch, Lookup, MemoryContent, UsedStatement};
 use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, names_key, reads_behind};
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Pc, Request};
@@ -63,11 +63,16 @@ impl<'a> TraceQuery<'a> {
     /// Explains a branch that is taken until the end of the run, if a write of the run decides it.
     fn never_again(&self, branch: &Branch, wanted: Pc) -> Option<Reason> {
         let write = self.skip_alone(branch, wanted, &[])?.write?;
-        if let Written::Row { row, cell, .. } = &write.written {
-            let stays =
-                |(name, value): &(Name, Value)| self.left(*row).is_some_and(|last| last.row.get(name) == Some(value));
-            cell.as_ref().is_none_or(stays).then_some(())?;
-        }
+        let memory = &self.trace.last.instance(write.instance).memory;
+        let is_undone = match &write.written {
+            Written::Row { row, cell, .. } => cell
+                .iter()
+                .any(|(name, value)| self.left(*row).and_then(|last| last.row.get(name)) != Some(value)),
+            Written::Memory { slot, content } => {
+                matches!(content, MemoryContent::Value(value) if *value != memory[usize::from(*slot)])
+            }
+        };
+        (!is_undone).then_some(())?;
         let (instance, event, pc) = (branch.execution.instance, None, wanted);
         let step = (instance, self.step_at(Lookup { instance, pc, event })?.0);
         let end = self.end_after(&write);

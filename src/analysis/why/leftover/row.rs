@@ -83,10 +83,8 @@ impl<'s> LeftRow<'_, 's> {
     /// The statement that would change the row was executed before the row was ready, and not again.
     fn asked_too_early(&self) -> Option<Reason> {
         let mut steps = self.trace.history.steps();
-        steps.find_map(|(id, _)| {
-            self.trace
-                .changed_too_early(id, self.row.relation, Some(self.row.identity))
-        })
+        let Entry { relation, identity } = self.row;
+        steps.find_map(|(id, _)| self.trace.changed_too_early(id, relation, Some(identity)))
     }
 
     /// Passes that have found this row, the last one first, and the step that found it.
@@ -171,9 +169,8 @@ impl<'s> LeftRow<'_, 's> {
             let (branch, _) = trace.branch_without(pass, items, closes)?;
             Some(trace.skip(branch, trace.work_left_out(branch)?, items)?.reason)
         };
-        let is_changed = self
-            .finders()
-            .any(|(pass, _)| pass.has_step(|id| trace.changes_row(id, self.row)));
+        let changes = |id| trace.changes_row(id, self.row);
+        let is_changed = self.finders().any(|(pass, _)| pass.has_step(changes));
         let unchanged = say!(trace, [look] => why_leaves_it(place(table), who(look))).filter(|_| !is_changed);
         let unchanged = unchanged.map(|reason| reason.showing(Sign::Unread));
         let reason = trace.left_loop(look, self.row).or_else(skip).or(unchanged);

@@ -102,7 +102,10 @@ pub(in super::super) fn outdated_read(case: &Case<'_, '_>) -> Option<Reason> {
     let Race { read, act, by, row } = races(trace, acts.collect()).find(|race| {
         let sees = |id| id > trace.took_effect_at(race.by) && trace.is_same_step(id, race.read);
         let is_unseen = trace.reads(race.read, race.row.relation) && !trace.before(race.act).any(sees);
-        is_unseen && race.by < trace.took_effect_at(race.act)
+        // A pass that works through a list acts on each row by itself.
+        let used = Vec::from_iter(trace.changed(race.act).chain(trace.journeys.sources_of(race.act)));
+        let is_for_other = !used.contains(&race.row) && used.iter().any(|own| trace.finds(race.read, *own));
+        is_unseen && race.by < trace.took_effect_at(race.act) && !is_for_other
     })?;
     say!(trace, [read, by, act] => why_outdated_read(rival(by, act), place(row.relation), step(act), who(act)))
 }
