@@ -129,7 +129,8 @@ impl<'a, 's> LostItem<'a, 's> {
 
     fn not_retried(&self, failure: Incident, is_rolled_back: bool) -> Option<Reason> {
         let (trace, id) = (self.trace, failure.event);
-        let comes_again = |own| trace.up_to(id).any(|earlier| trace.is_same_step(own, earlier));
+        let attempt = || trace.up_to(id).filter(|own| *own == id || trace.is_asked(*own));
+        let comes_again = |own| attempt().any(|earlier| trace.is_same_step(own, earlier));
         let is_repeated = trace.in_code(id, TriggerBlock::repeats) && trace.after(id).any(comes_again);
         let is_made_later = |(_, own)| {
             own > id && self.reaches(own) && !trace.is_closing(own) && trace.block_at(own) != trace.block_at(id)

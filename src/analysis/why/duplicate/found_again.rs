@@ -216,7 +216,8 @@ impl<'s> Fork<'_, 's> {
         let is_before = |id: &EventId, until: EventId| *id < until && trace.error_class(*id).is_none();
         let earlier = first.steps.iter().copied().filter(|id| is_before(id, one));
         let earlier = Vec::from_iter(earlier.flat_map(|id| trace.found(id).chain(trace.changed(id))));
-        let is_used = |id: &EventId| trace.access(*id) != Some(TableAccess::Reads) || trace.is_used(*id, other);
+        let only_looks = |own: &Statement| !own.writes() || own.ignores_conflict();
+        let is_used = |id: &EventId| !trace.statement(*id).is_some_and(only_looks) || trace.is_used(*id, other);
         let later = trace.before(other).filter(|id| is_before(id, other) && is_used(id));
         let later = later.flat_map(|id| trace.found(id).map(move |row| (id, row)));
         // Prefer a row that the first pass changes, then the item's row. Other rows, such as settings, come last.
