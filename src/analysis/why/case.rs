@@ -66,15 +66,12 @@ impl<'a, 's> Case<'a, 's> {
 
     /// True if the finding is the same when a write does not set its column or flag.
     pub fn stays_without_value(&self, write: &DecidingWrite) -> bool {
-        let schema = |row: &Entry| self.trace.program.table_schema(row.relation);
+        let place = |row: &Entry, name| self.trace.program.table_schema(row.relation)?.column(name);
         let column = match &write.written {
-            Written::Row { row, cell, .. } if let Some((name, _)) = cell => {
-                schema(row).and_then(|own| own.column(name))
-            }
-            Written::Memory { content, .. } if matches!(content, MemoryContent::Value(Value::Bool(_))) => None,
-            _ => return false,
+            Written::Row { row, cell, .. } => cell.as_ref().map(|(name, _)| place(row, name)),
+            Written::Memory { content, .. } => matches!(content, MemoryContent::Value(Value::Bool(_))).then_some(None),
         };
-        let findings = self.counterfactuals.findings_without(write.instance, write.pc, column);
+        let findings = column.and_then(|own| self.counterfactuals.findings_without(write.instance, write.pc, own));
         findings.iter().flatten().any(|other| is_same(other, self.finding))
     }
 

@@ -21,6 +21,9 @@ pub(super) type FaultSet = Vec<usize>;
 /// The findings of another run. `None`: that run reached its bound, or cannot be made.
 type RunFindings = Option<Vec<Finding>>;
 
+/// A service, the place of an instruction that it skips, and a column if it skips only that.
+type LeftOut = (u16, Pc, Option<u16>);
+
 /// The faults that give a finding.
 pub(super) struct Blame {
     /// Minimal sets of faults that give the finding, the smallest first. An empty set means that the design alone is the cause.
@@ -44,8 +47,7 @@ pub(super) struct Counterfactuals<'a> {
     trace: &'a Trace,
     struck: FaultSet,
     findings: RefCell<BTreeMap<FaultSet, RunFindings>>,
-    /// By the service, the place of the instruction and the column that were left out.
-    without: RefCell<BTreeMap<(u16, Pc, Option<u16>), RunFindings>>,
+    without: RefCell<BTreeMap<LeftOut, RunFindings>>,
     undisturbed: OnceCell<Trace>,
 }
 
