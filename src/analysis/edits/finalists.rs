@@ -29,6 +29,7 @@ const REBUILDING: [&str; 5] = [
     "send-after-commit",
 ];
 
+/// Edits that absorb or outlast a failure, and leave its cause.
 const ABSORBING: [&str; 3] = ["idempotency-key", "more-attempts", "unlimited-attempts"];
 
 /// A position in the list of offers. It takes one offer.

@@ -8,6 +8,7 @@
 //!   The run with the faults of the text must not get worse, nor keep its failure.
 //! - No offer loses or invents an item under a kind of fault where the original did neither, or leaves one stuck or wrong where it held.
 //!   Nor does it do worse than repeat something under a single fault that the original survived at that place.
+//!   "Send after commit" alone is exempt from that if the original fails without a crash.
 //!   Only a partial fix may add a duplicate under a kind of fault that the original survived. Waiting for a process that is gone for
 //!   good does not count.
 

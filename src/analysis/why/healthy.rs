@@ -161,13 +161,7 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
     }
     if let Some(message) = trace.message_at(at).or(pass.message) {
         let mut deliveries = trace.attempts(message).filter_map(|other| other.began_by);
-        let is_copy = |id| {
-            matches!(
-                trace.event(id).and_then(|own| trace.kind(own.cause?)),
-                Some(EventKind::Copied { .. })
-            )
-        };
-        let later = deliveries.find(|began| Some(*began) > pass.began_by && !is_copy(*began));
+        let later = deliveries.find(|began| Some(*began) > pass.began_by && trace.copy_behind(*began).is_none());
         let redrive = trace.ids_from(at).find(|id| trace.is_redrive(*id));
         let moved = redrive.filter(|_| trace.is_given_up(message));
         let moved = moved.and_then(|moved| say!(trace, [moved] => why_redriven(who(moved))));

@@ -76,9 +76,8 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).no_route()),
     // Different statements that each made the effect are no attempts at one work.
     (JourneyShape::Forks, |case| {
-        Fork::of(case)
-            .filter(Fork::is_of_two_steps)
-            .and(wrong_value::outdated_read(case))
+        Fork::of(case).filter(Fork::is_of_two_steps)?;
+        wrong_value::outdated_read(case)
     }),
     // Without the write or the ignored result, the second attempt would have done no harm.
     (JourneyShape::Forks, |case| Fork::of(case)?.let_through()),

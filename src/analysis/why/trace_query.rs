@@ -195,6 +195,12 @@ impl<'a> TraceQuery<'a> {
         events.map(|(id, event)| (id, &event.kind))
     }
 
+    /// The event at which the queue made the copy that a delivery hands out.
+    pub fn copy_behind(&self, delivery: EventId) -> Option<EventId> {
+        let cause = self.event(delivery)?.cause?;
+        matches!(self.kind(cause)?, EventKind::Copied { .. }).then_some(cause)
+    }
+
     pub fn is_given_up(&self, message: MessageRef) -> bool {
         let mut events = self.events_of(message);
         events.any(|(_, kind)| matches!(kind, EventKind::Exhausted { .. }))

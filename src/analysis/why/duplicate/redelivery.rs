@@ -73,8 +73,7 @@ struct EndedDelivery<'a, 's> {
 impl EndedDelivery<'_, '_> {
     fn copied(&self) -> Option<Reason> {
         let (trace, queue) = (self.trace, Relation::Queue(self.message.0));
-        let copy = trace.event(self.again)?.cause?;
-        matches!(trace.kind(copy)?, EventKind::Copied { .. }).then_some(())?;
+        let copy = trace.copy_behind(self.again)?;
         Some(say!(trace, [copy] => why_delivered_again(place(queue)))?.naming(copy))
     }
 

@@ -28,7 +28,9 @@ impl LeftRow<'_, '_> {
             return Some(found);
         }
         let end = change.and_then(|id| trace.interruption_after(id).or_else(|| trace.failure(id)));
-        if let Some(found) = end.and_then(|end| self.retried_in_vain(end).filter(|_| asking.is_empty())) {
+        if asking.is_empty()
+            && let Some(found) = end.and_then(|end| self.retried_in_vain(end))
+        {
             return Some(found);
         }
         if let Some(used) = asking.iter().find(|used| used.unmet.is_empty()) {
