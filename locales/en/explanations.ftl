@@ -441,8 +441,7 @@ survived-row-still-open = The row was still safe in { $place }, and { $who } pro
 survived-read-again = { $who } read the change again.
 # Arguments: $step, $who
 survived-tried-again = { $who } tried { $step } again.
-# Arguments: $step, $who
-survived-handled = { $who } caught the error and went on with { $step }.
+survived-handled = { $who } caught the error and went on.
 survived-not-needed = The outage of { $party } interrupted no work that had begun there.
 survived-waited = { $place } kept the messages until a receiver was back.
 # Arguments: $other, $place, $who

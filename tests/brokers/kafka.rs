@@ -67,11 +67,22 @@ fn each_failure_is_explained_by_its_rule() {
         ),
         ("kafka-killed", "duplicate", "crashed"),
         ("kafka-slow", "duplicate", "poll timeout"),
-        ("kafka-auto-commit", "duplicate", "committed automatically only every 5"),
+        ("kafka-auto-commit", "duplicate", "crashed after the call to bank, so"),
         ("R01", "lost", "had no committed offset"),
     ] {
         assert_explained(&fixture(name), kind, words);
     }
+    // The timer matters only for a message whose pass had ended before the crash.
+    let two = changed(
+        &fixture("kafka-auto-commit"),
+        "service Reader",
+        "  at 2s publish q (id = 2)\nservice Reader",
+    );
+    assert_explained(
+        &changed(&two, "call-bank.1", "call-bank.2"),
+        "duplicate",
+        "committed automatically only every 5",
+    );
     assert_explained(preset("K3"), "lost", "was committed automatically");
     assert_explained(preset("K4"), "lost", "at a position past this row");
 }

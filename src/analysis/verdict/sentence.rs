@@ -9,7 +9,7 @@ use crate::analysis::describe;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Name, Row, Value};
 use crate::model::expression::{Expr, Operator, evaluate};
-use crate::model::program::conditions::compares_time;
+use crate::model::program::conditions::{asks_for, compares_time};
 use crate::model::program::{FindingKind, Program, Promise, PromiseKind, Relation, Scenario, SentencePart, Service};
 
 /// A finding without its kind: "Order 1001 is saved and paid; nothing will ever be shipped."
@@ -306,9 +306,37 @@ impl SentenceWriter<'_> {
             }
             FindingKind::DeadLettered => texts::left_dead(self.language, about, place),
             FindingKind::Blocked => texts::left_blocked(self.language, about, place),
+            // Such a row can be finished work, whatever a poller asks for.
+            _ if matches!(held.subject.relation, Relation::Table { .. })
+                && !self.is_asked_for(&held.subject)
+                && let Some(cells) = self.forbidden_cells(&held.subject) =>
+            {
+                texts::left_state(
+                    self.language,
+                    &subject_name(&held.subject, self.program, self.language),
+                    &cells,
+                    place,
+                )
+            }
             _ if self.may_become_due(held) => texts::left_idle(self.language, about, place),
             _ => texts::left_stuck(self.language, about, place),
         }
+    }
+
+    /// False for a row with a state such as 'done', which the promise reads and no statement asks for.
+    fn is_asked_for(&self, subject: &Subject) -> bool {
+        let Some((PromiseKind::No(set), row)) = self.promise.zip(subject.row.as_ref()) else {
+            return true;
+        };
+        let mut states = row
+            .fields()
+            .filter(|(name, value)| set.reads(name) && matches!(value, Value::Text(_)));
+        states.all(|(_, state)| {
+            let requests = self.program.services.iter().flat_map(Service::requests);
+            requests
+                .filter_map(|(.., request)| request.sql())
+                .any(|(_, own)| asks_for(own, subject.relation, state))
+        })
     }
 
     /// True if a statement compares the rows of this table with the clock, so that it may take the row after the end of the run.

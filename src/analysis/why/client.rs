@@ -5,8 +5,8 @@ use super::incident::Incident;
 use super::reason::Reason;
 use super::trace_query::{MessageRef, TraceQuery};
 use crate::base::fact::EventId;
-use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::{ClientChange, EventKind, RecordChange};
+use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::program::settings::ClientSettings;
 use crate::model::program::{Party, Relation};
 
@@ -69,7 +69,7 @@ impl TraceQuery<'_> {
         let (began, broker) = (pass.began_by?, self.program.queues[usize::from(queue)].broker);
         let every = self.client(began, broker)?.auto_commit?;
         let end = self.process_end(pass.instance, began, again)?;
-        let is_it = self.is_partitioned(queue) && !pass.has_step(|id| self.is_ack(id));
+        let is_it = self.is_partitioned(queue) && pass.end == PassOutcome::Done && !pass.has_step(|id| self.is_ack(id));
         say!(self, [end] => why_before_auto_commit(clause(self.incident(end)), duration(every))).filter(|_| is_it)
     }
 }

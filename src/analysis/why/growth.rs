@@ -7,7 +7,7 @@ use super::reason::Reason;
 use super::wrong_value::repeated_inserts;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::Change;
-use crate::model::program::{PromiseKind, Relation, Request};
+use crate::model::program::{PromiseKind, Relation};
 use crate::model::sql::Statement;
 
 /// Explains growth by duplicates, if the number of entries is within the limit without them.
@@ -42,11 +42,9 @@ pub(super) fn not_deleted(case: &Case<'_, '_>) -> Option<Reason> {
     let inserts = trace.written(relation).filter(|fact| fact.change == Change::Insert);
     let insert = inserts.last().and_then(|fact| trace.writer(relation, fact));
     let is_delete = |statement: &Statement| matches!(statement, Statement::Delete(delete) if delete.table == table);
-    let mut requests = trace.program.services.iter().flat_map(|service| service.requests());
-    let is_deleted = requests.any(|(.., request)| {
-        matches!(request, Request::Sql { database: other, statement, .. } if *other == database && statement.steps().into_iter().any(is_delete))
-    });
-    if !is_deleted {
+    let requests = trace.program.services.iter().flat_map(|service| service.requests());
+    let mut statements = requests.filter_map(|(.., request)| request.sql());
+    if !statements.any(|(own, statement)| own == database && statement.steps().into_iter().any(is_delete)) {
         // With a `where`, the promise does not ask for a clean-up.
         let is_whole = matches!(case.promise, Some(PromiseKind::AtMost(_, set)) if set.filter.is_none());
         return say!(trace, insert => why_never_deleted(place(relation))).filter(|_| is_whole);

@@ -12,7 +12,7 @@ use crate::base::fact::{Change, EventId};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
-use crate::engine::simulation::{BranchRead, Lookup, Pass, PassOutcome};
+use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::program::{FaultKind, Party, Relation};
 use std::cmp::Reverse;
 
@@ -237,13 +237,11 @@ fn rolled_back(trace: &TraceQuery<'_>, pass: &Pass, end: Incident) -> Option<Rea
 /// An `on` line caught the error.
 fn handled(trace: &TraceQuery<'_>, failure: Incident) -> Option<Reason> {
     let pass = trace.pass_at(trace.failure(failure.event)?.event)?;
-    let is_error = |read: &BranchRead| matches!(read, BranchRead::Result(Lookup { event: Some(event), .. }) if trace.failure(*event).is_some());
-    let mut later = trace
-        .branches(pass)
-        .filter(|branch| branch.execution.events > failure.event);
-    let caught = later.find(|branch| branch.reads.iter().any(is_error))?;
-    let next = pass.first_step(|id| *id >= caught.execution.events && !trace.is_same_step(*id, failure.event))?;
-    say!(trace, [next] => survived_handled(noun(next), who(next))).filter(|_| pass.end == PassOutcome::Done)
+    let next = trace
+        .after(failure.event)
+        .find(|id| !trace.is_same_step(*id, failure.event))?;
+    let is_caught = pass.has_step(|id| trace.is_same_step(id, failure.event) && trace.is_asked(id));
+    say!(trace, [next] => survived_handled(who(next))).filter(|_| is_caught && pass.end == PassOutcome::Done)
 }
 
 /// Another process waited for the lock of a paused one.

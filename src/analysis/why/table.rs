@@ -98,6 +98,8 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Rests, leftover::row),
     (JourneyShape::Rests, |case| LostItem::of(case).read_too_early()),
     (JourneyShape::Rests, wrong_value::overwritten),
+    // The row waits for a change that was lost on its way.
+    (JourneyShape::Rests, |case| LostItem::of(case).attempt_failed()),
     // Ordered by how far the cause got: committed late, rolled back, attempted, never written.
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.committed_late()),
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.rolled_back()),

@@ -291,7 +291,11 @@ impl<'a> TraceQuery<'a> {
     /// The block that a pass executes. `None` for a pass without a step.
     pub fn block(&self, pass: &Pass) -> Option<TriggerBlock> {
         let step = pass.steps.iter().find_map(|id| self.history.step(*id))?;
-        TriggerBlock::at(self.program, self.program.process(pass.instance)?.0, step.pc)
+        self.block_of(pass.instance, step.pc)
+    }
+
+    pub fn block_of(&self, instance: InstanceId, pc: Pc) -> Option<TriggerBlock> {
+        TriggerBlock::at(self.program, self.program.process(instance)?.0, pc)
     }
 
     pub fn block_at(&self, id: EventId) -> Option<TriggerBlock> {

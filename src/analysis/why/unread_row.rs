@@ -30,13 +30,15 @@ impl<'a> TraceQuery<'a> {
             is_on_table
                 && matches!(request, Request::Sql { statement, .. } if !is_by_key(self.program, row.relation, statement))
         };
-        let (pc, step, _) = block.steps(self.program).find(|(.., request)| is_asking(request))?;
+        let mut asking = block.steps(self.program).filter(|(.., request)| is_asking(request));
+        let (pc, step, branch) =
+            asking.find_map(|(pc, step, _)| Some((pc, step, self.last_branch_without(block, pc)?)))?;
         let last = self.left(row)?;
-        let branch = self.last_branch_without(block, pc)?;
         let (instance, at) = (branch.execution.instance, branch.execution.at);
         let mut uses = self.statements_on(row);
         uses.retain(|used| used.step == step && self.is_same_service(used.instance, instance));
-        let is_last = uses.iter().all(|used| used.at <= at && used.unmet.is_empty());
+        let is_named = block.steps(self.program).all(|(at, name, _)| at >= pc || name != step);
+        let is_last = is_named && uses.iter().all(|used| used.at <= at && used.unmet.is_empty());
         (is_last && self.commits(row).last().is_none_or(|_| last.stamp.at <= at)).then_some(())?;
         self.never_again(branch, pc)
     }
@@ -158,7 +160,7 @@ impl<'a> TraceQuery<'a> {
 
     pub fn no_longer_found(&self, write: &DecidingWrite, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let reason = say!(self, write.event => why_no_longer_found(row(row), who(used.instance), write(write)));
-        reason.filter(|_| used.unmet_columns().count() == 1)
+        reason.filter(|_| used.unmet_columns().min() == used.unmet_columns().max())
     }
 
     pub fn condition_misses(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
@@ -193,11 +195,7 @@ impl<'a> TraceQuery<'a> {
     }
 
     pub fn block_of_use(&self, used: &UsedStatement<'_>) -> Option<TriggerBlock> {
-        TriggerBlock::at(
-            self.program,
-            self.program.process(used.instance)?.0,
-            self.lookup_of(used)?.pc,
-        )
+        self.block_of(used.instance, self.lookup_of(used)?.pc)
     }
 
     fn lookup_of(&self, used: &UsedStatement<'_>) -> Option<Lookup> {

@@ -159,8 +159,9 @@ pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
             if trace.left(write.row).is_some_and(|last| has(last, found)) && !has(write.fact, promised))
     };
     let mut crossed = pairs(case).into_iter().filter(|(first, second)| {
-        // Changes by different code are no items of one sequence.
+        // Changes by different code, and two polls for one row, are no items of one sequence.
         let are_items = sent(second).is_some() || trace.block_at(first.step) == trace.block_at(second.step);
+        let are_items = are_items && !(trace.is_poll(second.step) && sent(first) == sent(second));
         first.row == second.row && are_items && is_last(second) && is_older(second, first) && !is_wrong(first)
     });
     crossed.find_map(|(first, second)| out_of_order(trace, second.step, first.step))

@@ -31,6 +31,18 @@ pub struct StepId {
 }
 
 impl Program {
+    /// The columns of a table whose names a service reads as a field, as in `order.status`.
+    pub(crate) fn columns_read_as_fields(&self, table: Relation) -> impl Iterator<Item = u16> {
+        let names = self
+            .table_schema(table)
+            .into_iter()
+            .flat_map(|schema| schema.names.iter());
+        let read = (0..)
+            .zip(names)
+            .filter(|(_, name)| self.services.iter().any(|service| service.reads_field(name)));
+        read.map(|(column, _)| column)
+    }
+
     // --- Processes
 
     /// Every service, by its number, with its processes.

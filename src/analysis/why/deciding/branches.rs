@@ -26,8 +26,7 @@ impl<'a> TraceQuery<'a> {
     }
 
     pub fn block_of_branch(&self, branch: &Branch) -> Option<TriggerBlock> {
-        let service = self.program.process(branch.execution.instance)?.0;
-        TriggerBlock::at(self.program, service, branch.execution.pc)
+        self.block_of(branch.execution.instance, branch.execution.pc)
     }
 
     /// The columns of a row that the condition of a branch compares.

@@ -37,6 +37,8 @@ impl<'s> Fork<'_, 's> {
         }
         let interruption = trace.interruption(one);
         let failure = trace.failures(first).find(|own| own.event >= one);
+        let of_item = trace.failures(first).find(|own| trace.other_item(own.event).is_none());
+        let failure = failure.map(|later| trace.other_item(later.event).and(of_item).unwrap_or(later));
         // A `fail` or another failure in the handler of the first one is only its consequence.
         let fault = |own: Incident| trace.fault_behind(own.event);
         let follows = |end: Incident, own: Incident| end.event > own.event && [None, fault(own)].contains(&fault(end));

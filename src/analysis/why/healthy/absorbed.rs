@@ -151,7 +151,8 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
     let goes_on_working = goes_on_working(trace, id);
     match access {
         TableAccess::Inserts if is_refused_copy(trace, id) && !goes_on_working => {
-            failing_for_good(trace, id).or_else(|| say!(trace, [id] => survived_copy_refused(place(table))))
+            let is_copy = is_compared || trace.is_asked(id) || trace.handed_by(id).is_some();
+            failing_for_good(trace, id).or(say!(trace, [id] => survived_copy_refused(place(table))).filter(|_| is_copy))
         }
         // The handler found the record of an earlier attempt and did nothing else.
         TableAccess::Reads if !is_empty && trace.interruption(id).is_none() && is_record(trace, id, row?) => {

@@ -50,10 +50,11 @@ fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
 
 pub(in super::super) fn fails(trace: &TraceQuery<'_>, step: EventId) -> Option<Reason> {
     let incident = trace.failure(step).or_else(|| trace.interruption(step))?;
+    let is_over = !trace.trace.last.is_endless();
     let reason = match trace.times_failed(incident.event) {
         Some(0 | 1) => trace.state(Some(incident)),
-        Some(times) => say!(trace, [incident.event] => why_fails_often(clause(incident), plain(times))),
-        None => say!(trace, [incident.event] => why_keeps_failing(clause(incident))),
+        Some(times) if is_over => say!(trace, [incident.event] => why_fails_often(clause(incident), plain(times))),
+        _ => say!(trace, [incident.event] => why_keeps_failing(clause(incident))),
     };
     Some(reason?.showing(Sign::Fails))
 }

@@ -109,6 +109,7 @@ impl<'s> LeftRow<'_, 's> {
         let Some(asking) = statements.find(|used| used.unmet.is_empty()) else {
             return match pass.end {
                 PassOutcome::Running(step) if whole.is_some() => waits(trace, pass, step),
+                _ if is_cut_off(trace, trace.pass_at(trace.last_change(self.row)?)?) => obstacle(trace, pass),
                 _ => None,
             };
         };

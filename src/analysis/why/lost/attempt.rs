@@ -241,10 +241,7 @@ impl LostItem<'_, '_> {
             // A follower stores its position for several changes at once.
             let position = trace.block(pass)?.position_table(trace.program)?;
             let mut later = trace.since(from).map(|(id, _)| id).filter(is_early);
-            later.find(|id| {
-                trace.who(*id) == Some(pass.instance)
-                    && trace.touches(*id).is_some_and(|(touched, _)| touched == position)
-            })
+            later.find(|id| trace.who(*id) == Some(pass.instance) && trace.written_by(*id).contains(&position))
         })
     }
 }

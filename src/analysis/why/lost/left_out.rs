@@ -111,15 +111,9 @@ impl<'s> LostItem<'_, 's> {
     fn passed_over(&self, row: Entry) -> Option<Reason> {
         let trace = self.trace;
         let (pass, look) = self.journey.steps_backwards().find(|(_, id)| trace.finds(*id, row))?;
-        let failure = || {
-            trace
-                .failures(pass)
-                .rfind(|failure| self.journey.is_about(failure.event))
-        };
-        let reason = self
-            .attempt_failed()
-            .or_else(|| trace.state(trace.interruption(look).or_else(failure)));
-        reason
+        let failure = trace.failures(pass).rfind(|own| self.journey.is_about(own.event));
+        self.attempt_failed()
+            .or_else(|| trace.state(trace.interruption(look).or(failure)))
             .or_else(|| trace.left_loop(look, row))
             .or_else(|| Some(self.left_out_in(pass)?.reason))
     }

@@ -105,7 +105,11 @@ pub(in super::super) fn outdated_read(case: &Case<'_, '_>) -> Option<Reason> {
         // A pass that works through a list acts on each row by itself.
         let used = Vec::from_iter(trace.changed(race.act).chain(trace.journeys.sources_of(race.act)));
         let is_for_other = !used.contains(&race.row) && used.iter().any(|own| trace.finds(race.read, *own));
-        is_unseen && race.by < trace.took_effect_at(race.act) && !is_for_other
+        let mut asked = trace.columns_of_condition(race.read, race.row);
+        asked.extend(trace.program.columns_read_as_fields(race.row.relation));
+        let mut writes = trace.writes_of(race.row, &asked, EventId::MAX);
+        let decides = !trace.finds(race.read, race.row) || writes.any(|own| own.after == race.by);
+        is_unseen && decides && race.by < trace.took_effect_at(race.act) && !is_for_other
     })?;
     say!(trace, [read, by, act] => why_outdated_read(rival(by, act), place(row.relation), step(act), who(act)))
 }
