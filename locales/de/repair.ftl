@@ -30,6 +30,7 @@ repair-rule = { $rule ->
     [one-handler] nur ein Handler
     [resend-failed] gescheiterte Einträge erneut senden
     [check-claim] Reservierung prüfen
+    [add-ack] Bestätigung ergänzen
     [recheck] Zeile erneut prüfen
     [reclaim] verwaiste Jobs freigeben
     [acknowledge-each] jede Nachricht einzeln bestätigen
@@ -74,6 +75,7 @@ edit-clause = { $edit ->
     [one-handler] der Consumer schließt eine Nachricht ab, bevor er die nächste beginnt
     [resend-failed] die gescheiterten Einträge der Anfrage werden erneut gesendet, bis keiner übrig ist
     [check-claim] das Update nimmt die Zeile nur, wenn sie noch offen ist, und nur dann folgt die Arbeit
+    [add-ack] der Consumer bestätigt die Nachricht nach seiner Arbeit
     [recheck] der Schreibzugriff wiederholt die Bedingung des Selects und überspringt so eine Zeile, die sie nicht mehr erfüllt
     [reclaim] die Reservierung speichert ihren Zeitpunkt, und ein Sweeper gibt zu alte Reservierungen frei
     [acknowledge-each] jede Nachricht des Batches wird nach ihrer eigenen Arbeit bestätigt
@@ -124,6 +126,7 @@ edit-cost = { $edit ->
 }
 
 offer-repair = Abhilfe
+offer-not-counted = nicht gezählt
 offer-step = Teillösung
 offer-choice = Abwägung
 offer-sibling = Anderer Entwurf
@@ -184,6 +187,7 @@ offer-cured-but = { $gone ->
    *[other] Jetzt sammelt sich nichts mehr an
 }, aber { $failure }.
 offer-own-run-fails = Mit den Störungen und Versprechen des ursprünglichen Texts endet es mit „{ $verdict }“.
+offer-lasting-fault = Treffen die Störungen des Texts jeden Versuch, geht ein Eintrag verloren. Im Original geht dann keiner verloren.
 offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
 offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
 offer-no-second-item = Nur mit den Vorgängen dieses Textes geprüft. Ergänze einen weiteren, um zu sehen, ob sie sich stören.

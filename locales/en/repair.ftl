@@ -31,6 +31,7 @@ repair-rule = { $rule ->
     [one-handler] one handler
     [resend-failed] send failed entries again
     [check-claim] check the claim
+    [add-ack] add the acknowledgement
     [recheck] check the row again
     [reclaim] take back stale claims
     [acknowledge-each] acknowledge each message
@@ -76,6 +77,7 @@ edit-clause = { $edit ->
     [one-handler] the consumer finishes a message before it begins the next one
     [resend-failed] the failed entries of the request are sent again until none is left
     [check-claim] the update takes the row only if it is still open, and the work follows only if it did
+    [add-ack] the consumer acknowledges the message after its work
     [recheck] the write repeats the condition of the select, so it skips a row that no longer meets it
     [reclaim] a claim stores its time, and a sweeper releases a claim that is too old
     [acknowledge-each] each message of the batch is acknowledged after its own work
@@ -126,6 +128,7 @@ edit-cost = { $edit ->
 }
 
 offer-repair = Repair
+offer-not-counted = not counted
 offer-step = Partial fix
 offer-choice = Choice
 offer-sibling = Other design
@@ -205,6 +208,7 @@ offer-cured-but = { $gone ->
    *[other] Nothing piles up now
 }, but { $failure }.
 offer-own-run-fails = With the faults and promises of the original text it ends as “{ $verdict }”.
+offer-lasting-fault = If the faults of the text strike at every attempt, an item is lost. The original loses none then.
 offer-other-timing = With other timing it can end as “{ $verdict }”.
 offer-second-item = With a second item it can end as “{ $verdict }”.
 offer-no-second-item = Checked only with the items of this text; add another one to see whether they get in each other’s way.

@@ -19,6 +19,7 @@ mod design_check;
 mod doubt;
 mod event_limit;
 mod kinds;
+mod sample;
 mod spellings;
 mod timing;
 

@@ -110,6 +110,8 @@ limits! {
     REPAIR_EXPLORATION_WORK: u64 = 6_000_000;
     /// Events of a run of an edited text, without a crash.
     REPAIR_EVENTS: u32 = 2_000;
+    /// Crash points of a design for which the search for repairs tries every place. Past it: a sample of the rounds of each step.
+    SAMPLED_POINTS: usize = 60;
     /// Events of all its crashes. Past it: the edit is not offered.
     REPAIR_SWEEP_EVENTS: usize = 200_000;
     /// Work of its whole check. Past it: the edit is not offered.

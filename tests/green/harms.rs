@@ -21,6 +21,15 @@ fn a_change_that_does_harm_is_not_offered() {
         // A write would still run and never change a row, or a state would never be committed.
         ("ledger-with-first-row", "unique-index"),
         ("running-state-around-work", "inbox"),
+        // Two transactions could deadlock.
+        ("lock-in-opposite-order", "lock-rows"),
+        // The race would stay, and only the broker would hide it.
+        ("two-relays-without-lock", "deduplication"),
+        // The call would be lost without a crash.
+        ("late-failure-overwrites", "number"),
+        ("key-stored-after-charge", "send-after-commit"),
+        ("batch-of-pushes", "perhaps-never"),
+        ("last-member-calls-hook", "perhaps-never"),
         // The failure returns when the fault lasts longer.
         ("webhooks-reordered", "outbox"),
         ("mark-with-subselect", "mark-after-sending"),

@@ -7,6 +7,7 @@ mod endless;
 mod harms;
 mod mutations;
 mod offers;
+mod patches;
 mod properties;
 mod retold;
 mod runs;

@@ -14,6 +14,64 @@ fn text(name: &str) -> String {
 fn a_run_is_told_as_it_happened() {
     let cases = [
         (
+            "../public-reports/339",
+            "Api read the table “users” before",
+            "No known cause",
+        ),
+        (
+            "late-failure-overwrites",
+            "Worker#1 was paused for 70 s",
+            "earlier item",
+        ),
+        (
+            "rival-changes-other-column",
+            "was delayed by 100 ms",
+            "went on with step “save”",
+        ),
+        (
+            "one-of-two-sinks-down",
+            "the call to elastic (no connection), so it",
+            "elastic for mailbox 2",
+        ),
+        (
+            "attempts-never-counted",
+            "(refused), again and again",
+            "no service looks",
+        ),
+        (
+            "two-selects-of-one-name",
+            "waits behind event 1",
+            "leaves out the select",
+        ),
+        (
+            "next-row-after-error",
+            "failed at the insert into messages",
+            "went on with the update",
+        ),
+        ("finished-then-promoted", "Partial fix: lock rows", "stale claims"),
+        ("retry-around-commit", "at every attempt, an item is lost", "Repair: "),
+        (
+            "crash-before-auto-commit",
+            "why: Consumer crashed after the update",
+            "only every",
+        ),
+        (
+            "processing-row-stops-worker",
+            "'processing' in the table “jobs” for job 1, and nothing undid that",
+            "No known cause",
+        ),
+        (
+            "cancel-misses-running-row",
+            "run 1 has status = 'done'",
+            "nothing will process it",
+        ),
+        (
+            "status-event-not-awaited",
+            "before the broker had confirmed",
+            "Without that",
+        ),
+        ("../public-reports/368", "Admin set next_run = null", "No known cause"),
+        (
             "../public-reports/341",
             "Worker found a row in the table “jobs”",
             "nothing tried again",
@@ -442,4 +500,11 @@ fn a_receiver_without_an_acknowledgement_is_not_called_slow() {
         said.contains("stays unacknowledged") && !said.contains("comes too late"),
         "{said}"
     );
+}
+
+#[test]
+fn a_second_input_is_no_copy() {
+    let undisturbed = replaced(&text("lock-in-opposite-order"), "delay Api.commit.2 by 2s", "");
+    let (_, out) = command(&["run"], &undisturbed);
+    assert!(out.contains("Nothing failed in this run"), "{out}");
 }

@@ -55,6 +55,8 @@ pub(super) struct Candidate {
     /// The end of the run without faults.
     end: World,
     writes: harm::Writes,
+    /// The outside parties that carry out a call under the faults of the text.
+    called: Vec<u16>,
     /// For each fault of the text, the block in which it strikes.
     struck_blocks: Vec<Option<StruckBlock>>,
     /// The outside parties that are now called within a transaction, and were not in the original.
@@ -67,6 +69,8 @@ pub(super) struct Candidate {
 pub(super) struct Swept {
     pub candidate: Candidate,
     pub count: PointCount,
+    /// Only a sample of the crash points was tried.
+    pub is_estimate: bool,
     /// The verdict with the faults that a sweep keeps, and no crash.
     pub without_crash: Verdict,
     /// The verdict of each crash point that does not hold.
@@ -143,6 +147,9 @@ impl Candidate {
     /// drops changes that the original kept: then it might hold for that reason, and not for the one that its offer gives.
     /// Also if it does `harm`.
     pub fn of(proposal: Proposal, original: &Candidate) -> Option<Candidate> {
+        if harm::misplaces_statement(&original.proposal.text, &proposal.text) {
+            return None;
+        }
         let scenario =
             read(&proposal.text).filter(|changed| changed.notes.len() <= original.run.scenario.notes.len())?;
         let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
@@ -154,7 +161,6 @@ impl Candidate {
         );
         if trace.ended == Ended::Bound
             || is_complete && harm::adds_copies((&original.run.scenario.program, &original.end), &trace)
-            || harm::misplaces_statement(&original.proposal.text, &proposal.text)
             || harm::merges_actions(&original.run.scenario.program, &scenario.program)
             || harm::swaps_calls((&original.run.scenario.program, &original.end), &trace)
             || original.undisturbed.is_healthy() && changes_outcome()
@@ -169,11 +175,12 @@ impl Candidate {
             return None;
         }
         let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace);
-        if is_diverted(&original.struck_blocks, &candidate.struck_blocks) {
+        if is_diverted(&original.struck_blocks, &candidate.struck_blocks) || candidate.drops_calls_of(original) {
             return None;
         }
         let (before, now) = (&original.side_effects, &candidate.side_effects);
         if now.misuses_transaction && !before.misuses_transaction
+            || now.can_deadlock() && !before.can_deadlock()
             || harm::disables_write(&original.writes, &candidate.writes)
         {
             return None;
@@ -210,6 +217,7 @@ impl Candidate {
             end: undisturbed.last.clone(),
             struck_blocks: disturbed.as_ref().map_or_else(Vec::new, struck_blocks),
             writes: harm::writes_of(undisturbed),
+            called: disturbed.as_ref().map_or_else(Vec::new, harm::called_parties),
             parties_in_transaction: BTreeSet::new(),
             slow_lock: None,
             evidence: evidence.collect(),
@@ -219,6 +227,19 @@ impl Candidate {
         }
     }
 
+    /// True if a party gets no call any more under the faults of the text, although its calls were wanted. A crash can have moved.
+    fn drops_calls_of(&self, original: &Candidate) -> bool {
+        let are_wanted = matches!(
+            original.run.assessment.verdict.kind(),
+            Some(FindingKind::Duplicate | FindingKind::WrongValue | FindingKind::OutOfOrder)
+        );
+        are_wanted && !original.has_fault(FaultKind::Crash) && !is_included(&original.called, &self.called)
+    }
+
+    pub fn has_fault(&self, kind: FaultKind) -> bool {
+        self.run.scenario.faults.iter().any(|line| line.fault.kind() == kind)
+    }
+
     /// True if it holds locks during a call or other slow work, where the original did not.
     pub fn holds_locks_longer(&self) -> bool {
         !self.parties_in_transaction.is_empty() || self.slow_lock.is_some()
@@ -226,25 +247,35 @@ impl Candidate {
 
     /// A check of every crash point, not yet begun.
     pub fn check(&self) -> DesignCheck {
-        DesignCheck::with_options(
-            &self.run.scenario,
-            CheckOptions::with_own_run(&faults(&self.run.scenario)),
-            LIMITS,
-        )
+        DesignCheck::with_options(&self.run.scenario, self.options(), LIMITS).with_sampled_variants()
     }
 
-    /// `None` unless the check has tried every crash point.
+    /// The same for a sample of them, if the run is long.
+    pub fn estimate(&self) -> DesignCheck {
+        let options = CheckOptions {
+            samples: true,
+            ..self.options()
+        };
+        DesignCheck::with_options(&self.run.scenario, options, LIMITS)
+    }
+
+    fn options(&self) -> CheckOptions {
+        CheckOptions::with_own_run(&faults(&self.run.scenario))
+    }
+
+    /// `None` unless the check has tried every crash point, or a run without an end has broken a promise. That has no crash points.
     pub fn swept(self, check: &DesignCheck) -> Option<Swept> {
-        let sweep = check.sweep()?;
+        let sweep = check.decided_sweep()?;
         let verdicts = sweep.points.iter().filter_map(|swept| swept.verdict);
         let weak = sweep
             .points
             .iter()
-            .filter(|swept| swept.verdict != Some(Verdict::Healthy));
+            .filter(|swept| swept.verdict.is_some_and(|own| !own.is_healthy()));
         let findings = sweep.points.iter().filter_map(|swept| swept.worst.as_deref());
         let findings = findings.chain(&self.run.assessment.findings);
         Some(Swept {
-            count: check.count()?,
+            count: check.count().unwrap_or_default(),
+            is_estimate: !sweep.estimated.is_empty(),
             without_crash: sweep.without,
             weak_services: weak.map(|swept| swept.point.step.service.clone()).inserted(),
             failing: verdicts.filter(|verdict| !verdict.is_healthy()).collect(),
@@ -296,6 +327,20 @@ impl Swept {
         proposal.setting.is_some() || proposal.edits.first().is_some_and(|first| !is_cure(first))
     }
 
+    /// True if another design has only a part of these edits, and fails no more often in any way.
+    pub fn adds_nothing_to(&self, part: &Swept) -> bool {
+        let [own, others] = [self, part].map(|design| &design.proposal().edits);
+        others.len() < own.len()
+            && part.proposal().setting.is_none()
+            && is_included(others, own)
+            && part.without_crash >= self.without_crash
+            && part.candidate.run.assessment.verdict >= self.candidate.run.assessment.verdict
+            && is_included(&part.failing, &self.failing)
+            && part.broken.is_subset(&self.broken)
+            && part.verdicts().is_subset(&self.verdicts())
+            && part.weak_services.is_subset(&self.weak_services)
+    }
+
     pub fn holds(&self) -> bool {
         self.worst().is_healthy()
     }
@@ -310,11 +355,13 @@ impl Swept {
 
     /// True if a promise breaks without a crash: under the other faults of the text, or without any fault.
     pub fn fails_without_crash(&self) -> bool {
-        let has_crash = self
-            .scenario()
-            .faults
-            .iter()
-            .any(|line| line.fault.kind() == FaultKind::Crash);
+        let has_crash = self.candidate.has_fault(FaultKind::Crash);
         self.without_crash.kind().is_some() || !has_crash && self.candidate.run.assessment.verdict.kind().is_some()
     }
+}
+
+/// True if `whole` has each item at least as often as `part`.
+fn is_included<T: PartialEq>(part: &[T], whole: &[T]) -> bool {
+    let count = |items: &[T], item| items.iter().filter(|own| *own == item).count();
+    part.iter().all(|item| count(part, item) <= count(whole, item))
 }

@@ -6,6 +6,7 @@ use super::settings;
 use super::table::{ALL_EDITS, Edit, EditRole, Editable, exactly_once_at};
 use crate::model::program::FindingKind;
 use std::collections::BTreeSet;
+use std::rc::Rc;
 
 /// Limit of texts that are proposed.
 const TEXTS_MAX: usize = 500;
@@ -17,7 +18,8 @@ const EDITS_MAX: usize = 4;
 const SETTING_SIZE: usize = 1_000;
 
 /// Edits that move the same statement or commit. One would undo the other, and the sentence of the offer would be false.
-const OPPOSITES: [&[&str]; 3] = [
+const OPPOSITES: [&[&str]; 4] = [
+    &["lock-rows", "send-after-commit"],
     &["one-transaction", "send-after-commit"],
     &["mark-after-sending", "mark-before-sending", "send-after-commit"],
     &["acknowledge-last", "acknowledge-first"],
@@ -70,7 +72,7 @@ impl Exploration {
 
     /// Adds the proposals of the edits that cure these kinds of failure. On the original, edits for all kinds are tried.
     pub fn extend(&mut self, original: &Swept, design: &Swept, kinds: &[FindingKind]) {
-        if design.is_no_known_cure(original) {
+        if self.is_full() || design.is_no_known_cure(original) {
             return;
         }
         let (proposal, original) = (design.proposal(), &original.proposal().text);
@@ -93,6 +95,22 @@ impl Exploration {
                     self.open.push(proposal.edited(original, index, text));
                 }
             }
+        }
+    }
+}
+
+/// True if further edits of this design are worth trying. A first edit may only prepare the next one, which a renewal never does. Of
+/// two or more, each must be of use, and they must have begun with the worst failure: the other orders give the same texts.
+pub(super) fn is_promising(design: &Swept, original: &Swept, tried: &[Rc<Swept>]) -> bool {
+    let worst = original.worst();
+    let count = |own: &Swept| own.failing.iter().filter(|verdict| **verdict == worst).count();
+    let keeps_worst =
+        worst.kind() != Some(FindingKind::Duplicate) && count(design) == count(original) && design.worst() == worst;
+    match design.proposal().edits[..] {
+        [] => true,
+        [edit] => ALL_EDITS[edit].name != "renew-lease" || !design.adds_nothing_to(original),
+        _ => {
+            !keeps_worst && !design.adds_nothing_to(original) && !tried.iter().any(|part| design.adds_nothing_to(part))
         }
     }
 }

@@ -30,7 +30,12 @@ const REBUILDING: [&str; 5] = [
 ];
 
 /// Edits that absorb or outlast a failure, and leave its cause.
-const ABSORBING: [&str; 3] = ["idempotency-key", "more-attempts", "unlimited-attempts"];
+const ABSORBING: [&str; 4] = [
+    "idempotency-key",
+    "deduplication",
+    "more-attempts",
+    "unlimited-attempts",
+];
 
 /// A position in the list of offers. It takes one offer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,6 +49,17 @@ pub(super) enum OfferSlot {
     PartialFix,
     Choice(Weaker),
     Sibling,
+}
+
+impl OfferSlot {
+    /// True if the crash points of a design qualify it for this slot.
+    pub fn takes(self, original: &Swept, design: &Swept) -> bool {
+        match self {
+            OfferSlot::PartialFix => is_progress(original, design),
+            OfferSlot::Choice(weaker) => is_choice(design, weaker),
+            _ => design.holds(),
+        }
+    }
 }
 
 pub(super) enum Finalist {
@@ -131,7 +147,7 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
         original.candidate.run.assessment.verdict.kind(),
         Some(Lost | Stuck | Blocked)
     );
-    let may_lose = !original.fails_without_crash() || !is_lost && !has_fault(original, FaultKind::Refuse);
+    let may_lose = !original.fails_without_crash() || !is_lost && !original.candidate.has_fault(FaultKind::Refuse);
     for weaker in [Weaker::AtLeastOne]
         .into_iter()
         .chain(may_lose.then_some(Weaker::AtMostOne))
@@ -172,11 +188,6 @@ pub(super) fn only_hides(original: &Swept, proposal: &Proposal, tried: &[Rc<Swep
     original.candidate.undisturbed.kind().is_some() && absorbs(proposal) && !tried.iter().any(is_cure)
 }
 
-fn has_fault(original: &Swept, kind: FaultKind) -> bool {
-    let mut faults = original.scenario().faults.iter();
-    faults.any(|line| line.fault.kind() == kind)
-}
-
 fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[&str]>) -> Vec<&'t Rc<Swept>> {
     let is_step = |design: &&Rc<Swept>| match (design.proposal(), repair) {
         (proposal, Some(repair)) => {
@@ -187,7 +198,7 @@ fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[
         (proposal, None) if proposal.has(EditRole::Receiver) => design.holds(),
         // A caller that got no reply must ask again, so only a key helps. A design that holds with it has another slot.
         (proposal, None) if proposal.names() == ["idempotency-key"] => {
-            has_fault(original, FaultKind::LoseReply) && !design.holds()
+            original.candidate.has_fault(FaultKind::LoseReply) && !design.holds()
         }
         // Three changes are too many for a part of a cure, and a higher limit must save at least one crash point.
         (proposal, None) if proposal.names().len() > 2 || proposal.is_limit() && design.count.holding == 0 => false,
@@ -226,6 +237,11 @@ fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[
 /// True if the design works without faults, and fails only in the way that the weaker promise accepts at an outside party. As it is,
 /// it may also send twice to a queue whose receiver is not part of the text.
 fn is_choice(design: &Swept, weaker: Weaker) -> bool {
+    let is_wider = design
+        .proposal()
+        .names()
+        .iter()
+        .any(|own| ["one-transaction", "outbox"].contains(own));
     let may_repeat = weaker == Weaker::AtLeastOne && design.proposal().edits.is_empty();
     let is_elsewhere = |promise: &usize| {
         exactly_once_at(design.scenario(), *promise).is_some()
@@ -233,7 +249,9 @@ fn is_choice(design: &Swept, weaker: Weaker) -> bool {
     };
     // An edit that accepts losses has no place in a choice that promises none.
     (weaker == Weaker::AtMostOne || !design.proposal().has(EditRole::AtMostOnce))
-        && design.candidate.undisturbed.is_healthy()
+        // A new transaction hides rows from rivals, and "at most one" would accept the work that they then miss.
+&& (weaker == Weaker::AtLeastOne || !design.fails_without_crash() && !is_wider)
+&& design.candidate.undisturbed.is_healthy()
         && design.verdicts().into_iter().eq([Verdict::Broken(weaker.accepts())])
         && !design.broken.is_empty()
         && design.broken.iter().all(is_elsewhere)

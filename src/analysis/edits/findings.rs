@@ -1,25 +1,24 @@
 //! The results of a search so far: the designs that were tried, and the offers among them.
 
 use super::candidate::{Candidate, Swept};
-use super::exploration::Exploration;
+use super::exploration::{Exploration, is_promising};
 use super::finalists::{self, Finalist, OfferSlot};
+use super::judgement::Baseline;
 use super::offer::{Caveat, Offer, OfferKind};
 use super::table::inbox::{is_message_id, stored_field};
 use super::table::{ALL_EDITS, EditRole, REPEATING, Weaker, takes_no_key};
 use super::{LineChange, difference, hazards, judgement};
-use crate::analysis::search::{Assumption, DesignCheck, DesignFailure};
+use crate::analysis::search::{Assumption, DesignCheck};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
-use crate::model::program::{EffectCount, Fault, Outside, Program, Promise, PromiseKind, Request, Service};
+use crate::model::program::{EffectCount, Outside, Program, Promise, PromiseKind, Request, Service};
 use std::rc::Rc;
 
 pub(super) struct Findings {
     pub original: Rc<Swept>,
-    /// Failures of the original under other faults.
-    failures: Vec<DesignFailure>,
-    /// The single faults under which the original holds.
-    survived: Vec<Fault>,
+    /// `None` until the first finalist needs it.
+    pub baseline: Option<Baseline>,
     /// `None` after the exploration has ended.
     pub exploration: Option<Exploration>,
     tried: Vec<Rc<Swept>>,
@@ -32,15 +31,13 @@ pub(super) struct Findings {
 }
 
 impl Findings {
-    pub fn new(original: Swept, check: &DesignCheck) -> Findings {
+    pub fn new(original: Swept) -> Findings {
         let kinds = original.kinds_to_cure();
         let mut exploration = Exploration::default();
         exploration.extend(&original, &original, &kinds);
-        let survived = check.by_fault().filter(|(_, verdict)| verdict.is_healthy());
         Findings {
             original: Rc::new(original),
-            failures: check.failures().to_vec(),
-            survived: Vec::from_iter(survived.map(|(fault, _)| fault.clone())),
+            baseline: None,
             exploration: (!kinds.is_empty()).then_some(exploration),
             tried: Vec::new(),
             tried_edits: Vec::new(),
@@ -64,10 +61,8 @@ impl Findings {
             self.finalists
                 .push(Finalist::Edited(OfferSlot::OwnRepair, Rc::clone(&design)));
         }
-        // A first edit may only prepare the next one; after two something must have changed.
-        let is_idle = design.proposal().edits.len() > 1 && design.failing == self.original.failing;
         let is_worse_without_faults = design.candidate.undisturbed < self.original.candidate.undisturbed;
-        if !is_idle && !is_worse_without_faults {
+        if is_promising(&design, &self.original, &self.tried) && !is_worse_without_faults {
             exploration.extend(&self.original, &design, &design.kinds_to_cure());
         }
         self.tried.push(design);
@@ -143,7 +138,9 @@ impl Findings {
             relayed_call: None,
             shares_transaction: false,
             may_repeat: false,
+            loses_under_lasting_fault: false,
             doubts: Vec::new(),
+            client_rules: Vec::new(),
         };
         match finalist {
             Finalist::Sibling(preset) => {
@@ -186,12 +183,13 @@ impl Findings {
         // A request before the commit fails without a crash. Behind it, it can be lost, as the offer says.
         let is_known_trade =
             is_partial && self.original.fails_without_crash() && design.proposal().names() == ["send-after-commit"];
+        let Some(baseline) = &self.baseline else { return false };
         is_good
             && !hazards::skips_work(&self.original.proposal().text, &design.proposal().text, may_skip)
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
-            && !judgement::adds_harm(&self.failures, check, is_partial && !design.holds())
-            && (is_known_trade || !judgement::fails_where_original_held(&self.survived, check))
+            && !judgement::adds_harm(&baseline.failures, check, is_partial && !design.holds())
+            && (is_known_trade || !judgement::fails_where_original_held(&baseline.survived, check))
             && !judgement::only_outlasts_fault(&self.original, offered)
     }
 
@@ -212,7 +210,8 @@ impl Findings {
             }
             _ => OfferKind::Repair,
         };
-        offer.remaining = judgement::caveats(&self.original, &self.failures, design, check);
+        let failures = self.baseline.as_ref().map_or(&[][..], |own| &own.failures);
+        offer.remaining = judgement::caveats(&self.original, failures, design, check);
         offer.remaining.extend(
             offered
                 .parties_in_transaction
@@ -265,6 +264,7 @@ impl Findings {
         };
         offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
             && offer.edits.iter().any(|edit| REPEATING.contains(edit));
+        offer.loses_under_lasting_fault = judgement::loses_under_lasting_fault(&self.original, offered);
         offer.shares_transaction = hazards::shares_transaction(&self.original.proposal().text, &offer.text);
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer

@@ -87,6 +87,12 @@ pub(super) fn swaps_calls((program, end): (&Program, &World), edited: &Trace) ->
         .ne(after.iter().filter(|name| before.contains(name)))
 }
 
+/// The outside parties that have carried out a call.
+pub(super) fn called_parties(trace: &Trace) -> Vec<u16> {
+    let parties = 0..trace.program.outsides.len() as u16;
+    Vec::from_iter(parties.filter(|party| trace.last.facts(Relation::Outside(*party)).get(0).is_some()))
+}
+
 /// True if a party gets a key although two of its calls have different words in one field, such as 'refund' and 'release'. The key would
 /// drop the second action.
 pub(super) fn merges_actions(original: &Program, edited: &Program) -> bool {

@@ -42,7 +42,8 @@ pub(super) fn is_less_safe([original, edited]: &[Outline<'_>; 2]) -> bool {
 
 fn adds(original: &Outline<'_>, edited: &Outline<'_>, shape: Shape) -> bool {
     let count = |outline: &Outline<'_>| triggers(outline).map(|trigger| shape(outline, trigger)).sum::<usize>();
-    count(edited) > count(original)
+    let now = count(edited);
+    now > 0 && now > count(original)
 }
 
 fn triggers<'o>(outline: &'o Outline<'_>) -> impl Iterator<Item = &'o Block<'o>> {

@@ -22,11 +22,39 @@ use crate::analysis::verdict::{Finding, Note, Verdict};
 use crate::base::sorting::Inserting;
 use crate::base::value::Millis;
 use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck, WrongValue};
-use crate::model::program::{Fault, FaultKind};
+use crate::model::program::{Fault, FaultKind, Scenario};
 use std::collections::BTreeSet;
 
 /// Added to the doubled duration of a fault. It exceeds the interval of a relay that an edit adds.
 const LONGER: Millis = 30_000;
+
+/// The results of the original under each kind of fault.
+pub(super) struct Baseline {
+    pub failures: Vec<DesignFailure>,
+    /// The single faults under which it holds.
+    pub survived: Vec<Fault>,
+}
+
+impl Baseline {
+    /// A run without an end gets no faults. It is taken to fail under each as it does without, so any other failure of an offer is new.
+    pub fn of(original: &Swept, check: &DesignCheck) -> Baseline {
+        let mut failures = check.failures().to_vec();
+        if check.state() == CheckState::Endless {
+            for (alone, verdict) in [(true, original.candidate.undisturbed), (false, original.without_crash)] {
+                failures.extend(FaultFilter::all().into_iter().map(|filter| DesignFailure {
+                    circumstance: Circumstance::Fault { filter, alone },
+                    verdict,
+                    fault: None,
+                }));
+            }
+        }
+        let survived = check.by_fault().filter(|(_, verdict)| verdict.is_healthy());
+        Baseline {
+            failures,
+            survived: Vec::from_iter(survived.map(|(fault, _)| fault.clone())),
+        }
+    }
+}
 
 /// True if the design qualifies as a partial fix, judged without the variations.
 pub(super) fn is_progress(original: &Swept, design: &Swept) -> bool {
@@ -155,6 +183,24 @@ pub(super) fn only_outlasts_fault(original: &Swept, offered: &Candidate) -> bool
     }
     let (assessment, _) = assessed(scenario, &stretched);
     assessment.verdict.kind() == kind
+}
+
+/// True if the offer loses an item and the original does not, when each request that the text refuses or loses fails at every attempt.
+pub(super) fn loses_under_lasting_fault(original: &Swept, offered: &Candidate) -> bool {
+    let loses = |scenario: &Scenario| {
+        let own = faults(scenario);
+        let lasting = Vec::from_iter(
+            own.iter()
+                .map(|fault| fault.with_repetition(true).unwrap_or_else(|| fault.clone())),
+        );
+        lasting != own
+            && assessed(scenario, &lasting)
+                .0
+                .findings
+                .iter()
+                .any(|finding| finding.kind == Lost)
+    };
+    loses(&offered.run.scenario) && !loses(original.scenario())
 }
 
 /// True if another fault, or a fault of the text at another place, brings back a failure of the original.

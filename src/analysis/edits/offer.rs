@@ -47,6 +47,7 @@ pub struct Offer {
     /// The whole text; its faults strike, and its `expect` line is true.
     pub text: String,
     pub sibling: Option<&'static Preset>,
+    /// No points if the run of the original has no end.
     pub before: PointCount,
     pub after: PointCount,
     /// Features of other systems that the text relies on.
@@ -63,10 +64,14 @@ pub struct Offer {
     pub(super) relayed_call: Option<Name>,
     /// An edit trades losses for repetitions, and a promise hides them.
     pub(super) may_repeat: bool,
+    /// It loses an item if the faults of the text strike at every attempt, and the original does not.
+    pub(super) loses_under_lasting_fault: bool,
     /// A new transaction spans a loop that sends.
     pub(super) shares_transaction: bool,
     /// Those of the offered text.
     pub(super) doubts: Vec<Doubt>,
+    /// Names of the rules of clients that the offered text rests on.
+    pub(super) client_rules: Vec<&'static str>,
 }
 
 /// Something that the reader of an offer must know.
@@ -167,7 +172,10 @@ impl Offer {
 
     /// "4 of 7 → 12 of 12".
     pub fn counts(&self, language: Language) -> String {
-        let count = |count: PointCount| texts::offer_count(language, &count.holding, &count.points);
+        let count = |count: PointCount| match count.points {
+            0 => texts::offer_not_counted(language).to_owned(),
+            _ => texts::offer_count(language, &count.holding, &count.points),
+        };
         format!("{} → {}", count(self.before), count(self.after))
     }
 
@@ -181,7 +189,16 @@ impl Offer {
             .filter(|edit| **edit != "send-after-commit" || !self.edits.contains(&"outbox"))
             .map(|edit| texts::edit_cost(language, edit).to_string());
         assumptions
+            .chain(
+                self.client_rules
+                    .iter()
+                    .map(|rule| texts::assumes_client(language, rule).to_string()),
+            )
             .chain(self.remaining.iter().map(|caveat| caveat.sentence(language)))
+            .chain(
+                self.loses_under_lasting_fault
+                    .then(|| texts::offer_lasting_fault(language).to_owned()),
+            )
             .chain(
                 costs
                     .filter(|cost| !cost.is_empty())

@@ -20,8 +20,14 @@ const CALLERS_MAX: usize = 8;
 /// The statement of a line without label and variable, also behind `if known` or a trigger. Empty for the head of a block.
 pub fn action<'b>(block: &'b Block<'b>) -> &'b [Word<'b>] {
     let words = block.words.request();
-    if !WITH_BLOCK.iter().any(|word| words.begins(word)) {
+    if !words
+        .first()
+        .is_some_and(|first| WITH_BLOCK.iter().any(|word| first.is(word)))
+    {
         return words;
+    }
+    if !block.children.is_empty() {
+        return &[];
     }
     let mut depth = 0;
     let start = (1..words.len()).find(|index| {
@@ -29,14 +35,13 @@ pub fn action<'b>(block: &'b Block<'b>) -> &'b [Word<'b>] {
         depth += i32::from(before.is("(")) - i32::from(before.is(")"));
         depth == 0 && !before.is(".") && VERBS.iter().any(|verb| words[*index].is(verb))
     });
-    start
-        .filter(|_| block.children.is_empty())
-        .map_or(&[][..], |start| &words[start..])
+    start.map_or(&[][..], |start| &words[start..])
 }
 
 /// True if the line's statement begins with one of these words.
 pub fn does(block: &Block<'_>, verbs: &[&str]) -> bool {
-    verbs.iter().any(|verb| action(block).begins(verb))
+    let words = action(block);
+    verbs.iter().any(|verb| words.begins(verb))
 }
 
 pub fn writes(block: &Block<'_>) -> bool {

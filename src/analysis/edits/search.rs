@@ -2,8 +2,9 @@
 
 use super::candidate::{Candidate, LIMITS};
 use super::exploration::Exploration;
-use super::finalists::Finalist;
+use super::finalists::{Finalist, OfferSlot};
 use super::findings::Findings;
+use super::judgement::Baseline;
 use super::offer::{Offer, OfferKind, OfferRemark};
 use super::table::takes_no_key;
 use crate::analysis::search::{CheckOptions, CheckState, DesignCheck};
@@ -31,9 +32,13 @@ pub struct OfferSearch {
 /// The subject of the running check.
 enum CheckSubject {
     Original(Candidate),
+    /// The original under each other kind of fault. Only finalists are compared with that.
+    Baseline,
     Proposal(Candidate),
+    /// A finalist whose failing crash points were estimated. Its offer needs their number.
+    Recount(OfferSlot, Candidate),
     Finalist(Finalist, Candidate),
-    /// An offer that still lacks its doubts.
+    /// An offer that still lacks its doubts, and the rules of clients that it rests on.
     Offer(Finalist, Box<Offer>),
 }
 
@@ -41,7 +46,7 @@ impl OfferSearch {
     /// The text must be valid.
     pub fn new(text: &str, scenario: &Scenario) -> OfferSearch {
         let original = Candidate::original(text, Rc::new(scenario.clone()));
-        let check = original.check().with_other_faults();
+        let check = original.check();
         OfferSearch {
             running: Some((CheckSubject::Original(original), check)),
             findings: None,
@@ -116,13 +121,25 @@ impl OfferSearch {
         // Reading a text costs about one unit for each byte.
         self.work += findings.original.proposal().text.len() as u64;
         self.is_cut |= findings.exploration.as_ref().is_some_and(Exploration::is_full);
-        if !findings.finalists.is_empty() {
+        if !findings.finalists.is_empty() && findings.baseline.is_none() {
+            let check = findings.original.candidate.estimate().with_other_faults();
+            self.running = Some((CheckSubject::Baseline, check));
+        } else if !findings.finalists.is_empty() {
             let finalist = findings.finalists.remove(0);
             self.is_cut |= self.work > WORK_MAX;
-            let started = (self.work <= WORK_MAX).then(|| finalist.start(&findings.original));
-            self.running = started
-                .flatten()
-                .map(|(candidate, check)| (CheckSubject::Finalist(finalist, candidate), check));
+            self.running = match finalist {
+                _ if self.work > WORK_MAX => None,
+                Finalist::Edited(slot, design) if design.is_estimate && !design.holds() => {
+                    let candidate = Candidate::of(design.proposal().clone(), &findings.original.candidate);
+                    candidate.map(|own| {
+                        let check = own.check();
+                        (CheckSubject::Recount(slot, own), check)
+                    })
+                }
+                _ => finalist
+                    .start(&findings.original)
+                    .map(|(candidate, check)| (CheckSubject::Finalist(finalist, candidate), check)),
+            };
         } else if let Some(exploration) = &mut findings.exploration {
             let with_edits = self.work <= REPAIR_EXPLORATION_WORK;
             self.is_cut |= !with_edits && exploration.has_edits_left() || self.work > SETTINGS_WORK_MAX;
@@ -139,7 +156,7 @@ impl OfferSearch {
                 return;
             };
             self.work += u64::from(candidate.run.events) * 20;
-            let check = candidate.check();
+            let check = candidate.estimate();
             self.running = Some((CheckSubject::Proposal(candidate), check));
         }
         self.work += self.running.as_ref().map_or(0, |(_, check)| check.work_done());
@@ -148,15 +165,24 @@ impl OfferSearch {
     fn conclude(&mut self, trial: CheckSubject, check: &DesignCheck) {
         match (trial, &mut self.findings) {
             (CheckSubject::Original(original), _) => {
-                let original = original.swept(check).filter(|_| check.state() == CheckState::Done);
-                self.findings = original.map(|original| Findings::new(original, check));
+                self.findings = original.swept(check).map(Findings::new);
                 self.is_cut = self.findings.is_none();
             }
+            (CheckSubject::Baseline, _) if check.state() == CheckState::TooLarge => self.findings = None,
+            (CheckSubject::Baseline, Some(findings)) => {
+                findings.baseline = Some(Baseline::of(&findings.original, check))
+            }
+            (CheckSubject::Proposal(_), _) if check.state() == CheckState::Endless => {}
             (CheckSubject::Proposal(candidate), Some(findings)) => findings.add(candidate.swept(check)),
+            (CheckSubject::Recount(slot, candidate), Some(findings)) => {
+                if let Some(design) = candidate.swept(check).filter(|own| slot.takes(&findings.original, own)) {
+                    findings.finalists.insert(0, Finalist::Edited(slot, Rc::new(design)));
+                }
+            }
             (CheckSubject::Finalist(finalist, candidate), Some(findings)) => {
                 match findings.judge(&finalist, &candidate, check) {
                     Some(offer)
-                        if offer.may_have_doubts()
+                        if (offer.may_have_doubts() || DesignCheck::may_assume_client(&candidate.run.scenario))
                             && let Some(scenario) = super::read(&offer.text) =>
                     {
                         let options = CheckOptions::crashes(&super::faults(&scenario));
@@ -171,7 +197,12 @@ impl OfferSearch {
                 return findings.accept(
                     &finalist,
                     Offer {
-                        doubts: check.doubts(),
+                        doubts: if offer.may_have_doubts() {
+                            check.doubts()
+                        } else {
+                            Vec::new()
+                        },
+                        client_rules: check.result().client_rules,
                         ..*offer
                     },
                 );

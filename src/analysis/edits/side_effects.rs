@@ -1,4 +1,4 @@
-//! Effects of a wider transaction that no promise detects: it spans an outside call or other slow work, or leaves changes uncommitted.
+//! Effects of a wider transaction that no promise detects: it spans an outside call or other slow work, leaves changes uncommitted, or can deadlock.
 
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Name};
@@ -6,7 +6,8 @@ use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::{TriggerBlock, is_begun_before};
-use crate::model::program::{Party, Program, Request, Service};
+use crate::model::program::table_access::TableAccess;
+use crate::model::program::{Party, Program, Relation, Request, Service};
 use crate::model::sql::Statement;
 
 /// Work that takes at least this long is slow.
@@ -33,6 +34,8 @@ pub(super) struct SideEffects {
     /// transaction that an error has aborted, or begins one within another, whose commit then ends both.
     pub misuses_transaction: bool,
     pub slow_lock: Option<SlowLock>,
+    /// Pairs of tables: a transaction that had locked rows of the first went on to lock rows of the second.
+    lock_orders: Vec<(Relation, Relation)>,
 }
 
 impl SideEffects {
@@ -50,6 +53,26 @@ impl SideEffects {
         found
     }
 
+    /// True if two transactions lock two tables in opposite orders.
+    pub fn can_deadlock(&self) -> bool {
+        self.lock_orders
+            .iter()
+            .any(|&(first, second)| self.lock_orders.contains(&(second, first)))
+    }
+
+    /// Adds the table of a request to those that its transaction has locked.
+    fn note_order(&mut self, locked: &mut Vec<Relation>, request: &Request) {
+        let Some((table, _)) = TableAccess::of(request).filter(|(table, _)| !locked.contains(table)) else {
+            return;
+        };
+        for order in locked.iter().map(|earlier| (*earlier, table)) {
+            if !self.lock_orders.contains(&order) {
+                self.lock_orders.push(order);
+            }
+        }
+        locked.push(table);
+    }
+
     fn add(&mut self, pass: &Pass, trace: &Trace) {
         let Some(service) = trace.program.service_of(pass.instance) else {
             return;
@@ -57,7 +80,7 @@ impl SideEffects {
         // `None` outside a transaction; else whether it has changed a row.
         let first = pass.steps.first().and_then(|step| trace.history().step(*step));
         let mut has_changed = first.filter(|first| is_begun_before(service, first.pc)).map(|_| false);
-        let (mut has_locks, mut time) = (false, 0);
+        let (mut has_locks, mut time, mut locked) = (false, 0, Vec::new());
         for event in pass.steps.iter().filter_map(|step| trace.events.get(*step as usize)) {
             let EventKind::Step {
                 step, line, outcome, ..
@@ -67,9 +90,13 @@ impl SideEffects {
             };
             let request = service.request(*step, *line);
             match request {
-                _ if has_changed.is_none() => (has_locks, time) = (false, 0),
-                Some(Request::Sql { statement, .. }) => {
-                    has_locks |= matches!(outcome, StepOutcome::Rows(1..)) && locks(statement)
+                _ if has_changed.is_none() => (has_locks, time, locked) = (false, 0, Vec::new()),
+                Some(request @ Request::Sql { statement, .. }) if locks(statement) => {
+                    has_locks |= matches!(outcome, StepOutcome::Rows(1..));
+                    // A plain insert expects no row that it could wait for.
+                    if !matches!(statement.main(), Statement::Insert(insert) if insert.on_conflict.is_none()) {
+                        self.note_order(&mut locked, request);
+                    }
                 }
                 Some(Request::Sleep(_) | Request::CallOutside { .. } | Request::CallService { .. })
                     if has_locks && trace.faults().is_empty() =>

@@ -134,7 +134,12 @@ pub const EDITS: [Edit; 29] = [
     plain("resend-failed", MISSING, batches::resend_failed),
 ];
 
-const MORE_EDITS: [Edit; 9] = [
+const MORE_EDITS: [Edit; 10] = [
+    plain(
+        "add-ack",
+        &[Duplicate, WrongValue, Stuck, Blocked, DeadLettered],
+        declarations::add_ack,
+    ),
     plain("recheck", &[Lost, Stuck, Duplicate, WrongValue], claims::recheck),
     plain("check-claim", REPEATED, claims::check_claim),
     plain("reclaim", &[Lost, Stuck], claims::reclaim),

@@ -5,6 +5,7 @@
 
 use super::comparison::{Comparison, Difference};
 use super::doubt::Doubt;
+use super::sample::Sample;
 use super::{Search, SearchAnswer, SearchQuery, TriedSet, events_with_fault};
 use crate::analysis::verdict::{Breach, Finding, OtherRuns, Tolerance, Verdict, conclude};
 use crate::base::limits::HISTORY_EVENTS;
@@ -47,6 +48,8 @@ pub(crate) struct CheckOptions {
     pub restart: Option<Millis>,
     /// Compares the end of each run with that of the run without a crash.
     pub compares: bool,
+    /// Tries only a `sample` of the places of a long run.
+    pub samples: bool,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -72,6 +75,7 @@ impl CheckOptions {
             among: None,
             restart: None,
             compares: false,
+            samples: false,
         }
     }
 
@@ -117,6 +121,8 @@ pub struct CrashSweep {
     pub ended: Ended,
     /// Cost of the run without a crash, in events.
     pub cost: usize,
+    /// Points that get the verdict of an earlier round, as in [`Sample::left_out`].
+    pub(crate) estimated: Vec<(usize, usize)>,
     pub(super) tally: RunTally,
     /// The line of each point.
     pub(super) lines: Vec<u32>,
@@ -239,13 +245,16 @@ impl CrashSweep {
             verdict: None,
             worst: None,
         });
+        let points = Vec::from_iter(points);
+        let sample = options.samples.then(|| Sample::of(&trace.crash_points)).flatten();
+        let (places, estimated) = sample.map(|own| (own.places, own.left_out)).unzip();
         let query = SearchQuery {
             standing: standing.clone(),
             faults_max: options.faults_max,
-            among: options.among.clone(),
+            among: places.map(Rc::new).or_else(|| options.among.clone()),
             ..SearchQuery::singles(options.filters.clone(), events_max)
         };
-        let (points, ended, cost) = (points.collect(), trace.ended, trace.cost());
+        let (ended, cost) = (trace.ended, trace.cost());
         let lines = trace.crash_points.iter().map(|crash_point| crash_point.line).collect();
         let compares = options.compares && ended != Ended::Bound && events <= HISTORY_EVENTS;
         let comparison = compares.then(|| Rc::new(Comparison::new(scenario, trace, events_max)));
@@ -255,6 +264,7 @@ impl CrashSweep {
             without,
             ended,
             cost,
+            estimated: estimated.unwrap_or_default(),
             tally,
             lines,
             breaches: BTreeMap::new(),
@@ -308,6 +318,9 @@ impl CrashSweep {
             return false;
         }
         self.tally.is_cut = !is_decided && matches!(answer, Some(SearchAnswer::Full { .. }));
+        for &(point, earlier) in &self.estimated {
+            self.points[point].verdict = self.points[point].verdict.or(self.points[earlier].verdict);
+        }
         let open = self.points.iter_mut().filter(|swept| swept.verdict.is_none());
         open.for_each(|swept| swept.verdict = Some(Verdict::Unknown));
         self.search = None;

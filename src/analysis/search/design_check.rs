@@ -221,6 +221,12 @@ impl DesignCheck {
         self
     }
 
+    /// In a long run, tries other faults, timings and items only at a sample of the places.
+    pub(crate) fn with_sampled_variants(mut self) -> DesignCheck {
+        self.subject.samples_variants = true;
+        self
+    }
+
     /// Also tries each crash and pause of the text, with its own duration, at the other crash points of its service.
     pub(crate) fn with_moved_faults(mut self) -> DesignCheck {
         let faults = self.subject.options.extra_run.clone().unwrap_or_default();

@@ -49,7 +49,7 @@ impl<'d> Consumer<'d> {
     ) -> Option<Consumer<'d>> {
         let (source, message, key) = if trigger.is("receive") {
             let (queue, message) = (name(&trigger.words[1..])?, trigger.words.behind("as")?.first()?.text);
-            let field = identity(&editable.scenario.program, queue);
+            let field = identity(editable, queue);
             (queue, Some(message), format!("{message}.{field}"))
         } else if trigger.is("handle") && is_called_again(editable, service, trigger) {
             (trigger.name(), None, trigger.words.inside()?.first()?.text.to_owned())

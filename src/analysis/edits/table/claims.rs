@@ -139,8 +139,10 @@ pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
                 .skip_while(|line| !works(line))
                 .any(|line| ends(line) && !is_handling(line))
         };
+        // An update behind the work is its result.
         let mut claims = lines
             .iter()
+            .take_while(|line| !sends(line) && !does(line, &["sleep"]))
             .filter(|line| does(line, &["update", "with"]) && is_followed(line) && !is_handling(line));
         let database = body.database();
         changes.extend(claims.find_map(|claim| with_sweeper(editable, (body.service, database?), &lines, claim)));

@@ -45,6 +45,24 @@ pub fn durable_queue(editable: &Editable<'_>) -> Vec<String> {
     editable.texts(changes)
 }
 
+/// A receiver that never acknowledges does so after its work. In a partition the client commits the offset.
+pub fn add_ack(editable: &Editable<'_>) -> Vec<String> {
+    let queues = editable
+        .queues()
+        .filter(|(block, queue)| queue.rules.partitions.is_none() && !block.words.has("at most once"));
+    editable.texts(queues.filter_map(|(block, _)| {
+        // Another block may acknowledge what this one keeps in memory.
+        let answers = |body: &Body<'_>| {
+            body.service
+                .descendants()
+                .iter()
+                .any(|line| does(line, &["ack", "nack"]))
+        };
+        let is_it = |body: &Body<'_>| body.message().is_some_and(|(own, _)| own == block.name()) && !answers(body);
+        missing_acks(editable, is_it).filter(|splices| !splices.is_empty())
+    }))
+}
+
 /// An `ack` at the end of each of these receivers that has none. `None` if such a receiver can end earlier.
 pub(super) fn missing_acks(editable: &Editable<'_>, is_it: impl Fn(&Body<'_>) -> bool) -> Option<Vec<Splice>> {
     let mut splices = Vec::new();
@@ -200,7 +218,7 @@ fn known_id_for_fresh(editable: &Editable<'_>, words: &[Word<'_>]) -> Option<Spl
 /// `m.id` within `receive … as m`, if the message has an id.
 fn message_id(editable: &Editable<'_>, body: &Body<'_>) -> Option<String> {
     let (queue, message) = body.message()?;
-    let id = identity(&editable.scenario.program, queue);
+    let id = identity(editable, queue);
     is_message_id(id).then(|| format!("{message}.{id}"))
 }
 

@@ -1,9 +1,9 @@
 //! Edits that make a consumer detect a repeated message.
 
 use super::editable::{Editable, name_before_columns, tables};
-use crate::analysis::edits::reading::{sends, writes};
+use crate::analysis::edits::reading::{action, sends, writes};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
-use crate::model::program::{Destination, Program, Request, Service};
+use crate::model::program::{Destination, Request, Service};
 
 pub const INBOX_COLUMNS: &str = "(consumer text, message_id text, unique (consumer, message_id))";
 
@@ -41,13 +41,24 @@ pub fn early_exit(editable: &Editable<'_>, body: &Body<'_>) -> String {
     }
 }
 
-/// The handler that ends the pass for a repeated message.
-fn on_duplicate(editable: &Editable<'_>, body: &Body<'_>, has_transaction: bool) -> String {
+/// The `return` of the branch that follows the look-up of a row in this table, if its value is a constant.
+fn answer_if_found(editable: &Editable<'_>, body: &Body<'_>, table: &str) -> Option<String> {
+    let looks = |own: &Statement<'_>| own.block.words.has(&format!("from {table} where"));
+    let later = &body.statements[body.statements.iter().position(looks)?..];
+    let branch = later.iter().take(2).find(|own| own.block.is("if"))?;
+    let exit = action(branch.block.children.last().unwrap_or(branch.block));
+    let is_constant = |value: &Word<'_>| value.kind != WordKind::Name || value.is("true") || value.is("false");
+    matches!(exit, [verb, value] if verb.is("return") && is_constant(value)).then(|| editable.code(exit))
+}
+
+/// The handler that ends the pass if this table already has the row.
+fn on_duplicate(editable: &Editable<'_>, body: &Body<'_>, table: &str, has_transaction: bool) -> String {
     let acknowledges = body.trigger.descendants().iter().any(|block| block.is("ack"));
     let ack = body.message().filter(|_| acknowledges);
     let ack = ack.map_or_else(String::new, |(_, message)| format!("  ack {message}\n"));
     let rollback = if has_transaction { "  rollback\n" } else { "" };
-    format!("on duplicate\n{rollback}{ack}  {}", early_exit(editable, body))
+    let exit = answer_if_found(editable, body, table).unwrap_or_else(|| early_exit(editable, body));
+    format!("on duplicate\n{rollback}{ack}  {exit}")
 }
 
 /// Lets the database refuse the second row where a service looks for a row and then inserts it (check-then-act).
@@ -90,11 +101,21 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
     let columns = request.inside()?.items();
     let key: Vec<&str> = columns.iter().map(|column| column[0].text).filter(is_key).collect();
     key.first()?;
+    // The table may have such an index already, and lack only the handler.
+    let mut schemas = editable.scenario.program.databases.iter().flat_map(|own| &own.tables);
+    let is_covered = schemas.any(|schema| {
+        let is_in_key = |column: &u16| key.contains(&&*schema.names[usize::from(*column)]);
+        *schema.name == *name && schema.uniques.iter().any(|own| own.columns.iter().all(is_in_key))
+    });
+    if is_covered && is_handled {
+        return None;
+    }
     // The author lets a key come again, such as after its job has ended. An index on the key alone would refuse that.
     if looked_up.is_some_and(|own| own.has("or") || own.iter().filter(|word| word.is("and")).count() >= key.len()) {
         return None;
     }
-    let mut splices = vec![editable.appended(table.words.inside()?, &format!(", unique ({})", key.join(", ")))];
+    let index = editable.appended(table.words.inside()?, &format!(", unique ({})", key.join(", ")));
+    let mut splices = Vec::from_iter((!is_covered).then_some(index));
     if !is_handled {
         // A pass that finds the row goes on with the work behind its branch, and a loop with its next item. The handler would skip that.
         let is_skipped = |line: &&Block<'_>| match line.line > body.owner.last_line {
@@ -112,7 +133,11 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
             .iter()
             .any(|block| block.is("begin") && block.line < insert.block.line);
         let lines = editable.lines(insert.block);
-        splices.push(editable.new_lines(lines.end, lines.start, &on_duplicate(editable, body, has_transaction)));
+        splices.push(editable.new_lines(
+            lines.end,
+            lines.start,
+            &on_duplicate(editable, body, name, has_transaction),
+        ));
     }
     Some(splices)
 }
@@ -201,8 +226,10 @@ pub fn is_message_id(field: &str) -> bool {
     !["key", "messagekey", "msgkey", "eventkey"].contains(&&*name) && owners.any(|owner| OWNERS.contains(&owner))
 }
 
-/// The field that identifies a message of a queue: its id, or else the first field that is not its partition key.
-pub fn identity<'p>(program: &'p Program, queue: &str) -> &'p str {
+/// The field that identifies a message of a queue: its id, or else a field that is not its partition key. That is the first one by which
+/// a promise finds an effect, if there is one.
+pub fn identity<'p>(editable: &Editable<'p>, queue: &str) -> &'p str {
+    let program = &editable.scenario.program;
     let is_it = |index: &u16| *program.queues[usize::from(*index)].name == *queue;
     let sent = program
         .services
@@ -222,6 +249,13 @@ pub fn identity<'p>(program: &'p Program, queue: &str) -> &'p str {
     let named = |wanted: &str| fields.iter().find(|(name, _)| &**name == wanted);
     let is_key = |value| named("key").is_some_and(|(_, key)| key == value);
     let field = named("id").or_else(|| fields.iter().find(|(name, _)| is_message_id(name)));
-    let field = field.or_else(|| fields.iter().find(|(_, value)| !is_key(value)));
+    let is_matched = |name: &str| {
+        let mut conditions = editable
+            .declared("promise")
+            .filter_map(|own| own.words.behind("matching"));
+        conditions.any(|own| own.has(&format!(". {name}")))
+    };
+    let others = fields.iter().filter(|(_, value)| !is_key(value));
+    let field = field.or_else(|| others.min_by_key(|(name, _)| !is_matched(name)));
     field.map_or("id", |(name, _)| name)
 }

@@ -2,7 +2,9 @@
 
 use super::editable::{Editable, free};
 use super::inbox::{identity, inbox_insert, inbox_table};
-use crate::analysis::edits::reading::{action, database_of_work, does, is_about, lines_of, sends, table, writes};
+use crate::analysis::edits::reading::{
+    action, database_of_work, does, is_about, lines_of, located, sends, table, writes,
+};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, Words};
 
 /// Failures after which a row is parked. The message `edit-clause` and docs/change-a-design.md repeat the number.
@@ -57,7 +59,7 @@ fn with_inbox(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
     let work = begin
         .zip(commit)
         .map_or(Some(work(body)), |(begin, commit)| body.statements.get(begin..commit))?;
-    let key = format!("{message}.{}", identity(&editable.scenario.program, queue));
+    let key = format!("{message}.{}", identity(editable, queue));
     let insert = inbox_insert(&inbox, body.service.name(), &key);
     let is_new = free("is_new", |name| lines.iter().any(|line| line.words.has(name)));
     let guarded = format!(
@@ -163,9 +165,30 @@ fn with_parking(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>>
     let work = &body.statements[body.statements[..mark].iter().position(is_work)?..=mark];
     let (column, added) = editable.with_column(name, "failures", "int not null default 0")?;
     let count = format!("update {name} set {column} = {column} + 1 where {}", editable.code(row));
-    let mut splices = going_on(editable, work, "", &count)?;
+    let mut splices = going_on(editable, work, "", &count).or_else(|| beside_handler(editable, body, &count))?;
     splices.extend([added, with_condition(select, &format!("{column} < {FAILURES_MAX}"))?]);
     Some(splices)
+}
+
+/// Gives the `try` around a block a handler for refusals: this line, and what its `on error` does. An outage must not count.
+fn beside_handler(editable: &Editable<'_>, body: &Body<'_>, line: &str) -> Option<Vec<Splice>> {
+    let bodies = editable.bodies();
+    let [handler] = located(&bodies, body.owner)?.1.handlers else {
+        return None;
+    };
+    let general = bodies
+        .iter()
+        .find(|own| own.owner.line == handler.line && handler.words.begins("on error"))?;
+    let (at, mut rest) = (editable.lines(handler).start, indented(editable, &general.statements)?);
+    // A label may stand only once.
+    for labelled in handler.descendants().iter().filter(|own| own.words[1..].begins(":")) {
+        rest = rest.replacen(&format!("{}: ", labelled.words[0].text), "", 1);
+    }
+    Some(vec![editable.new_lines(
+        at,
+        at,
+        &format!("on refused\n  {line}\n{rest}"),
+    )])
 }
 
 /// Adds a condition to a select. `None` if it has an `or`, which would need parentheses.

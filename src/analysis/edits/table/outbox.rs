@@ -1,7 +1,7 @@
 //! The outbox: the message is stored in the transaction of the work, and a relay sends it.
 
 use super::editable::{Editable, free, is_on, name_before_columns, on_database};
-use crate::analysis::edits::reading::{ends_pass, is_run_in_transaction, lines_of};
+use crate::analysis::edits::reading::{does, ends_pass, is_of_broker, is_run_in_transaction, lines_of};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 
 /// Columns that every outbox has.
@@ -44,6 +44,18 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
     let service = editable.lines(body.service);
     let insert = format!("insert into {table} ({names}) values ({values})");
     let mut splices = replaced(editable, body, database, sends, at, &insert)?;
+    // A transaction of the broker around a single request would be empty now, and still fail in an outage.
+    if let Some([begin, _, commit]) = at
+        .checked_sub(1)
+        .and_then(|first| body.statements.get(first..first + 3))
+        && does(begin.block, &["begin"])
+        && does(commit.block, &["commit"])
+        && [begin, commit]
+            .iter()
+            .all(|own| is_of_broker(editable, own.block) && own.handlers.is_empty())
+    {
+        splices.extend([begin, commit].map(|own| (own.lines.clone(), String::new())));
+    }
     splices.push(editable.with_table(database, &create)?);
     splices.push(editable.new_lines(service.end, service.start, &relay.join("\n")));
     Some(splices)

@@ -125,7 +125,7 @@ fn with_receiver(editable: &Editable<'_>, promise: &Block<'_>) -> Option<Vec<Spl
     let (database, service) = (editable.unused("receiver"), editable.unused("Receiver"));
     let columns = listed(&|field| format!("{field} {}", editable.field_type(queue.text, field)));
     let tables = format!("database {database}\n  table inbox {INBOX_COLUMNS}\n  table handled ({columns})");
-    let key = format!("m.{}", identity(&editable.scenario.program, queue.text));
+    let key = format!("m.{}", identity(editable, queue.text));
     let pass = [
         "begin",
         &inbox_insert("inbox", &service, &key),

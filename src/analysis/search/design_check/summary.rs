@@ -1,10 +1,10 @@
 //! The one result of a design. Card, switches, comparison, offers, lessons, comment, picture, import, commands and library only word it.
 
-use super::{Assumption, CheckState, DesignCheck};
+use super::{Assumption, CheckState, ClientRule, DesignCheck};
 use crate::analysis::search::doubt::Doubt;
 use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
-use crate::model::program::Point;
+use crate::model::program::{Point, Scenario};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct DesignResult {
@@ -17,7 +17,7 @@ pub(crate) struct DesignResult {
     pub worst: Option<Point>,
     pub assumptions: Vec<Assumption>,
     /// Names of the rules of clients that it rests on.
-    client_rules: Vec<&'static str>,
+    pub client_rules: Vec<&'static str>,
     pub doubts: Vec<Doubt>,
     /// The faults of the text leave no run anything to promise.
     pub owes_nothing: bool,
@@ -26,6 +26,11 @@ pub(crate) struct DesignResult {
 }
 
 impl DesignCheck {
+    /// True if the result of this design can rest on the rule of a product's client.
+    pub(crate) fn may_assume_client(design: &Scenario) -> bool {
+        design.program.brokers.iter().any(|own| own.product.is_some()) && ClientRule::of(design).next().is_some()
+    }
+
     pub(crate) fn result(&self) -> DesignResult {
         let verdict = self.verdict();
         let is_cut = self.state != CheckState::Done || self.doubting.as_ref().is_some_and(|own| own.is_cut);

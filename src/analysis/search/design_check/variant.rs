@@ -134,6 +134,8 @@ pub(super) struct CheckedDesign {
     pub timings: Option<(Rc<str>, TimingPlan)>,
     /// The variants are tried for doubts: by single crashes, and only a breach or a difference counts.
     pub seeks_breach: bool,
+    /// Other faults, timings and items are tried at a sample of the places.
+    pub samples_variants: bool,
 }
 
 impl CheckedDesign {
@@ -144,6 +146,7 @@ impl CheckedDesign {
             events_max,
             timings: None,
             seeks_breach: false,
+            samples_variants: false,
         }
     }
 
@@ -221,7 +224,7 @@ impl CheckedDesign {
             compares: false,
             ..self.options.clone()
         };
-        let (scenario, options) = match variant {
+        let (scenario, mut options) = match variant {
             Variant::Timings | Variant::Doubts | Variant::Usage(_) => return None,
             Variant::Timing(_, text) if self.seeks_breach => self.for_breach(text)?,
             Variant::Trial(trial) => {
@@ -247,9 +250,16 @@ impl CheckedDesign {
                 let mut options = short();
                 options.filters = vec![filter.clone()];
                 options.standing.retain(|_| !alone);
+                // Only a breach counts here, and what comes after `until` can only make a run unknown.
+                options.tolerance.later_changes = true;
                 (without_dead_letters(&self.scenario), options)
             }
         };
+        options.samples |= self.samples_variants
+            && matches!(
+                variant,
+                Variant::Timing(..) | Variant::SecondItem(..) | Variant::Fault { .. }
+            );
         // A second item may double the run.
         let sweep = CrashSweep::start(&Rc::new(scenario), &options, self.events_max.saturating_mul(2));
         (sweep.ended != Ended::Bound).then_some(sweep)
