@@ -92,20 +92,15 @@ impl<'a> TraceQuery<'a> {
 
     /// True if two events are the same step of one service. Different statements can have one step name.
     pub fn is_same_step(&self, one: EventId, other: EventId) -> bool {
-        let is_alike = || {
-            self.statement(one)
-                .zip(self.statement(other))
-                .is_none_or(|(a, b)| a == b)
-        };
+        let statements = || self.statement(one).zip(self.statement(other));
         self.step_of(one) == self.step_of(other)
             && self.who(other).is_some_and(|who| self.is_by(one, who))
-            && is_alike()
+            && statements().is_none_or(|(a, b)| a == b)
     }
 
     /// Events from `from` on, with their numbers.
     pub fn since(&self, from: EventId) -> impl Iterator<Item = (EventId, &'a Event)> + use<'a> {
-        let start = usize::try_from(from).unwrap_or(usize::MAX).min(self.events.len());
-        (from..).zip(self.events.get(start..).unwrap_or_default())
+        (from..).zip(self.events.get(from as usize..).unwrap_or_default())
     }
 
     /// The ids of the events from `from` on that have passes. A long run records passes only for its beginning.

@@ -94,7 +94,10 @@ impl<'a> TraceQuery<'a> {
         let reason = match reads_behind(used.statement, row.relation) {
             true => {
                 let moved = self.passing_write(&bound, &self.excluding_cell(row, [used])?.1);
-                let moved = moved.and_then(|write| say!(self, write.event => why_written_earlier(write_alone(&write))));
+                let moved = moved.and_then(|write| match write.is(Change::Insert) {
+                    true => self.state_write(Some(write)),
+                    false => say!(self, write.event => why_written_earlier(write_alone(&write))),
+                });
                 say!(self, [] => why_behind_position(row(row), who(used.instance)))?.and(moved)
             }
             false => self.no_longer_found(&bound, used, row)?,

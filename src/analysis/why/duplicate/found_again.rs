@@ -137,7 +137,8 @@ impl<'s> Fork<'_, 's> {
         let marks = marks.filter_map(|write| write.event);
         let marks = Vec::from_iter(marks.filter(|id| trace.took_effect_at(*id) > looked));
         // Otherwise a read after the work would have led to the effect, too.
-        let writes = first.has_step(|id| trace.changed(id).next().is_some());
+        let is_read = |own: Entry| own.relation == table || self.asks_for(looked, own);
+        let writes = first.has_step(|id| trace.changed(id).any(is_read));
         let is_race = !marks.is_empty() || writes && trace.is_guarded_by(looked, attempts.other);
         let mark = marks.into_iter().rfind(|id| *id > looked && first.steps.contains(id));
         let mark = mark.or_else(|| first.first_step(|id| *id > looked && trace.changes_row(*id, row)));

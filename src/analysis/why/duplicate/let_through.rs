@@ -172,7 +172,7 @@ impl<'s> Fork<'_, 's> {
     }
 
     /// True if a statement found the row, or may have searched for it without success.
-    fn asks_for(&self, id: EventId, row: Entry) -> bool {
+    pub(super) fn asks_for(&self, id: EventId, row: Entry) -> bool {
         let trace = self.trace;
         let is_read = match (trace.statement(id), row.relation) {
             (Some(statement), Relation::Table { table, .. }) => statement.tables_read().contains(&table),
