@@ -30,6 +30,10 @@ fn a_change_that_does_harm_is_not_offered() {
         ("key-stored-after-charge", "send-after-commit"),
         ("batch-of-pushes", "perhaps-never"),
         ("last-member-calls-hook", "perhaps-never"),
+        // A refused refund could not be tried again, which "at most one" accepts.
+        ("../public-reports/406", "stable-key"),
+        // The watchdog would not see the reservation.
+        ("../public-reports/393", "lock-rows"),
         // The failure returns when the fault lasts longer.
         ("webhooks-reordered", "outbox"),
         ("mark-with-subselect", "mark-after-sending"),

@@ -14,6 +14,17 @@ fn text(name: &str) -> String {
 fn a_run_is_told_as_it_happened() {
     let cases = [
         (
+            "../public-reports/381",
+            "Relay#2 skipped the rows",
+            "so the later item came first",
+        ),
+        (
+            "../public-reports/407",
+            "both looked in the table “refunds”",
+            "read the row in the table “orders”",
+        ),
+        ("../public-reports/383", "Repair: pass the error on", "Tried: "),
+        (
             "../public-reports/339",
             "Api read the table “users” before",
             "No known cause",

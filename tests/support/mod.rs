@@ -89,6 +89,7 @@ pub fn edit_names() -> Vec<&'static str> {
     released
         .chain([
             "recheck",
+            "add-ack",
             "check-claim",
             "reclaim",
             "acknowledge-each",

@@ -180,6 +180,7 @@ impl Candidate {
         }
         let (before, now) = (&original.side_effects, &candidate.side_effects);
         if now.misuses_transaction && !before.misuses_transaction
+            || now.hidden.iter().any(|table| !before.hidden.contains(table))
             || now.can_deadlock() && !before.can_deadlock()
             || harm::disables_write(&original.writes, &candidate.writes)
         {

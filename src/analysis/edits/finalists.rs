@@ -237,11 +237,6 @@ fn partial_fixes<'t>(original: &Swept, tried: &'t [Rc<Swept>], repair: Option<&[
 /// True if the design works without faults, and fails only in the way that the weaker promise accepts at an outside party. As it is,
 /// it may also send twice to a queue whose receiver is not part of the text.
 fn is_choice(design: &Swept, weaker: Weaker) -> bool {
-    let is_wider = design
-        .proposal()
-        .names()
-        .iter()
-        .any(|own| ["one-transaction", "outbox"].contains(own));
     let may_repeat = weaker == Weaker::AtLeastOne && design.proposal().edits.is_empty();
     let is_elsewhere = |promise: &usize| {
         exactly_once_at(design.scenario(), *promise).is_some()
@@ -249,9 +244,8 @@ fn is_choice(design: &Swept, weaker: Weaker) -> bool {
     };
     // An edit that accepts losses has no place in a choice that promises none.
     (weaker == Weaker::AtMostOne || !design.proposal().has(EditRole::AtMostOnce))
-        // A new transaction hides rows from rivals, and "at most one" would accept the work that they then miss.
-&& (weaker == Weaker::AtLeastOne || !design.fails_without_crash() && !is_wider)
-&& design.candidate.undisturbed.is_healthy()
+        && (weaker == Weaker::AtLeastOne || !design.fails_without_crash())
+        && design.candidate.undisturbed.is_healthy()
         && design.verdicts().into_iter().eq([Verdict::Broken(weaker.accepts())])
         && !design.broken.is_empty()
         && design.broken.iter().all(is_elsewhere)

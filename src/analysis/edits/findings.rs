@@ -190,6 +190,7 @@ impl Findings {
             && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&baseline.failures, check, is_partial && !design.holds())
             && (is_known_trade || !judgement::fails_where_original_held(&baseline.survived, check))
+            && (may_skip || !judgement::ends_retries(&self.original, baseline, offered))
             && !judgement::only_outlasts_fault(&self.original, offered)
     }
 

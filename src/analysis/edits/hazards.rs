@@ -263,10 +263,32 @@ pub(super) fn guards_call(trigger: &Block<'_>, takes: &str, releases: &str) -> b
 
 /// True if a new inbox is committed before some of the work, or by a handler of its failure. The next delivery is then skipped.
 /// With `may_lose`, that is accepted for a message: it is acknowledged, while the caller of a handler may ask again for ever.
+/// No promise then sees work that two rivals leave to each other, so that counts instead.
 pub(super) fn skips_work(original: &str, edited: &str, may_lose: bool) -> bool {
     let in_handler: Shape = |outline, trigger| early_inboxes(outline, trigger) * usize::from(!trigger.is("receive"));
-    let shape = if may_lose { in_handler } else { early_inboxes };
-    adds(&Outline::new(original), &Outline::new(edited), shape)
+    let shapes: &[Shape] = if may_lose {
+        &[in_handler, reads_behind_own_change]
+    } else {
+        &[early_inboxes]
+    };
+    let [original, edited] = [original, edited].map(Outline::new);
+    shapes.iter().any(|shape| adds(&original, &edited, *shape))
+}
+
+/// Selects of a table that their transaction has changed. Two rivals miss each other's change, so each can leave the work to the other.
+fn reads_behind_own_change(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let (borders, lines) = (all_borders(trigger), trigger.descendants());
+    let is_it = |read: &&&Block<'_>| {
+        transaction_at(&borders, read.line).is_some_and(|begin| {
+            let mut earlier = lines.iter().filter(|own| (begin.line..read.line).contains(&own.line));
+            earlier.any(|own| writes(own) && table(action(own)) == table(action(read)))
+        })
+    };
+    lines
+        .iter()
+        .filter(|line| does(line, &["select"]))
+        .filter(is_it)
+        .count()
 }
 
 fn early_inboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {

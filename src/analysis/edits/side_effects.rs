@@ -34,6 +34,8 @@ pub(super) struct SideEffects {
     /// transaction that an error has aborted, or begins one within another, whose commit then ends both.
     pub misuses_transaction: bool,
     pub slow_lock: Option<SlowLock>,
+    /// Tables that another block reads, and whose changes wait for their commit during slow work.
+    pub hidden: Vec<Relation>,
     /// Pairs of tables: a transaction that had locked rows of the first went on to lock rows of the second.
     lock_orders: Vec<(Relation, Relation)>,
 }
@@ -81,6 +83,13 @@ impl SideEffects {
         let first = pass.steps.first().and_then(|step| trace.history().step(*step));
         let mut has_changed = first.filter(|first| is_begun_before(service, first.pc)).map(|_| false);
         let (mut has_locks, mut time, mut locked) = (false, 0, Vec::new());
+        let block =
+            first.and_then(|step| TriggerBlock::at(&trace.program, trace.program.process(pass.instance)?.0, step.pc));
+        let is_read_by_other = |table: &Relation| {
+            TriggerBlock::all(&trace.program)
+                .any(|own| Some(own) != block && own.inputs(&trace.program).contains(table))
+        };
+        let mut changed = Vec::new();
         for event in pass.steps.iter().filter_map(|step| trace.events.get(*step as usize)) {
             let EventKind::Step {
                 step, line, outcome, ..
@@ -90,9 +99,10 @@ impl SideEffects {
             };
             let request = service.request(*step, *line);
             match request {
-                _ if has_changed.is_none() => (has_locks, time, locked) = (false, 0, Vec::new()),
+                _ if has_changed.is_none() => (has_locks, time, locked, changed) = (false, 0, Vec::new(), Vec::new()),
                 Some(request @ Request::Sql { statement, .. }) if locks(statement) => {
                     has_locks |= matches!(outcome, StepOutcome::Rows(1..));
+                    changed.extend(trace.program.written_by(request));
                     // A plain insert expects no row that it could wait for.
                     if !matches!(statement.main(), Statement::Insert(insert) if insert.on_conflict.is_none()) {
                         self.note_order(&mut locked, request);
@@ -103,6 +113,9 @@ impl SideEffects {
                 {
                     time += event.at - event.sent_at;
                     self.note_lock(service, time);
+                    if time >= SLOW {
+                        self.hidden.extend(changed.drain(..).filter(is_read_by_other));
+                    }
                 }
                 _ => {}
             }

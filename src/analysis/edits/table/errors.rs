@@ -8,9 +8,12 @@ use crate::language::outline::{Block, Words};
 pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
     // A message that fails at one of its entries would never get to the others, and a `repeat` is the author's own retry.
     let has_entries = |own: &Block<'_>| own.descendants().iter().any(|line| line.is("for") || line.is("repeat"));
-    // Work that a timer takes from the memory is gone after a failed pass.
+    // Work that a timer takes from a list in memory is gone after a failed pass.
     let retried = editable.declared("service").flat_map(|service| {
-        let has_memory = service.children.iter().any(|own| own.is("memory"));
+        let has_memory = service
+            .children
+            .iter()
+            .any(|own| own.is("memory") && own.words.has("["));
         let is_retried =
             move |own: &&Block<'_>| own.is("every") && !has_memory || own.is("receive") && !has_entries(own);
         // A refused entry of a request raises no error.
