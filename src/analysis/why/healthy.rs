@@ -196,6 +196,7 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
     let found = steps().flat_map(|id| trace.found(id)).filter(|_| is_open);
     let mut rows = Vec::from_iter(found.filter(|row| taken.is_none_or(|own| own == *row)));
     rows.extend(steps().flat_map(|id| trace.changed(id).filter(move |row| trace.inserter(*row) == Some(id))));
+    rows.retain(|row| taken.is_none_or(|own| own == *row || own.relation != row.relation));
     // The pass of another message has work of its own, and may only look at the row. So has the same code for another input.
     let may_resume = |other: &&Pass| {
         let first = other.began_at();

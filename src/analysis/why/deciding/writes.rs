@@ -73,6 +73,8 @@ impl ReasonWords<'_, '_> {
     pub fn write(&self, write: &DecidingWrite) -> String {
         let is_own = |id: &EventId| matches!(write.written, Written::Row { .. }) || self.trace.is_in_handler(*id);
         let other = write.event.filter(is_own).and_then(|id| self.trace.other_item(id));
+        let is_new_value = |item| matches!(write.value(), Some((_, own)) if self.trace.journeys.is_key_of(item, own));
+        let other = other.filter(|item| !(write.is(Change::Update) && is_new_value(*item)));
         self.for_other(other, self.write_alone(write))
     }
 

@@ -32,13 +32,15 @@ impl Fork<'_, '_> {
             let found = is_race.then(|| self.record_not_found(&checked))?;
             return found.filter(|own| own.signs.contains(&Sign::Leads));
         }
+        let is_record = |row| trace.inserter(row).is_some_and(|by| trace.is_same_pass(by, self.first));
+        let sees_first = |look| trace.is_asked(look) && trace.found(look).any(is_record);
         match checked[..] {
             // One check cannot tell two effects of its own pass apart.
             [(table, check), ..] if is_one_pass && checked.iter().all(|(_, own)| *own <= self.first) => {
                 say!(trace, [check] => why_checked_once(place(table)))
             }
             [] if is_one_pass && trace.received(self.first) == trace.received(self.second) => None,
-            [] if self.are_different_inputs() => self.not_remembered(),
+            [] if self.are_different_inputs() || trace.before(self.second).any(sees_first) => self.not_remembered(),
             [] => self.not_remembered().or_else(|| match self.first < self.second {
                 true => say!(trace, [self.first] => why_no_record(who(self.second))),
                 false => say!(trace, [self.first] => why_no_record_anywhere()),

@@ -20,11 +20,10 @@ impl LostItem<'_, '_> {
         }
         let last = trace.last_write(row, &[], by + 1)?;
         // A run without a write proves nothing if the pass goes on with its result.
-        let has_result = matches!(
-            trace.instruction(last.instance, last.pc),
-            Some(Instruction::Step { into: Some(_), .. })
-        );
-        let is_taker = self.is_taker(mark, row) && (has_result || case.needs(&last) != Some(false));
+        let instruction = trace.instruction(last.instance, last.pc);
+        let has_result = matches!(instruction, Some(Instruction::Step { into: Some(_), .. }));
+        let is_needed = has_result || case.needs(&last) != Some(false);
+        let is_taker = self.is_taker(mark, row) && is_needed;
         let is_mark = is_taker && self.made() != Some(by);
         if let Some(end) = trace.interruption_after(by).filter(|_| is_mark) {
             let hiding = Vec::from_iter(trace.statements_on(row).iter().flat_map(UsedStatement::unmet_columns));
@@ -49,7 +48,7 @@ impl LostItem<'_, '_> {
         }
         let is_work = |id| self.reaches(id) && trace.failure(id).is_none();
         let has_worked = |pass| trace.had_row(pass, row) && pass.has_step(is_work);
-        let is_unsent = self.promised.is_some() && !trace.passes().any(has_worked);
+        let is_unsent = self.promised.is_some() && !trace.passes().any(has_worked) && is_needed;
         match self.read_before_insert(by, row) {
             Some(read) => say!(trace, [by, read] => why_closed_unread(place(table), who(by))),
             None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by))).filter(|_| is_unsent),
