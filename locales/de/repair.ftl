@@ -107,7 +107,8 @@ edit-cost = { $edit ->
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung und wird verworfen, auch wenn sie neu ist oder andere Werte hat.
     [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet. Eine Zeile, die immer fehlschlägt, kann die späteren aufhalten, und eine Markierung ohne Bedingung überschreibt, was sich während der Anfrage geändert hat. Bis zur Markierung sehen andere Durchläufe die alte Zeile und können deshalb Arbeit wiederholen oder auslassen.
     [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches. Was zurückgerollt wird, holt niemand nach, auch nicht den Vermerk über einen erfolgten Aufruf.
-    [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt.
+    [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt. Lehnt die Gegenseite wegen einer eigenen Störung ab, werden auch fehlerfreie Zeilen geparkt.
+    [acknowledge-each] Eine fehlgeschlagene Nachricht kommt erneut, und ungeschützte Arbeit geschieht doppelt. Schlägt sie immer fehl, kommt sie bis zum letzten Versuch zurück und kann die späteren aufhalten.
     [commit-after-work] Nach einem Absturz oder Fehler geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
     [mark-before-sending] Die Arbeit gilt dann als erledigt, obwohl ihre Anfrage fehlschlagen oder ganz ausbleiben kann.
     [stop-batch] Eine Nachricht, die immer fehlschlägt, hält die späteren auf und verbraucht deren Versuche, sodass sie mit ihr aufgegeben werden können.

@@ -110,7 +110,8 @@ edit-cost = { $edit ->
     [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones, and a mark without a condition overwrites what changed during the request. Until the mark, other passes see the old row and can repeat or skip work for that reason.
     [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch. What it rolls back stays undone, even the record of a call that was made.
     [mark-before-sending] The work then counts as done, although its request may fail or never be sent.
-    [park-row] A parked row waits until somebody resets its count.
+    [park-row] A parked row waits until somebody resets its count. A party that answers with refusals during its own outage gets sound rows parked, too.
+    [acknowledge-each] A message that fails comes again, and its unguarded work is done twice. One that always fails comes back until its attempts are used up, and can hold up the later ones.
     [stop-batch] A message that always fails holds up the later ones and uses up their attempts, so they can be given up with it.
     [group-by-key] A message that always fails holds up the later ones of its key.
     [commit-after-work] After a crash or a failure, unguarded work is done twice. A message that always fails can hold up its partition.

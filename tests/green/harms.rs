@@ -34,6 +34,8 @@ fn a_change_that_does_harm_is_not_offered() {
         ("../public-reports/406", "stable-key"),
         // The watchdog would not see the reservation.
         ("../public-reports/393", "lock-rows"),
+        // The limit of attempts would never be reached.
+        ("../public-reports/423", "raise-error"),
         // The failure returns when the fault lasts longer.
         ("webhooks-reordered", "outbox"),
         ("mark-with-subselect", "mark-after-sending"),

@@ -14,6 +14,25 @@ fn text(name: &str) -> String {
 fn a_run_is_told_as_it_happened() {
     let cases = [
         (
+            "../public-reports/424",
+            "Reaper set status = 'failed'",
+            "before it was processed",
+        ),
+        ("../public-reports/438", "set day = 1", "“settings” for invoice"),
+        (
+            "../public-reports/441",
+            "committed the row",
+            "Repair: one transaction (",
+        ),
+        (
+            "../public-reports/440",
+            "can be repeated after a crash",
+            "No known cause",
+        ),
+        ("../public-reports/451", "can hold up the later ones", "No known cause"),
+        ("../public-reports/457", "a second time", "did not recognise"),
+        ("job-with-successor", "The reply to Server was lost", "still safe"),
+        (
             "../public-reports/381",
             "Relay#2 skipped the rows",
             "so the later item came first",

@@ -12,7 +12,8 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 14] = [
+const HAZARDS: [Shape; 15] = [
+    unchecked_markers,
     second_outboxes,
     inboxes_that_answer_own_service,
     locks_of_derived_rows,
@@ -100,6 +101,22 @@ fn second_outboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
         .iter()
         .filter(|queue| served.contains(queue))
         .count()
+}
+
+/// Inserts behind a look-up of their table that ignore a conflict, in a transaction with further work. Until the commit a rival finds no
+/// row, and then goes on with the same work.
+fn unchecked_markers(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let (borders, lines) = (all_borders(trigger), trigger.descendants());
+    let is_it = |at: &usize| {
+        let insert = lines[*at];
+        let looks = |own: &&Block<'_>| does(own, &["select"]) && table(action(own)) == table(action(insert));
+        insert.words.has("do nothing")
+            && variable(insert).is_none()
+            && transaction_at(&borders, insert.line).is_some()
+            && lines[..*at].iter().any(looks)
+            && lines[at + 1..].iter().any(|own| writes(own) || sends(own))
+    };
+    (0..lines.len()).filter(is_it).count()
 }
 
 /// Selects that lock their rows outside a transaction. Such a lock ends with the select.

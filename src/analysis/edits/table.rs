@@ -164,7 +164,9 @@ pub(super) const ALL_EDITS: [Edit; EDITS.len() + MORE_EDITS.len()] = {
 };
 
 /// Edits after which a crash or a failure can repeat a message or a call.
-pub(super) const REPEATING: [&str; 10] = [
+pub(super) const REPEATING: [&str; 12] = [
+    "acknowledge-each",
+    "lock-rows",
     "await-confirmation",
     "resend-failed",
     "raise-error",
