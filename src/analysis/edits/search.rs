@@ -129,7 +129,9 @@ impl OfferSearch {
             self.is_cut |= self.work > WORK_MAX;
             self.running = match finalist {
                 _ if self.work > WORK_MAX => None,
-                Finalist::Edited(slot, design) if design.is_estimate && !design.holds() => {
+                Finalist::Edited(slot, design)
+                    if design.is_estimate && (!design.holds() || slot == OfferSlot::PartialFix) =>
+                {
                     let candidate = Candidate::of(design.proposal().clone(), &findings.original.candidate);
                     candidate.map(|own| {
                         let check = own.check();
