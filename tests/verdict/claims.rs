@@ -215,7 +215,16 @@ fn false_claim(scenario: &Scenario, design: &Design, faults: &[Fault]) -> Option
             let is_design = occurs(worst, &design.findings);
             let without = || verdict::judge(scenario, &run(&scenario.program, others, EVENTS_MAX).last);
             let is_needed = !is_design && (others.is_empty() || !occurs(worst, &without()));
-            let near = services_near(worst, &journeys, &trace);
+            let mut near = services_near(worst, &journeys, &trace);
+            // Such a cause tells the journey of the item in the other run.
+            if said.starts_with("Another run, without any fault") {
+                let other = run(&scenario.program, &[], EVENTS_MAX);
+                let same = design
+                    .findings
+                    .iter()
+                    .filter(|own| occurs(worst, std::slice::from_ref(own)));
+                near.extend(same.flat_map(|own| services_near(own, &Journeys::of(scenario, &other), &other)));
+            }
             let is_struck = |name: &String| faults.iter().any(|fault| fault.to_string().contains(name.as_str()));
             match () {
                 () if is_design != said.contains("without any fault") => "is wrong about the run without faults",

@@ -268,7 +268,15 @@ fn leaves_out(s: &Stated<'_>) -> bool {
     let steps = |pass: &Pass| {
         std::collections::BTreeSet::from_iter(pass.steps.iter().filter_map(|id| Some(s.trace.history().step(*id)?.pc)))
     };
-    let is_short = |pass: &Pass| steps(pass).len() < count || pass.steps.len() > count;
+    // One round of each branch can add up to all steps.
+    let is_batch = |pass: &Pass| {
+        let messages = pass
+            .steps
+            .iter()
+            .filter_map(|id| s.trace.events[*id as usize].kind.message());
+        std::collections::BTreeSet::from_iter(messages).len() > 1
+    };
+    let is_short = |pass: &Pass| steps(pass).len() < count || pass.steps.len() > count || is_batch(pass);
     (s.has_branch() || fails_with(s, &[ErrorClass::Duplicate]))
         && (s.passes().any(is_short) || s.has(|e| matches!(e, Kind::Idle { .. })))
 }
