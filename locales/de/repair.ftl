@@ -119,7 +119,7 @@ edit-cost = { $edit ->
     [raise-error] Die Arbeit vor dem Fehler geschieht erneut. Was immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann Späteres aufhalten.
     [fetch-one] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
     [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf. Bei einem Rückstau kann die Lease oder die Zeit für einen Poll ablaufen, und Arbeit geschieht dann doppelt.
-    [lock-rows] Andere Transaktionen warten auf diese Zeilen. Sperrt eine in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen.
+    [lock-rows] Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen.
     [send-after-commit] Schlägt die Anfrage fehl oder kommt ihr ein Absturz zuvor, bleiben die Änderungen committet und zeigen nicht, dass sie fehlt.
     [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
     [outbox] Das Relay sendet später als das Original, andere Nachrichten können also früher ankommen. Nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut, und eine Zeile, die immer fehlschlägt, hält die späteren auf.
@@ -188,18 +188,35 @@ offer-cured-but = { $gone ->
    *[other] Jetzt sammelt sich nichts mehr an
 }, aber { $failure }.
 offer-own-run-fails = Mit den Störungen und Versprechen des ursprünglichen Texts endet es mit „{ $verdict }“.
-offer-lasting-fault = Treffen die Störungen des Texts jeden Versuch, geht ein Eintrag verloren. Im Original geht dann keiner verloren.
+offer-worse = Schlechter als das Original { $situation }: { $harm }.
+worse-in-own-run = im Lauf dieses Texts
+worse-with-faults = mit { $lines } und keiner weiteren Störung
+worse-with-instance = mit zwei Instanzen von { $service } und ohne Störung
+worse-breach = { $kind ->
+    [phantom] Eine Wirkung hat keine Ursache
+    [lost] Ein Vorgang geht verloren
+    [duplicate] Arbeit wird doppelt erledigt
+    [wrong-value] Ein Wert ist falsch
+    [out-of-order] Die Reihenfolge ändert sich
+    [stuck] Ein Vorgang bleibt liegen
+    [blocked] Ein Vorgang ist blockiert
+    [dead-lettered] Ein Vorgang endet als Dead Letter
+   *[other] Es gibt zu viele Einträge
+}
+worse-but-allowed = { $breach }, was das Versprechen zulässt
+worse-more-calls = { $party } führt mehr Aufrufe aus
+worse-fewer-calls = { $party } führt weniger Aufrufe aus
 offer-other-timing = Bei anderem Timing ist „{ $verdict }“ möglich.
 offer-second-item = Mit einem zweiten Vorgang ist „{ $verdict }“ möglich.
 offer-no-second-item = Nur mit den Vorgängen dieses Textes geprüft. Ergänze einen weiteren, um zu sehen, ob sie sich stören.
 offer-other-product = Das beruht auf den Regeln und Voreinstellungen dieses Produkts.
 offer-no-exact-border = Die genaue Grenze dieses Werts findet der Regler oder `crashpoint bound`.
 offer-longer-faults = Ein anderes Timing, eine längere Pause oder ein längerer Ausfall kann den Fehler zurückbringen.
-offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen. Ein Fehler des Aufrufs rollt sie zurück, wenn kein Handler ihn abfängt. Ein Vorgang, dessen Aufruf immer fehlschlägt, wird dann immer wieder genommen und kann die späteren aufhalten.
-offer-shared-transaction = Ein Fehler bei einer Zeile rollt auch die Zeilen davor zurück, deren Nachrichten und Aufrufe sich dann wiederholen.
+offer-call-in-transaction = Die Transaktion bleibt offen, solange { $party } arbeitet. So lange behält sie ihre Verbindung und alle Sperren, die sie schon hat, und kein anderer Prozess sieht ihre Änderungen. Ein Fehler des Aufrufs rollt sie zurück, wenn kein Handler ihn abfängt.
+offer-shared-transaction = Allgemein gilt: Ein Fehler bei einer Zeile rollt auch die Zeilen davor zurück. Ein neuer Versuch wiederholt deren Arbeit, und eine Zeile, die immer fehlschlägt, blockiert alle Zeilen ihres Durchgangs.
 offer-difference = { $doubt } Beide Ergebnisse stammen aus dem geänderten Entwurf.
 offer-allowed-repeats = Allgemein gilt: Nach einem Absturz, Herunterfahren oder Fehler kann sich eine Nachricht oder ein Aufruf wiederholen, was „at least one“ erlaubt.
-offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }, bei einer Pause oder Verzögerung länger. Andere Transaktionen, die diese Zeilen ändern, müssen warten, ein Abbruch kommt also zu spät, und keine sieht seine Änderungen vor dem Commit. Bis dahin liefert `now()` die Zeit von `begin`.
+offer-slow-lock = { $holder } hält seine Zeilensperren jetzt bis zu { $time }, bei einer Pause oder Verzögerung länger. Andere Transaktionen, die diese Zeilen ändern, müssen warten, und keine sieht seine Änderungen vor dem Commit. Bis dahin liefert `now()` die Zeit von `begin`.
 offer-borrowed-id = Die Inbox verwendet { $field } als ID. Eine spätere Nachricht oder ein späterer Aufruf mit demselben Wert in { $field } wird übersprungen. Der Wert muss daher eindeutig sein.
 offer-relayed-call = Die Arbeit wird vor dem Aufruf von { $party } committet und bleibt auch, wenn { $party } ablehnt.
 offer-setting = „{ $label }“ wird auf { $value } gesetzt.

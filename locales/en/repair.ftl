@@ -121,7 +121,7 @@ edit-cost = { $edit ->
     [raise-error] Work before the error is done again. An item that always fails comes back until its attempts are used up, and can hold up the later ones.
     [fetch-one] The consumer makes more requests, and its throughput falls.
     [one-handler] Throughput falls, and a slow message holds up the later ones. With a backlog, the lease or the time for a poll can run out, and work is then done twice.
-    [lock-rows] Other transactions wait for these rows. One that locks rows in the opposite order can deadlock with this one, and one of them is then aborted.
+    [lock-rows] Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted.
     [send-after-commit] If the request fails, or a crash comes before it, the changes stay committed and do not show that it is missing.
     [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
     [outbox] The relay sends later than the original, so other messages can come first. After a crash or a failure it sends all requests of a row again, and a row that always fails holds up the later ones.
@@ -209,19 +209,37 @@ offer-cured-but = { $gone ->
    *[other] Nothing piles up now
 }, but { $failure }.
 offer-own-run-fails = With the faults and promises of the original text it ends as “{ $verdict }”.
-offer-lasting-fault = If the faults of the text strike at every attempt, an item is lost. The original loses none then.
+# Arguments: $harm, $situation
+offer-worse = Worse than the original { $situation }: { $harm }.
+worse-in-own-run = in the run of this text
+worse-with-faults = with { $lines } and no other fault
+worse-with-instance = with two instances of { $service } and no fault
+worse-breach = { $kind ->
+    [phantom] an effect has no cause
+    [lost] an item is lost
+    [duplicate] work is done twice
+    [wrong-value] a value is wrong
+    [out-of-order] the order changes
+    [stuck] an item is left over
+    [blocked] an item is blocked
+    [dead-lettered] an item ends as a dead letter
+   *[other] there are too many entries
+}
+worse-but-allowed = { $breach }, which the promise allows
+worse-more-calls = { $party } carries out more calls
+worse-fewer-calls = { $party } carries out fewer calls
 offer-other-timing = With other timing it can end as “{ $verdict }”.
 offer-second-item = With a second item it can end as “{ $verdict }”.
 offer-no-second-item = Checked only with the items of this text; add another one to see whether they get in each other’s way.
 offer-other-product = It rests on the rules and defaults of that product.
 offer-no-exact-border = The slider, or `crashpoint bound`, finds the exact border of this value.
 offer-longer-faults = Other timing, or a longer pause or outage, may bring the failure back.
-offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A failure of that call rolls them back, unless a handler catches it. An item whose call always fails is then taken again and again, and can hold up the later ones.
-offer-shared-transaction = A failure at one row also rolls back the rows before it, so their messages and calls are repeated.
+offer-call-in-transaction = The transaction stays open while { $party } works. That long it keeps its connection and any locks that it has taken, and no other process sees its changes. A failure of that call rolls them back, unless a handler catches it.
+offer-shared-transaction = In general: A failure at one row also rolls back the rows before it, so a retry repeats their work. One row that always fails blocks all rows of its pass.
 offer-difference = { $doubt } Both results are from the changed design.
 offer-allowed-repeats = In general: A message or call can be repeated after a crash, a shutdown or a failure, which “at least one” allows.
 # Arguments: $holder, $time
-offer-slow-lock = { $holder } now holds its row locks for up to { $time }, and longer if it is paused or slow. Other transactions that change these rows must wait, so a cancellation comes too late, and none sees its changes before the commit. Until then, `now()` gives the time of `begin`.
+offer-slow-lock = { $holder } now holds its row locks for up to { $time }, and longer if it is paused or slow. Other transactions that change these rows must wait, and none sees its changes before the commit. Until then, `now()` gives the time of `begin`.
 offer-borrowed-id = The inbox takes { $field } for the id. A later message or call with the same { $field } is skipped, so each needs a value of its own there.
 offer-relayed-call = The work is committed before { $party } is called, and stays if { $party } refuses.
 # Arguments: $label, $value

@@ -3,6 +3,7 @@
 //! Each of the named [`EDITS`] proposes changes of the text. [`OfferSearch`] tries them and their combinations, the smallest first,
 //! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
 //! `harm` and `hazards` drop the edits that change what the design is for, and `judgement` has the rules for each [`OfferKind`].
+//! `regressions` then runs each offer beside the original.
 //!
 //! [`switches`] and [`moves`] let the user make such edits directly, whether they help or not.
 //!
@@ -20,6 +21,7 @@ pub mod moves;
 mod offer;
 mod own_faults;
 mod reading;
+mod regressions;
 mod search;
 mod settings;
 mod side_effects;

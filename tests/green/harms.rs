@@ -158,6 +158,7 @@ fn the_cure_of_the_report_comes_first() {
         ("transaction-in-branch", &["lock-rows"]),
         ("error-swallowed-in-handler", &["raise-error"]),
         ("expiry-of-claimed-job", &["recheck"]),
+        ("claim-in-receiver", &["idempotency-key", "reclaim"]),
     ] {
         assert_eq!(offers(&text(name))[0].edits, edits, "{name}");
     }

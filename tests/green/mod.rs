@@ -9,6 +9,7 @@ mod mutations;
 mod offers;
 mod patches;
 mod properties;
+mod regressions;
 mod retold;
 mod runs;
 mod timings;

@@ -53,7 +53,7 @@ pub(super) struct Candidate {
     evidence: Vec<usize>,
     side_effects: SideEffects,
     /// The end of the run without faults.
-    end: World,
+    pub end: World,
     writes: harm::Writes,
     /// The outside parties that carry out a call under the faults of the text.
     called: Vec<u16>,

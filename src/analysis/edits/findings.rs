@@ -138,7 +138,7 @@ impl Findings {
             relayed_call: None,
             shares_transaction: false,
             may_repeat: false,
-            loses_under_lasting_fault: false,
+            regressions: Vec::new(),
             doubts: Vec::new(),
             client_rules: Vec::new(),
         };
@@ -180,18 +180,27 @@ impl Findings {
         let is_at_queue = matches!(place, OfferSlot::Choice(_)) && finalists::party_of_choice(design).is_none();
         // Only the choice "perhaps never" accepts work that the record of a message can outlive.
         let may_skip = place == OfferSlot::Choice(Weaker::AtMostOne);
-        // A request before the commit fails without a crash. Behind it, it can be lost, as the offer says.
-        let is_known_trade =
-            is_partial && self.original.fails_without_crash() && design.proposal().names() == ["send-after-commit"];
         let Some(baseline) = &self.baseline else { return false };
         is_good
             && !hazards::skips_work(&self.original.proposal().text, &design.proposal().text, may_skip)
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&baseline.failures, check, is_partial && !design.holds())
-            && (is_known_trade || !judgement::fails_where_original_held(&baseline.survived, check))
-            && (may_skip || !judgement::ends_retries(&self.original, baseline, offered))
+            && (self.is_known_trade(place, design) || !judgement::fails_where_original_held(&baseline.survived, check))
             && !judgement::only_outlasts_fault(&self.original, offered)
+    }
+
+    /// A request before the commit fails without a crash. Behind it, it can be lost, as the offer says.
+    fn is_known_trade(&self, place: OfferSlot, design: &Swept) -> bool {
+        place == OfferSlot::PartialFix
+            && self.original.fails_without_crash()
+            && design.proposal().names() == ["send-after-commit"]
+    }
+
+    /// True if a loss is the declared price of this finalist.
+    pub fn may_lose(&self, finalist: &Finalist) -> bool {
+        matches!(finalist, Finalist::Edited(place, design) if self.is_known_trade(*place, design))
+            || finalist.place() == OfferSlot::Choice(Weaker::AtMostOne)
     }
 
     /// Completes the offer of an edited text.
@@ -265,7 +274,6 @@ impl Findings {
         };
         offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
             && offer.edits.iter().any(|edit| REPEATING.contains(edit));
-        offer.loses_under_lasting_fault = judgement::loses_under_lasting_fault(&self.original, offered);
         offer.shares_transaction = hazards::shares_transaction(&self.original.proposal().text, &offer.text);
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer

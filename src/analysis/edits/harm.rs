@@ -2,7 +2,7 @@
 
 use super::hazards;
 use super::reading::{
-    action, all_borders, counted_columns, does, ends_pass, is_of_broker, sends, table, transaction_at, writes,
+    action, all_borders, counts_attempts, does, ends_pass, is_of_broker, sends, table, transaction_at, writes,
 };
 use crate::base::fact::{Change, Fact};
 use crate::base::sorting::SharedSort;
@@ -244,20 +244,10 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
     let (of_brokers, of_databases): (Vec<_>, Vec<_>) = all_borders(trigger)
         .into_iter()
         .partition(|border| is_of_broker(outline, border));
-    let is_limited = |column: &str| {
-        let limits = |line: &&Block<'_>| {
-            ["<", "<="]
-                .iter()
-                .any(|sign| line.words.has(&format!("{column} {sign}")))
-        };
-        trigger.is("every") && trigger.descendants().iter().any(limits)
-    };
     let line = |block: &Block<'_>| {
         let role = match () {
             () if ends_pass(block) || block.words.iter().any(|word| word.text.contains("advisory_")) => LineRole::Exit,
-            () if writes(block) && counted_columns(&block.words).into_iter().flatten().any(is_limited) => {
-                LineRole::Attempt
-            }
+            () if writes(block) && trigger.is("every") && counts_attempts(trigger, block) => LineRole::Attempt,
             () if writes(block) || sends(block) => LineRole::Effect,
             () if does(block, &["ack"]) => LineRole::Acknowledgement,
             () => return None,

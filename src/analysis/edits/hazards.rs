@@ -325,13 +325,14 @@ fn early_inboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     usize::from(is_early)
 }
 
-/// True if a new transaction spans a loop that sends something and notes that.
+/// True if a new transaction spans a loop that writes.
 pub(super) fn shares_transaction(original: &str, edited: &str) -> bool {
     adds(&Outline::new(original), &Outline::new(edited), |_, trigger| {
         let (borders, lines) = (all_borders(trigger), trigger.descendants());
         let is_shared = |block: &&&Block<'_>| {
-            let has = |test: fn(&Block<'_>) -> bool| block.descendants().into_iter().any(test);
-            block.is("for") && transaction_at(&borders, block.line).is_some() && has(sends) && has(writes)
+            block.is("for")
+                && transaction_at(&borders, block.line).is_some()
+                && block.descendants().into_iter().any(writes)
         };
         let takes_one_row = |line: &&Block<'_>| does(line, &["select"]) && line.words.has("limit 1");
         match lines.iter().any(takes_one_row) {

@@ -22,7 +22,7 @@ use crate::analysis::verdict::{Finding, Note, Verdict};
 use crate::base::sorting::Inserting;
 use crate::base::value::Millis;
 use crate::model::program::FindingKind::{self, Blocked, DeadLettered, Duplicate, Lost, Phantom, Stuck, WrongValue};
-use crate::model::program::{EffectCount, Fault, FaultKind, PromiseKind, Scenario};
+use crate::model::program::{Fault, FaultKind};
 use std::collections::BTreeSet;
 
 /// Added to the doubled duration of a fault. It exceeds the interval of a relay that an edit adds.
@@ -183,52 +183,6 @@ pub(super) fn only_outlasts_fault(original: &Swept, offered: &Candidate) -> bool
     }
     let (assessment, _) = assessed(scenario, &stretched);
     assessment.verdict.kind() == kind
-}
-
-/// True if the original makes up for a refused request, and the offer does not. "At most one" would accept that loss.
-pub(super) fn ends_retries(original: &Swept, baseline: &Baseline, offered: &Candidate) -> bool {
-    let Some((before, now)) = with_exactly_one(original.scenario()).zip(with_exactly_one(&offered.run.scenario)) else {
-        return false;
-    };
-    let mut refusals = baseline
-        .survived
-        .iter()
-        .filter(|fault| fault.kind() == FaultKind::Refuse)
-        .map(std::slice::from_ref);
-    refusals.any(|fault| loses(&now, fault) && !loses(&before, fault))
-}
-
-/// The scenario with "one" for each "at most one". `None` if it has no such promise.
-fn with_exactly_one(scenario: &Scenario) -> Option<Scenario> {
-    let mut stricter = scenario.clone();
-    for promise in &mut stricter.promises {
-        if let PromiseKind::Each {
-            count: count @ EffectCount::AtMostOne,
-            ..
-        } = &mut promise.kind
-        {
-            *count = EffectCount::One;
-        }
-    }
-    (stricter.promises != scenario.promises).then_some(stricter)
-}
-
-fn loses(scenario: &Scenario, faults: &[Fault]) -> bool {
-    let (assessment, _) = assessed(scenario, faults);
-    assessment.findings.iter().any(|finding| finding.kind == Lost)
-}
-
-/// True if the offer loses an item and the original does not, when each request that the text refuses or loses fails at every attempt.
-pub(super) fn loses_under_lasting_fault(original: &Swept, offered: &Candidate) -> bool {
-    let loses_then = |scenario: &Scenario| {
-        let own = faults(scenario);
-        let lasting = Vec::from_iter(
-            own.iter()
-                .map(|fault| fault.with_repetition(true).unwrap_or_else(|| fault.clone())),
-        );
-        lasting != own && loses(scenario, &lasting)
-    };
-    loses_then(&offered.run.scenario) && !loses_then(original.scenario())
 }
 
 /// True if another fault, or a fault of the text at another place, brings back a failure of the original.

@@ -1,6 +1,7 @@
 //! An offer and its texts for the user.
 
 use super::DiffLine;
+use super::regressions::Regression;
 use super::settings::ChangedSetting;
 use super::side_effects::SlowLock;
 use super::table::joined_names;
@@ -64,9 +65,8 @@ pub struct Offer {
     pub(super) relayed_call: Option<Name>,
     /// An edit trades losses for repetitions, and a promise hides them.
     pub(super) may_repeat: bool,
-    /// It loses an item if the faults of the text strike at every attempt, and the original does not.
-    pub(super) loses_under_lasting_fault: bool,
-    /// A new transaction spans a loop that sends.
+    pub(super) regressions: Vec<Regression>,
+    /// A new transaction spans a loop that writes.
     pub(super) shares_transaction: bool,
     /// Those of the offered text.
     pub(super) doubts: Vec<Doubt>,
@@ -195,10 +195,7 @@ impl Offer {
                     .map(|rule| texts::assumes_client(language, rule).to_string()),
             )
             .chain(self.remaining.iter().map(|caveat| caveat.sentence(language)))
-            .chain(
-                self.loses_under_lasting_fault
-                    .then(|| texts::offer_lasting_fault(language).to_owned()),
-            )
+            .chain(self.regressions.iter().map(|own| own.sentence(language)))
             .chain(
                 costs
                     .filter(|cost| !cost.is_empty())

@@ -308,3 +308,14 @@ pub(super) fn is_of_broker(outline: &Outline<'_>, border: &Block<'_>) -> bool {
     let party = action(border).behind("on").unwrap_or_default();
     outline.declared("broker").any(|broker| party.begins(broker.name()))
 }
+
+/// True if a line counts a column that its trigger compares with a limit.
+pub(super) fn counts_attempts(trigger: &Block<'_>, line: &Block<'_>) -> bool {
+    let is_compared = |words: String| trigger.descendants().iter().any(|own| own.words.has(&words));
+    let mut counted = counted_columns(&line.words).into_iter().flatten();
+    counted.any(|column| {
+        ["<", "<=", ">", ">="]
+            .iter()
+            .any(|sign| is_compared(format!("{column} {sign}")))
+    })
+}

@@ -6,7 +6,8 @@ use super::finalists::{Finalist, OfferSlot};
 use super::findings::Findings;
 use super::judgement::Baseline;
 use super::offer::{Offer, OfferKind, OfferRemark};
-use super::table::takes_no_key;
+use super::regressions::{Regression, SideBySide};
+use super::table::{EditRole, takes_no_key};
 use crate::analysis::search::{CheckOptions, CheckState, DesignCheck};
 use crate::base::limits::REPAIR_EXPLORATION_WORK;
 use crate::base::texts::Language;
@@ -22,6 +23,8 @@ const SETTINGS_WORK_MAX: u64 = REPAIR_EXPLORATION_WORK + (WORK_MAX - REPAIR_EXPL
 /// A search that can be continued step by step.
 pub struct OfferSearch {
     running: Option<(CheckSubject, DesignCheck)>,
+    /// An offer that has passed its check, and now runs beside the original.
+    comparing: Option<(Finalist, Offer, SideBySide)>,
     /// `None` until the original has been checked.
     findings: Option<Findings>,
     work: u64,
@@ -49,6 +52,7 @@ impl OfferSearch {
         let check = original.check();
         OfferSearch {
             running: Some((CheckSubject::Original(original), check)),
+            comparing: None,
             findings: None,
             work: 0,
             is_cut: false,
@@ -69,6 +73,7 @@ impl OfferSearch {
                         false => self.running = Some((trial, check)),
                     }
                 }
+                None if self.comparing.is_some() => self.compare(),
                 None => self.start_next(),
             }
         }
@@ -113,7 +118,7 @@ impl OfferSearch {
 
     fn is_over(&self) -> bool {
         let is_open = |findings: &Findings| findings.exploration.is_some() || !findings.finalists.is_empty();
-        self.running.is_none() && !self.findings.as_ref().is_some_and(is_open)
+        self.running.is_none() && self.comparing.is_none() && !self.findings.as_ref().is_some_and(is_open)
     }
 
     fn start_next(&mut self) {
@@ -164,6 +169,34 @@ impl OfferSearch {
         self.work += self.running.as_ref().map_or(0, |(_, check)| check.work_done());
     }
 
+    /// Continues the comparison of an offer with the original. A loss that the offer does not declare as its price drops it.
+    fn compare(&mut self) {
+        if let Some(work) = self
+            .comparing
+            .as_mut()
+            .and_then(|(.., comparison)| comparison.advance())
+        {
+            self.work += work;
+        } else if let Some((finalist, offer, SideBySide { regressions, .. })) = self.comparing.take() {
+            let may_lose = self.findings.as_ref().is_some_and(|own| own.may_lose(&finalist));
+            if may_lose || !regressions.iter().any(Regression::is_severe) {
+                self.complete(finalist, Offer { regressions, ..offer });
+            }
+        }
+    }
+
+    /// Accepts an offer, after a whole check of its text if that can add a doubt or a rule of a client.
+    fn complete(&mut self, finalist: Finalist, offer: Offer) {
+        let scenario = super::read(&offer.text);
+        if let Some(scenario) = scenario.filter(|own| offer.may_have_doubts() || DesignCheck::may_assume_client(own)) {
+            let options = CheckOptions::crashes(&super::faults(&scenario));
+            let whole = DesignCheck::of(&offer.text, &scenario, options, LIMITS);
+            self.running = Some((CheckSubject::Offer(finalist, Box::new(offer)), whole));
+        } else if let Some(findings) = &mut self.findings {
+            findings.accept(&finalist, offer);
+        }
+    }
+
     fn conclude(&mut self, trial: CheckSubject, check: &DesignCheck) {
         match (trial, &mut self.findings) {
             (CheckSubject::Original(original), _) => {
@@ -183,15 +216,16 @@ impl OfferSearch {
             }
             (CheckSubject::Finalist(finalist, candidate), Some(findings)) => {
                 match findings.judge(&finalist, &candidate, check) {
+                    // A sibling has other steps and promises, and so has the text with a new receiver.
                     Some(offer)
-                        if (offer.may_have_doubts() || DesignCheck::may_assume_client(&candidate.run.scenario))
-                            && let Some(scenario) = super::read(&offer.text) =>
+                        if candidate.proposal.names().is_empty() || candidate.proposal.has(EditRole::Receiver) =>
                     {
-                        let options = CheckOptions::crashes(&super::faults(&scenario));
-                        let whole = DesignCheck::of(&offer.text, &scenario, options, LIMITS);
-                        self.running = Some((CheckSubject::Offer(finalist, Box::new(offer)), whole));
+                        self.complete(finalist, offer)
                     }
-                    Some(offer) => findings.accept(&finalist, offer),
+                    Some(offer) => {
+                        let comparison = SideBySide::new([&findings.original.candidate, &candidate]);
+                        self.comparing = Some((finalist, offer, comparison));
+                    }
                     None => {}
                 }
             }

@@ -115,11 +115,18 @@ fn rechecked(editable: &Editable<'_>, lines: &[&Block<'_>]) -> Option<Splice> {
 /// Stores the time of each claim, and adds a service that releases old ones.
 pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
-    for body in editable
-        .bodies()
-        .iter()
-        .filter(|body| body.is_outermost() && body.trigger.is("every"))
-    {
+    let bodies = editable.bodies();
+    // Nothing would take a released row again without a poller. A receiver needs one that sends the row to its queue.
+    let is_polled = |body: &&Body<'_>| {
+        let polls = bodies.iter().filter(|own| own.trigger.is("every"));
+        let publish = format!("publish {}", body.trigger.name());
+        body.trigger.is("every")
+            || body.trigger.is("receive")
+                && polls
+                    .flat_map(|own| own.trigger.descendants())
+                    .any(|line| line.words.has(&publish))
+    };
+    for body in bodies.iter().filter(|body| body.is_outermost()).filter(is_polled) {
         let lines = body.trigger.descendants();
         // An update in an error handler records a failure. It neither claims the row nor finishes it.
         let handlers = lines.iter().filter(|line| line.is("on"));

@@ -1,7 +1,7 @@
 //! Edits of error handlers.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{counted_columns, does, inlined, sends, writes};
+use crate::analysis::edits::reading::{counts_attempts, does, inlined, sends, writes};
 use crate::language::outline::{Block, Words};
 
 /// Before a handler that swallows every error, another one lets the pass fail at those that a later attempt may not meet.
@@ -15,7 +15,9 @@ pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
             .iter()
             .any(|own| own.is("memory") && own.words.has("["));
         let is_retried = move |own: &&Block<'_>| {
-            own.is("every") && !has_memory && !limits_attempts(own) || own.is("receive") && !has_entries(own)
+            // A `fail` could skip a count of attempts, and so remove their limit.
+            let is_limited = own.descendants().iter().any(|line| counts_attempts(own, line));
+            own.is("every") && !has_memory && !is_limited || own.is("receive") && !has_entries(own)
         };
         // A refused entry of a request raises no error.
         let is_whole = |own: &&Block<'_>| !own.descendants().iter().any(|line| line.words.has("for each"));
@@ -47,18 +49,6 @@ pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
         let at = editable.lines(handler).start;
         editable.new_lines(at, at, "on refused, unreachable, timeout fail")
     }))
-}
-
-/// True if a block counts a column and compares it with a limit. A `fail` could skip that count, and so remove the limit.
-fn limits_attempts(trigger: &Block<'_>) -> bool {
-    let lines = trigger.descendants();
-    let mut counted = lines.iter().flat_map(|line| counted_columns(&line.words)).flatten();
-    counted.any(|column| {
-        let comparisons = ["<", "<=", ">", ">="].map(|sign| format!("{column} {sign}"));
-        lines
-            .iter()
-            .any(|line| comparisons.iter().any(|own| line.words.has(own)))
-    })
 }
 
 /// True for an `on error` that leaves no record of the error and asks for no retry.

@@ -135,7 +135,8 @@ fn values<'o>(words: &[Word<'o>], keys: &mut Vec<&'o str>) -> Vec<Splice> {
     let mut changes = Vec::new();
     for (index, word) in words.iter().enumerate().skip(2) {
         let (name, sign) = (&words[index - 2], &words[index - 1]);
-        let is_value = ["(", ",", "=", "||"].iter().any(|text| sign.is(text)) && !name.is("self");
+        let is_value =
+            ["(", ",", "=", "||"].iter().any(|text| sign.is(text)) && !name.is("self") && !name.is("to_timestamp");
         // A list of states and the prefix of `fresh` name no item.
         let is_first = sign.is("(") && !name.is("in") && !name.is("fresh");
         let is_id = is_first || name.is("id") || keys.contains(&word.text);

@@ -28,7 +28,8 @@ pub(crate) struct DesignResult {
 impl DesignCheck {
     /// True if the result of this design can rest on the rule of a product's client.
     pub(crate) fn may_assume_client(design: &Scenario) -> bool {
-        design.program.brokers.iter().any(|own| own.product.is_some()) && ClientRule::of(design).next().is_some()
+        let has_product = design.program.brokers.iter().any(|own| own.product.is_some());
+        ClientRule::of(design).any(|rule| has_product || rule.name == "lock-in-cut")
     }
 
     pub(crate) fn result(&self) -> DesignResult {
