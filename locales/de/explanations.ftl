@@ -96,7 +96,7 @@ why-found-before-mark = { $who } las die Zeile in { $place }, bevor { $other } s
 why-found-at-work = { $who } las die Zeile in { $place }, während { $other } noch daran arbeitete.
 why-never-marked = Nichts markiert die Zeile in { $place } als erledigt, deshalb wiederholt { $who } { $step }.
 why-stayed-open = Die Zeile in { $place } blieb offen, deshalb wiederholte { $who } { $step }.
-why-found-despite-mark = Die Zeile in { $place } erfüllt die Bedingung von { $who } trotz der Änderung erneut, deshalb wiederholt es { $step }.
+why-found-despite-mark = Die Zeile in { $place } erfüllt die Bedingung von { $who } trotz der Änderung erneut, deshalb wiederholt { $who } { $step }.
 why-position-forgotten = { $who } hatte seinen Stand nur im Arbeitsspeicher und wiederholte deshalb nach dem Neustart { $step }. { $cause }.
 why-each-change = { $who } folgt jeder Änderung von { $place }, nicht nur neuen Zeilen. Deshalb führte es { $step } noch einmal aus, als { $other } die Zeile änderte.
 why-two-queues = Die Nachricht von { $who } ging an { $place } und an { $other }, und jede Kopie führte zur Wirkung.
@@ -125,7 +125,7 @@ why-not-retried = { $count ->
     [one] { $cause }, und danach versuchte es nichts noch einmal.
    *[other] { $cause }, { $count }-mal, und danach versuchte es nichts mehr.
 }
-why-retry-forgotten = Nur im Arbeitsspeicher von { $who } stand, dass noch ein Versuch nötig war, und den löscht ein Absturz oder Stopp. { $cause }.
+why-retry-forgotten = { $who } hatte den ausstehenden Versuch im Arbeitsspeicher vorgemerkt, und den löscht ein Absturz oder Stopp. { $cause }.
 why-nobody-listened = Niemand hörte { $place } zu, als die Nachricht gesendet wurde, und { $place } speichert keine Nachrichten.
 why-only-copy-lost = { $place } speichert keine Nachrichten, deshalb hatte der Empfänger die einzige Kopie. { $cause }.
 why-not-awaited = { $who } führte { $done } aus, bevor der Broker { $step } bestätigt hatte. { $cause }.
@@ -141,10 +141,10 @@ why-unroutable = Keine Queue nimmt die Nachricht von { $who }, und der Broker be
 why-key-used = { $place } hielt den Aufruf von { $who } für eine Wiederholung: Ein früherer Aufruf hatte denselben Schlüssel.
 why-forgotten = { $cause }. Was noch zu tun war, stand nur im Arbeitsspeicher.
 why-unfinished = { $cause }, und nichts erledigt den Rest der Arbeit.
-why-acked-into-memory = { $who } bestätigte die Nachricht und merkte sich die Arbeit nur im Arbeitsspeicher. Der Prozess endete, bevor sie erledigt war.
+why-acked-into-memory = { $who } bestätigte die Nachricht und merkte sich die Arbeit im Arbeitsspeicher. Der Prozess endete, bevor sie erledigt war.
 why-never-committed = { $who } führte { $step } in einer Transaktion aus und endete ohne Commit, deshalb wurde sie zurückgerollt.
 why-read-too-early = { $who } führte { $step } aus, bevor die Zeile in { $place } committet war. Die Anweisung fand nichts und lief für diese Zeile nie wieder.
-why-left-in-memory = { $who } hatte den Rest der Arbeit nur im Arbeitsspeicher, und den löscht ein Absturz oder Stopp.
+why-left-in-memory = { $who } hatte den Rest der Arbeit im Arbeitsspeicher, und den löscht ein Absturz oder Stopp.
 why-only-in-memory = Was sonst zu tun ist, steht nur im Arbeitsspeicher.
 why-closed-before = { $write }, bevor die Arbeit getan war. { $cause }, und nichts holt sie nach.
 why-closed-without-effect = { $write }, ohne die Arbeit getan zu haben.
@@ -177,7 +177,7 @@ why-left-out-for-member = { $who } ließ { $step } aus, weil { $value } schon in
 why-began-behind = { $who } begann { $place } an einer Position hinter dieser Zeile zu folgen und las sie deshalb nie.
 why-read-before = { $who } führte { $step } zum letzten Mal aus, bevor die Zeile in { $place } festgeschrieben war, und sah nicht noch einmal nach.
 why-condition-misses = Die Bedingung von { $who } trifft die Zeile in { $place } nicht: Sie hat { $column } = { $value }.
-why-exhausted = Der letzte Zustellversuch in { $place } war verbraucht, und keine Dead-Letter-Queue nahm die Nachricht auf.
+why-exhausted = Der letzte Zustellversuch in { $place } war verbraucht.
 why-rejected = { $who } lehnte die Nachricht in { $place } endgültig ab, und keine Dead-Letter-Queue nahm sie auf.
 why-given-up = { $reason } Danach gab { $place } die Nachricht auf.
 why-expired = Die Nachricht war länger in { $place }, als die Queue Nachrichten aufbewahrt.
@@ -222,7 +222,7 @@ why-fetched-behind = { $who } hatte die Nachricht im Voraus geholt und war noch 
 why-behind-other = Der Eintrag wartet hinter { $head }. { $reason }
 why-blocks-others = { $reason } Die Zeilen dahinter warten.
 why-row-in-the-way = Eine Zeile in { $place } ist { $who } im Weg, und nichts löscht sie.
-why-found-own-attempt = { $who } stößt in { $place } auf die Zeile seines ersten Versuchs und bestätigt die Nachricht nicht. { $cause }.
+why-found-own-attempt = { $who } stößt in { $place } auf die Zeile eines früheren Versuchs und bestätigt die Nachricht nicht. { $cause }.
 why-nobody-asks = Die Zeile in { $place } hat { $column } = { $value }, und kein Service sucht nach solchen Zeilen.
 why-nobody-asks-since = { $write }, und kein Service sucht nach solchen Zeilen.
 why-not-due = Die Zeit in dieser Zeile in { $place } erfüllt am Ende des Laufs nicht die Bedingung von { $who }.

@@ -5,6 +5,7 @@ healthy-not-saved = { $cause } gibt es nicht, also braucht es auch { $effect } n
 healthy-nothing-owed = Der Lauf hinterließ keine Arbeit, für die ein Versprechen gilt, also fehlt auch nichts.
 no-finding = Kein Versprechen ist gebrochen.
 cause-committed = { $about } ist gespeichert
+cause-gone = { $about } wurde gespeichert
 cause-deleted = { $about } ist gelöscht
 cause-accepted = { $about } wurde gesendet
 cause-happened = { $place } wurde für { $key } aufgerufen
@@ -31,12 +32,12 @@ phantom-call-early = { $place } wurde aufgerufen, bevor { $cause } in { $origin 
 phantom-call-before-condition = { $place } wurde aufgerufen, bevor { $cause } in { $origin } das `where` des Versprechens erfüllte.
 phantom-before-condition = { $about } war in { $place }, bevor { $cause } in { $origin } das `where` des Versprechens erfüllte.
 phantom-early = { $about } war in { $place }, bevor { $cause } in { $origin } festgeschrieben war.
-phantom-without-cause = { $about } ist in { $place }, aber nichts in { $origin } hat es ausgelöst.
-phantom-unmet = { $about } ist in { $place }, aber nichts in { $origin } erfüllt das Versprechen dafür.
-duplicate-messages = Die Nachricht zu { $about } wurde { $count ->
+phantom-without-cause = { $about } war in { $place }, aber nichts in { $origin } hat es ausgelöst.
+phantom-unmet = { $about } war in { $place }, aber nichts in { $origin } erfüllt das Versprechen dafür.
+duplicate-messages = Die Nachricht zu { $about } kam { $count ->
     [2] zweimal
    *[other] { $count }-mal
-} an { $place } gesendet.
+} in { $place } an.
 duplicate-rows = Die Zeile zu { $about } wurde { $count ->
     [2] zweimal
    *[other] { $count }-mal
@@ -65,6 +66,7 @@ growth-matching = Am Ende erfüllen { $found } Einträge in { $place } die Bedin
 ## Zahlen hinter einem Urteil: "1 order → 1 event"
 
 count-nothing-owed = Nichts gespeichert, nichts gesendet.
+count-nothing-due = Nichts erfüllt die Bedingung des Versprechens.
 count-rows = { $count ->
     [one] 1 Zeile in { $place }
    *[other] { $count } Zeilen in { $place }
@@ -151,6 +153,7 @@ expectation-unmet = Erwartet war { $wanted }, herausgekommen ist { $found }.
 
 sign-has = { $place } hat { $key }
 sign-has-with = { $place } hat { $key } mit { $columns }
+sign-got = { $place } bekam { $key }
 sign-gone = { $key } fehlt in { $place }
 sign-left-queue = { $key } wartet nicht mehr in { $place }
 sign-missing = { $place } hat nichts dazu

@@ -155,7 +155,7 @@ why-never-marked = Nothing marks the row in { $place } as done, so { $who } repe
 # Arguments: $place, $step, $who
 why-stayed-open = The row in { $place } stayed open, so { $who } repeated { $step }.
 # Arguments: $place, $step, $who
-why-found-despite-mark = Despite its change, the row in { $place } meets the condition of { $who } again, so it repeats { $step }.
+why-found-despite-mark = The row in { $place } meets the condition of { $who } again despite the update, so { $who } repeats { $step }.
 # Arguments: $cause, $step, $who
 why-position-forgotten = Only the memory of { $who } knew how far it had got, so it repeated { $step } after a restart. { $cause }.
 # Arguments: $other, $place, $step, $who
@@ -201,7 +201,7 @@ why-not-retried = { $count ->
    *[other] { $cause } { $count } times, and then nothing tried again.
 }
 # Arguments: $cause, $who
-why-retry-forgotten = Only the memory of { $who } knew that it had to try again, and a crash or stop clears the memory. { $cause }.
+why-retry-forgotten = { $who } kept the pending retry in memory, and a crash or stop clears the memory. { $cause }.
 why-nobody-listened = Nobody was listening to { $place } when the message was sent, and { $place } does not store messages.
 # Arguments: $cause, $place
 why-only-copy-lost = { $place } does not store messages, so the receiver had the only copy. { $cause }.
@@ -226,12 +226,12 @@ why-unroutable = No queue takes the message of { $who }, and the broker confirme
 why-key-used = { $place } took the call of { $who } for a repetition: an earlier call had the same key.
 why-forgotten = { $cause }. Only its memory knew what was still to do.
 why-unfinished = { $cause }, and nothing does the rest of the work.
-why-acked-into-memory = { $who } acknowledged the message and kept its work only in memory. The process ended before that work was done.
+why-acked-into-memory = { $who } acknowledged the message and kept its work in memory. The process ended before that work was done.
 # Arguments: $step, $who
 why-never-committed = { $who } ran { $step } in a transaction and ended without a commit, so it was rolled back.
 # Arguments: $place, $step, $who
 why-read-too-early = { $who } ran { $step } before the row in { $place } was committed. That statement found nothing, and never ran for this row again.
-why-left-in-memory = { $who } kept the rest of the work only in its memory, and a crash or stop clears the memory.
+why-left-in-memory = { $who } kept the rest of the work in its memory, and a crash or stop clears the memory.
 why-only-in-memory = Only its memory knows what else is to do.
 # Arguments: $cause, $write
 why-closed-before = { $write } before the work was done. { $cause }, and nothing makes up for it.
@@ -288,7 +288,7 @@ why-began-behind = { $who } began to follow { $place } at a position past this r
 why-read-before = { $who } ran { $step } for the last time before the row in { $place } was committed, and never ran that statement again.
 # Arguments: $column, $place, $value, $who
 why-condition-misses = The condition of { $who } misses the row in { $place }, which has { $column } = { $value }.
-why-exhausted = The last delivery attempt in { $place } was used up, and no dead-letter queue took the message.
+why-exhausted = The last delivery attempt in { $place } was used up.
 # Arguments: $place, $who
 why-rejected = { $who } rejected the message in { $place } for good, and no dead-letter queue took it.
 # Arguments: $place, $reason
@@ -377,7 +377,7 @@ why-blocks-others = { $reason } The rows behind it wait.
 # Arguments: $place, $who
 why-row-in-the-way = A row in { $place } is in the way of { $who }, and nothing deletes it.
 # Arguments: $cause, $place, $who
-why-found-own-attempt = { $who } runs into the row in { $place } that its first attempt wrote, and does not acknowledge the message. { $cause }.
+why-found-own-attempt = { $who } runs into the row in { $place } that an earlier attempt wrote, and does not acknowledge the message. { $cause }.
 # Arguments: $column, $place, $value
 why-nobody-asks = The row in { $place } has { $column } = { $value }, and no service looks for such rows.
 why-nobody-asks-since = { $write }, and no service looks for such rows.

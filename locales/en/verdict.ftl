@@ -7,6 +7,7 @@ healthy-not-saved = { $cause } was not saved, so { $effect } is not owed.
 healthy-nothing-owed = The run left no work that a promise is about, so nothing is owed.
 no-finding = No promise is broken.
 cause-committed = { $about } is saved
+cause-gone = { $about } was saved
 cause-deleted = { $about } is deleted
 cause-accepted = { $about } was sent
 # Arguments: $key, $place
@@ -58,11 +59,11 @@ phantom-before-condition = { $about } was in { $place } before { $cause } in { $
 # Arguments: $about, $cause, $origin, $place
 phantom-early = { $about } was in { $place } before { $cause } was committed in { $origin }.
 # Arguments: $about, $origin, $place
-phantom-without-cause = { $about } is in { $place }, but nothing in { $origin } caused it.
+phantom-without-cause = { $about } was in { $place }, but nothing in { $origin } caused it.
 # Arguments: $about, $origin, $place
-phantom-unmet = { $about } is in { $place }, but nothing in { $origin } meets the promise for it.
+phantom-unmet = { $about } was in { $place }, but nothing in { $origin } meets the promise for it.
 # Arguments: $about, $count, $place
-duplicate-messages = The message for { $about } was sent to { $place } { $count ->
+duplicate-messages = The message for { $about } reached { $place } { $count ->
     [2] twice
    *[other] { $count } times
 }.
@@ -108,6 +109,7 @@ growth-matching = At the end, { $found } entries in { $place } meet the conditio
 ## Numbers behind a verdict: "1 order → 1 event"
 
 count-nothing-owed = Nothing saved, nothing sent.
+count-nothing-due = Nothing meets the condition of the promise.
 # Arguments: $count, $place
 count-rows = { $count ->
     [one] 1 row in { $place }
@@ -225,6 +227,8 @@ expectation-unmet = Expected { $wanted }, came out { $found }.
 sign-has = { $place } has { $key }
 # Arguments: $columns, $key, $place
 sign-has-with = { $place } has { $key } with { $columns }
+# Arguments: $key, $place
+sign-got = { $place } got { $key }
 # Arguments: $key, $place
 sign-gone = { $key } is gone from { $place }
 # Arguments: $key, $place

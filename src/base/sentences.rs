@@ -25,8 +25,7 @@ pub fn sentences(mut text: &str) -> Vec<&str> {
 
 /// Joins two sentences by a semicolon. A name keeps its capital.
 pub fn joined(first: &str, second: &str) -> String {
-    const WORDS: &str =
-        "A The No Nothing Nobody Only Each Both Earlier, Der Die Das Eine Kein Keine Nichts Nur Jeder Beide Zuvor:";
+    const WORDS: &str = "A Another The No Nothing Nobody Only Each Both Earlier, Der Die Das Eine Kein Keine Nichts Nur Jeder Beide Zuvor:";
     let (word, rest) = second.split_once(' ').unwrap_or((second, ""));
     let word = match WORDS.split(' ').any(|own| own == word) {
         true => word.to_lowercase(),

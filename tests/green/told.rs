@@ -79,7 +79,11 @@ fn a_run_is_told_as_it_happened() {
             "went on with the update",
         ),
         ("finished-then-promoted", "Partial fix: lock rows", "stale claims"),
-        ("retry-around-commit", "at every attempt, an item is lost", "Repair: "),
+        (
+            "retry-around-commit",
+            ".1+` and no other fault: an item is lost",
+            "Repair: ",
+        ),
         (
             "crash-before-auto-commit",
             "why: Consumer crashed after the update",
@@ -202,8 +206,24 @@ fn a_run_is_told_as_it_happened() {
         ),
         ("../public-reports/71", "set locked_at", "why: Worker#1 set locked_by"),
     ];
+    assert_told("offers", cases);
+}
+
+#[test]
+fn a_sentence_claims_no_more_than_the_run_shows() {
+    let lines = include_str!("../fixtures/sentences/phrases.tsv").lines().skip(1);
+    let cases = lines.map(|line| {
+        <[&str; 3]>::try_from(Vec::from_iter(line.split('\t')))
+            .expect(line)
+            .into()
+    });
+    assert_told("sentences", cases);
+}
+
+/// Each case is a fixture, a phrase that `run` prints for it, and one that it must not print.
+fn assert_told<'a>(folder: &str, cases: impl IntoIterator<Item = (&'a str, &'a str, &'a str)>) {
     let wrong = cases.into_iter().filter_map(|(name, right, wrong)| {
-        let (_, out) = command(&["run"], &text(name));
+        let (_, out) = command(&["run"], &fixture(&format!("../{folder}/{name}")));
         (!out.contains(right) || out.contains(wrong)).then(|| format!("{name}: {out}"))
     });
     assert_eq!(Vec::from_iter(wrong).join("\n"), "");

@@ -292,7 +292,8 @@ fn every_test_can_fail() {
 #[test]
 fn no_cause_of_a_fixture_states_a_false_fact() {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
-    let folders = ["causes", "offers", "public-reports", "reports"].map(|name| std::fs::read_dir(fixtures.join(name)));
+    let folders = ["causes", "offers", "public-reports", "reports", "sentences"]
+        .map(|name| std::fs::read_dir(fixtures.join(name)));
     let files = folders
         .into_iter()
         .flat_map(|folder| folder.expect("the folder exists"));

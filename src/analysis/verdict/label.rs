@@ -53,7 +53,7 @@ pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, lang
         None if nouns::is_translated(language) || name.ends_with("ed") => {
             texts::entry_noun(language, nouns::kind(relation)).to_owned()
         }
-        None => singular(name),
+        None => own_noun(name, language).unwrap_or_else(|| name.to_owned()),
     };
     format!("{noun} {key}")
 }
@@ -122,7 +122,9 @@ pub(super) fn the_entry(program: &Program, relation: Relation, language: Languag
 
 /// Returns the singular of a plural name. Only for English, the language of the names.
 fn own_noun(name: &str, language: Language) -> Option<String> {
-    Some(singular(name)).filter(|one| one != name && !nouns::is_translated(language))
+    const NOT_PLURAL: &str = "analytics apns aws cms dns fts gcs kms mms nats news postgres ses sms sns sqs";
+    let is_plural = NOT_PLURAL.split(' ').all(|word| name.rsplit('_').next() != Some(word));
+    Some(singular(name)).filter(|one| is_plural && one != name && !nouns::is_translated(language))
 }
 
 /// A value inside a sentence: text in quotes, everything else bare.

@@ -114,7 +114,7 @@ impl SentenceWriter<'_> {
                     self.duplicate(&subject_name(&finding.subject, self.program, language), effects)
                 }
                 (kind, Some(held)) => {
-                    let (cause, place) = (self.cause(&finding.subject), self.relation(held.subject.relation));
+                    let (cause, place) = (self.cause(finding), self.relation(held.subject.relation));
                     match kind {
                         FindingKind::DeadLettered => texts::held_dead(language, &cause, &place),
                         FindingKind::Blocked => texts::held_blocked(language, &cause, &place),
@@ -122,7 +122,7 @@ impl SentenceWriter<'_> {
                         _ => texts::held_stuck(language, &cause, &place),
                     }
                 }
-                (_, None) => self.no_effect(&self.cause(&finding.subject)),
+                (_, None) => self.no_effect(&self.cause(finding)),
             },
             FindingDetails::Left(held) if is_final_result(finding, self.promise, self.program) => {
                 match held.subject.relation {
@@ -350,13 +350,16 @@ impl SentenceWriter<'_> {
     }
 
     /// "Order 1001 is saved", without a full stop.
-    fn cause(&self, cause: &Subject) -> String {
+    fn cause(&self, finding: &Finding) -> String {
+        let cause = &finding.subject;
+        let is_gone = matches!(finding.details, FindingDetails::Pairing { cause_left: false, .. });
         let (about, place) = (&self.subject(cause), &self.relation(cause.relation));
         let change = cause.row.as_ref().and_then(|row| row.get("change"));
         let is_deletion = matches!(change, Some(Value::Text(own)) if &**own == "delete");
         match cause.relation {
             Relation::Queue(_) | Relation::Dead(_) => texts::cause_accepted(self.language, about),
             Relation::Outside(_) => texts::cause_happened(self.language, &cause.shown_key(), place),
+            Relation::Table { .. } if is_gone => texts::cause_gone(self.language, about),
             Relation::Changes { .. } if is_deletion => texts::cause_deleted(self.language, about),
             Relation::Table { .. } | Relation::Changes { .. } => texts::cause_committed(self.language, about),
         }

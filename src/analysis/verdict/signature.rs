@@ -155,7 +155,7 @@ impl SignatureWriter<'_> {
             (None, _) => texts::sign_missing_then(language, place),
         };
         let home = self.relation(effect.relation);
-        let seen = is_visible(effect).then(|| texts::sign_has(language, &quoted(&effect.shown_key()), &home));
+        let seen = is_visible(effect).then(|| texts::sign_got(language, &quoted(&effect.shown_key()), &home));
         seen.into_iter().chain([missing]).collect()
     }
 

@@ -105,7 +105,15 @@ impl Assessment {
     /// "1 order → 1 event." Empty if the promises count nothing.
     pub fn numbers(&self, scenario: &Scenario, language: Language) -> String {
         if self.owes_nothing() {
-            return texts::count_nothing_owed(language).to_owned();
+            let mut kinds = scenario.promises.iter().map(|promise| &promise.kind);
+            let is_filtered =
+                kinds.any(|kind| matches!(kind, PromiseKind::Each { cause, .. } if cause.filter.is_some()));
+            let words = if is_filtered {
+                texts::count_nothing_due
+            } else {
+                texts::count_nothing_owed
+            };
+            return words(language).to_owned();
         }
         let mut parts: Vec<String> = Vec::new();
         // Those of the broken promise come first.

@@ -42,9 +42,8 @@ impl<'a> TraceQuery<'a> {
 
     /// The events that committed a version of a row.
     pub fn commits(&self, row: Entry) -> impl Iterator<Item = EventId> + use<'a> {
-        self.versions(row)
-            .filter(|fact| fact.stamp != INITIAL)
-            .map(|fact| fact.stamp.event)
+        let written = self.versions(row).filter(|fact| fact.stamp != INITIAL);
+        written.map(|fact| fact.stamp.event)
     }
 
     /// False for a row that was rolled back, and for a message that no queue accepted.
@@ -171,13 +170,10 @@ impl<'a> TraceQuery<'a> {
             None => self.broker_action(*id) == Some(&TransactionAction::Rollback),
         });
         let failed = later().take_while(|id| rollback.is_none_or(|rollback| *id < rollback));
-        let failure = failed.filter_map(|id| self.failure(id)).last();
-        match rollback {
-            Some(rollback) => Some((rollback, failure)),
-            None => failure
-                .or_else(|| self.interruption(step))
-                .map(|end| (end.event, Some(end))),
-        }
+        let is_cause = |own: &Incident| self.error_class(own.event) != Some(ErrorClass::Aborted);
+        let failure = failed.filter_map(|id| self.failure(id)).max_by_key(is_cause);
+        let cause = failure.or_else(|| self.interruption(step).filter(|_| rollback.is_none()));
+        Some((rollback.or(cause.map(|end| end.event))?, cause))
     }
 
     /// The queue that discarded a message, and the message of which it was a copy.
@@ -213,18 +209,16 @@ impl<'a> TraceQuery<'a> {
             let ends = matches!(self.statement(*step), Some(Statement::Commit | Statement::Rollback));
             is_begin(*step) || ends && (*step < id || self.failure(id).is_none())
         };
-        let boundary = self.up_to(id).rfind(is_boundary);
-        boundary.map_or_else(
-            || self.is_begun_in_code(id),
-            |own| is_begin(own) && self.failure(own).is_none(),
-        )
+        match self.up_to(id).rfind(is_boundary) {
+            Some(own) => is_begin(own) && self.failure(own).is_none(),
+            None => self.is_begun_in_code(id),
+        }
     }
 
     pub fn is_begun_in_code(&self, id: EventId) -> bool {
         let service = self.who(id).and_then(|who| self.service(who));
-        service
-            .zip(self.history.step(id))
-            .is_some_and(|(service, step)| is_begun_before(service, step.pc))
+        let place = service.zip(self.history.step(id));
+        place.is_some_and(|(service, step)| is_begun_before(service, step.pc))
     }
 
     /// See [`crate::engine::simulation::RunHistory::statements_on`].
@@ -271,12 +265,15 @@ impl<'a> TraceQuery<'a> {
                 is_same && used.unmet.is_empty() && used.at < fact.stamp.at
             })
         })?;
-        // A pass that then inserts the row itself has expected to miss it.
-        let inserts = |own| self.changes_row(own, entry_of(table, wanted));
-        let wanted = Some(wanted).filter(|_| !self.pass(id).into_iter().any(inserts))?;
-        let (events, by) = ([id, wanted.stamp.event], self.last_change(entry_of(table, wanted))?);
+        // A pass that then inserts the row itself has expected to miss it. A redelivery can still find it.
+        let (row, events) = (entry_of(table, wanted), [id, wanted.stamp.event]);
+        let inserts = self.pass(id).into_iter().any(|own| self.changes_row(own, row));
+        let repeats = |own| own > events[1] && self.is_same_step(own, id) && self.finds(own, row);
+        let is_retried = |message| self.attempts(message).any(|pass| pass.has_step(repeats));
+        let is_harmless = inserts || self.message_at(id).is_some_and(is_retried);
+        let by = self.last_change(row).filter(|_| !is_harmless)?;
         let is_rival = |other| self.block_at(id) != self.block_at(other);
-        let write = |before| self.last_write(entry_of(table, wanted), &[], before);
+        let write = |before| self.last_write(row, &[], before);
         match wanted.change {
             Change::Insert if is_read && is_rival(by) && is_rival(events[1]) => {
                 say!(self, events => why_read_too_early(place(table), step(id), who(id)))

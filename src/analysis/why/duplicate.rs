@@ -85,9 +85,8 @@ impl<'a, 's> Fork<'a, 's> {
             Some(repeated) => repeated.and(Some(unrecognised)),
             None => {
                 // If the fork is at the effects themselves, "executed twice" only repeats the finding.
-                let twice = self
-                    .taken_by_writer_and_reader()
-                    .or_else(|| self.started_twice().filter(|_| self.top().0 != self.first));
+                let taken = self.taken_by_writer_and_reader();
+                let twice = taken.or_else(|| self.started_twice().filter(|_| self.top().0 != self.first));
                 match unrecognised.signs.contains(&Sign::Leads) {
                     true => unrecognised.after(twice),
                     false => unrecognised.led_by(twice),
@@ -129,24 +128,24 @@ impl<'a, 's> Fork<'a, 's> {
     fn pairs(&self) -> Vec<(EventId, EventId)> {
         let (trace, mut pairs) = (self.trace, Vec::new());
         let (mut one, mut other) = (self.first, self.second);
+        let row = |step| Some(trace.followed(trace.pass_at(step)?)?.entry);
+        let is_same_row = |a, b| row(a).is_some() && row(a) == row(b);
+        let is_same_message = |a, b| trace.message_at(a).is_some() && trace.message_at(a) == trace.message_at(b);
         for _ in 0..HAND_OVERS_MAX {
             [one, other] = [one, other].map(|step| trace.gave_up_on(step).unwrap_or(step));
             pairs.push((one, other));
             let is_called = |step| trace.pass_at(step).is_some_and(|pass| trace.call_of(pass).is_some());
             (one, other) = match (trace.handed_by(one), trace.handed_by(other)) {
-                (Some(first), Some(second)) if first != second && !self.is_same_row(one, other) => (first, second),
+                // One delivery did the work, and another one passed it on, for example to a retry queue.
+                (Some(by), _) if is_same_message(by, other) && !trace.is_same_pass(by, other) => (by, other),
+                (_, Some(by)) if is_same_message(by, one) && !trace.is_same_pass(by, one) => (one, by),
+                (Some(first), Some(second)) if first != second && !is_same_row(one, other) => (first, second),
                 (Some(first), None) if is_called(one) => (first, other),
                 (None, Some(second)) if is_called(other) => (one, second),
                 _ => break,
             };
         }
         pairs
-    }
-
-    /// True if two steps follow changes of one row.
-    fn is_same_row(&self, one: EventId, other: EventId) -> bool {
-        let row = |step| Some(self.trace.followed(self.trace.pass_at(step)?)?.entry);
-        row(one).is_some() && row(one) == row(other)
     }
 
     /// Why the step at the fork was executed again.
@@ -206,10 +205,19 @@ impl<'a, 's> Fork<'a, 's> {
                 && trace.request(one) == trace.request(other)
                 && !self.are_different_inputs() =>
             {
-                say!(trace, [one, other] => why_twice_in_pass(step(other), who(other)))
+                let twice = say!(trace, [one, other] => why_twice_in_pass(step(other), who(other)))?;
+                Some(twice.led_by(self.buffered_twice(pass, one)))
             }
             None => None,
         }
+    }
+
+    /// The previous delivery of the message was only kept in memory, so the pass has two copies.
+    fn buffered_twice(&self, pass: &Pass, work: EventId) -> Option<Reason> {
+        let (trace, (again, message)) = (self.trace, self.trace.received(work)?);
+        let earlier = trace.attempts(message).rfind(|own| own.received_at() < again)?;
+        let is_kept = earlier.instance == pass.instance && earlier.steps.is_empty() && trace.writes_memory(pass);
+        redelivered(trace, message, earlier.received_at(), again).filter(|_| is_kept)
     }
 
     fn again_after(&self, incident: Incident, again: EventId) -> Option<Reason> {

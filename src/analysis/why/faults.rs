@@ -5,7 +5,7 @@ use super::incident::Incident;
 use super::reason::{Reason, Sign};
 use super::trace_query::TraceQuery;
 use crate::base::fact::EventId;
-use crate::engine::simulation::trace::{EventKind, StepOutcome};
+use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{Fault, FaultKind, Party};
 
@@ -51,22 +51,17 @@ impl TraceQuery<'_> {
     /// The outage or cut that made a step fail or a process crash.
     pub fn outage_behind(&self, id: EventId) -> Option<EventId> {
         let event = self.event(id)?;
+        let error = self.error_class(id);
         let party = match &event.kind {
             EventKind::Step {
                 outcome: StepOutcome::RequestLost { fault } | StepOutcome::ReplyLost { fault },
                 ..
             } => {
-                return self.last_before(
-                    id,
-                    |cut| matches!(cut.kind, EventKind::Cut { fault: other, .. } if other == *fault),
-                );
+                let is_cut = |cut: &Event| matches!(cut.kind, EventKind::Cut { fault: other, .. } if other == *fault);
+                return self.last_before(id, is_cut);
             }
             EventKind::Crash { fault: None, .. } => Party::Service(self.program.process(event.instance?)?.0),
-            _ if matches!(
-                self.error_class(id),
-                Some(ErrorClass::Unreachable | ErrorClass::Timeout)
-            ) =>
-            {
+            _ if matches!(error, Some(ErrorClass::Unreachable | ErrorClass::Timeout)) => {
                 let of_message = |(queue, _)| Party::Broker(self.program.queues[usize::from(queue)].broker);
                 let of_ack = self.message_at(id).filter(|_| self.is_ack(id)).map(of_message);
                 self.program.party_of(self.request(id)?).or(of_ack)?

@@ -7,6 +7,7 @@ use super::reason::Reason;
 use super::wrong_value::repeated_inserts;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::Change;
+use crate::model::program::conditions::is_by_key;
 use crate::model::program::{PromiseKind, Relation};
 use crate::model::sql::Statement;
 
@@ -27,10 +28,8 @@ pub(super) fn not_received(case: &Case<'_, '_>) -> Option<Reason> {
     let Relation::Queue(queue) = case.effect() else {
         return None;
     };
-    let queued = case.trace.evidence.messages(queue);
-    queued
-        .iter()
-        .find_map(|message| message_left(case.trace, (queue, message.identity)))
+    let mut queued = case.trace.evidence.messages(queue).into_iter();
+    queued.find_map(|message| message_left(case.trace, (queue, message.identity)))
 }
 
 /// A table from which no service deletes, or not these rows.
@@ -47,12 +46,13 @@ pub(super) fn not_deleted(case: &Case<'_, '_>) -> Option<Reason> {
     if !statements.any(|(own, statement)| own == database && statement.steps().into_iter().any(is_delete)) {
         // With a `where`, the promise does not ask for a clean-up.
         let is_whole = matches!(case.promise, Some(PromiseKind::AtMost(_, set)) if set.filter.is_none());
-        return say!(trace, insert => why_never_deleted(place(relation))).filter(|_| is_whole);
+        let has_cascade = trace.written(relation).any(|fact| fact.change == Change::Delete);
+        return say!(trace, insert => why_never_deleted(place(relation))).filter(|_| is_whole && !has_cascade);
     }
     let (identity, _) = *trace.evidence.rows(database, table).first()?;
     let row = entry_of(relation, trace.facts(relation).find(|fact| fact.identity == identity)?);
-    let statements = trace.statements_on(row);
-    let delete = statements.iter().find(|used| is_delete(used.statement))?;
-    let (step, (column, value)) = ((delete.instance, delete.step), &trace.excluding_cell(row, [delete])?);
-    say!(trace, insert => why_not_yet_deleted(plain(column), place(relation), value(value), who(step.0)))
+    let mut used = trace.statements_on(row).into_iter();
+    let delete = used.find(|own| is_delete(own.statement) && !is_by_key(trace.program, relation, own.statement))?;
+    let (column, value) = &trace.excluding_cell(row, [&delete])?;
+    say!(trace, insert => why_not_yet_deleted(plain(column), place(relation), value(value), who(delete.instance)))
 }

@@ -2,7 +2,7 @@
 
 use super::trace_query::TraceQuery;
 use crate::analysis::journey::{Entry, HopKind};
-use crate::base::fact::{EventId, INITIAL};
+use crate::base::fact::{EventId, Fact, INITIAL};
 use crate::engine::simulation::Pass;
 use crate::model::program::{Relation, Request};
 
@@ -34,21 +34,17 @@ impl TraceQuery<'_> {
         let (items, pass) = (self.journeys.of_event(step), self.history.pass_of(step));
         let sources = self.journeys.sources_of(step);
         let hops = self.before(step).flat_map(|id| self.journeys.hops_of(id));
-        let mut rows = hops.filter(|hop| {
+        let rows = hops.filter(|hop| {
             let is_row = matches!(hop.entry.relation, Relation::Table { .. }) && hop.kind != HopKind::Refused;
             // A poller's row has no item if each of its messages gets a new id.
             let is_only_source = !sources.is_empty() && sources.iter().all(|own| *own == hop.entry);
             is_row && (self.is_of(hop.entry, items) || is_only_source && self.is_poll(step))
         });
-        let is_foreign = |row: Entry| match self.versions(row).next() {
-            Some(first) => first.stamp == INITIAL || self.history.pass_of(first.stamp.event) != pass,
-            None => false,
-        };
+        let is_of_other = |fact: &Fact| fact.stamp == INITIAL || self.history.pass_of(fact.stamp.event) != pass;
+        let is_foreign = |row: Entry| self.versions(row).next().is_some_and(is_of_other);
         // If an item has several rows, prefer the row of the current loop round.
-        let in_round = rows
-            .clone()
-            .find(|hop| sources.contains(&hop.entry) && is_foreign(hop.entry));
-        let taken = in_round.or_else(|| rows.find(|hop| is_foreign(hop.entry)))?;
+        let foreign = rows.filter(|hop| is_foreign(hop.entry));
+        let taken = foreign.min_by_key(|hop| !sources.contains(&hop.entry))?;
         Some((taken.event, taken.entry))
     }
 

@@ -64,6 +64,7 @@ fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
         (has_interrupted && trace.fault_behind(id) == Some(fault)).then_some(incident)
     });
     let at = strike.event;
+    let has_ended_delivery = matches!(trace.kind(at + 1), Some(EventKind::Returned { .. }));
     let parts = match (hit, trace.kind(at)?) {
         (Some(hit), _) => recovery(trace, hit, absorbed),
         (None, EventKind::Pause { until, .. }) => match (waited_for_lock(trace, at), absorbed) {
@@ -73,6 +74,7 @@ fn story_of(trace: &TraceQuery<'_>, fault: usize) -> Option<Vec<Reason>> {
             (waited, absorbed) => [trace.state(Some(strike)), waited, absorbed],
         },
         (None, _) if absorbed.is_some() => [trace.state(Some(strike)), None, absorbed],
+        (None, _) if has_ended_delivery && trace.who(at).is_none() => [trace.state(Some(strike)), None, None],
         (None, EventKind::Copied { .. } | EventKind::HeldBack { .. }) => [trace.state(Some(strike)), None, None],
         (None, EventKind::Down { .. }) => [harmless(trace, strike), None, None],
         (None, _) => [trace.state(Some(strike)), harmless(trace, strike), None],
@@ -119,8 +121,7 @@ fn without_faults(trace: &TraceQuery<'_>) -> Vec<Reason> {
 /// A fault that interrupted no pass.
 fn harmless(trace: &TraceQuery<'_>, strike: Incident) -> Option<Reason> {
     let (id, event) = (strike.event, trace.event(strike.event)?);
-    let is_at_work =
-        |pass: &Pass| Some(pass.instance) == event.instance && pass.received_at() < id && pass.outlasts(id);
+    let is_at_work = |own: &Pass| Some(own.instance) == event.instance && own.received_at() < id && own.outlasts(id);
     match event.kind {
         EventKind::StopRequested { .. } if trace.passes().any(is_at_work) => {
             say!(trace, [id] => survived_finished_before_stop(who(id)))
@@ -156,7 +157,8 @@ fn finishing_attempt(trace: &TraceQuery<'_>, incident: Incident) -> Option<Reaso
         let is_same_item = row_of(*id) == row_of(at) && trace.journeys.of_event(*id) == trace.journeys.of_event(at);
         is_later(*id) && trace.is_same_step(*id, at) && is_same_item && trace.failure(*id).is_none()
     };
-    if let Some(again) = pass.first_step(is_again) {
+    let sent = |id| trace.history.step(id).and_then(|step| step.sent.as_ref());
+    if let Some(again) = pass.first_step(|id| is_again(id) && sent(*id).zip(sent(at)).is_none_or(|(a, b)| a == b)) {
         return say!(trace, [again] => survived_tried_again(step(again), who(again)));
     }
     if let Some(message) = trace.message_at(at).or(pass.message) {
@@ -238,19 +240,20 @@ fn rolled_back(trace: &TraceQuery<'_>, pass: &Pass, end: Incident) -> Option<Rea
 /// An `on` line caught the error.
 fn handled(trace: &TraceQuery<'_>, failure: Incident) -> Option<Reason> {
     let pass = trace.pass_at(trace.failure(failure.event)?.event)?;
-    let next = trace
-        .after(failure.event)
-        .find(|id| !trace.is_same_step(*id, failure.event))?;
-    let is_caught = pass.has_step(|id| trace.is_same_step(id, failure.event) && trace.is_asked(id));
+    let is_failed_step = |id| trace.is_same_step(id, failure.event);
+    let next = trace.after(failure.event).find(|id| !is_failed_step(*id))?;
+    let is_caught = pass.has_step(|id| is_failed_step(id) && trace.is_asked(id));
     say!(trace, [next] => survived_handled(who(next))).filter(|_| is_caught && pass.end == PassOutcome::Done)
 }
 
 /// Another process waited for the lock of a paused one.
 fn waited_for_lock(trace: &TraceQuery<'_>, pause: EventId) -> Option<Reason> {
-    let is_slow = |id| trace.duration(id) > LOCK_WAIT && trace.delay_of(id).is_none() && trace.touches(id).is_some();
-    let waiting = trace
-        .ids_from(pause)
-        .find(|id| trace.who(*id) != trace.who(pause) && is_slow(*id))?;
-    let (table, _) = trace.touches(waiting)?;
+    let table = |id| trace.touches(id).map(|(table, _)| table);
+    let is_own = |id: &EventId| trace.who(*id) == trace.who(pause);
+    let is_open = |id: &EventId| trace.pass_at(*id).is_some_and(|p| p.outlasts(pause)) && trace.is_in_transaction(*id);
+    let locked = Vec::from_iter((0..pause).filter(is_own).filter(is_open).filter_map(table));
+    let is_slow = |id: &EventId| !is_own(id) && trace.duration(*id) > LOCK_WAIT && trace.delay_of(*id).is_none();
+    let in_locked = |id| Some((id, table(id).filter(|own| locked.contains(own))?));
+    let (waiting, table) = trace.ids_from(pause).filter(is_slow).find_map(in_locked)?;
     say!(trace, [waiting] => survived_waited_for_lock(who(pause), place(table), who(waiting)))
 }

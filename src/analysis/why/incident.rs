@@ -141,13 +141,8 @@ impl TraceQuery<'_> {
             _ if self.rows(id) != Some(0) && self.failure(id).is_none() => None,
             _ => Some((None, self.step_of(id), Some((self.rows(id), self.error_class(id))))),
         };
-        let work = |id| {
-            (
-                self.journeys.of_event(id),
-                self.message_at(id),
-                self.row_taken(id).map(|(_, row)| row),
-            )
-        };
+        let row = |id| self.row_taken(id).map(|(_, row)| row);
+        let work = |id| (self.journeys.of_event(id), self.message_at(id), row(id));
         let is_own = |id| self.who(failure) == self.who(id);
         let mut like = Vec::from_iter(self.since(0).map(|(id, _)| id));
         like.retain(|id| is_own(*id) && manner(*id).is_some() && manner(*id) == manner(failure));
@@ -157,12 +152,10 @@ impl TraceQuery<'_> {
 
     /// The failure of a step, also if only its reply was lost or its caller stopped waiting.
     pub fn failure(&self, id: EventId) -> Option<Incident> {
-        let has_failed = match &self.event(id)?.kind {
-            EventKind::Step { .. } if self.is_tolerated(id) => false,
-            EventKind::Step { outcome, .. } => {
-                !matches!(outcome, StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held)
-            }
-            kind => matches!(kind, EventKind::GaveUp { .. }),
+        let has_failed = match self.outcome(id) {
+            Some(StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held) => false,
+            Some(_) => !self.is_tolerated(id),
+            None => self.has_given_up(id),
         };
         let (event, pass) = (id, Some(id));
         has_failed.then_some(Incident { event, pass })
@@ -234,8 +227,7 @@ impl TraceQuery<'_> {
 
     /// The incident of an event, with the pass that it interrupted if there is one.
     pub fn incident(&self, event: EventId) -> Incident {
-        let mut passes = self.passes();
-        let ended = passes.find(|pass| pass.end == PassOutcome::ProcessEnded(event));
+        let ended = self.passes().find(|pass| pass.end == PassOutcome::ProcessEnded(event));
         let pass = ended.and_then(|pass| pass.last_event());
         let pass = pass.or(self.history.pass_of(event).map(|_| event));
         Incident { event, pass }
@@ -266,10 +258,11 @@ impl TraceQuery<'_> {
         let in_flight = pass.iter().copied().find(|id| *id > end);
         let pause = self.who(end).and_then(|who| self.pause_between(who, last?, end));
         let is_killed = self.kind(end).is_some_and(|kind| self.is_kill(kind));
-        let answered = last.filter(|id| self.failure(*id).is_none());
+        let failed = last.filter(|id| self.failure(*id).is_some());
+        let is_refused = |id| self.error_class(id).is_some_and(|class| class != ErrorClass::Timeout);
+        let answered = last.filter(|_| failed.is_none_or(is_refused));
         let replied_at = answered.and_then(|id| self.event(id).map(|own| own.replied_at.unwrap_or(own.at)));
         let gap = replied_at.zip(self.event(end)).map(|(at, end)| end.at - at);
-        let is_late = pause.is_none() && (is_killed || gap > Some(STEP_GAP));
         // A sleep has no event before its end.
         let struck = self.struck_step(end, Side::During);
         let before = match last {
@@ -278,9 +271,14 @@ impl TraceQuery<'_> {
             Some(last) => self.trace.next_step(last),
             None => self.first_step_prevented(end),
         };
-        let is_late = is_late && before != self.first_step_prevented(end);
+        let service = self.who(end).and_then(|who| self.service(who));
+        let mut requests = service.into_iter().flat_map(|own| own.requests());
+        let sleeps = requests.any(|(step, _, own)| Some(step) == before && matches!(own, Request::Sleep(_)));
+        let has_begun = is_killed || sleeps && gap > Some(1) || failed.is_none() && gap > Some(STEP_GAP);
+        let is_late = has_begun && pause.is_none() && before != self.first_step_prevented(end);
         SurroundingSteps {
-            after,
+            // "After the insert" says that the insert took place.
+            after: after.filter(|_| failed.is_none_or(|id| self.is_unanswered(id))),
             during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_late || struck.is_some()),
             // In a loop, the next item has the same step.
             before: before.filter(|before| Some(*before) != after),

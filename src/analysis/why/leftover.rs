@@ -143,10 +143,11 @@ pub(super) fn waits(trace: &TraceQuery<'_>, pass: &Pass, step: Option<u16>) -> O
             && took(own) >= Some(waited)
             && !matches!(own.end, PassOutcome::Running(_))
     };
+    let loops = !trace.is_unanswered(at) && trace.before(at).any(|id| trace.is_same_step(id, at));
     match events.any(|(id, _)| is_renewal(id)) {
         // A loop without an exit is a poller by design.
         _ if trace.in_code(at, TriggerBlock::repeats_for_ever) || trace.passes().any(is_usual) => None,
-        _ if trace.in_code(at, TriggerBlock::repeats) => say!(trace, [at] => why_loops(step(step), who(who))),
+        _ if loops && trace.in_code(at, TriggerBlock::repeats) => say!(trace, [at] => why_loops(step(step), who(who))),
         true => say!(trace, [at] => why_waits_and_renews(lease(), noun(step), who(who))),
         false => say!(trace, [at] => why_waits(noun(step), who(who))),
     }
@@ -154,11 +155,8 @@ pub(super) fn waits(trace: &TraceQuery<'_>, pass: &Pass, step: Option<u16>) -> O
 
 /// Why the attempts to process a message failed. Only events during a delivery count.
 pub(super) fn attempts_in_vain(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
-    if let Some(reason) = outlasts_lease(trace, message) {
-        return Some(reason);
-    }
     let mut passes = trace.attempts(message).rev();
-    passes.find_map(|pass| obstacle::obstacle(trace, pass))
+    outlasts_lease(trace, message).or_else(|| passes.find_map(|pass| obstacle::obstacle(trace, pass)))
 }
 
 /// The last lease that ended did so while its receiver was at work, and nothing had failed until then.
@@ -182,10 +180,11 @@ fn outlasts_lease(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason>
 
 /// A message in front of this one that the queue or its receivers cannot get past.
 fn behind_other(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
-    let queued = trace.evidence.messages(message.0);
-    let head = queued
-        .iter()
-        .rfind(|other| other.identity < message.1 && other.deliveries > 0)?;
+    let rules = &trace.program.queues[usize::from(message.0)].rules;
+    let is_keyed = rules.grouped || rules.partitions > Some(1);
+    let queued = trace.evidence.messages(message.0).into_iter();
+    let earlier = queued.filter(|other| other.identity < message.1 && other.deliveries > 0);
+    let head = earlier.max_by_key(|other| is_keyed && other.row.get("key") == trace.field(message, "key"))?;
     let found = message_left(&trace.about(&[]), (message.0, head.identity))?;
     let queue = Relation::Queue(message.0);
     let key = describe::key_or_first_value(&subject::message_key(&head.row), &head.row);

@@ -12,7 +12,7 @@ use super::finding_journey::FindingJourney;
 use super::incident::Incident;
 use super::leftover::{fails, waits};
 use super::reason::Reason;
-use super::trace_query::TraceQuery;
+use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::{FindingDetails, Subject};
 use crate::base::fact::EventId;
@@ -95,7 +95,7 @@ impl<'a, 's> LostItem<'a, 's> {
         self.trace.failure(id).is_some() && stored().is_some_and(|by| by > id && self.trace.is_same_pass(by, id))
     }
 
-    /// A receiver acknowledged a message that it held only in memory, and then its process ended.
+    /// A receiver acknowledged a message that it held in memory, and then its process ended.
     pub fn acked_into_memory(&self) -> Option<Reason> {
         let trace = self.trace;
         let pass = self.journey.passes.iter().rfind(|pass| pass.message.is_some())?;
@@ -212,10 +212,13 @@ impl<'a, 's> LostItem<'a, 's> {
         })
     }
 
-    /// The work was only in memory if the process has ended, and no message and no row other than the cause tells of it.
+    /// The work was only in memory if the process has ended, and no message and no row tells of it.
     fn cut_short(&self, pass: &Pass, end: Incident) -> Option<Reason> {
         let (trace, cause) = (self.trace, self.cause().map(|own| own.relation.source()));
-        let is_record = |row: Entry| trace.is_stored(row) && Some(row.relation) != cause;
+        // A cause that a step updates or deletes can show the open work by its state.
+        let requests = || trace.program.services.iter().flat_map(|own| own.requests());
+        let has_state = |table| requests().any(|(.., own)| TableAccess::of(own) == Some((table, TableAccess::Changes)));
+        let is_record = |row: Entry| trace.is_stored(row) && (Some(row.relation) != cause || has_state(row.relation));
         let is_recorded = |id| trace.found(id).next().is_some() || trace.changed(id).any(is_record);
         match pass.end == PassOutcome::ProcessEnded(end.event) && pass.message.is_none() && !pass.has_step(is_recorded)
         {
@@ -264,8 +267,9 @@ pub(super) fn taken_for_failed(case: &Case<'_, '_>) -> Option<Reason> {
         let failure = failures.find(|failure| is_own(failure.event) && trace.is_unanswered(failure.event))?;
         let went_on = pass.has_step(|id| id > failure.event && !is_own(id) && trace.request(id).is_some());
         let is_repeated = pass.has_step(|id| id > made && is_own(id) && trace.failure(id).is_none());
-        let events = [failure.event, made];
-        say!(trace, events => why_taken_for_failed(clause(failure), noun(made), who(made)))
-            .filter(|_| went_on && !is_repeated)
+        let reads_back = |id, row: Entry| trace.reads(id, row.relation) && trace.finds(id, row) && trace.is_asked(id);
+        let has_checked = pass.has_step(|id| id > made && trace.changed(made).any(|row| reads_back(id, row)));
+        say!(trace, [failure.event, made] => why_taken_for_failed(clause(failure), noun(made), who(made)))
+            .filter(|_| went_on && !is_repeated && !has_checked)
     })
 }

@@ -16,22 +16,6 @@ use crate::model::sql::{LockWait, Select, Statement};
 /// A request that takes longer than this was delayed.
 const SLOW: Millis = 100;
 
-type OrderRule = fn(&Crossing<'_, '_>) -> Option<Reason>;
-
-/// Causes of the earlier item's delay rank above the rules that only name its place.
-const RULES: [OrderRule; 10] = [
-    |crossing| crossing.retried(),
-    |crossing| crossing.held_back(),
-    |crossing| crossing.not_yet_due(),
-    |crossing| crossing.skipped_locked(),
-    |crossing| crossing.arrived_later(),
-    |crossing| crossing.paused(),
-    |crossing| crossing.overtaken(),
-    |crossing| crossing.read_later(),
-    |crossing| crossing.delivered_later(),
-    |crossing| crossing.sent_later(),
-];
-
 pub(super) fn crossing(case: &Case<'_, '_>) -> Option<Reason> {
     let FindingDetails::Sequence { late, overtaker, .. } = &case.finding.details else {
         return None;
@@ -59,7 +43,17 @@ pub(super) fn out_of_order(trace: &TraceQuery<'_>, mut late: EventId, mut early:
         slow: trace.pass_at(late)?,
         fast: trace.pass_at(early)?,
     };
-    RULES.iter().find_map(|rule| rule(&crossing))
+    // Causes of the earlier item's delay rank above the rules that only name its place.
+    let cause = crossing.retried().or_else(|| crossing.held_back());
+    cause
+        .or_else(|| crossing.not_yet_due())
+        .or_else(|| crossing.skipped_locked())
+        .or_else(|| crossing.arrived_later())
+        .or_else(|| crossing.paused())
+        .or_else(|| crossing.overtaken())
+        .or_else(|| crossing.read_later())
+        .or_else(|| crossing.delivered_later())
+        .or_else(|| crossing.sent_later())
 }
 
 /// The message of the later item was committed last, but its transaction had taken its place in the log before.
@@ -88,23 +82,23 @@ impl Crossing<'_, '_> {
         let (items, others) = (trace.journeys.of_event(self.late), trace.journeys.of_event(self.early));
         let received = trace.received(self.late);
         let is_own = |id: EventId| {
-            let carried = trace.journeys.of_event(id);
+            let mut carried = trace.journeys.of_event(id).iter();
             let is_same_message = received.is_some_and(|(_, message)| trace.message_at(id) == Some(message));
-            let is_same_item = items != others
-                && carried
-                    .iter()
-                    .any(|item| items.contains(item) && !others.contains(item));
+            let is_same_item = carried.any(|item| items.contains(item) && !others.contains(item));
             (is_same_message || is_same_item) && trace.is_by(id, self.slow.instance)
         };
         let mut earlier = (0..self.late).filter(|id| is_own(*id));
         let ended = |id| trace.interruption(id).filter(|end| end.event < self.late);
-        let failure = earlier.clone().find_map(|id| trace.failure(id));
-        if let Some(incident) = failure.or_else(|| earlier.find_map(ended)) {
+        // A pass can also go on without the step that failed.
+        let is_repeated = |id| trace.after(id).any(|later| trace.is_same_step(later, id));
+        let has_same_target = |id| trace.written_by(id) == trace.written_by(self.late);
+        let is_retried = |id| !trace.is_same_pass(id, self.late) || is_repeated(id) || has_same_target(id);
+        let failed = |id| trace.failure(id).filter(|_| is_retried(id));
+        if let Some(incident) = earlier.clone().find_map(failed).or_else(|| earlier.find_map(ended)) {
             let went_on = incident.event < self.early && trace.is_same_pass(incident.event, self.early);
+            let events = [incident.event, self.early, self.late];
             return match went_on && !trace.history.batch(self.fast).is_empty() {
-                true => {
-                    say!(trace, [incident.event, self.early, self.late] => why_batch_went_on(clause(incident), who(self.early)))
-                }
+                true => say!(trace, events => why_batch_went_on(clause(incident), who(self.early))),
                 false => say!(trace, [incident.event, self.late] => why_retried_later(clause(incident))),
             };
         }
@@ -163,20 +157,23 @@ impl Crossing<'_, '_> {
 
     fn paused(&self) -> Option<Reason> {
         let (trace, slow) = (self.trace, self.slow.instance);
-        let pause = trace
-            .pause_between(slow, self.slow.received_at(), self.early)
-            .filter(|_| slow != self.fast.instance)?;
+        let pause = trace.pause_between(slow, self.slow.received_at(), self.early)?;
+        let sent_at = trace.event(self.early)?.sent_at;
+        let lasts = matches!(trace.kind(pause)?, EventKind::Pause { until, .. } if *until >= sent_at);
+        let pause = Some(pause).filter(|_| lasts && slow != self.fast.instance)?;
         Some(say!(trace, [pause, self.early] => why_overtaken_in_pause(who(self.early), who(pause)))?.naming(pause))
     }
 
     /// Two passes ran side by side, and the one that began first was slower.
     fn overtaken(&self) -> Option<Reason> {
         let trace = self.trace;
-        let first = trace.event(*self.slow.steps.first()?)?.sent_at;
-        let is_at_work = !std::ptr::eq(self.slow, self.fast)
-            && !self.slow.is_kept
-            && !self.fast.is_kept
-            && first <= trace.event(self.early)?.at;
+        // A polling loop is one pass. Its work on an item begins in the round that finds the row.
+        let is_in_loop = |read: &EventId| trace.before(*read).any(|id| trace.is_same_step(id, *read));
+        let round = trace.row_taken(self.late).map(|(read, _)| read).filter(is_in_loop);
+        let round = round.filter(|_| !trace.is_in_handler(self.late));
+        let first = trace.event(round.unwrap_or(*self.slow.steps.first()?))?.sent_at;
+        let are_rivals = !std::ptr::eq(self.slow, self.fast) && !self.slow.is_kept && !self.fast.is_kept;
+        let is_at_work = are_rivals && first <= trace.event(self.early)?.at;
         let until = trace.took_effect_at(self.late);
         let steps = self.slow.steps.iter().copied().filter(|id| *id <= until);
         let longest = steps.max_by_key(|id| trace.duration(*id)).filter(|_| is_at_work)?;
@@ -189,11 +186,15 @@ impl Crossing<'_, '_> {
     /// Both rows were there, and a statement returned the later one first.
     fn read_later(&self) -> Option<Reason> {
         let trace = self.trace;
-        let ((read, _), (_, row)) = (trace.row_taken(self.early)?, trace.row_taken(self.late)?);
+        let ((read, taken), (_, row)) = (trace.row_taken(self.early)?, trace.row_taken(self.late)?);
         let is_there = trace.commits(row).next().is_none_or(|commit| commit < read) || trace.inserter(row).is_none();
-        is_there.then_some(())?;
-        let events = [read, self.late];
+        let (events, source) = ([read, self.late], taken.relation);
+        let is_in_order = trace.found(read).take_while(|own| *own != taken).any(|own| own == row);
         match trace.finds(read, row) {
+            _ if !is_there || is_in_order => None,
+            _ if source != row.relation => {
+                say!(trace, events => why_other_queue(place(source), place(row.relation), who(read)))
+            }
             true => say!(trace, events => why_read_in_other_order(place(row.relation), who(read))),
             false => say!(trace, events => why_read_later_first(place(row.relation), who(read))),
         }
@@ -205,19 +206,16 @@ impl Crossing<'_, '_> {
         let (queue, events) = (Relation::Queue(waiting.0), [self.fast.began_by?, self.slow.began_by?]);
         let is_done_before = |pass: &Pass| pass.instance == self.fast.instance && pass.began_by < self.fast.began_by;
         let key = |message| trace.field(message, "key");
+        let Crossing { early, late, .. } = *self;
         match waiting.0 == other.0 {
             _ if std::ptr::eq(self.slow, self.fast) => None,
             true if self.slow.instance != self.fast.instance && trace.attempts(waiting).any(is_done_before) => {
-                say!(trace, events => why_earlier_once_more(who(self.early), who(self.late)))
+                say!(trace, events => why_earlier_once_more(who(early), who(late)))
             }
-            true if events[1] < events[0] => {
-                say!(trace, events => why_fetched_in_advance(who(self.early), who(self.late)))
-            }
-            true => say!(trace, events => why_other_partition(place(queue), who(self.early)))
+            true if events[1] < events[0] => say!(trace, events => why_fetched_in_advance(who(early), who(late))),
+            true => say!(trace, events => why_other_partition(place(queue), who(early)))
                 .filter(|_| trace.is_partitioned(other.0) && (key(waiting).is_none() || key(waiting) != key(other))),
-            false => {
-                say!(trace, events => why_other_queue(place(Relation::Queue(other.0)), place(queue), who(self.early)))
-            }
+            false => say!(trace, events => why_other_queue(place(Relation::Queue(other.0)), place(queue), who(early))),
         }
     }
 

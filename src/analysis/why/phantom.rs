@@ -42,22 +42,18 @@ impl<'a, 's> Phantom<'a, 's> {
 
     /// The step that led to the effect in the pass of this event; the effect's step if that pass is not on the journey.
     fn sent_in_pass_of(&self, event: EventId) -> EventId {
-        let mut steps = self.trace.upstream(self.made);
-        steps
-            .find(|step| self.trace.is_same_pass(*step, event))
-            .unwrap_or(self.made)
+        let is_in_pass = |step: &EventId| self.trace.is_same_pass(*step, event);
+        self.trace.upstream(self.made).find(is_in_pass).unwrap_or(self.made)
     }
 
     pub fn committed_late(&self) -> Option<Reason> {
-        let commit = self.late?.made?;
+        let (trace, table, commit) = (self.trace, self.cause, self.late?.made?);
         let early = self.sent_in_pass_of(commit);
         let existed = |fact: &Fact| (fact.stamp == INITIAL || fact.stamp.event < self.made) && self.matches(&fact.row);
-        if self.conditions.0.is_some() && self.cause == self.cause.source() && self.trace.facts(self.cause).any(existed)
-        {
-            return say!(self.trace, [early, self.made, commit] => why_effect_before_change(place(self.cause), step(early), who(early)));
+        if self.conditions.0.is_some() && table == table.source() && trace.facts(table).any(existed) {
+            return say!(trace, [early, self.made, commit] => why_effect_before_change(place(table), step(early), who(early)));
         }
-        say!(self.trace, [early, self.made, commit] =>
-            why_effect_before_commit(place(self.cause), step(early), who(early)))
+        say!(trace, [early, self.made, commit] => why_effect_before_commit(place(table), step(early), who(early)))
     }
 
     pub fn rolled_back(&self) -> Option<Reason> {
@@ -67,8 +63,10 @@ impl<'a, 's> Phantom<'a, 's> {
         };
         let made = self.sent_in_pass_of(written);
         let events = [rollback, written, made];
+        // A request that was in flight at a timeout or a crash has its event after them.
+        let is_in_flight = trace.interruption(made).is_some_and(|end| end.event == rollback);
         match incident {
-            _ if rollback < made => {
+            _ if rollback < trace.gave_up_on(made).unwrap_or(made) && !is_in_flight => {
                 let reason = say!(trace, events => why_effect_after_rollback(place(table), step(made), who(made)))?;
                 Some(reason.after(trace.state(incident)))
             }
@@ -109,7 +107,8 @@ impl<'a, 's> Phantom<'a, 's> {
             let failed = attempts.clone().find(|id| is_own(id) && trace.failure(*id).is_some());
             let attempt = failed.or_else(|| attempts.min_by_key(|id| (id.abs_diff(sent), *id < sent)));
             let failure = attempt.and_then(|id| trace.failure(id).filter(|_| !trace.is_unanswered(id)));
-            match (failure.or_else(|| trace.interruption(sent)), attempt) {
+            let is_refused = attempt.is_some_and(|id| id < sent && trace.row_that_refused(id).is_some());
+            match (failure.or(trace.interruption(sent).filter(|_| !is_refused)), attempt) {
                 (Some(end), _) if let Some(reason) = self.not_a_cause() => Some(reason.and(trace.state(Some(end)))),
                 (Some(end), _) if end.event < sent => {
                     say!(trace, [end.event, sent] =>

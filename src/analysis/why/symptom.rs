@@ -15,10 +15,9 @@ use crate::model::program::Relation;
 
 /// The symptoms of a finding.
 pub(super) fn symptoms(case: &Case<'_, '_>) -> Vec<Sentences> {
-    let (trace, finding) = (case.trace, case.finding);
-    match &finding.details {
+    match &case.finding.details {
         FindingDetails::Pairing { held: Some(held), .. } | FindingDetails::Left(held) => {
-            Vec::from_iter(about_held(trace, finding, held))
+            Vec::from_iter(about_held(case.trace, case.finding, held))
         }
         FindingDetails::Pairing { effects, .. } if effects.is_empty() => rows_about(case),
         _ => Vec::new(),

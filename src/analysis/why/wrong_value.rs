@@ -34,9 +34,8 @@ struct CommittedChange<'s> {
 fn writes<'s>(case: &Case<'_, 's>) -> Vec<CommittedChange<'s>> {
     let (trace, relation) = (case.trace, case.effect());
     let wrong = wrong_rows(case).unwrap_or_default();
-    let facts = trace.written(relation);
-    let facts = facts.filter(|fact| wrong.is_empty() || wrong.contains(&fact.identity));
-    let facts: Vec<&Fact> = facts.collect();
+    let mut facts = Vec::from_iter(trace.written(relation));
+    facts.retain(|fact| wrong.is_empty() || wrong.contains(&fact.identity));
     let last = facts[facts.len().saturating_sub(COMPARED_MAX)..].iter();
     let write = |fact: &&'s Fact| {
         let (step, row) = (trace.writer(relation, fact)?, entry_of(relation, fact));
@@ -61,11 +60,9 @@ fn wrong_rows(case: &Case<'_, '_>) -> Option<Vec<u64>> {
     let (trace, statement) = (case.trace, Statement::Select(select.clone()));
     let schema = &trace.program.databases[usize::from(*database)].tables;
     let last = trace.trace.last.database(*database);
-    let rows = last.found_rows(schema, !0, &statement, &[], trace.evidence.now());
-    let of_table = rows
-        .into_iter()
-        .filter(|(table, _)| Some(*table) == select.source_table());
-    Some(of_table.map(|(_, row)| row).collect())
+    let mut rows = last.found_rows(schema, !0, &statement, &[], trace.evidence.now());
+    rows.retain(|(table, _)| Some(*table) == select.source_table());
+    Some(rows.into_iter().map(|(_, row)| row).collect())
 }
 
 /// Each write with each earlier one, the nearest first.
@@ -112,20 +109,17 @@ pub(super) fn repeated_inserts<'a, 's>(case: &'a Case<'a, 's>) -> Vec<Fork<'a, '
 
 pub(super) fn repeated_insert(case: &Case<'_, '_>) -> Option<Reason> {
     matches!(&case.finding.details, FindingDetails::Values { found, promised } if found > promised).then_some(())?;
-    let forks = repeated_inserts(case);
-    let fork = forks.iter().find(|fork| fork.is_repetition())?;
-    fork.reason()
+    repeated_inserts(case).into_iter().find(Fork::is_repetition)?.reason()
 }
 
 /// Two changes of one row by the same step, the second one because of a redelivery or a retry: a balance that was raised twice.
 pub(super) fn repeated_change(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
-    let mut again = pairs(case).into_iter().filter(|(first, second)| {
+    let again = pairs(case).into_iter().filter(|(first, second)| {
         // Setting the same value again can only be an ordering problem.
         first.row == second.row && first.fact.row != second.fact.row && trace.is_same_step(first.step, second.step)
     });
-    let fork = again.find_map(|pair| Some(fork(case, pair)).filter(Fork::is_repetition))?;
-    fork.reason()
+    again.map(|pair| fork(case, pair)).find(Fork::is_repetition)?.reason()
 }
 
 pub(super) fn outdated_copy(case: &Case<'_, '_>) -> Option<Reason> {
@@ -135,8 +129,11 @@ pub(super) fn outdated_copy(case: &Case<'_, '_>) -> Option<Reason> {
 
 /// An update that came before its row was ready.
 pub(super) fn changed_nothing(case: &Case<'_, '_>) -> Option<Reason> {
-    let mut steps = case.trace.history.steps();
-    steps.find_map(|(id, _)| case.trace.changed_too_early(id, case.effect(), None))
+    let steps = case.trace.history.steps();
+    let (trace, wrong) = (case.trace, wrong_rows(case).unwrap_or_default());
+    let is_wrong = |id| wrong.is_empty() || trace.facts_of(id).iter().any(|(row, _)| wrong.contains(&row.identity));
+    let mut reasons = steps.filter_map(|(id, _)| trace.changed_too_early(id, case.effect(), None));
+    reasons.find(|reason| is_wrong(reason.events[1]))
 }
 
 /// The last change of a row began its journey before the change that it overwrote.

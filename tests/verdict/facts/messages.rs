@@ -268,7 +268,15 @@ pub const FACTS: &[(&str, FactTest)] = &[
     }),
     ("next items were processed in the meantime", |s| s.steps().count() > 1),
     ("earlier item still waited in", |s| {
-        s.passes().filter(|pass| pass.message.is_some()).count() > 1
+        let selects = s.steps().filter(|(_, request, _)| {
+            matches!(
+                super::stated::sql(request),
+                Some(crashpoint::model::sql::Statement::Select(_))
+            )
+        });
+        let rows = Vec::from_iter(selects.flat_map(|(id, ..)| s.rows_of(id)));
+        let has_two_tables = rows.iter().any(|(table, _)| *table != rows[0].0);
+        has_two_tables || s.passes().filter(|pass| pass.message.is_some()).count() > 1
     }),
     ("WHO ran STEP for the earlier item only after the later item", |s| {
         s.steps().any(|(id, ..)| {

@@ -127,10 +127,10 @@ pub const FACTS: &[(&str, FactTest)] = &[
         s.uses_memory() && s.passes().nth(1).is_some()
     }),
     ("its memory knows what else", |s| s.uses_memory()),
-    ("WHO kept the rest of the work only in its memory", |s| {
+    ("WHO kept the rest of the work in its memory", |s| {
         s.uses_memory() && has_ended(s)
     }),
-    ("memory of WHO knew that it had to try again", |s| {
+    ("WHO kept the pending retry in memory", |s| {
         s.ends(has_failed) && has_ended(s)
     }),
     ("memory of WHO knew how far it had got", has_ended),

@@ -57,11 +57,11 @@ fn a_phantom_names_the_missing_cause() {
     let (sentence, signature) = texts(&stage, each(), En);
     assert_eq!(
         sentence,
-        "Event evt-1002 is in the queue “events”, but nothing in the table “orders” caused it."
+        "Event evt-1002 was in the queue “events”, but nothing in the table “orders” caused it."
     );
     assert_eq!(
         signature,
-        "the queue “events” has 'evt-1002'; the table “orders” has nothing with id = 1002"
+        "the queue “events” got 'evt-1002'; the table “orders” has nothing with id = 1002"
     );
 }
 
@@ -77,7 +77,7 @@ fn an_effect_before_its_cause_names_the_cause() {
     );
     assert_eq!(
         signature,
-        "bank has 7; the table “orders” had nothing with id = 7 at that time"
+        "bank got 7; the table “orders” had nothing with id = 7 at that time"
     );
 }
 
@@ -88,10 +88,7 @@ fn a_duplicate_has_the_number_of_effects() {
     stage.accept(EVENTS, 2, 1, message("evt-1003"));
     stage.accept(EVENTS, 3, 2, message("evt-1003"));
     let (sentence, signature) = texts(&stage, each(), En);
-    assert_eq!(
-        sentence,
-        "The message for order 1003 was sent to the queue “events” twice."
-    );
+    assert_eq!(sentence, "The message for order 1003 reached the queue “events” twice.");
     assert_eq!(signature, "the queue “events” got 'evt-1003' twice");
 }
 

@@ -61,13 +61,9 @@ impl<'a> TraceQuery<'a> {
 
     /// True if a branch or a step has used the result of a statement, at the latest for the step `until`.
     pub fn is_used(&self, look: EventId, until: EventId) -> bool {
-        let uses = |step| {
-            self.lookup(step)
-                .is_some_and(|own| self.trace.decisions().takes_result(own, look))
-                || self
-                    .found(look)
-                    .any(|row| self.journeys.sources_of(step).contains(&row))
-        };
+        let takes_result = |own| self.trace.decisions().takes_result(own, look);
+        let takes_row = |id| self.found(look).any(|row| self.journeys.sources_of(id).contains(&row));
+        let uses = |step| self.lookup(step).is_some_and(takes_result) || takes_row(step);
         let is_asked = self.branches_on(look).any(|branch| branch.execution.events <= until);
         is_asked || self.up_to(until).any(|step| step > look && uses(step))
     }

@@ -82,13 +82,12 @@ impl<'a> TraceQuery<'a> {
         let is_own = |miss: &Miss| {
             lookup.event.is_some_and(|step| {
                 let own = self.pass_at(step);
-                let is_had = own.is_some_and(|pass| self.had_row(pass, miss.row));
+                let had_row = |pass: &Pass| self.had_row(pass, miss.row);
                 let message = own.and_then(|pass| pass.message);
                 let is_attempt = |pass: &&Pass| message.is_some() && pass.message == message;
                 let mut attempts = self.history.passes.iter().filter(is_attempt);
                 let items = self.journeys.of_event(step);
-                let is_same_item = self.is_of(miss.row, items);
-                is_same_item || is_had && items.is_empty() || attempts.any(|pass| self.had_row(pass, miss.row))
+                self.is_of(miss.row, items) || own.is_some_and(had_row) && items.is_empty() || attempts.any(had_row)
             })
         };
         if let Some(index) = misses.iter().position(is_own) {
@@ -113,16 +112,13 @@ impl<'a> TraceQuery<'a> {
         let (database, parameters) = (world.database(database), self.history.parameters(lookup)?);
         let unmet = database.unmet_conditions(statement, parameters, world.now(), (table, row.identity))?;
         let columns = Vec::from_iter(unmet.iter().flat_map(UnmetCondition::columns));
-        let cells = columns
-            .iter()
-            .filter_map(|column| last.row.fields().nth(usize::from(*column)));
+        let cells = columns.iter().filter_map(|at| last.row.fields().nth(usize::from(*at)));
         let (name, value) = cells.min_by_key(|(_, value)| rank_of_value(value))?;
         let cell = Some((name.clone(), value.clone()));
         let write = self.last_write(row, &columns, before);
         let keys = &self.program.table_schema(row.relation)?.uniques;
-        let by_key = keys
-            .iter()
-            .any(|key| key.columns.iter().any(|own| columns.contains(own)));
+        let mut keys = keys.iter().flat_map(|key| &key.columns);
+        let by_key = keys.any(|own| columns.contains(own));
         let write = write.filter(|write| !write.is(Change::Insert) && !by_key);
         Some((Miss { row, cell, write }, by_key))
     }

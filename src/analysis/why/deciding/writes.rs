@@ -151,9 +151,7 @@ impl<'a> TraceQuery<'a> {
                     Some(earlier) if earlier.row.get(name) == Some(value) => false,
                     _ => columns.contains(column) || columns.is_empty() && earlier.is_some(),
                 });
-            let cell = cells
-                .map(|(_, cell)| cell)
-                .min_by_key(|(_, value)| rank_of_value(value));
+            let cell = cells.map(|own| own.1).min_by_key(|(_, value)| rank_of_value(value));
             (cell.is_some() || fact.change != Change::Update).then_some(())?;
             let step = trace.writer(row.relation, fact)?;
             let (change, cell) = (fact.change, cell.map(|(name, value)| (name.clone(), value.clone())));

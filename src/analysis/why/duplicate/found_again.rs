@@ -8,6 +8,7 @@ use super::{Fork, TwoAttempts};
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::engine::simulation::{Pass, PassOutcome};
+use crate::model::expression::Expr;
 use crate::model::program::conditions::reads_behind;
 use crate::model::program::{Relation, Request};
 use crate::model::sql::Statement;
@@ -18,9 +19,8 @@ impl<'s> Fork<'_, 's> {
         let (one, other) = (attempts.one, attempts.other);
         let shared = self.shared_row(attempts);
         let is_same_change = trace.followed(first).is_some() && trace.followed(first) == trace.followed(second);
-        let looked = shared
-            .map(|(looked, _)| looked)
-            .or(second.began_by.filter(|_| is_same_change))?;
+        let change = second.began_by.filter(|_| is_same_change);
+        let looked = shared.map(|(looked, _)| looked).or(change)?;
         // A request that the pass has stopped waiting for can take effect after the pass has ended.
         let is_late = |id, end| trace.event(id).map(|own| own.sent_at) < trace.event(end).map(|own| own.at);
         let is_abandoned = |id| first.has_step(|own| own < id && trace.has_given_up(own) && is_late(id, own));
@@ -89,9 +89,8 @@ impl<'s> Fork<'_, 's> {
         let is_same_poll = trace.block(first) == trace.block_at(again);
         let is_work = trace.row_taken(again).is_none_or(|(_, taken)| taken == row);
         let is_last = |mark| first.steps.contains(&mark) && reopening.as_ref().is_none_or(|own| own.after <= mark);
-        let mut claims = trace
-            .writes_of(row, &asked, looked)
-            .filter(|own| first.steps.contains(&own.after));
+        let writes = trace.writes_of(row, &asked, looked);
+        let mut claims = writes.filter(|own| first.steps.contains(&own.after));
         match updates.filter_map(|write| write.event).find(is_own) {
             // The pass took the row and released it.
             Some(mark) if is_last(mark) && claims.nth(1).is_some() => self.done_after(&reopening?, again),
@@ -107,15 +106,14 @@ impl<'s> Fork<'_, 's> {
     /// The row was unchanged: a branch skipped the mark, another pass marks it later, or nothing marks it.
     fn not_marked(&self, first: &'s Pass, row: Entry, looked: EventId, again: EventId) -> Option<Reason> {
         let (trace, table, items) = (self.trace, row.relation, self.trace.journeys.of_entry(row));
-        let closes = |_, request: &Request| TableAccess::of(request) == Some((table, TableAccess::Changes));
+        let changes = |own: &Request| TableAccess::of(own) == Some((table, TableAccess::Changes));
+        let closes = |_, own: &Request| changes(own) && self.can_prevent(own.sql().map(|sql| sql.1), again);
         if let Some((branch, mark)) = trace.branch_without(first, items, closes) {
             let stayed = say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again)));
             return Some(trace.skip(branch, mark, items)?.reason.and(stayed));
         }
         let asked = trace.columns_of_condition(looked, row);
-        let marks = trace
-            .writes_of(row, &asked, EventId::MAX)
-            .filter_map(|write| write.event);
+        let marks = trace.writes_of(row, &asked, EventId::MAX).filter_map(|own| own.event);
         let is_mark = |id| trace.touches(id) == Some((table, TableAccess::Changes));
         match marks.filter(|mark| trace.took_effect_at(*mark) > looked).last() {
             Some(mark) if !trace.is_same_pass(mark, looked) => self.found_before_mark(looked, mark, row),
@@ -124,6 +122,22 @@ impl<'s> Fork<'_, 's> {
             None if trace.block(first) != trace.block_at(looked) || trace.ids_from(0).any(is_mark) => None,
             None => say!(trace, [looked] => why_never_marked(place(table), again(again), who(again))),
         }
+    }
+
+    /// False for an update of columns that no statement up to `work` reads. A join or sub-select may read any column.
+    pub(super) fn can_prevent(&self, mark: Option<&Statement>, work: EventId) -> bool {
+        let Some(Statement::Update(mark)) = mark else {
+            return true;
+        };
+        let is_set = |column: u16| mark.set.iter().any(|own| own.0 == column);
+        let mut is_read = false;
+        for statement in self.trace.up_to(work).filter_map(|id| self.trace.statement(id)) {
+            is_read |= statement.tables_read().len() > 1 || !statement.selects().is_empty();
+            for expr in statement.exprs() {
+                expr.visit(&mut |part| is_read |= matches!(*part, Expr::Column { column, .. } if is_set(column)));
+            }
+        }
+        is_read
     }
 
     /// The second pass found the row at `looked`, while the first one was still at work.
@@ -138,10 +152,13 @@ impl<'s> Fork<'_, 's> {
         let marks = Vec::from_iter(marks.filter(|id| trace.took_effect_at(*id) > looked));
         // Otherwise a read after the work would have led to the effect, too.
         let is_read = |own: Entry| own.relation == table || self.asks_for(looked, own);
-        let writes = first.has_step(|id| trace.changed(id).any(is_read));
+        let can_prevent = |id| self.can_prevent(trace.statement(id), attempts.other);
+        let writes = first.has_step(|id| trace.changed(id).any(is_read) && can_prevent(id));
         let is_race = !marks.is_empty() || writes && trace.is_guarded_by(looked, attempts.other);
         let mark = marks.into_iter().rfind(|id| *id > looked && first.steps.contains(id));
         let mark = mark.or_else(|| first.first_step(|id| *id > looked && trace.changes_row(*id, row)));
+        let is_inserter = trace.inserter(row).is_some_and(|id| first.steps.contains(&id));
+        let last_read = trace.before(attempts.other).rfind(|id| trace.is_same_step(*id, looked));
         match (self.taken_over(attempts, looked), mark) {
             (Some((at, row)), _) => {
                 say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))
@@ -149,22 +166,11 @@ impl<'s> Fork<'_, 's> {
             // A handler has its work from its message or call, whatever rows it reads.
             (_, None) if trace.is_in_handler(looked) && !first.has_step(|id| trace.changes_row(id, row)) => None,
             // A pass that only adds the row leaves it open at its end, too.
-            (_, None)
-                if trace.inserter(row).is_some_and(|id| first.steps.contains(&id))
-                    && first.end == PassOutcome::Done =>
-            {
-                None
-            }
+            (_, None) if is_inserter && first.end == PassOutcome::Done => None,
             _ if !is_race && first.end == PassOutcome::Done => self.not_marked(first, row, looked, attempts.other),
             (_, None) => say!(trace, [looked, one] => why_found_at_work(rival(holder, by), place(table), who(by))),
             // A read that was repeated after the mark has decided nothing.
-            (_, Some(mark))
-                if trace
-                    .before(attempts.other)
-                    .any(|id| id > mark && trace.is_same_step(id, looked)) =>
-            {
-                None
-            }
+            (_, Some(mark)) if last_read > Some(mark) => None,
             (_, Some(mark)) => Some(self.found_before_mark(looked, mark, row)?.and_shows(one)),
         }
     }
@@ -191,9 +197,8 @@ impl<'s> Fork<'_, 's> {
     /// A row that the first pass had written before `looked`, such as a lock, and that the second one changed before its own effect.
     fn taken_over(&self, attempts: TwoAttempts<'s>, looked: EventId) -> Option<(EventId, Entry)> {
         let (trace, first, other) = (self.trace, attempts.first, attempts.other);
-        let changes = trace
-            .before(other)
-            .flat_map(|id| trace.changed(id).map(move |row| (id, row)));
+        let steps = trace.before(other);
+        let changes = steps.flat_map(|id| trace.changed(id).map(move |row| (id, row)));
         // Both passes can also change a counter that keeps nobody out.
         let mut taken = changes.filter(|(id, row)| trace.is_used(*id, other) || self.stands_for(*row, other));
         // A claim comes before all work. A later write marks another item as done.
@@ -208,9 +213,7 @@ impl<'s> Fork<'_, 's> {
         let trace = self.trace;
         let mark = pass.first_step(|id| *id > one && trace.changes_row(*id, row))?;
         let committed = trace.committed_at(mark, row);
-        committed
-            .is_none_or(|committed| !pass.steps.contains(&committed))
-            .then_some(mark)
+        committed.is_none_or(|id| !pass.steps.contains(&id)).then_some(mark)
     }
 
     /// The event at which the second pass found a row that the first one had before its effect, and that row.

@@ -52,7 +52,8 @@ impl<'s> Fork<'_, 's> {
         let is_closed = later().any(|id| trace.changes_row(id, row));
         // After an interruption, the step that marks the row may never have run.
         (!is_closed && !first.outlasts(looked) && trace.interruption(one).is_none()).then_some(())?;
-        let reason = later().find_map(|mark| trace.mark_missed(mark, row))?;
+        let mut marks = later().filter(|id| self.can_prevent(trace.statement(*id), attempts.other));
+        let reason = marks.find_map(|mark| trace.mark_missed(mark, row))?;
         Some(reason.and_shows(looked).and(self.came_again(attempts)))
     }
 
@@ -66,9 +67,8 @@ impl<'s> Fork<'_, 's> {
             let is_asked = branches
                 .any(|branch| (claim + 1..=work).contains(&branch.execution.events) && trace.guards(branch, pc));
             let won = trace.before(rival).rfind(|id| trace.is_same_step(*id, claim));
-            let row = trace
-                .changed(won?)
-                .find(|row| !is_asked && self.stands_for(*row, work))?;
+            let mut rows = trace.changed(won?);
+            let row = rows.find(|row| !is_asked && self.stands_for(*row, work))?;
             // A later statement that chooses its rows by a condition is the one that decided.
             let is_search = |statement| !is_by_key(trace.program, row.relation, statement);
             let chooses = |id| trace.finds(id, row) && trace.statement(id).is_some_and(is_search);
@@ -114,9 +114,8 @@ impl<'s> Fork<'_, 's> {
         Some(match self.came_again(attempts) {
             Some(again) if !trace.upstream(other).skip(1).any(is_sender) => reason.and(Some(again)),
             _ => {
-                let end = trace
-                    .interruption(one)
-                    .or_else(|| trace.failures(first).find(|failure| failure.event >= one));
+                let failure = trace.failures(first).find(|failure| failure.event >= one);
+                let end = trace.interruption(one).or(failure);
                 reason.after(trace.state(end.filter(|end| end.event <= write.after)))
             }
         })
@@ -142,11 +141,8 @@ impl<'s> Fork<'_, 's> {
     fn writes_read_by(&self, attempts: TwoAttempts<'s>) -> Vec<DecidingWrite> {
         let (trace, TwoAttempts { first, other, .. }) = (self.trace, attempts);
         let items = trace.journeys.of_event(other);
-        let had = first.steps.iter().flat_map(|id| {
-            let rows = trace.found(*id).chain(trace.changed(*id));
-            rows.map(|row| (row, *id))
-        });
-        let mut had: Vec<(Entry, EventId)> = had.collect();
+        let rows_of = |id: EventId| trace.found(id).chain(trace.changed(id)).map(move |row| (row, id));
+        let mut had = Vec::from_iter(first.steps.iter().copied().flat_map(rows_of));
         had.sort_shared_by_key(|(row, _)| (!trace.is_of(*row, items), *row));
         had.dedup_by_key(|(row, _)| *row);
         had.truncate(ROWS_MAX);
@@ -160,9 +156,8 @@ impl<'s> Fork<'_, 's> {
             row_writes.extend(trace.writes_of(row, &[], read).take(WRITES_MAX));
             writes.extend(row_writes.into_iter().filter(|write| write.after > since));
         }
-        let branches = trace
-            .branches(attempts.second)
-            .filter(|branch| branch.execution.events <= other);
+        let branches = trace.branches(attempts.second);
+        let branches = branches.filter(|branch| branch.execution.events <= other);
         let lookups = trace.before(other).filter_map(|id| trace.lookup(id));
         let bounds = lookups.flat_map(|lookup| trace.trace.decisions().parameters(lookup).iter().flatten());
         let reads: Vec<&BranchRead> = branches.flat_map(|branch| &branch.reads).chain(bounds).collect();

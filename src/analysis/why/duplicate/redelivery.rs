@@ -26,7 +26,7 @@ const RULES: [RedeliveryRule; 12] = [
     |delivery| delivery.disconnected().or_else(|| delivery.unanswered()),
     |delivery| delivery.renewal_failed(),
     |delivery| delivery.lease_expired(),
-    |delivery| delivery.rebalanced(),
+    |delivery| delivery.rebalanced().or_else(|| delivery.ack_refused()),
 ];
 
 /// A message that waits longer than this for its first step was fetched in advance.
@@ -103,10 +103,16 @@ impl EndedDelivery<'_, '_> {
     fn acknowledgement_lost(&self) -> Option<Reason> {
         let trace = self.trace;
         let is_lost = |id| trace.failure(id).is_some() && trace.error_class(id).is_none();
-        let ack = self.pass.first_step(|&id| {
-            id <= self.until && trace.is_ack(id) && is_lost(id) && trace.concerns(id, self.message)
-        })?;
+        let is_own = |id| id <= self.until && trace.is_ack(id) && trace.concerns(id, self.message);
+        let ack = self.pass.first_step(|&id| is_own(id) && is_lost(id))?;
         Some(say!(trace, [ack] => why_ack_lost(who(ack)))?.naming(ack))
+    }
+
+    fn ack_refused(&self) -> Option<Reason> {
+        let (trace, released) = (self.trace, self.released?);
+        let is_own = |id: &EventId| *id < released && trace.is_ack(*id) && trace.concerns(*id, self.message);
+        let failure = trace.failure(self.pass.steps.iter().copied().rfind(is_own)?)?;
+        say!(trace, [failure.event] => why_redelivered(clause(failure)))
     }
 
     fn failed(&self) -> Option<Reason> {
@@ -121,9 +127,8 @@ impl EndedDelivery<'_, '_> {
     /// `nack`, and the failure before it.
     fn returned(&self) -> Option<Reason> {
         let trace = self.trace;
-        let nack = self.pass.first_step(|id| {
-            trace.is_nack(*id) && trace.concerns(*id, self.message) && trace.error_class(*id).is_none()
-        })?;
+        let is_own = |id| trace.concerns(id, self.message) && trace.error_class(id).is_none();
+        let nack = self.pass.first_step(|&id| trace.is_nack(id) && is_own(id))?;
         match trace.failures(self.pass).rfind(|failure| failure.event < nack) {
             Some(failure) => say!(trace, [failure.event] => why_returned_after_failure(clause(failure))),
             None => say!(trace, [nack] => why_returned(who(nack))),

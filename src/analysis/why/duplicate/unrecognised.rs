@@ -9,6 +9,7 @@ use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::{BranchRead, MemoryContent, PassOutcome};
+use crate::model::expression::Expr;
 use crate::model::program::{AssignTarget, Instruction, Relation};
 
 impl Fork<'_, '_> {
@@ -59,7 +60,7 @@ impl Fork<'_, '_> {
         let has_looked = |written, look| trace.up_to(written).any(|id| trace.touches(id) == trace.touches(look));
         checked.iter().find_map(
             |&(table, looked)| match recorded.iter().find(|(row, _)| row.relation == table) {
-                Some(&(row, written)) if written < looked => {
+                Some(&(row, written)) if written <= looked => {
                     let is_missed = trace.found(looked).next().is_none() && !trace.had_row(trace.pass_at(looked)?, row);
                     let is_guard = is_missed && trace.is_guarded_by(looked, self.second);
                     (is_guard && trace.is_same_pass(trace.inserter(row)?, written)).then_some(())?;
@@ -97,7 +98,13 @@ impl Fork<'_, '_> {
                 matches!(trace.instruction(who, *pc), Some(Instruction::Set { place, .. } | Instruction::Append { place, .. }) if *place == AssignTarget::Memory(slot))
             })
         };
+        // A condition such as `calls < 100` is a limit, which recognises no item.
+        let is_limit = |pc| {
+            matches!(trace.instruction(who, pc), Some(Instruction::Unless { condition: Expr::Binary(_, _, bound), .. })
+                if matches!(**bound, Expr::Literal(Value::Int(2..))))
+        };
         let guards = trace.branches(pass).filter(|branch| trace.guards(branch, pc));
+        let guards = guards.filter(|branch| !is_limit(branch.execution.pc));
         let mut reads = guards.flat_map(|branch| branch.reads.iter().map(move |read| (branch, read)));
         let (branch, read, slot, content) = reads.find_map(|(branch, read)| match *read {
             BranchRead::Memory { slot, ref content, .. } => {
@@ -105,9 +112,7 @@ impl Fork<'_, '_> {
             }
             BranchRead::Result(_) => None,
         })?;
-        let earlier = trace
-            .pass_at(first)
-            .filter(|pass| trace.is_same_service(pass.instance, who))?;
+        let earlier = trace.pass_at(first).filter(|_| trace.is_by(first, who))?;
         let note = place_of_note(earlier, slot)?;
         let is_behind_note = |id| trace.history.step(id).is_some_and(|step| step.pc > note);
         (earlier.end == PassOutcome::Done || earlier.has_step(is_behind_note)).then_some(())?;
@@ -133,11 +138,9 @@ impl Fork<'_, '_> {
         let trace = self.trace;
         let rows = self.rows.zip(trace.program.table_schema(self.relation));
         let of_effects = rows.and_then(|((one, other), schema)| {
-            let keys = schema.uniques.iter();
-            let keys = keys.filter(|unique| schema.is_chosen(unique));
-            let name = keys
-                .flat_map(|unique| &unique.columns)
-                .find_map(|column| schema.names.get(usize::from(*column)))?;
+            let keys = schema.uniques.iter().filter(|unique| schema.is_chosen(unique));
+            let mut columns = keys.flat_map(|unique| &unique.columns);
+            let name = columns.find_map(|column| schema.names.get(usize::from(*column)))?;
             equal_but_for(one, other, name).then(|| (name.clone(), self.relation))
         });
         let message = |id| Some(trace.message(trace.delivery(id)?.1)?.1);

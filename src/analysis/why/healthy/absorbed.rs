@@ -44,8 +44,8 @@ fn goes_on(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
     if trace.is_ack(id) && is_late && !trace.in_code(id, TriggerBlock::ends_with) {
         return say!(trace, [id] => survived_late_ack_refused(who(id)));
     }
-    let is_it = is_refused_copy(trace, id) && goes_on_working(trace, id);
-    let (table, _) = trace.touches(id).filter(|_| is_it)?;
+    let works = || goes_on_working(trace, id) || has_sent(trace, id) && trace.interruption(id).is_none();
+    let (table, _) = trace.touches(id).filter(|_| is_refused_copy(trace, id) && works())?;
     say!(trace, [id] => survived_row_not_added(place(table), noun(id), who(id)))
 }
 
@@ -58,6 +58,13 @@ pub(super) fn is_work(trace: &TraceQuery<'_>, id: EventId) -> bool {
 fn goes_on_working(trace: &TraceQuery<'_>, id: EventId) -> bool {
     let mut later = trace.after(id);
     later.any(|own| trace.message_at(own) == trace.message_at(id) && is_work(trace, own))
+}
+
+/// True if the pass had sent a message or made a call for the same work before this step.
+fn has_sent(trace: &TraceQuery<'_>, id: EventId) -> bool {
+    let work = |own| (trace.message_at(own), trace.row_taken(own).map(|(_, row)| row));
+    let sends = |own| trace.history.step(own).is_some_and(|step| step.sent.is_some()) && trace.has_effect(own);
+    trace.before(id).any(|own| sends(own) && work(own) == work(id))
 }
 
 /// True if the passes of two steps had a message or an item in common.
@@ -120,8 +127,7 @@ fn absorbs(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Option<Rea
     }
     match trace.request(id)? {
         _ if is_outdated_transaction(trace, id) => {
-            let reason = say!(trace, [id] => survived_commit_refused(noun(id), who(id)));
-            failing_for_good(trace, id).or(reason)
+            failing_for_good(trace, id).or(say!(trace, [id] => survived_commit_refused(noun(id), who(id))))
         }
         Request::CallOutside { outside, .. } if trace.failure(id).is_none() && trace.facts_of(id).is_empty() => {
             say!(trace, [id] => survived_call_recognised(place(Relation::Outside(*outside))))
@@ -151,12 +157,13 @@ fn absorbed_by_row(trace: &TraceQuery<'_>, id: EventId, is_compared: bool) -> Op
     let goes_on_working = goes_on_working(trace, id);
     match access {
         TableAccess::Inserts if is_refused_copy(trace, id) && !goes_on_working => {
-            let is_copy = is_compared || trace.is_asked(id) || trace.handed_by(id).is_some();
+            let is_copy = (is_compared || trace.is_asked(id) || trace.handed_by(id).is_some()) && !has_sent(trace, id);
             failing_for_good(trace, id).or(say!(trace, [id] => survived_copy_refused(place(table))).filter(|_| is_copy))
         }
         // The handler found the record of an earlier attempt and did nothing else.
         TableAccess::Reads if !is_empty && trace.interruption(id).is_none() && is_record(trace, id, row?) => {
-            say!(trace, [id] => survived_copy_found(place(table), who(id))).filter(|_| !goes_on_working)
+            let is_skipped = !goes_on_working && !has_sent(trace, id);
+            say!(trace, [id] => survived_copy_found(place(table), who(id))).filter(|_| is_skipped)
         }
         TableAccess::Changes if is_empty => {
             let miss = trace.miss(trace.lookup(id)?, None)?;
@@ -184,13 +191,11 @@ fn is_refused_copy(trace: &TraceQuery<'_>, id: EventId) -> bool {
 
 /// Explains a step that fails its pass on every attempt. Such a step is not a protection.
 fn failing_for_good(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
-    let pass = trace
-        .pass_at(id)
-        .filter(|pass| matches!(pass.end, PassOutcome::Failed(_)))?;
-    let is_like = |other: &EventId| {
-        let is_same_message = trace.pass_at(*other).is_some_and(|other| other.message == pass.message);
-        trace.is_same_step(*other, id) && is_same_message
-    };
+    if !matches!(trace.pass_at(id)?.end, PassOutcome::Failed(_)) {
+        return None;
+    }
+    let message = |step| trace.pass_at(step).map(|pass| pass.message);
+    let is_like = |other: &EventId| trace.is_same_step(*other, id) && message(*other) == message(id);
     let attempts: Vec<EventId> = trace.ids_from(id).filter(is_like).collect();
     let is_failure = |event: &EventId| trace.error_class(*event) == trace.error_class(id);
     (attempts.len() > 1 && attempts.iter().all(is_failure)).then_some(())?;
@@ -199,16 +204,9 @@ fn failing_for_good(trace: &TraceQuery<'_>, id: EventId) -> Option<Reason> {
 
 /// True if another pass of the same block wrote the row for the same message or item.
 fn is_record(trace: &TraceQuery<'_>, look: EventId, row: Entry) -> bool {
-    let Some(pass) = trace.pass_at(look).filter(|_| trace.is_in_handler(look)) else {
-        return false;
-    };
-    trace.commits(row).filter(|commit| *commit < look).any(|commit| {
-        let first = trace
-            .pass_at(commit)
-            .filter(|first| !std::ptr::eq(*first, pass) && trace.block(first) == trace.block(pass));
-        let items = trace.journeys.of_event(look);
-        first.is_some_and(|first| {
-            first.message == pass.message || !items.is_empty() && trace.journeys.of_event(commit) == items
-        })
-    })
+    let items = trace.journeys.of_event(look);
+    let message = |id| trace.pass_at(id).map(|pass| pass.message);
+    let is_earlier = |id| id < look && !trace.is_same_pass(id, look) && trace.block_at(id) == trace.block_at(look);
+    let is_related = |id| message(id) == message(look) || !items.is_empty() && trace.journeys.of_event(id) == items;
+    trace.is_in_handler(look) && trace.commits(row).any(|id| is_earlier(id) && is_related(id))
 }

@@ -3,7 +3,7 @@
 use super::super::changes::{entry_of, rank_of_value};
 use super::super::incident::Incident;
 use super::super::reason::{Reason, Sign};
-use super::obstacle::row_reason;
+use super::obstacle::{own_failure, row_reason};
 use super::row::LeftRow;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
@@ -53,7 +53,9 @@ impl LeftRow<'_, '_> {
         if let Some((mut reason, write)) = trace.unwanted_state(self.row) {
             // The writing pass ended early, or had failed before.
             let end = write.as_ref().map_or(end, |write| trace.end_after(write));
-            let failure = || trace.failures(trace.pass_at(write?.event?)?).next_back();
+            let written = write.and_then(|write| write.event);
+            let is_cause = |own: &Incident| Some(own.event) < written || trace.other_item(own.event).is_none();
+            let failure = || own_failure(trace, trace.pass_at(written?)?).filter(is_cause);
             reason.events.splice(..0, end.map(|end| end.event));
             let failure = trace.state(failure().filter(|_| end.is_none()));
             return Some(reason.and(trace.state(end)).after(failure));

@@ -1,5 +1,6 @@
 //! Finds the obstacle that kept a pass from finishing its work: a step that fails, a row that is in the way, or an old snapshot.
 
+use super::super::incident::Incident;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
@@ -31,16 +32,22 @@ fn fetched_behind(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
     say!(trace, [end, fetched] => why_fetched_behind(clause(trace.incident(end)), who(end))).filter(|_| is_earlier)
 }
 
+/// The last failure of a pass. If the pass went on and that step failed for several items, prefers the subject's.
+pub(super) fn own_failure(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Incident> {
+    let last = trace.failures(pass).next_back()?;
+    let is_done = pass.end == PassOutcome::Done;
+    let is_own = |id| is_done && trace.is_same_step(id, last.event) && trace.other_item(id).is_none();
+    trace.failures(pass).rfind(|own| is_own(own.event)).or(Some(last))
+}
+
 fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
-    let failure = trace.failures(pass).next_back()?;
-    let last = failure.event;
+    let last = own_failure(trace, pass)?.event;
     match trace.error_class(last) {
         Some(ErrorClass::Duplicate) if let Some(row) = trace.row_that_refused(last) => row_in_the_way(trace, last, row),
         // The first error of the transaction is the reason for the others.
         Some(ErrorClass::Aborted) => {
-            let first = trace
-                .failures(pass)
-                .rfind(|first| trace.error_class(first.event) != Some(ErrorClass::Aborted))?;
+            let mut failures = trace.failures(pass);
+            let first = failures.rfind(|first| trace.error_class(first.event) != Some(ErrorClass::Aborted))?;
             say!(trace, [first.event, last] => why_fails_after_error(clause(first), noun(last)))
         }
         _ if trace.is_ack(last) => None,
@@ -89,10 +96,8 @@ fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
     let look = last_look(trace, pass).filter(|look| trace.changed(*look).next().is_none());
     if let Some((look, row)) = look.and_then(|look| Some((look, trace.found(look).next()?))) {
         // If a branch compares a value of the row, it is not the row itself that is in the way.
-        if trace
-            .branches_on(look)
-            .all(|own| trace.columns_asked(own, row).is_empty())
-        {
+        let mut branches = trace.branches_on(look);
+        if branches.all(|own| trace.columns_asked(own, row).is_empty()) {
             return row_in_the_way(trace, look, row);
         }
     }
@@ -150,19 +155,13 @@ pub(super) fn row_reason(trace: &TraceQuery<'_>, who: InstanceId, row: Entry) ->
 /// A transaction that reads a snapshot older than the row it looks for.
 pub(super) fn old_snapshot(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
     let steps = || pass.steps.iter().copied();
-    let keeps_snapshot = |own: &_| {
-        matches!(
-            own,
-            Statement::Begin(Isolation::RepeatableRead | Isolation::Serializable)
-        )
-    };
+    let keeps_snapshot = |own: &_| matches!(own, Statement::Begin(level) if *level != Isolation::ReadCommitted);
     let began = steps().rfind(|id| trace.statement(*id).is_some_and(keeps_snapshot))?;
     let mut reads = steps().filter(|id| *id > began && matches!(trace.statement(*id), Some(Statement::Select(_))));
     let first = reads.next()?;
     let last = reads.next_back().filter(|last| trace.rows(*last) == Some(0))?;
     let (table, _) = trace.touches(last)?;
-    let newer = trace
-        .written(table)
-        .find(|fact| (first..last).contains(&fact.stamp.event))?;
+    let mut facts = trace.written(table);
+    let newer = facts.find(|fact| (first..last).contains(&fact.stamp.event))?;
     say!(trace, [first, newer.stamp.event, last] => why_old_snapshot(place(table), noun(first), who(first)))
 }

@@ -50,8 +50,7 @@ impl<'s> LeftRow<'_, 's> {
         (is_changing && !trace.trace.last.lock_waits().is_empty()).then_some(())?;
         let running = trace.passes();
         let mut running = running.filter(|pass| matches!(pass.end, PassOutcome::Running(_)));
-        let change =
-            running.find_map(|pass| pass.steps.iter().copied().rfind(|id| trace.changes_row(*id, self.row)))?;
+        let change = *running.find_map(|pass| pass.steps.iter().rfind(|id| trace.changes_row(**id, self.row)))?;
         say!(trace, [change] => why_lock_held(place(self.row.relation), who(change)))
     }
 
@@ -99,7 +98,9 @@ impl<'s> LeftRow<'_, 's> {
     fn found(&self) -> Option<Reason> {
         let trace = self.trace;
         let is_whole = |pass: &Pass| !is_cut_off(trace, pass) && !pass.is_kept;
-        let whole = self.finders().find(|(pass, _)| is_whole(pass));
+        let is_busy = |own: &Pass| matches!(own.end, PassOutcome::Running(step) if waits(trace, own, step).is_none());
+        let mut finders = self.finders().filter(|(pass, _)| is_whole(pass));
+        let whole = finders.find(|(pass, look)| !trace.is_poll(*look) || !is_busy(pass));
         let (pass, look) = whole.or_else(|| self.finders().next())?;
         // The row must still match the statement that found it.
         let is_own = |used: &&UsedStatement<'_>| {
@@ -114,9 +115,13 @@ impl<'s> LeftRow<'_, 's> {
             };
         };
         // If a later poll did not find the row, this failure is not what blocks the other rows.
-        let ended_at = trace.event(pass.last_event()?)?.at;
+        let ended_at = trace.event(self.finders().next()?.0.last_event()?)?.at;
         let is_passed_over = (ended_at + 1..trace.trace.ended_at - POLL_TIME).contains(&asking.at);
-        if let Some(found) = obstacle(trace, pass) {
+        // The handled failure of a later row is no obstacle to a row that the loop has skipped.
+        let has_step = |row| trace.after(look).any(|id| trace.journeys.sources_of(id).contains(&row));
+        let mut later = trace.found(look).skip_while(|row| *row != self.row);
+        let is_skipped = pass.end == PassOutcome::Done && !has_step(self.row) && later.any(has_step);
+        if !is_skipped && let Some(found) = obstacle(trace, pass) {
             if let Some(head) = self.failed_before(pass, look) {
                 return self.behind_row(head, &obstacle(&trace.about(&[]), pass)?);
             }
@@ -132,11 +137,7 @@ impl<'s> LeftRow<'_, 's> {
             (PassOutcome::Running(step), _) => waits(trace, pass, step),
             (_, Some(end)) => say!(trace, [end.event] => why_unfinished(clause(end))),
             (_, None) if pass.has_step(|id| trace.changes_row(id, self.row)) || is_guard => None,
-            (_, None) => Some(
-                self.gap()
-                    .unwrap_or_default()
-                    .led_by(Some(self.left_as_it_is(pass, look)?)),
-            ),
+            (_, None) => self.left_as_it_is(pass, look),
         }
     }
 
@@ -175,7 +176,7 @@ impl<'s> LeftRow<'_, 's> {
         let unchanged = say!(trace, [look] => why_leaves_it(place(table), who(look))).filter(|_| !is_changed);
         let unchanged = unchanged.map(|reason| reason.showing(Sign::Unread));
         let reason = trace.left_loop(look, self.row).or_else(skip).or(unchanged);
-        Some(reason?.and_shows(look))
+        Some(self.gap().unwrap_or_default().led_by(Some(reason?.and_shows(look))))
     }
 
     /// True if a later row matches a statement and was never found.

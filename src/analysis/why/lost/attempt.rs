@@ -219,10 +219,8 @@ impl LostItem<'_, '_> {
 
     /// True if the pass committed the cause before an event, in a transaction of its own.
     fn is_cause_committed(&self, pass: &Pass, before: EventId) -> bool {
-        let row = self
-            .cause()
-            .filter(|own| matches!(own.relation, Relation::Table { .. }));
-        let made = row.and_then(|own| own.made);
+        let is_row = matches!(self.cause().map(|own| own.relation), Some(Relation::Table { .. }));
+        let made = self.made().filter(|_| is_row);
         made.is_some_and(|made| made < before && pass.steps.contains(&made))
     }
 
@@ -231,10 +229,8 @@ impl LostItem<'_, '_> {
         let trace = self.trace;
         matches!(trace.request(step), Some(Request::Publish { asynchronous: true, .. })).then_some(())?;
         let is_buffered = |id: &EventId| matches!(trace.kind(*id), Some(EventKind::Buffered { .. }));
-        let mut steps = pass.steps.iter().copied();
-        let from = steps
-            .find(|id| is_buffered(id) && trace.is_same_step(*id, step))
-            .unwrap_or(step);
+        let buffered = pass.first_step(|id| is_buffered(id) && trace.is_same_step(*id, step));
+        let from = buffered.unwrap_or(step);
         let awaited = pass.first_step(|id| *id > from && matches!(trace.request(*id), Some(Request::Confirm(_))));
         let is_early = |id: &EventId| trace.is_closing(*id) && awaited.is_none_or(|awaited| *id < awaited);
         pass.first_step(|id| *id > from && is_early(id)).or_else(|| {

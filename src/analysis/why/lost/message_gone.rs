@@ -61,7 +61,11 @@ impl LostItem<'_, '_> {
                 say!(trace, [end.event] => why_only_copy_lost(clause(end), place(queue)))
             }
             EventKind::Exhausted { .. } if let Some(id) = cause.filter(|id| trace.is_rejection(*id)) => {
-                leftover::after_failure(trace, id, say!(trace, [id] => why_rejected(place(queue), who(id))))
+                let reason = match trace.program.queues[usize::from(message.0)].rules.own_dead_letters {
+                    true => say!(trace, [id] => why_moved_to_dead(who(id))),
+                    false => say!(trace, [id] => why_rejected(place(queue), who(id))),
+                };
+                leftover::after_failure(trace, id, reason)
             }
             EventKind::Exhausted { .. } => match leftover::attempts_in_vain(trace, message) {
                 Some(failed) => {
@@ -95,12 +99,14 @@ impl LostItem<'_, '_> {
         let is_own_ack = |id| self.is_effective_ack(id) && trace.handled(id) == Some(message);
         let attempt = attempt.filter(|own| trace.is_partitioned(message.0) && !own.has_step(is_own_ack))?;
         let began = attempt.began_by?;
-        let (ack, _) = trace.since(began).find(|(id, _)| {
-            let is_later = trace
-                .handled(*id)
-                .is_some_and(|own| own.0 == message.0 && own > message);
-            is_later && self.is_effective_ack(*id)
-        })?;
+        // The message stays if only offsets of other partitions have moved, or if another group has yet to read it.
+        let (queue, left) = (usize::from(message.0), trace.evidence.messages(message.0));
+        if trace.program.queues[queue].groups.len() == 1 && left.iter().any(|own| own.identity == message.1) {
+            return None;
+        }
+        let is_later = |id| trace.handled(id).is_some_and(|own| own.0 == message.0 && own > message);
+        let moves_offset = |id| is_later(id) && self.is_effective_ack(id) && trace.is_by(id, attempt.instance);
+        let (ack, _) = trace.since(began).find(|(id, _)| moves_offset(*id))?;
         let incident = trace
             .failures(attempt)
             .rfind(|failure| trace.concerns(failure.event, message));
@@ -125,10 +131,8 @@ impl LostItem<'_, '_> {
             false => trace.failure(*id).is_some() && !self.succeeded_on_retry(*id),
         };
         (!before().any(|id| self.is_kept_for_retry(id))).then_some(())?;
-        if let Some(reason) = self.stale_ack(ack, message) {
-            return Some(reason);
-        }
-        if let Some(reason) = before().find_map(|id| self.mistaken_for_duplicate(id, message)) {
+        let mistaken = || before().find_map(|id| self.mistaken_for_duplicate(id, message));
+        if let Some(reason) = self.stale_ack(ack, message).or_else(mistaken) {
             return Some(reason);
         }
         if let Some(failure) = before().find(has_failed).and_then(|id| trace.failure(id)) {
@@ -189,11 +193,8 @@ impl LostItem<'_, '_> {
         let written = trace.commits(row).filter(is_earlier).last()?;
         let first = trace.delivery(written).map(|(_, other)| other);
         let twin = first.filter(|own| *own != message && own.0 == message.0);
-        let shared_id = twin.and_then(|own| {
-            trace
-                .field(own, "id")
-                .filter(|id| Some(*id) == trace.field(message, "id"))
-        });
+        let id_of = |own| trace.field(own, "id");
+        let shared_id = id_of(message).filter(|key| twin.and_then(id_of) == Some(*key));
         if first == Some(message) || shared_id.is_some() {
             let end = trace.interruption(written);
             if trace.pass(written).iter().any(|later| *later > id) {
@@ -220,10 +221,7 @@ impl LostItem<'_, '_> {
             _ => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
         };
         let other = trace.state_write(trace.other_item(insert).and(trace.write_of_state(row, id)));
-        Some(
-            reason?
-                .and(other)
-                .and(shared_id.and_then(|key| say!(trace, [] => why_same_id(value(key))))),
-        )
+        let same_id = shared_id.and_then(|key| say!(trace, [] => why_same_id(value(key))));
+        Some(reason?.and(other).and(same_id))
     }
 }

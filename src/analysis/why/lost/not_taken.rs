@@ -58,8 +58,10 @@ impl<'s> LostItem<'_, 's> {
                 *id < committed && is_own && trace.rows(*id) == Some(0) && !trace.is_same_pass(*id, committed)
             })?;
             let is_other_block = trace.block_at(read) != trace.block_at(committed);
-            (is_other_block && !self.is_found_by(read, row)).then_some(())?;
+            let misses_again = |(_, id)| id > committed && trace.is_same_step(id, read) && trace.rows(id) == Some(0);
+            let is_repeated = self.is_found_by(read, row) || self.journey.steps_backwards().any(misses_again);
             say!(trace, [read, committed] => why_read_too_early(place(row.relation), step(read), who(read)))
+                .filter(|_| is_other_block && !is_repeated)
         })
     }
 

@@ -20,14 +20,13 @@ pub(in super::super) fn update_missed(case: &Case<'_, '_>) -> Option<Reason> {
     let is_repeated = |id| trace.after(id).any(|later| trace.is_same_step(later, id));
     let idle = trace.ids_from(0).rev().filter(is_idle).take(UPDATES_MAX);
     let is_heartbeat = |id| trace.pass_at(id).is_some_and(|pass| pass.is_kept);
-    idle.filter(|id| !is_repeated(*id) && !is_heartbeat(*id))
-        .find_map(|step| {
-            let miss = trace
-                .miss(trace.lookup(step)?, None)
-                .filter(|miss| miss.write.is_some())?;
-            let is_wrong = wrong_rows(case).is_none_or(|rows| rows.is_empty() || rows.contains(&miss.row.identity));
-            trace.changed_no_row(step, Some(miss)).filter(|_| is_wrong)
-        })
+    let mut missed = idle.filter(|id| !is_repeated(*id) && !is_heartbeat(*id));
+    missed.find_map(|step| {
+        let miss = trace.miss(trace.lookup(step)?, None);
+        let miss = miss.filter(|miss| miss.write.is_some())?;
+        let is_wrong = wrong_rows(case).is_none_or(|rows| rows.is_empty() || rows.contains(&miss.row.identity));
+        trace.changed_no_row(step, Some(miss)).filter(|_| is_wrong)
+    })
 }
 
 /// An item on the route to the value never got there.
@@ -40,8 +39,6 @@ pub(in super::super) fn item_lost(case: &Case<'_, '_>) -> Option<Reason> {
         let journey = FindingJourney::new(trace, vec![item], Vec::new(), &[]);
         let lost = LostItem::on_its_way_to(trace, &journey, case.effect());
         let reason = lost.attempt_failed().or_else(|| lost.message_gone());
-        reason
-            .or_else(|| lost.acked_into_memory())
-            .or_else(|| lost.wrote_nothing())
+        reason.or_else(|| lost.acked_into_memory().or_else(|| lost.wrote_nothing()))
     })
 }

@@ -4,10 +4,12 @@ use super::super::case::Case;
 use super::super::changes::entry_of;
 use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
-use super::{COMPARED_MAX, writes};
+use super::{COMPARED_MAX, writes, wrong_rows};
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::EventId;
+use crate::model::expression::Expr;
+use crate::model::sql::Statement;
 
 /// A pass went from `read` to `act`. Another pass had begun by then, and committed its change `by` of `row` after that read.
 struct Race {
@@ -19,21 +21,15 @@ struct Race {
 
 /// The races that led to these steps.
 fn races<'a>(trace: &'a TraceQuery<'_>, acts: Vec<EventId>) -> impl Iterator<Item = Race> + 'a {
-    let reads = acts
-        .into_iter()
-        .flat_map(|act| trace.before(act).rev().map(move |read| (read, act)));
+    let steps_before = move |act: EventId| trace.before(act).rev().map(move |read| (read, act));
+    let reads = acts.into_iter().flat_map(steps_before);
     let reads = reads.filter(|(read, act)| trace.is_used(*read, *act));
     reads.flat_map(move |(read, act)| {
-        let table = trace
-            .touches(read)
-            .filter(|(_, access)| *access != TableAccess::Inserts);
-        let facts = table
-            .into_iter()
-            .flat_map(|(table, _)| trace.written(table).map(move |fact| (table, fact)));
-        let later = facts
-            .filter(move |(_, fact)| fact.stamp.event > read)
-            .take(COMPARED_MAX);
-        later.filter_map(move |(table, fact)| {
+        let table = trace.touches(read).into_iter();
+        let table = table.filter(|(_, access)| *access != TableAccess::Inserts);
+        let facts = table.flat_map(|(table, _)| trace.written(table).map(move |fact| (table, fact)));
+        let later = facts.filter(move |(_, fact)| fact.stamp.event > read);
+        later.take(COMPARED_MAX).filter_map(move |(table, fact)| {
             let (by, row) = (trace.writer(table, fact)?, entry_of(table, fact));
             let is_own_heartbeat = trace.pass_at(by)?.is_kept && trace.who(by) == trace.who(act);
             let is_beside = !trace.is_same_pass(by, act) && !is_own_heartbeat && trace.pass(by)[0] < act;
@@ -49,20 +45,38 @@ fn matters(trace: &TraceQuery<'_>, read: EventId, row: Entry) -> bool {
     trace.finds(read, row) || uses.is_empty() || uses.iter().any(|used| used.unmet.is_empty())
 }
 
+/// False if the other pass changed no column that the select tests or returns. Joins and computed items count as changed.
+fn changes_result(trace: &TraceQuery<'_>, &Race { read, by, row, .. }: &Race) -> bool {
+    let Some(Statement::Select(select)) = trace.statement(read) else {
+        return true;
+    };
+    let mut columns = trace.columns_of_condition(read, row);
+    for item in &select.items.exprs {
+        let Expr::Column { column, .. } = item else { return true };
+        columns.push(*column);
+    }
+    select.join.is_some() || trace.writes_of(row, &columns, EventId::MAX).any(|own| own.after == by)
+}
+
 fn writing_steps(case: &Case<'_, '_>) -> Vec<EventId> {
     writes(case).into_iter().map(|write| write.step).collect()
 }
 
 /// Both passes read the table before they wrote, and `is_it` holds for a row that the other one wrote and one that this one wrote.
 fn both_looked(case: &Case<'_, '_>, is_it: fn(Entry, Entry) -> bool) -> Option<Reason> {
-    let trace = case.trace;
-    races(trace, writing_steps(case)).find_map(|Race { read, act, by, row }| {
+    let (trace, wrong) = (case.trace, wrong_rows(case).unwrap_or_default());
+    let counts = |row: Entry| wrong.len() < 2 || wrong.contains(&row.identity);
+    let mut races = races(trace, writing_steps(case)).filter(|race| changes_result(trace, race));
+    races.find_map(|Race { read, act, by, row }| {
         let (commit, own) = (trace.took_effect_at(by), trace.took_effect_at(act));
         let mut others = trace.pass(by).into_iter().flat_map(|id| trace.changed(id));
-        let collides = others.any(|other| trace.changed(act).any(|own| is_it(other, own)));
-        let has_looked = trace.reads(read, row.relation) && trace.before(by).any(|id| trace.reads(id, row.relation));
+        let collides = others.any(|other| counts(other) && trace.changed(act).any(|own| is_it(other, own)));
+        let looks = |id| id < own && trace.reads(id, row.relation);
+        // A pass can insert its own row before it changes the one that it read, as in an oversell.
+        let changes_later = trace.after(act).any(|id| id > by && trace.changes_row(id, row));
+        let is_second = commit < own || changes_later && trace.access(act) == Some(TableAccess::Inserts);
         say!(trace, [read, commit, own] => why_race(rival(act, by), place(row.relation), who(by)))
-            .filter(|_| commit < own && collides && has_looked)
+            .filter(|_| is_second && collides && looks(read) && trace.before(by).any(looks))
     })
 }
 
@@ -81,10 +95,8 @@ pub(in super::super) fn old_value(case: &Case<'_, '_>) -> Option<Reason> {
     // An old value cannot explain a row that is missing.
     let has_row = !matches!(case.finding.details, FindingDetails::Disagreement { effect: None, .. });
     let Race { read, act, by, row } = races(trace, steps).find(|race| {
-        has_row
-            && race.by < race.act
-            && trace.finds(race.read, race.row)
-            && trace.journeys.sources_of(race.act).contains(&race.row)
+        let is_source = trace.finds(race.read, race.row) && trace.journeys.sources_of(race.act).contains(&race.row);
+        has_row && race.by < race.act && is_source && changes_result(trace, race)
     })?;
     let reason = say!(trace, [act, read, by] => why_old_value(rival(by, act), place(row.relation), who(act)))?;
     // The other pass has asked for the work again, in vain.
