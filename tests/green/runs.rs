@@ -243,3 +243,11 @@ fn an_import_says_that_it_tried_a_part() {
         "{printed}"
     );
 }
+
+#[test]
+fn a_delay_strikes_even_if_it_leaves_the_run_without_an_event() {
+    let text = "scenario T\n  until 10s\ndatabase d\n  table t (id int)\nservice A on d\n  at 0s insert into t (id) values (1)\n\
+        delay A.insert-t.1 by 30s\npromise no d.t\n";
+    let (_, trace) = assessed(text, 100);
+    assert_eq!((trace.events.len(), trace.not_reached().count()), (0, 0));
+}

@@ -208,11 +208,9 @@ impl Trace {
 
     /// Indices of the faults that did not strike.
     pub fn not_reached(&self) -> impl Iterator<Item = usize> + '_ {
-        self.struck
-            .iter()
-            .enumerate()
-            .filter(|(_, struck)| struck.is_none())
-            .map(|(index, _)| index)
+        // A run without events has no place for a strike, so the world is asked.
+        let strikes = self.last.strikes().enumerate();
+        strikes.filter(|(_, has_struck)| !has_struck).map(|(index, _)| index)
     }
 }
 
