@@ -95,7 +95,7 @@ edit-cost = { $edit ->
     [idempotency-key] Auch ein anderer Aufruf mit demselben Schlüssel wird verworfen, selbst wenn er andere Werte hat oder neue Arbeit ist.
     [number] Der neue Wert gilt auch, wenn nichts fehlschlägt. Was auf ihn wartet oder seinetwegen ausgelassen wird, ändert sich mit ihm.
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
-    [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen.
+    [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen, selbst in einem anderen Block dieses Service, der die Inbox nutzt.
     [acknowledge-last] Nach einem Absturz oder Fehler kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt. Eine Nachricht, die immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann die späteren aufhalten.
     [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler. Andere Prozesse sehen die Zeilen erst nach dem Commit und können deshalb mit alten Zeilen arbeiten oder Arbeit übersehen. Ein hängender Prozess hält die Zeilen gesperrt.
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
@@ -107,7 +107,7 @@ edit-cost = { $edit ->
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung und wird verworfen, auch wenn sie neu ist oder andere Werte hat.
     [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet. Eine Zeile, die immer fehlschlägt, kann die späteren aufhalten, und eine Markierung ohne Bedingung überschreibt, was sich während der Anfrage geändert hat. Bis zur Markierung sehen andere Durchläufe die alte Zeile und können deshalb Arbeit wiederholen oder auslassen.
     [acknowledge-first] Bei einem Fehler geht alle bestätigte, aber unerledigte Arbeit verloren, auch der Rest eines Batches. Was zurückgerollt wird, holt niemand nach, auch nicht den Vermerk über einen erfolgten Aufruf.
-    [park-row] Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt. Lehnt die Gegenseite wegen einer eigenen Störung ab, werden auch fehlerfreie Zeilen geparkt.
+    [park-row] Spätere Zeilen überholen eine Zeile, auch wenn sie nur einmal fehlschlägt. Eine geparkte Zeile wartet, bis jemand ihren Zähler zurücksetzt. Lehnt die Gegenseite wegen einer eigenen Störung ab, werden auch fehlerfreie Zeilen geparkt.
     [acknowledge-each] Eine fehlgeschlagene Nachricht kommt erneut, und ungeschützte Arbeit geschieht doppelt. Schlägt sie immer fehl, kommt sie bis zum letzten Versuch zurück und kann die späteren aufhalten.
     [commit-after-work] Nach einem Absturz oder Fehler geschieht ungeschützte Arbeit doppelt. Eine Nachricht, die immer fehlschlägt, kann ihre Partition aufhalten.
     [mark-before-sending] Die Arbeit gilt dann als erledigt, obwohl ihre Anfrage fehlschlagen oder ganz ausbleiben kann.
@@ -119,7 +119,7 @@ edit-cost = { $edit ->
     [raise-error] Die Arbeit vor dem Fehler geschieht erneut. Was immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann Späteres aufhalten.
     [fetch-one] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
     [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf. Bei einem Rückstau kann die Lease oder die Zeit für einen Poll ablaufen, und Arbeit geschieht dann doppelt.
-    [lock-rows] Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen.
+    [lock-rows] Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen. Ändert ein aufgerufener Service diese Zeilen, blockiert er den Aufrufer.
     [send-after-commit] Schlägt die Anfrage fehl oder kommt ihr ein Absturz zuvor, bleiben die Änderungen committet und zeigen nicht, dass sie fehlt.
     [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
     [outbox] Das Relay sendet später als das Original, andere Nachrichten können also früher ankommen. Nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut, und eine Zeile, die immer fehlschlägt, hält die späteren auf.

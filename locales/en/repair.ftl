@@ -97,7 +97,7 @@ edit-cost = { $edit ->
     [idempotency-key] Another call with the same key is dropped, too, even if it has other values or is new work.
     [number] The new value also applies when nothing fails. Whatever waits for it, or is skipped because of it, changes with it.
     [perhaps-never] A call that fails can be lost without a crash, too.
-    [inbox] Another message with the same id is skipped, too.
+    [inbox] Another message with the same id is skipped, too, even in another block of this service that uses the inbox.
     [acknowledge-last] After a crash or a failure the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
     [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. Other processes see none of the rows before the commit, so they can act on old ones or miss work. A process that hangs keeps the rows locked.
     [deduplication] Another message with the same id is dropped, too.
@@ -110,7 +110,7 @@ edit-cost = { $edit ->
     [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones, and a mark without a condition overwrites what changed during the request. Until the mark, other passes see the old row and can repeat or skip work for that reason.
     [acknowledge-first] A failure loses all work that is acknowledged and not done, also the rest of a batch. What it rolls back stays undone, even the record of a call that was made.
     [mark-before-sending] The work then counts as done, although its request may fail or never be sent.
-    [park-row] A parked row waits until somebody resets its count. A party that answers with refusals during its own outage gets sound rows parked, too.
+    [park-row] Later rows overtake a row that fails, even if it fails only once. A parked row waits until somebody resets its count. A party that answers with refusals during its own outage gets sound rows parked, too.
     [acknowledge-each] A message that fails comes again, and its unguarded work is done twice. One that always fails comes back until its attempts are used up, and can hold up the later ones.
     [stop-batch] A message that always fails holds up the later ones and uses up their attempts, so they can be given up with it.
     [group-by-key] A message that always fails holds up the later ones of its key.
@@ -121,7 +121,7 @@ edit-cost = { $edit ->
     [raise-error] Work before the error is done again. An item that always fails comes back until its attempts are used up, and can hold up the later ones.
     [fetch-one] The consumer makes more requests, and its throughput falls.
     [one-handler] Throughput falls, and a slow message holds up the later ones. With a backlog, the lease or the time for a poll can run out, and work is then done twice.
-    [lock-rows] Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted.
+    [lock-rows] Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted. A called service that changes these rows blocks its caller.
     [send-after-commit] If the request fails, or a crash comes before it, the changes stay committed and do not show that it is missing.
     [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
     [outbox] The relay sends later than the original, so other messages can come first. After a crash or a failure it sends all requests of a row again, and a row that always fails holds up the later ones.

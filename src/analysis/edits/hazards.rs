@@ -123,10 +123,8 @@ fn unchecked_markers(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
 fn locks_outside_transaction(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let borders = all_borders(trigger);
     let locks = |line: &&Block<'_>| does(line, &["select"]) && line.words.has("for update");
-    let lines = trigger.descendants().into_iter().filter(locks);
-    lines
-        .filter(|line| transaction_at(&borders, line.line).is_none())
-        .count()
+    let is_outside = |line: &&Block<'_>| locks(line) && transaction_at(&borders, line.line).is_none();
+    trigger.descendants().into_iter().filter(is_outside).count()
 }
 
 /// Locks that PostgreSQL refuses, because a row of the result may have no row of a table or several.
@@ -301,11 +299,8 @@ fn reads_behind_own_change(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
             earlier.any(|own| writes(own) && table(action(own)) == table(action(read)))
         })
     };
-    lines
-        .iter()
-        .filter(|line| does(line, &["select"]))
-        .filter(is_it)
-        .count()
+    let reads = lines.iter().filter(|line| does(line, &["select"]));
+    reads.filter(is_it).count()
 }
 
 fn early_inboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
@@ -342,16 +337,21 @@ pub(super) fn shares_transaction(original: &str, edited: &str) -> bool {
     })
 }
 
-/// Branches that write within a transaction and then leave without its commit, such as a handler that notes a failure.
-fn uncommitted_branches(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
-    let borders = all_borders(trigger);
+/// Branches that leave a transaction without the commit of its writes, such as an early exit or a handler that notes a failure.
+fn uncommitted_branches(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let (borders, mut work) = (all_borders(trigger), main_path(trigger));
+    // A write whose result is used is a guard: its exit has nothing to commit.
+    work.retain(|own| writes(own) && variable(own).is_none() && !outline.code(&own.words).contains(INBOX_INSERT));
     let is_uncommitted = |branch: &&Block<'_>| {
         let Some(exit) = branch.children.iter().position(leaves_pass) else {
             return false;
         };
         let has = |verbs: &[&str]| branch.children[..exit].iter().any(|line| does(line, verbs));
-        (transaction_at(&borders, branch.line).is_some() || has(&["begin"]))
-            && branch.children[..exit].iter().any(writes)
+        let begin = transaction_at(&borders, branch.line);
+        let follows_work = begin.is_some_and(|at| work.iter().any(|own| (at.line..branch.line).contains(&own.line)));
+        let drops_work = follows_work && !branch.is("on") && does(&branch.children[exit], &["done", "return"]);
+        (begin.is_some() || has(&["begin"]))
+            && (drops_work || branch.children[..exit].iter().any(writes))
             && !has(&["commit", "rollback"])
     };
     trigger.descendants().into_iter().filter(is_uncommitted).count()

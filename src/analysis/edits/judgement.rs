@@ -201,12 +201,15 @@ pub(super) fn caveats(original: &Swept, before: &[DesignFailure], design: &Swept
     let worst = variations(check)
         .map(|failure| failure.verdict)
         .fold(design.worst(), Verdict::min);
-    let gone = original.worst().kind().filter(|_| worst > original.worst());
+    let known = design.verdicts();
+    let others = under_other_faults(before, check, &known);
+    let cured = original.worst().kind().filter(|_| worst > original.worst());
+    let brings_back = |own: &Caveat| matches!(own, Caveat::OtherFaults(kind, _) if Some(*kind) == cured);
+    let gone = cured.filter(|_| !others.iter().any(brings_back));
     let mut caveats = at_crash_points(design, gone);
     if original.fails_without_crash() && !design.fails_without_crash() && gone.is_none() {
         caveats.insert(0, Caveat::HoldsWithoutCrash);
     }
-    let known = design.verdicts();
     for failure in variations(check).filter(|failure| !known.contains(&failure.verdict)) {
         let caveat = match failure.circumstance {
             Circumstance::SecondItem => Caveat::SecondItem(failure.verdict),
@@ -214,7 +217,7 @@ pub(super) fn caveats(original: &Swept, before: &[DesignFailure], design: &Swept
         };
         caveats.extend(Some(caveat).filter(|caveat| !caveats.contains(caveat)));
     }
-    caveats.extend(under_other_faults(before, check, &known));
+    caveats.extend(others);
     if known.is_empty() && !check.has_second_item() {
         caveats.push(Caveat::NoSecondItem);
     }

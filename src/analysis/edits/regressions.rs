@@ -64,7 +64,7 @@ pub(super) struct Regression {
 
 impl Regression {
     /// True if an item is lost or invented, although no fault lasts for ever and the instances are those of the text.
-    pub fn is_severe(&self) -> bool {
+    fn is_severe(&self) -> bool {
         let Harm::Breach {
             kind: FindingKind::Lost | FindingKind::Phantom,
             is_allowed,
@@ -116,6 +116,8 @@ pub(super) struct SideBySide {
     open: VecDeque<(Situation, Pair<Rc<Scenario>>, Vec<Fault>)>,
     /// The first one of each kind under a fault, and with a second instance. The likely situations come first.
     pub regressions: Vec<Regression>,
+    /// The original does its work twice without any fault, so the copy makes up for a refusal by accident.
+    repeats_anyway: bool,
 }
 
 impl SideBySide {
@@ -147,6 +149,7 @@ impl SideBySide {
             ),
             open,
             regressions: Vec::new(),
+            repeats_anyway: designs[0].undisturbed.kind() == Some(FindingKind::Duplicate),
         }
     }
 
@@ -171,6 +174,13 @@ impl SideBySide {
             }
         }
         Some(u64::from(events.max(1)) * WORK_OF_EVENT)
+    }
+
+    /// True if it is not enough to name the regressions.
+    pub fn has_severe_loss(&self) -> bool {
+        let is_excused =
+            |own: &Regression| self.repeats_anyway && matches!(own.harm, Harm::Breach { is_allowed: true, .. });
+        self.regressions.iter().any(|own| own.is_severe() && !is_excused(own))
     }
 
     fn add(&mut self, new: Regression) {

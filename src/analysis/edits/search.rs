@@ -6,7 +6,7 @@ use super::finalists::{Finalist, OfferSlot};
 use super::findings::Findings;
 use super::judgement::Baseline;
 use super::offer::{Offer, OfferKind, OfferRemark};
-use super::regressions::{Regression, SideBySide};
+use super::regressions::SideBySide;
 use super::table::{EditRole, takes_no_key};
 use crate::analysis::search::{CheckOptions, CheckState, DesignCheck};
 use crate::base::limits::REPAIR_EXPLORATION_WORK;
@@ -177,9 +177,10 @@ impl OfferSearch {
             .and_then(|(.., comparison)| comparison.advance())
         {
             self.work += work;
-        } else if let Some((finalist, offer, SideBySide { regressions, .. })) = self.comparing.take() {
+        } else if let Some((finalist, offer, comparison)) = self.comparing.take() {
             let may_lose = self.findings.as_ref().is_some_and(|own| own.may_lose(&finalist));
-            if may_lose || !regressions.iter().any(Regression::is_severe) {
+            if may_lose || !comparison.has_severe_loss() {
+                let regressions = comparison.regressions;
                 self.complete(finalist, Offer { regressions, ..offer });
             }
         }

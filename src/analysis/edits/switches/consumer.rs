@@ -4,7 +4,7 @@ use crate::analysis::edits::reading::{
     bodies_of, does, inlined, is_called_again, main_path, mentions, name, sends, writes,
 };
 use crate::analysis::edits::table::Editable;
-use crate::analysis::edits::table::inbox::identity;
+use crate::analysis::edits::table::inbox::{identity, is_message_id};
 use crate::language::outline::{Block, Body, Word, Words};
 use crate::model::program::QueueSchema;
 
@@ -52,7 +52,9 @@ impl<'d> Consumer<'d> {
             let field = identity(editable, queue);
             (queue, Some(message), format!("{message}.{field}"))
         } else if trigger.is("handle") && is_called_again(editable, service, trigger) {
-            (trigger.name(), None, trigger.words.inside()?.first()?.text.to_owned())
+            let parameters = trigger.words.inside()?;
+            let id = parameters.iter().find(|own| is_message_id(own.text));
+            (trigger.name(), None, id.or(parameters.first())?.text.to_owned())
         } else {
             return None;
         };

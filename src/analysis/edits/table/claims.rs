@@ -167,12 +167,8 @@ fn with_sweeper(
     let set = words.locate("set")?;
     let table = name(words[..set.start].rsplit(|word| word.is("update")).next()?)?;
     let changes = assignments(&words[set.end..]);
-    let asking = Vec::from_iter(
-        lines
-            .iter()
-            .filter(|line| line.line <= claim.line)
-            .filter_map(|line| line.words.behind("where")),
-    );
+    let earlier = lines.iter().filter(|line| line.line <= claim.line);
+    let asking = Vec::from_iter(earlier.filter_map(|line| line.words.behind("where")));
     let (column, value, open) = changes.items().into_iter().find_map(|item| {
         let (column, value) = (item[0].text, item.get(2..)?);
         let open = asking
@@ -191,7 +187,17 @@ fn with_sweeper(
                 .behind("where")
                 .is_some_and(|own| own.has(&claimed) && own.has("now"))
     };
-    if editable.service_blocks().map(action).any(sweeps) {
+    // For another block the claimed state may be final.
+    let ends_there = |trigger: &Block<'_>| {
+        let mut steps = trigger.descendants().into_iter().filter(|own| writes(own)).map(action);
+        let last = steps.rfind(|own| is_about(own, table)).unwrap_or_default();
+        last.behind("set").is_some_and(|own| assignments(own).has(&claimed))
+    };
+    let mut triggers = editable.declared("service").flat_map(|own| &own.children);
+    // The sweeper restores the first of several open states, so the work must not depend on the state.
+    let reads_state = |own: &&Block<'_>| own.line > claim.line && own.words.has(&format!(". {column}"));
+    let loses_state = asking.iter().any(|own| own.has(&format!("{column} in"))) && lines.iter().any(reads_state);
+    if loses_state || triggers.any(ends_there) || editable.service_blocks().map(action).any(sweeps) {
         return None;
     }
     let unfinished = unfinished(editable, lines, claim, (table, column), &asking)?;

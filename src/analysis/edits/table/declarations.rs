@@ -134,7 +134,30 @@ pub fn delete_processed(editable: &Editable<'_>) -> Vec<String> {
 /// The outside party deduplicates calls by the fields that identify the effect in a promise.
 pub fn idempotency_key(editable: &Editable<'_>) -> Vec<String> {
     let parties = (0..).zip(editable.declared("outside"));
-    editable.each(parties.filter_map(|(index, party)| with_key(editable, index, party)))
+    let keyed = parties.filter_map(|(index, party)| Some((index, party, with_key(editable, index, party)?)));
+    editable.texts(keyed.map(|(index, party, key)| key_per_message(editable, index, party).unwrap_or(vec![key])))
+}
+
+/// A key with the message's id, where each message gets a call. Without the id it would drop a second request about one item.
+fn key_per_message(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Option<Vec<Splice>> {
+    let (bodies, start) = (editable.bodies(), format!("call {}", party.name()));
+    let is_call = |line: &&Block<'_>| action(line).begins(&start);
+    let mut calls = editable.service_blocks().filter(is_call);
+    let call = calls.next().filter(|_| calls.next().is_none())?;
+    let has_call = |own: &&Body<'_>| !own.takes_batch() && own.trigger.descendants().iter().any(is_call);
+    let id = message_id(editable, bodies.iter().find(has_call)?)?;
+    let (outside, count) = (Relation::Outside(index), |own| editable.end().facts(own).len());
+    let is_cause = |own: Relation| matches!(own, Relation::Queue(_)) && count(own) == count(outside);
+    let mut pairs = editable.scenario.promises.iter().map(|own| own.relations());
+    pairs.find(|own| own.get(1) == Some(&outside) && is_cause(own[0]))?;
+    let columns = identifying_columns(editable, index, party);
+    let names = Vec::from_iter(columns.iter().map(|own| own[0].text));
+    let key = format!(", message_key text, unique ({}, message_key)", names.join(", "));
+    let declared = editable.appended(party.words.inside()?, &key);
+    let sent = editable.appended(action(call).inside()?, &format!(", message_key = {id}"));
+    // An id that a promise matches is in the key already, and a fresh one changes when the sender tries again.
+    let matched = format!("cause.{}", id.split_once('.')?.1);
+    (!editable.text.contains(&matched) && !editable.text.contains("fresh(")).then(|| vec![declared, sent])
 }
 
 /// Adds a unique key to the outside party at this index. `None` if it already has one or accepts no idempotency key.
@@ -173,7 +196,6 @@ fn identifying_columns<'p>(editable: &Editable<'_>, index: u16, party: &'p Block
 pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for block in editable.service_blocks() {
-        changes.extend(known_id_for_fresh(editable, &block.words).map(|splice| vec![splice]));
         let made = block.children.iter().find(|child| child.words.has("= fresh ("));
         // Another assignment in the loop would still give a retry another key, or none.
         let is_only = |made: &&Block<'_>| {
@@ -195,13 +217,13 @@ pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
             };
             // Two messages about one item can be two requests, so the id of the message is tried first.
             let with_id = message_id(editable, body).filter(|id| !key.contains(id));
-            let keys = with_id
-                .map(|id| format!("{key} || '-' || {id}"))
-                .into_iter()
-                .chain([key]);
-            changes.extend(keys.map(|key| vec![(made.clone(), key)]));
+            changes.extend(with_id.map(|id| vec![(made.clone(), format!("{key} || '-' || {id}"))]));
+            changes.push(vec![(made, key)]);
         }
     }
+    // A bare id comes last: it can be that of an account or an order with several requests.
+    let bare = |block: &Block<'_>| Some(vec![known_id_for_fresh(editable, &block.words)?]);
+    changes.extend(editable.service_blocks().filter_map(bare));
     editable.texts(changes)
 }
 
@@ -254,12 +276,7 @@ fn promised_fields_for_fresh(
     // The prefix keeps the key apart from those of other calls for the same item.
     let prefix = editable.code(made.inside().filter(|inside| made.len() == inside.len() + 3)?);
     let is_new_key = made.begins("fresh (") && !values.is_empty() && !values.contains(&editable.code(key));
-    is_new_key.then(|| {
-        (
-            made.span(),
-            format!("{prefix} || '-' || {}", values.join(" || '-' || ")),
-        )
-    })
+    is_new_key.then(|| (made.span(), [vec![prefix], values].concat().join(" || '-' || ")))
 }
 
 /// The service waits until the broker has the message.

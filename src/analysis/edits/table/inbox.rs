@@ -1,7 +1,7 @@
 //! Edits that make a consumer detect a repeated message.
 
 use super::editable::{Editable, name_before_columns, tables};
-use crate::analysis::edits::reading::{action, sends, writes};
+use crate::analysis::edits::reading::{action, assignments, is_about, mentions, sends, writes};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 use crate::model::program::{Destination, Request, Service};
 
@@ -114,7 +114,18 @@ fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statemen
     if looked_up.is_some_and(|own| own.has("or") || own.iter().filter(|word| word.is("and")).count() >= key.len()) {
         return None;
     }
-    let index = editable.appended(table.words.inside()?, &format!(", unique ({})", key.join(", ")));
+    // A key is unique only in the state that the look-up asks for. Several of its rows may have left that state.
+    let statements = editable.service_blocks().map(action).filter(|own| is_about(own, name));
+    let sets = Vec::from_iter(statements.filter_map(|own| own.behind("set")).map(assignments));
+    let is_state = |column: &str| key.contains(&column) && sets.iter().any(|own| mentions(own, column));
+    let (mut tests, list) = (looked_up.unwrap_or_default().windows(3), key.join(", "));
+    let index = match tests.find(|own| is_state(own[0].text) && own[1].is("=") && !own[2].is(":")) {
+        Some(state) => {
+            let partial = format!("create unique index on {name} ({list}) where {}", editable.code(state));
+            editable.with_table(editable.database_of(body)?, &partial)?
+        }
+        None => editable.appended(table.words.inside()?, &format!(", unique ({list})")),
+    };
     let mut splices = Vec::from_iter((!is_covered).then_some(index));
     if !is_handled {
         // A pass that finds the row goes on with the work behind its branch, and a loop with its next item. The handler would skip that.

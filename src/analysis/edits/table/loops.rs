@@ -159,6 +159,10 @@ fn with_parking(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>>
         let words = &line.words[line.words.locate("select")?.start..];
         is_about(words, name).then_some((line.line, words))
     })?;
+    // A cursor is one row for all items: the next item would move it past the one that failed.
+    if !row.has(":") || editable.code(select).contains(&editable.code(row)) {
+        return None;
+    }
     let is_work = |own: &Statement<'_>| {
         lines_of(own).any(|own| own.line > line && (sends(own) || writes(own) || does(own, &["fail"])))
     };

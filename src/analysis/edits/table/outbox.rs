@@ -1,7 +1,7 @@
 //! The outbox: the message is stored in the transaction of the work, and a relay sends it.
 
 use super::editable::{Editable, free, is_on, name_before_columns, on_database};
-use crate::analysis::edits::reading::{does, ends_pass, is_of_broker, is_run_in_transaction, lines_of};
+use crate::analysis::edits::reading::{does, ends_pass, is_of_broker, is_run_in_transaction, lines_of, variable};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 
 /// Columns that every outbox has.
@@ -87,7 +87,7 @@ fn replaced(
 }
 
 /// Puts the insert into the transaction before, around or behind the request at this index; without any, into a new one with the writes
-/// of its block. `None` if there is no work to commit it with, or a branch between the two can end the pass.
+/// of its block. `None` if there is no work to commit it with, or a line between the two can end the pass or sets a value of the request.
 fn stored(
     editable: &Editable<'_>,
     body: &Body<'_>,
@@ -116,7 +116,9 @@ fn stored(
             if body.statements[index.min(at)..index.max(at)]
                 .iter()
                 .flat_map(lines_of)
-                .any(ends_pass) =>
+                .any(|own| {
+                    ends_pass(own) || variable(own).is_some_and(|name| insert.contains(&format!(":{name}")))
+                }) =>
         {
             return None;
         }

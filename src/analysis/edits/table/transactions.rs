@@ -21,11 +21,8 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
         for (at, commit) in body.of_kind(StatementKind::Commit) {
             if let Some(begin) = body.next(StatementKind::Begin, at) {
                 // A commit behind a call saves the record of that call from a later failure.
-                if body.statements[..at]
-                    .iter()
-                    .flat_map(lines_of)
-                    .any(|line| does(line, &["call"]))
-                {
+                let mut earlier = body.statements[..at].iter().flat_map(lines_of);
+                if earlier.any(|line| does(line, &["call"])) {
                     continue;
                 }
                 changes.push(
@@ -53,6 +50,14 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
             changes.extend(enclosed(editable, &body).map(Vec::from));
         }
         changes.extend(claim_with_work(editable, &body));
+        // The writes that announce slow work commit before it begins.
+        if let Some(work @ 2..) = body.statements.iter().position(|own| own.kind != StatementKind::Write)
+            && does(body.statements[work].block, &["keep", "sleep"])
+            && let Some([begin, _]) = enclosed(editable, &body)
+        {
+            let last = &body.statements[work - 1].lines;
+            changes.push(vec![begin, editable.new_lines(last.end, last.start, "commit")]);
+        }
     }
     editable.texts(changes)
 }
@@ -100,12 +105,8 @@ pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
 /// they would announce work that is not committed yet.
 fn enclosed(editable: &Editable<'_>, body: &Body<'_>) -> Option<[Splice; 2]> {
     body.database()?;
-    if body
-        .trigger
-        .descendants()
-        .iter()
-        .any(|block| block.is("begin") || block.is("commit"))
-    {
+    let lines = body.trigger.descendants();
+    if lines.iter().any(|block| block.is("begin") || block.is("commit")) {
         return None;
     }
     let is_work =
