@@ -25,7 +25,7 @@ block-held-back = zurückgehalten
 
 why-copied = { $place } stellte eine Nachricht ein zweites Mal zu
 why-held-back = { $place } hielt eine Nachricht { $time } lang zurück
-why-delivered-again = { $place } stellte die Nachricht ein zweites Mal zu, obwohl nichts fehlgeschlagen war. Zugestellt wird mindestens einmal.
+why-delivered-again = { $place } stellte die Nachricht von sich aus ein zweites Mal zu. Zugestellt wird mindestens einmal.
 why-reordered = { $place } garantiert keine Reihenfolge und stellte die spätere Nachricht zuerst zu.
 why-overflowed = { $place } war voll, bestätigte eine neuere Nachricht und entfernte dafür diese, die älteste.
 why-committed-in-part = Der Commit von { $who } schlug fehl, weil die Queue für die Nachricht voll war. Der Rest der Transaktion wirkte, und nichts schickte diese Nachricht erneut.

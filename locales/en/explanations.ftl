@@ -61,7 +61,7 @@ why-written-later = { $write } only after that.
 why-never-reset = { $write }, and nothing undid that. So { $who } leaves out { $step } from then on.
 # Arguments: $column, $value
 why-missed = The condition misses the row, which has { $column } = { $value }.
-why-missed-since = Earlier, { $write }, so the condition missed the row.
+why-missed-since = Earlier, { $write }, and then the condition missed the row.
 # Arguments: $place, $step, $who
 why-mark-missed = { $who } changed 0 rows in { $step }, so the row in { $place } stayed open.
 # Arguments: $step, $who
@@ -72,7 +72,7 @@ why-did-again = { $write }, so { $who } repeated { $step }.
 why-did-too = { $write }, so { $who } ran { $step }, too.
 why-still-at-work = A pass of { $who } was still in progress at that change.
 # Arguments: $item, $who, $write
-why-no-longer-found = { $write }, so { $who } does not find { $item } any more.
+why-no-longer-found = { $write }, and { $who } does not find { $item } after that.
 # Arguments: $item, $who
 why-behind-position = { $who } reads from a position that has moved past { $item }.
 # Arguments: $step, $who, $write
@@ -288,7 +288,7 @@ why-began-behind = { $who } began to follow { $place } at a position past this r
 why-read-before = { $who } ran { $step } for the last time before the row in { $place } was committed, and never ran that statement again.
 # Arguments: $column, $place, $value, $who
 why-condition-misses = The condition of { $who } misses the row in { $place }, which has { $column } = { $value }.
-why-exhausted = The last delivery attempt in { $place } was used up.
+why-exhausted = The last delivery attempt in { $place } was used up, so the message was given up.
 # Arguments: $place, $who
 why-rejected = { $who } rejected the message in { $place } for good, and no dead-letter queue took it.
 # Arguments: $place, $reason
@@ -310,7 +310,7 @@ why-effect-after-rollback = The row in { $place } was rolled back, but { $who } 
 # Arguments: $cause, $place, $step, $who
 why-cause-missing = { $who } ran { $step } before the row in { $place } was written. { $cause }, so that row was never written.
 # Arguments: $cause, $place, $step, $who
-why-effect-after-failure = { $who } ran { $step } although { $place } has no row for it. { $cause }.
+why-effect-after-failure = { $who } ran { $step } although { $place } has no entry for it. { $cause }.
 # Arguments: $place, $step, $who
 why-effect-without-row = { $who } ran { $step } although its statement changed 0 rows in { $place }.
 # Arguments: $place, $step, $who
@@ -358,7 +358,7 @@ why-keeps-failing = { $cause }, again and again.
 # Arguments: $error, $step, $who
 why-poll-fails = Each poll of { $who } fails at { $step } ({ $error }).
 # Arguments: $cause, $step
-why-fails-after-error = { $cause }, and that aborted the transaction. After that, { $step } fails each time.
+why-fails-after-error = { $cause }, and that aborted the transaction. After that, { $step } failed too.
 # Arguments: $count, $step, $who
 why-finds-nothing = { $who } finds no row with { $step }, and the attempt fails. It found none { $count ->
     [one] once

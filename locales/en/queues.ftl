@@ -37,7 +37,7 @@ block-held-back = held back
 why-copied = { $place } delivered a message a second time
 # Arguments: $place, $time
 why-held-back = { $place } held a message back for { $time }
-why-delivered-again = { $place } delivered the message a second time, although nothing had failed. Delivery is at least once.
+why-delivered-again = { $place } delivered the message a second time by itself. Delivery is at least once.
 why-reordered = { $place } promises no order, and delivered the later message first.
 why-overflowed = { $place } was full and removed this message, its oldest, to confirm a newer one.
 why-committed-in-part = The commit of { $who } failed because the queue for its message was full. The rest of the transaction took effect, and nothing sent this message again.

@@ -206,24 +206,36 @@ fn a_run_is_told_as_it_happened() {
         ),
         ("../public-reports/71", "set locked_at", "why: Worker#1 set locked_by"),
     ];
-    assert_told("offers", cases);
+    assert_told("run", "offers", cases);
 }
 
 #[test]
 fn a_sentence_claims_no_more_than_the_run_shows() {
-    let lines = include_str!("../fixtures/sentences/phrases.tsv").lines().skip(1);
-    let cases = lines.map(|line| {
-        <[&str; 3]>::try_from(Vec::from_iter(line.split('\t')))
-            .expect(line)
-            .into()
-    });
-    assert_told("sentences", cases);
+    assert_told(
+        "run",
+        "sentences",
+        phrases(include_str!("../fixtures/sentences/phrases.tsv")),
+    );
 }
 
-/// Each case is a fixture, a phrase that `run` prints for it, and one that it must not print.
-fn assert_told<'a>(folder: &str, cases: impl IntoIterator<Item = (&'a str, &'a str, &'a str)>) {
+#[test]
+fn a_patch_is_sound_or_withheld_or_names_its_cost() {
+    assert_told(
+        "repair",
+        "offers",
+        phrases(include_str!("../fixtures/offers/phrases.tsv")),
+    );
+}
+
+fn phrases(table: &str) -> impl Iterator<Item = (&str, &str, &str)> {
+    let cells = |line| <[&str; 3]>::try_from(Vec::from_iter(str::split(line, '\t'))).expect(line);
+    table.lines().skip(1).map(cells).map(Into::into)
+}
+
+/// Each case is a fixture, a phrase that the command prints for it, and one that it must not print.
+fn assert_told<'a>(verb: &str, folder: &str, cases: impl IntoIterator<Item = (&'a str, &'a str, &'a str)>) {
     let wrong = cases.into_iter().filter_map(|(name, right, wrong)| {
-        let (_, out) = command(&["run"], &fixture(&format!("../{folder}/{name}")));
+        let (_, out) = command(&[verb], &fixture(&format!("../{folder}/{name}")));
         (!out.contains(right) || out.contains(wrong)).then(|| format!("{name}: {out}"))
     });
     assert_eq!(Vec::from_iter(wrong).join("\n"), "");

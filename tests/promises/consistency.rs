@@ -73,7 +73,8 @@ fn in_words(scenario: &Scenario, faults: &[Fault], assessment: &Assessment, lang
         assessment.numbers(scenario, language),
     );
     let main = assessment.main_numbers(scenario, language);
-    let owes_nothing = numbers == texts::count_nothing_owed(language);
+    let owes_nothing =
+        [texts::count_nothing_owed(language), texts::count_nothing_due(language)].contains(&numbers.as_str());
     // A promise's own sentence would praise effects that do not exist.
     let says_healthy = match owes_nothing && assessment.verdict.is_healthy() {
         true => {
@@ -98,7 +99,7 @@ fn in_words(scenario: &Scenario, faults: &[Fault], assessment: &Assessment, lang
             PromiseCount::InOrder { .. } | PromiseCount::Ends { .. } => true,
             PromiseCount::Left { .. } | PromiseCount::Value => false,
         };
-        fits &= !(is_plain && is_only && looks_healthy) && numbers != texts::count_nothing_owed(language);
+        fits &= !(is_plain && is_only && looks_healthy) && !owes_nothing;
     }
     (!fits).then(|| format!("{sentence} {numbers}"))
 }

@@ -49,9 +49,8 @@ impl TraceQuery<'_> {
 
     /// True if two different passes of one `receive … parallel` in one process ran at the same time.
     pub fn are_side_by_side(&self, earlier: &Pass, later: &Pass) -> bool {
-        let block = self
-            .block(later)
-            .filter(|block| self.block(earlier).is_none_or(|other| other == *block));
+        let other = self.block(earlier);
+        let block = self.block(later).filter(|own| other.is_none_or(|other| other == *own));
         let intake = block.map(|block| self.program.settings.intake(block.service, block.trigger));
         intake.is_some_and(|intake| intake.handlers > 1)
             && !std::ptr::eq(earlier, later)

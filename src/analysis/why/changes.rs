@@ -169,7 +169,8 @@ impl<'a> TraceQuery<'a> {
             Some(statement) => *statement == Statement::Rollback,
             None => self.broker_action(*id) == Some(&TransactionAction::Rollback),
         });
-        let failed = later().take_while(|id| rollback.is_none_or(|rollback| *id < rollback));
+        let commit = later().find(|id| self.statement(*id) == Some(&Statement::Commit) && self.failure(*id).is_some());
+        let failed = later().take_while(|id| Some(*id) != rollback && commit.is_none_or(|commit| *id <= commit));
         let is_cause = |own: &Incident| self.error_class(own.event) != Some(ErrorClass::Aborted);
         let failure = failed.filter_map(|id| self.failure(id)).max_by_key(is_cause);
         let cause = failure.or_else(|| self.interruption(step).filter(|_| rollback.is_none()));
@@ -236,15 +237,13 @@ impl<'a> TraceQuery<'a> {
         let (Fact { row: last, stamp, .. }, statements) = (self.versions(row).last()?, Vec::from_iter(statements));
         // A value that a statement has asked for since then is not what keeps the row from all.
         let is_asked_for = |column: u16| {
-            let tests = |used: &&&UsedStatement<'_>| condition_columns(used.statement, row.relation).contains(&column);
-            let accepts = |used: &&UsedStatement<'_>| used.unmet_columns().all(|own| own != column);
+            let tests = |used: &UsedStatement<'_>| condition_columns(used.statement, row.relation).contains(&column);
             let mut later = statements.iter().filter(|own| own.at > stamp.at);
-            later.any(|own| tests(&own) && accepts(own))
+            later.any(|used| tests(used) && used.unmet_columns().all(|own| own != column))
         };
         let columns = statements.iter().flat_map(|used| used.unmet_columns());
         let cells = columns.filter_map(|column| Some((column, last.fields().nth(usize::from(column))?)));
-        let (_, (name, value)) =
-            cells.min_by_key(|(column, (_, value))| (is_asked_for(*column), rank_of_value(value)))?;
+        let (_, (name, value)) = cells.min_by_key(|(column, cell)| (is_asked_for(*column), rank_of_value(cell.1)))?;
         Some((name.clone(), value.clone()))
     }
 
@@ -252,9 +251,8 @@ impl<'a> TraceQuery<'a> {
     pub fn changed_too_early(&self, id: EventId, table: Relation, row: Option<u64>) -> Option<Reason> {
         let table = table.source();
         let is_read = row.is_some() && self.reads(id, table);
-        ((is_read || self.touches(id) == Some((table, TableAccess::Changes))) && self.rows(id) == Some(0))
-            .then_some(())?;
-        let writer = self.who(id).zip(self.step_of(id))?;
+        let misses = (is_read || self.touches(id) == Some((table, TableAccess::Changes))) && self.rows(id) == Some(0);
+        let writer = self.who(id).zip(self.step_of(id)).filter(|_| misses)?;
         let mut later = self.written(table).filter(|fact| {
             fact.stamp.event > id && fact.change != Change::Delete && row.is_none_or(|row| row == fact.identity)
         });

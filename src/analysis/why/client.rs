@@ -30,15 +30,12 @@ impl TraceQuery<'_> {
 
     /// The event is that of a broker which aborts a transaction after its timeout.
     pub fn transaction_timed_out(&self, id: EventId) -> Option<Reason> {
-        let EventKind::Client {
-            broker,
-            change: ClientChange::TransactionTimedOut,
-        } = *self.kind(id)?
-        else {
+        let EventKind::Client { broker, change } = *self.kind(id)? else {
             return None;
         };
         let time = self.client(id, broker)?.transaction_timeout?;
         say!(self, [id] => why_transaction_timed_out(party(Party::Broker(broker)), duration(time), who(id)))
+            .filter(|_| change == ClientChange::TransactionTimedOut)
     }
 
     /// The client, not the program, sent a request again after this failure.
@@ -54,10 +51,9 @@ impl TraceQuery<'_> {
         let broker = self.program.queues[usize::from(message.0)].broker;
         self.program.settings.broker(broker).offset_goes_back.then_some(())?;
         let mut acks = (pass.began_by?..again).filter_map(|id| {
-            let (queue, number) = self
-                .handled(id)
-                .filter(|_| self.is_ack(id) && self.failure(id).is_none())?;
-            (queue == message.0 && self.who(id) == Some(pass.instance)).then_some((id, number))
+            let (queue, number) = self.handled(id)?;
+            let is_accepted = self.is_ack(id) && self.failure(id).is_none();
+            (is_accepted && queue == message.0 && self.who(id) == Some(pass.instance)).then_some((id, number))
         });
         let (ack, _) = acks.find(|(_, number)| *number == message.1)?;
         let (back, _) = acks.rfind(|(_, number)| *number < message.1)?;

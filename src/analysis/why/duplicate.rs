@@ -80,18 +80,13 @@ impl<'a, 's> Fork<'a, 's> {
     /// The second attempt, and why nothing recognised it.
     pub fn repeated_and_unrecognised(&self) -> Option<Reason> {
         let unrecognised = self.unrecognised()?;
-        Some(match self.repeated() {
-            Some(repeated) if unrecognised.signs.contains(&Sign::Leads) => repeated.led_by(Some(unrecognised)),
-            Some(repeated) => repeated.and(Some(unrecognised)),
-            None => {
-                // If the fork is at the effects themselves, "executed twice" only repeats the finding.
-                let taken = self.taken_by_writer_and_reader();
-                let twice = taken.or_else(|| self.started_twice().filter(|_| self.top().0 != self.first));
-                match unrecognised.signs.contains(&Sign::Leads) {
-                    true => unrecognised.after(twice),
-                    false => unrecognised.led_by(twice),
-                }
-            }
+        // If the fork is at the effects themselves, "executed twice" only repeats the finding.
+        let started = || self.started_twice().filter(|_| self.top().0 != self.first);
+        Some(match (self.repeated(), unrecognised.signs.contains(&Sign::Leads)) {
+            (Some(repeated), true) => repeated.led_by(Some(unrecognised)),
+            (Some(repeated), false) => repeated.and(Some(unrecognised)),
+            (None, true) => unrecognised.after(self.taken_by_writer_and_reader().or_else(started)),
+            (None, false) => unrecognised.led_by(self.taken_by_writer_and_reader().or_else(started)),
         })
     }
 
@@ -103,10 +98,7 @@ impl<'a, 's> Fork<'a, 's> {
     /// True if the second step repeats the first: both come from the same message, call, row or change, or it retries a failure.
     pub fn is_repetition(&self) -> bool {
         let ((one, other), trace) = (self.top(), self.trace);
-        let (Some(first), Some(second)) = (trace.pass_at(one), trace.pass_at(other)) else {
-            return false;
-        };
-        match std::ptr::eq(first, second) {
+        match trace.pass_at(one).is_some() && trace.is_same_pass(one, other) {
             true => trace.is_same_step(one, other) && trace.failure(one.min(other)).is_some(),
             false => trace.handed_by(one).is_some() && trace.handed_by(one) == trace.handed_by(other),
         }
@@ -165,9 +157,8 @@ impl<'a, 's> Fork<'a, 's> {
                 say!(trace, [sent] => why_two_queues(place(queues[1]), place(queues[0]), who(sent)))
             }
             (Some(_), Some(_)) => self.redriven(second),
-            _ => self
-                .each_change(first, second, other)
-                .or_else(|| self.found_again(self.attempts(one, other)?)),
+            _ if let Some(reason) = self.each_change(first, second, other) => Some(reason),
+            _ => self.found_again(self.attempts(one, other)?),
         }
     }
 
@@ -252,9 +243,7 @@ impl<'a, 's> Fork<'a, 's> {
             (false, _) if trace.is_same_pass(one, other) => {
                 say!(trace, [one, other] => why_both_in_pass(step(other), step(one), who(one)))
             }
-            (false, _) => {
-                say!(trace, [one, other] => why_done_by_both(step(other), rival(other, one), step(one), who(one)))
-            }
+            _ => say!(trace, [one, other] => why_done_by_both(step(other), rival(other, one), step(one), who(one))),
         }
     }
 }

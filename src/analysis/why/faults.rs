@@ -32,11 +32,8 @@ impl TraceQuery<'_> {
             | EventKind::HeldBack { fault, .. }
             | EventKind::Cut { fault, .. } => Some(usize::from(*fault)),
             EventKind::Exit { .. } => {
-                let asked = self.last_before(id, |earlier| {
-                    let is_own = earlier.instance == event.instance;
-                    is_own && matches!(earlier.kind, EventKind::StopRequested { .. } | EventKind::Restart)
-                });
-                self.fault_at(asked?)
+                let is_border = |own: &Event| matches!(own.kind, EventKind::StopRequested { .. } | EventKind::Restart);
+                self.fault_at(self.last_before(id, |own| own.instance == event.instance && is_border(own))?)
             }
             EventKind::Step { outcome, .. } => match outcome {
                 StepOutcome::RequestLost { .. } => self.fault_of_visit(id, FaultKind::LoseRequest),
@@ -50,16 +47,12 @@ impl TraceQuery<'_> {
 
     /// The outage or cut that made a step fail or a process crash.
     pub fn outage_behind(&self, id: EventId) -> Option<EventId> {
-        let event = self.event(id)?;
-        let error = self.error_class(id);
+        let (event, error) = (self.event(id)?, self.error_class(id));
+        if let Some(StepOutcome::RequestLost { fault } | StepOutcome::ReplyLost { fault }) = self.outcome(id) {
+            let is_cut = |cut: &Event| matches!(cut.kind, EventKind::Cut { fault: other, .. } if other == *fault);
+            return self.last_before(id, is_cut);
+        }
         let party = match &event.kind {
-            EventKind::Step {
-                outcome: StepOutcome::RequestLost { fault } | StepOutcome::ReplyLost { fault },
-                ..
-            } => {
-                let is_cut = |cut: &Event| matches!(cut.kind, EventKind::Cut { fault: other, .. } if other == *fault);
-                return self.last_before(id, is_cut);
-            }
             EventKind::Crash { fault: None, .. } => Party::Service(self.program.process(event.instance?)?.0),
             _ if matches!(error, Some(ErrorClass::Unreachable | ErrorClass::Timeout)) => {
                 let of_message = |(queue, _)| Party::Broker(self.program.queues[usize::from(queue)].broker);
@@ -88,11 +81,9 @@ impl TraceQuery<'_> {
         let mut faults = self.trace.faults().iter().zip(&self.trace.struck);
         faults.position(|(fault, struck)| {
             let first = fault.location().step().and_then(|name| self.program.step_id(name));
-            let is_hit = first.is_some_and(|first| {
-                (Some(first.instance), first.step) == (event.instance, step)
-                    && (first.visit == visit || first.visit < visit && fault.is_repeated() == Some(true))
-            });
-            struck.is_some() && fault.kind() == kind && is_hit
+            let first = first.filter(|own| (Some(own.instance), own.step) == (event.instance, step));
+            let hit = first.filter(|own| own.visit == visit || own.visit < visit && fault.is_repeated() == Some(true));
+            struck.is_some() && fault.kind() == kind && hit.is_some()
         })
     }
 
@@ -114,13 +105,11 @@ impl TraceQuery<'_> {
 
     /// Lists the faults that a finding needs. Used if no reason explains how they led to it.
     pub fn only_faults(&self, how_far: Reason, blame: &Blame, is_wrong_anyway: bool) -> Reason {
-        let needed = blame.smallest();
+        let (needed, unknown) = (blame.smallest(), say!(self, [] => why_unknown()).unwrap_or_default());
         let lead = match self.state_faults(needed) {
             Some(faults) if is_wrong_anyway => faults.and(say!(self, [] => why_other_value_without_faults())),
             Some(faults) => faults.and(say!(self, [] => why_not_without()).filter(|_| blame.sets.len() == 1)),
-            None => say!(self, [] => why_unknown())
-                .unwrap_or_default()
-                .showing(Sign::Unknown),
+            None => unknown.showing(Sign::Unknown),
         };
         lead.and(Some(how_far)).and(self.other_faults(needed, blame))
     }
@@ -147,10 +136,9 @@ impl TraceQuery<'_> {
     pub fn other_faults(&self, needed: &[usize], blame: &Blame) -> Option<Reason> {
         let others = blame.struck.len() - needed.len();
         match blame.sets.iter().find(|set| *set != needed) {
-            Some(set) => {
-                let faults = self.state_faults(set)?;
-                say!(self, [] => why_also_enough(reason(&faults)))
-            }
+            Some(set) => self
+                .state_faults(set)
+                .and_then(|faults| say!(self, [] => why_also_enough(reason(&faults)))),
             None if others == 0 => None,
             None if needed.is_empty() => say!(self, [] => why_also_without_faults()),
             // Equal faults share a sentence, so the reader could not count the others.

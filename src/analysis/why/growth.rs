@@ -6,8 +6,7 @@ use super::leftover::message_left;
 use super::reason::Reason;
 use super::wrong_value::repeated_inserts;
 use crate::analysis::verdict::FindingDetails;
-use crate::base::fact::Change;
-use crate::model::program::conditions::is_by_key;
+use crate::base::fact::{Change, Fact};
 use crate::model::program::{PromiseKind, Relation};
 use crate::model::sql::Statement;
 
@@ -49,10 +48,12 @@ pub(super) fn not_deleted(case: &Case<'_, '_>) -> Option<Reason> {
         let has_cascade = trace.written(relation).any(|fact| fact.change == Change::Delete);
         return say!(trace, insert => why_never_deleted(place(relation))).filter(|_| is_whole && !has_cascade);
     }
-    let (identity, _) = *trace.evidence.rows(database, table).first()?;
-    let row = entry_of(relation, trace.facts(relation).find(|fact| fact.identity == identity)?);
-    let mut used = trace.statements_on(row).into_iter();
-    let delete = used.find(|own| is_delete(own.statement) && !is_by_key(trace.program, relation, own.statement))?;
-    let (column, value) = &trace.excluding_cell(row, [&delete])?;
+    // The event of the finding inserted the first row above the limit.
+    let is_excess = |fact: &&Fact| fact.change == Change::Insert && case.finding.facts.contains(&fact.stamp.event);
+    let row = entry_of(relation, trace.facts(relation).min_by_key(|fact| !is_excess(fact))?);
+    let deletes = Vec::from_iter(trace.asking(row).into_iter().filter(|own| is_delete(own.statement)));
+    let (cell, delete) = (trace.excluding_cell(row, &deletes), deletes.first()?);
+    let is_common = deletes.iter().all(|own| trace.excluding_cell(row, [own]) == cell);
+    let (column, value) = &cell.filter(|_| is_common)?;
     say!(trace, insert => why_not_yet_deleted(plain(column), place(relation), value(value), who(delete.instance)))
 }

@@ -23,7 +23,6 @@ pub(super) struct Incident {
 }
 
 /// The steps before and after the point where a pass ended, if any.
-#[derive(Clone, Copy, Default)]
 struct SurroundingSteps {
     after: Option<u16>,
     before: Option<u16>,
@@ -82,14 +81,11 @@ impl Incident {
             words.note_interrupted_step();
         }
         let noun = |step: Option<u16>| step.map(|step| words.noun((instance, step)));
+        let is_crash = matches!(kind, EventKind::Crash { fault: Some(_), .. }) && !words.trace.is_kill(kind);
         let place = match (noun(around.during), noun(around.after), noun(around.before)) {
             (Some(step), ..) => beside_noun(Side::During, &step, language),
-            (None, Some(after), Some(before)) => {
-                if matches!(kind, EventKind::Crash { fault: Some(_), .. }) && !words.trace.is_kill(kind) {
-                    return texts::why_crashed_between(language, &after, &before, &who);
-                }
-                texts::place_between(language, &after, &before)
-            }
+            (None, Some(from), Some(to)) if is_crash => return texts::why_crashed_between(language, &from, &to, &who),
+            (None, Some(after), Some(before)) => texts::place_between(language, &after, &before),
             (None, Some(after), None) => beside_noun(Side::After, &words.for_other(around.other, after), language),
             (None, None, Some(before)) => beside_noun(Side::Before, &before, language),
             (None, None, None) => String::new(),
@@ -204,9 +200,8 @@ impl TraceQuery<'_> {
         };
         let last = pass.steps.iter().rfind(|step| **step < event);
         let failure = last.filter(|_| pass.end == PassOutcome::Failed(event));
-        let (ended, pass) = (pass, Some(id));
-        let failure = failure.and_then(|last| self.failure_of_request(ended, *last));
-        Some(failure.unwrap_or(Incident { event, pass }))
+        let failure = failure.and_then(|last| self.failure_of_request(pass, *last));
+        Some(failure.unwrap_or(Incident { event, pass: Some(id) }))
     }
 
     /// As [`TraceQuery::interruption`], unless the event itself is the incident. A request in flight takes effect after it.
@@ -248,17 +243,12 @@ impl TraceQuery<'_> {
         };
         let last = pass.iter().copied().filter(|id| *id < end).rfind(awaited);
         let after = last.and_then(|last| self.step_of(last));
-        if matches!(self.kind(end), Some(EventKind::PassFailed { .. })) {
-            return SurroundingSteps {
-                after,
-                ..SurroundingSteps::default()
-            };
-        }
         // A request that was on its way took effect after the crash.
         let in_flight = pass.iter().copied().find(|id| *id > end);
         let pause = self.who(end).and_then(|who| self.pause_between(who, last?, end));
         let is_killed = self.kind(end).is_some_and(|kind| self.is_kill(kind));
-        let failed = last.filter(|id| self.failure(*id).is_some());
+        let is_aborted = matches!(self.kind(end), Some(EventKind::PassFailed { .. }));
+        let failed = last.filter(|id| !is_aborted && self.failure(*id).is_some());
         let is_refused = |id| self.error_class(id).is_some_and(|class| class != ErrorClass::Timeout);
         let answered = last.filter(|_| failed.is_none_or(is_refused));
         let replied_at = answered.and_then(|id| self.event(id).map(|own| own.replied_at.unwrap_or(own.at)));
@@ -266,6 +256,7 @@ impl TraceQuery<'_> {
         // A sleep has no event before its end.
         let struck = self.struck_step(end, Side::During);
         let before = match last {
+            _ if is_aborted => None,
             _ if struck.is_some() => struck,
             _ if let Some(step) = in_flight.and_then(|id| self.step_of(id)) => Some(step),
             Some(last) => self.trace.next_step(last),

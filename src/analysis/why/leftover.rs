@@ -14,6 +14,7 @@ use crate::analysis::describe;
 use crate::analysis::verdict::{FindingDetails, Subject, is_final_result, subject};
 use crate::base::fact::EventId;
 use crate::base::value::Millis;
+use crate::engine::simulation::trace::EventKind::{Exhausted, Expired, LeaseEnded, Overflowed, Returned};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::program::routes::TriggerBlock;
@@ -77,15 +78,14 @@ pub(super) fn dead_letter(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
     is_dead(trace, held(case)?.relation).then_some(())?;
     case.finding.messages.iter().find_map(|message| {
-        let ends = trace.events_of(*message).filter(|(id, kind)| match kind {
-            EventKind::Expired { .. } | EventKind::Exhausted { .. } | EventKind::Overflowed { .. } => true,
-            _ => trace.is_rejection(*id),
+        let ends = trace.events_of(*message).filter(|(id, kind)| {
+            matches!(kind, Expired { .. } | Exhausted { .. } | Overflowed { .. }) || trace.is_rejection(*id)
         });
-        let (end, kind) = ends.min_by_key(|(_, kind)| matches!(kind, EventKind::Exhausted { .. }))?;
+        let (end, kind) = ends.min_by_key(|(_, kind)| matches!(kind, Exhausted { .. }))?;
         match kind {
-            EventKind::Exhausted { .. } => attempts_in_vain(trace, *message),
-            EventKind::Overflowed { .. } => say!(trace, [end] => why_overflowed(place(Relation::Queue(message.0)))),
-            EventKind::Expired { .. } => {
+            Exhausted { .. } => attempts_in_vain(trace, *message),
+            Overflowed { .. } => say!(trace, [end] => why_overflowed(place(Relation::Queue(message.0)))),
+            Expired { .. } => {
                 let expired = say!(trace, [end] => why_expired(place(Relation::Queue(message.0))));
                 Some(attempts_in_vain(trace, *message).unwrap_or_default().and(expired))
             }
@@ -107,10 +107,8 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
         return receivers_gone(trace, message).or_else(|| behind_other(trace, message));
     };
     let began = last.began_by?;
-    let is_released = trace.events_of(message).any(|(id, kind)| match kind {
-        EventKind::LeaseEnded { .. } | EventKind::Returned { .. } | EventKind::Exhausted { .. } => id > began,
-        _ => false,
-    });
+    let mut later = trace.events_of(message).filter(|(id, _)| *id > began);
+    let is_released = later.any(|(_, kind)| matches!(kind, LeaseEnded { .. } | Returned { .. } | Exhausted { .. }));
     match last.end {
         PassOutcome::Running(step) if !is_given_up => obstacle::old_snapshot(trace, last)
             .or_else(|| outlasts_lease(trace, message))
@@ -161,20 +159,18 @@ pub(super) fn attempts_in_vain(trace: &TraceQuery<'_>, message: MessageRef) -> O
 
 /// The last lease that ended did so while its receiver was at work, and nothing had failed until then.
 fn outlasts_lease(trace: &TraceQuery<'_>, message: MessageRef) -> Option<Reason> {
-    let is_lease_end = |(_, kind): &(EventId, &EventKind)| matches!(kind, EventKind::LeaseEnded { .. });
+    let is_lease_end = |(_, kind): &(EventId, &EventKind)| matches!(kind, LeaseEnded { .. });
     let (ended, _) = trace.events_of(message).filter(is_lease_end).last()?;
     let pass = trace.attempts(message).rfind(|pass| pass.began_by < Some(ended))?;
     let has_failed = trace.failures(pass).any(|failure| failure.event < ended);
     let is_hanging = matches!(pass.end, PassOutcome::Running(_)) && trace.attempts(message).nth(1).is_none();
     (pass.outlasts(ended) && !has_failed && !is_hanging).then_some(())?;
+    let is_refused = |id| trace.is_ack(id) && trace.failure(id).is_some();
     match trace.is_given_up(message) {
         true if trace.attempts(message).any(|later| later.began_by > Some(ended)) => None,
         true => say!(trace, [ended] => why_last_lease_expired(lease(), who(pass.instance))),
-        false => {
-            let mut events = trace.events_of(message);
-            let is_refused = events.any(|(id, _)| trace.is_ack(id) && trace.failure(id).is_some());
-            say!(trace, [ended] => why_lease_too_short(lease(), who(pass.instance))).filter(|_| is_refused)
-        }
+        false if !trace.events_of(message).any(|(id, _)| is_refused(id)) => None,
+        false => say!(trace, [ended] => why_lease_too_short(lease(), who(pass.instance))),
     }
 }
 

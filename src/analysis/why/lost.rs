@@ -83,16 +83,16 @@ impl<'a, 's> LostItem<'a, 's> {
 
     /// True if a row would be an effect of the cause.
     fn matches(&self, row: &Row) -> bool {
-        let promised = self
-            .promised
-            .and_then(|(cause, matching)| Some((cause.row.as_ref()?, matching)));
-        promised.is_none_or(|(cause, matching)| self.trace.is_pair(matching, cause, row))
+        let promised = self.cause().and_then(|cause| cause.row.as_ref()).zip(self.promised);
+        promised.is_none_or(|(cause, (_, matching))| self.trace.is_pair(matching, cause, row))
     }
 
-    /// True if a step has failed, and its pass has then stored the row in which the item waited last.
+    /// True if a step has failed, and its error handler has queued the item, or its pass has stored the item's last row.
     fn is_kept_for_retry(&self, id: EventId) -> bool {
         let stored = || self.closed().and_then(|(_, row)| self.trace.inserter(row));
-        self.trace.failure(id).is_some() && stored().is_some_and(|by| by > id && self.trace.is_same_pass(by, id))
+        let is_queued = |own| self.sends_on(own) && !self.reaches(own) && self.trace.is_guarded_by(id, own);
+        let is_stored = || stored().is_some_and(|by| by > id && self.trace.is_same_pass(by, id));
+        self.trace.failure(id).is_some() && (self.trace.after(id).any(is_queued) || is_stored())
     }
 
     /// A receiver acknowledged a message that it held in memory, and then its process ended.
@@ -154,12 +154,15 @@ impl<'a, 's> LostItem<'a, 's> {
         fails(trace, id).filter(|_| is_repeated)
     }
 
-    /// True if the block of an event ran again for the item. The later pass then explains the loss.
+    /// True if the block of an event ran or was called again for the item. The later attempt then explains the loss.
     fn is_tried_again(&self, event: EventId) -> bool {
-        let block = self.trace.block_at(event);
-        let row = self.trace.row_taken(event);
+        let (trace, block, row) = (self.trace, self.trace.block_at(event), self.trace.row_taken(event));
+        let call = trace.pass_at(event).and_then(|pass| pass.call);
+        let is_later = |id| trace.event(id).map(|own| own.sent_at) > trace.event(event).map(|own| own.at);
+        let is_retry = |id| is_later(id) && self.journey.is_about(id) && trace.failure(id).is_some();
         let mut later = self.journey.passes.iter().filter(|later| later.began_at() > event);
-        later.any(|pass| self.trace.block(pass) == block && row.is_none_or(|(_, row)| self.trace.had_row(pass, row)))
+        later.any(|pass| trace.block(pass) == block && row.is_none_or(|(_, row)| trace.had_row(pass, row)))
+            || call.is_some_and(|call| trace.after(call).any(|id| trace.is_same_step(id, call) && is_retry(id)))
     }
 
     /// True for an insert that was refused because another pass, which did the rest, had run it first.
@@ -196,9 +199,8 @@ impl<'a, 's> LostItem<'a, 's> {
         let trace = self.trace;
         self.journey.passes.iter().rev().find_map(|pass| {
             let last = pass.last_event()?;
-            let end = trace
-                .interruption(last)
-                .filter(|end| !self.is_tried_again(last) && !self.has_rival(end.event))?;
+            let is_final = |end: &Incident| !self.is_tried_again(last) && !self.has_rival(end.event);
+            let end = trace.interruption(last).filter(is_final)?;
             let pending = match trace.failure(end.event) {
                 Some(_) => trace.step_of(end.event),
                 None => trace.trace.next_step(last).or(trace.first_step_prevented(end.event)),
@@ -220,8 +222,8 @@ impl<'a, 's> LostItem<'a, 's> {
         let has_state = |table| requests().any(|(.., own)| TableAccess::of(own) == Some((table, TableAccess::Changes)));
         let is_record = |row: Entry| trace.is_stored(row) && (Some(row.relation) != cause || has_state(row.relation));
         let is_recorded = |id| trace.found(id).next().is_some() || trace.changed(id).any(is_record);
-        match pass.end == PassOutcome::ProcessEnded(end.event) && pass.message.is_none() && !pass.has_step(is_recorded)
-        {
+        let has_record = pass.message.is_some() || trace.followed(pass).is_some() || pass.has_step(is_recorded);
+        match pass.end == PassOutcome::ProcessEnded(end.event) && !has_record {
             true => say!(trace, [end.event] => why_forgotten(clause(end))),
             false => say!(trace, [end.event] => why_unfinished(clause(end))),
         }

@@ -26,12 +26,10 @@ pub(super) fn crossing(case: &Case<'_, '_>) -> Option<Reason> {
 /// Follows two steps back to the hand-over after which they first had the wrong order, and says what happened there.
 pub(super) fn out_of_order(trace: &TraceQuery<'_>, mut late: EventId, mut early: EventId) -> Option<Reason> {
     for _ in 0..HAND_OVERS_MAX {
-        match trace.handed_by(late).zip(trace.handed_by(early)) {
-            Some((one, other)) if trace.took_effect_at(other) < trace.took_effect_at(one) => {
-                (late, early) = (one, other)
-            }
+        (late, early) = match trace.handed_by(late).zip(trace.handed_by(early)) {
+            Some((one, other)) if trace.took_effect_at(other) < trace.took_effect_at(one) => (one, other),
             _ => break,
-        }
+        };
     }
     if let Some(reason) = placed_by_send(trace, late, early) {
         return Some(reason);
@@ -89,8 +87,10 @@ impl Crossing<'_, '_> {
         };
         let mut earlier = (0..self.late).filter(|id| is_own(*id));
         let ended = |id| trace.interruption(id).filter(|end| end.event < self.late);
-        // A pass can also go on without the step that failed.
-        let is_repeated = |id| trace.after(id).any(|later| trace.is_same_step(later, id));
+        // A pass can go on without the step that failed, or hand the item over for another attempt.
+        let stems_from = |later, id| trace.upstream(later).any(|own| trace.is_same_pass(own, id));
+        let repeats = |later, id| trace.is_same_step(later, id) && later > id && stems_from(later, id);
+        let is_repeated = |id| trace.ids_from(id).any(|later| repeats(later, id));
         let has_same_target = |id| trace.written_by(id) == trace.written_by(self.late);
         let is_retried = |id| !trace.is_same_pass(id, self.late) || is_repeated(id) || has_same_target(id);
         let failed = |id| trace.failure(id).filter(|_| is_retried(id));
@@ -125,7 +125,8 @@ impl Crossing<'_, '_> {
         let Request::Publish { after: Some(delay), .. } = *trace.request(sent)? else {
             return None;
         };
-        let is_cause = self.slow.began_by > self.fast.began_by;
+        let gap = trace.event(trace.handed_by(self.early).unwrap_or(self.early))?.at - trace.event(sent)?.at;
+        let is_cause = self.slow.began_by > self.fast.began_by && gap <= delay;
         say!(trace, [sent, self.early] => why_sent_with_delay(duration(delay), who(sent))).filter(|_| is_cause)
     }
 
@@ -142,11 +143,9 @@ impl Crossing<'_, '_> {
     fn skipped_locked(&self) -> Option<Reason> {
         let trace = self.trace;
         let is_skipping = |select: &Select| select.lock.is_some_and(|lock| lock.wait == LockWait::SkipLocked);
-        let skips = |id: &EventId| {
-            trace.statement(*id).is_some_and(|statement| {
-                matches!(statement, Statement::Select(select) if is_skipping(select))
-                    || statement.selects().into_iter().any(|select| is_skipping(select))
-            })
+        let skips = |id: &EventId| match trace.statement(*id) {
+            Some(Statement::Select(select)) if is_skipping(select) => true,
+            other => other.is_some_and(|own| own.selects().into_iter().any(|select| is_skipping(select))),
         };
         let (look, lock) = (self.fast.first_step(skips)?, self.slow.first_step(skips)?);
         let (table, _) = trace.touches(look)?;
@@ -173,14 +172,14 @@ impl Crossing<'_, '_> {
         let round = round.filter(|_| !trace.is_in_handler(self.late));
         let first = trace.event(round.unwrap_or(*self.slow.steps.first()?))?.sent_at;
         let are_rivals = !std::ptr::eq(self.slow, self.fast) && !self.slow.is_kept && !self.fast.is_kept;
-        let is_at_work = are_rivals && first <= trace.event(self.early)?.at;
+        let is_at_work = are_rivals && !self.is_requeued() && first <= trace.event(self.early)?.at;
         let until = trace.took_effect_at(self.late);
         let steps = self.slow.steps.iter().copied().filter(|id| *id <= until);
         let longest = steps.max_by_key(|id| trace.duration(*id)).filter(|_| is_at_work)?;
         if trace.are_side_by_side(self.slow, self.fast) {
-            return say!(trace, [longest, self.early] => why_overtaken_side_by_side(who(longest)));
+            return say!(trace, [longest, self.early, self.late] => why_overtaken_side_by_side(who(longest)));
         }
-        say!(trace, [longest, self.early] => why_overtaken(rival(self.early, longest), who(longest)))
+        say!(trace, [longest, self.early, self.late] => why_overtaken(rival(self.early, longest), who(longest)))
     }
 
     /// Both rows were there, and a statement returned the later one first.
@@ -219,10 +218,16 @@ impl Crossing<'_, '_> {
         }
     }
 
+    /// True if a receiver put the earlier item back into its queue, behind the message of another service.
+    fn is_requeued(&self) -> bool {
+        let is_target = |(queue, _)| self.trace.written_by(self.late).contains(&Relation::Queue(queue));
+        self.slow.message.is_some_and(is_target) && !self.trace.is_by(self.early, self.slow.instance)
+    }
+
     /// The items had the wrong order at their source.
     fn sent_later(&self) -> Option<Reason> {
         let (trace, late) = (self.trace, self.late);
-        let is_source = trace.handed_by(late).is_none() || std::ptr::eq(self.slow, self.fast);
+        let is_source = trace.handed_by(late).is_none() || std::ptr::eq(self.slow, self.fast) || self.is_requeued();
         say!(trace, [late, self.early] => why_sent_later(step(late), who(late))).filter(|_| is_source)
     }
 }

@@ -46,9 +46,16 @@ impl<'a, 's> Phantom<'a, 's> {
         self.trace.upstream(self.made).find(is_in_pass).unwrap_or(self.made)
     }
 
+    fn without_entry(&self, sent: EventId) -> Option<Reason> {
+        say!(self.trace, [sent, self.made] => why_no_cause(place(self.cause), step(sent), who(sent)))
+    }
+
     pub fn committed_late(&self) -> Option<Reason> {
         let (trace, table, commit) = (self.trace, self.cause, self.late?.made?);
         let early = self.sent_in_pass_of(commit);
+        if !matches!(table.source(), Relation::Table { .. }) {
+            return Some(self.without_entry(early)?.and_shows(commit));
+        }
         let existed = |fact: &Fact| (fact.stamp == INITIAL || fact.stamp.event < self.made) && self.matches(&fact.row);
         if self.conditions.0.is_some() && table == table.source() && trace.facts(table).any(existed) {
             return say!(trace, [early, self.made, commit] => why_effect_before_change(place(table), step(early), who(early)));
@@ -79,12 +86,12 @@ impl<'a, 's> Phantom<'a, 's> {
     /// The last step that wrote a row which would be the cause, in a transaction that was rolled back.
     fn rolled_back_cause(&self) -> Option<EventId> {
         let trace = self.trace;
+        // A pass outside the journey can roll back an unrelated change of a stored row.
+        let is_related = |id, row| !trace.is_stored(row) || trace.is_same_pass(self.sent_in_pass_of(id), id);
+        let is_undone = |id, row| trace.committed_at(id, row).is_none() && is_related(id, row);
         let written = trace.history.steps().filter(|(id, step)| {
-            step.changed.iter().any(|changed| {
-                changed.relation == self.cause.source()
-                    && changed.row.as_ref().is_some_and(|row| self.matches(row))
-                    && trace.committed_at(*id, changed_entry(changed)).is_none()
-            })
+            let mut changes = step.changed.iter().filter(|own| own.relation == self.cause.source());
+            changes.any(|own| own.row.iter().any(|row| self.matches(row)) && is_undone(*id, changed_entry(own)))
         });
         written.map(|(id, _)| id).last()
     }
@@ -99,7 +106,10 @@ impl<'a, 's> Phantom<'a, 's> {
         let routes = Routes::to(trace.program, table);
         trace.upstream(self.made).find_map(|sent| {
             let pass = trace.pass_at(sent)?;
-            routes.has_block(trace.block(pass)?).then_some(())?;
+            let block = trace.block(pass).filter(|block| routes.has_block(*block))?;
+            let sent_pc = trace.history.step(sent).map(|step| step.pc);
+            let mut steps = block.steps(trace.program);
+            let is_pending = steps.any(|(pc, _, own)| Some(pc) > sent_pc && routes.reaches(own));
             let writes = |id: &EventId| trace.request(*id).is_some_and(|request| routes.reaches(request));
             // In a loop, the write of this round is the nearest one.
             let attempts = pass.steps.iter().copied().filter(writes);
@@ -108,11 +118,10 @@ impl<'a, 's> Phantom<'a, 's> {
             let attempt = failed.or_else(|| attempts.min_by_key(|id| (id.abs_diff(sent), *id < sent)));
             let failure = attempt.and_then(|id| trace.failure(id).filter(|_| !trace.is_unanswered(id)));
             let is_refused = attempt.is_some_and(|id| id < sent && trace.row_that_refused(id).is_some());
-            match (failure.or(trace.interruption(sent).filter(|_| !is_refused)), attempt) {
+            match (failure.or(trace.interruption(sent).filter(|_| is_pending && !is_refused)), attempt) {
                 (Some(end), _) if let Some(reason) = self.not_a_cause() => Some(reason.and(trace.state(Some(end)))),
-                (Some(end), _) if end.event < sent => {
-                    say!(trace, [end.event, sent] =>
-                        why_effect_after_failure(clause(end), place(table), step(sent), who(sent)))
+                (Some(end), _) if end.event < sent || !matches!(table.source(), Relation::Table { .. }) => {
+                    say!(trace, [end.event, sent] => why_effect_after_failure(clause(end), place(table), step(sent), who(sent)))
                 }
                 (Some(end), _) => say!(trace, [end.event, sent] => why_cause_missing(clause(end), place(table), step(sent), who(sent))),
                 (None, Some(id)) if id < sent && trace.rows(id) == Some(0) => {
@@ -142,11 +151,10 @@ impl<'a, 's> Phantom<'a, 's> {
         let is_cause = |id| trace.written_by(id).contains(&self.cause.source());
         let chain = trace.upstream(self.made);
         let origin = chain.take_while(|id| !trace.up_to(*id).any(is_cause)).last();
-        let origin = origin.unwrap_or(self.made);
         // A row that meets a part of the condition can be the cause, of an effect that has the wrong value.
         let parts = flatten(self.conditions.1, Operator::And);
         let is_near = |fact: &Fact| parts.iter().any(|part| trace.is_pair(part, &fact.row, self.effect));
-        (parts.len() == 1 || !trace.facts(self.cause).any(is_near)).then_some(())?;
-        say!(trace, [origin, self.made] => why_no_cause(place(self.cause), step(origin), who(origin)))
+        let is_unrelated = parts.len() == 1 || !trace.facts(self.cause).any(is_near);
+        self.without_entry(origin.unwrap_or(self.made)).filter(|_| is_unrelated)
     }
 }

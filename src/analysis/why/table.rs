@@ -118,9 +118,10 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::WrongSum, wrong_value::changed_nothing),
     (JourneyShape::WrongSum, wrong_value::overtaken),
     // Missing changes come before changes that should not have happened.
-    (JourneyShape::WrongSum, wrong_value::item_lost),
+    (JourneyShape::WrongSum, |case| wrong_value::item_lost(case, false)),
     (JourneyShape::WrongSum, wrong_value::update_missed),
     (JourneyShape::WrongSum, wrong_value::overwritten),
+    (JourneyShape::WrongSum, |case| wrong_value::item_lost(case, true)),
     (JourneyShape::WrongSum, |case| {
         LostItem::of(case).no_service_makes_effect()
     }),

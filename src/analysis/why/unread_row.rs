@@ -26,8 +26,7 @@ impl<'a> TraceQuery<'a> {
     /// A block would find the row, but a branch now skips the statement in each of its passes.
     pub fn skipped_by_reader(&self, block: TriggerBlock, row: Entry) -> Option<Reason> {
         let is_asking = |request: &Request| {
-            let is_on_table = matches!(TableAccess::of(request), Some((table, access)) if table == row.relation && access != TableAccess::Inserts);
-            is_on_table
+            matches!(TableAccess::of(request), Some((table, access)) if table == row.relation && access != TableAccess::Inserts)
                 && matches!(request, Request::Sql { statement, .. } if !is_by_key(self.program, row.relation, statement))
         };
         let mut asking = block.steps(self.program).filter(|(.., request)| is_asking(request));
@@ -55,11 +54,9 @@ impl<'a> TraceQuery<'a> {
             last.filter(|branch| self.leaves_out(branch, wanted))
         };
         let running = instances.filter(|instance| self.trace.last.instance(*instance).up);
-        let branches: Vec<&Branch> = running.map(last_of).collect::<Option<_>>()?;
+        let branches = running.map(last_of).collect::<Option<Vec<&Branch>>>()?.into_iter();
         // Prefer a branch that reads memory: the instance that holds a lock explains more than those that wait for it.
-        branches
-            .into_iter()
-            .max_by_key(|own| (reads_memory(own), own.execution.at))
+        branches.max_by_key(|own| (reads_memory(own), own.execution.at))
     }
 
     /// Explains a branch that is taken until the end of the run, if a write of the run decides it.

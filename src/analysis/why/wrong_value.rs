@@ -17,6 +17,7 @@ use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::{Change, EventId, Fact};
 use crate::base::value::Value;
 use crate::engine::simulation::PassOutcome;
+use crate::model::expression::Expr;
 use crate::model::program::PromiseKind;
 use crate::model::sql::Statement;
 
@@ -68,11 +69,8 @@ fn wrong_rows(case: &Case<'_, '_>) -> Option<Vec<u64>> {
 /// Each write with each earlier one, the nearest first.
 fn pairs<'s>(case: &Case<'_, 's>) -> Vec<(CommittedChange<'s>, CommittedChange<'s>)> {
     let writes = writes(case);
-    let pairs = writes.iter().enumerate().flat_map(|(index, second)| {
-        let earlier = writes[..index].iter().rev();
-        earlier.map(|first| (*first, *second))
-    });
-    pairs.collect()
+    let places = (0..writes.len()).flat_map(|second| (0..second).rev().map(move |first| (first, second)));
+    places.map(|(first, second)| (writes[first], writes[second])).collect()
 }
 
 fn fork<'a, 's>(case: &'a Case<'a, 's>, (first, second): (CommittedChange<'s>, CommittedChange<'s>)) -> Fork<'a, 's> {
@@ -93,13 +91,10 @@ pub(super) fn repeated_inserts<'a, 's>(case: &'a Case<'a, 's>) -> Vec<Fork<'a, '
         return Vec::new();
     };
     let is_key = |column: &u16| schema.uniques.iter().any(|unique| unique.columns.contains(column));
-    let values = |write: CommittedChange<'s>| -> Vec<(u16, &Value)> {
-        let values = (0..).zip(write.fact.row.values());
-        values.filter(|(column, _)| !is_key(column)).collect()
-    };
+    let values = |fact: &'s Fact| Vec::from_iter((0..).zip(fact.row.values()).filter(|(column, _)| !is_key(column)));
     let mut copies = pairs(case);
     copies.retain(|&(first, second)| {
-        let is_equal = !values(first).is_empty() && values(first) == values(second);
+        let is_equal = !values(first.fact).is_empty() && values(first.fact) == values(second.fact);
         let are_inserts = first.fact.change == Change::Insert && second.fact.change == Change::Insert;
         are_inserts && (is_equal || fork(case, (first, second)).is_repetition())
     });
@@ -129,7 +124,9 @@ pub(super) fn outdated_copy(case: &Case<'_, '_>) -> Option<Reason> {
 
 /// An update that came before its row was ready.
 pub(super) fn changed_nothing(case: &Case<'_, '_>) -> Option<Reason> {
-    let steps = case.trace.history.steps();
+    // A miss did no harm if the row got the promised value afterwards.
+    let reached = overwritten(case).map(|reason| reason.events[1]);
+    let steps = case.trace.history.steps().filter(|(id, _)| Some(*id) > reached);
     let (trace, wrong) = (case.trace, wrong_rows(case).unwrap_or_default());
     let is_wrong = |id| wrong.is_empty() || trace.facts_of(id).iter().any(|(row, _)| wrong.contains(&row.identity));
     let mut reasons = steps.filter_map(|(id, _)| trace.changed_too_early(id, case.effect(), None));
@@ -140,10 +137,8 @@ pub(super) fn changed_nothing(case: &Case<'_, '_>) -> Option<Reason> {
 pub(super) fn overtaken(case: &Case<'_, '_>) -> Option<Reason> {
     let trace = case.trace;
     let is_last = |write: &CommittedChange<'_>| trace.last_change(write.row) == Some(write.step);
-    let began = |write: &CommittedChange<'_>| {
-        let origin = trace.upstream(write.step).last()?;
-        Some((trace.pass_at(origin)?.began_at(), origin))
-    };
+    let start_of = |origin| Some((trace.pass_at(origin)?.began_at(), origin));
+    let began = |write: &CommittedChange<'_>| start_of(trace.upstream(write.step).last()?);
     // Two changes of one source row have the same origin, so their last hand-overs count, too.
     let sent = |write: &CommittedChange<'_>| trace.handed_by(write.step);
     let is_older = |one: &_, other: &_| {
@@ -179,10 +174,12 @@ pub(super) fn overwritten(case: &Case<'_, '_>) -> Option<Reason> {
         let ((other, new), (one, old)) = (second.value()?, first.value()?);
         // A count passes through many values on its way.
         let is_state = !matches!(old, Value::Int(_));
+        let is_other = |item: &Expr| matches!(item, Expr::Column { column: own, .. } if *own != column);
         let is_it = match case.promise? {
             PromiseKind::No(set) => {
                 is_state && set.reads(name) && first.is(Change::Update) && !trace.is_same_pass(one, other)
             }
+            PromiseKind::Value { select, .. } if select.join.is_none() && select.items.exprs.iter().all(is_other) => false,
             _ => Some((old, writes[0].value()?.1)) == values && (at == 1 || is_state),
         };
         say!(trace, [other, one] => why_overwritten(value(new), who(other), place(last.row.relation), value(old), who(one)))

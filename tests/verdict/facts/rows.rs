@@ -22,7 +22,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("so that row was never written", |s| {
         s.ends(has_failed) || s.passes().any(|pass| pass.end != PassOutcome::Done)
     }),
-    ("WHO ran … although PLACE has no row for it", |s| {
+    ("WHO ran … although PLACE has no entry for it", |s| {
         s.passes()
             .any(|pass| s.commits(pass).len() < s.looks(pass).len().max(1))
     }),
@@ -88,7 +88,7 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ("WHO takes the row only if", |s| {
         is_excluded(&Stated { place: None, ..*s })
     }),
-    ("WHO does not find … any more", |s| {
+    ("WHO does not find … after that", |s| {
         is_excluded(&Stated { place: None, ..*s }) || s.anyone().has_written(Change::Delete)
     }),
     ("no service looks for such rows", has_row_that_nobody_takes),

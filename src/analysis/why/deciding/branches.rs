@@ -5,11 +5,12 @@ use super::super::trace_query::{TableAccess, TraceQuery};
 use super::writes::DecidingWrite;
 use crate::analysis::journey::{Entry, ItemId};
 use crate::base::fact::EventId;
+use crate::base::value::Value;
 use crate::engine::simulation::{Branch, BranchRead, Lookup, MemoryContent, Pass};
-use crate::model::expression::ErrorClass;
+use crate::model::expression::{ErrorClass, Expr};
 use crate::model::program::routes::{TriggerBlock, leads_to};
 use crate::model::program::{InstanceId, Instruction, Pc, Request};
-use crate::model::sql::Statement;
+use crate::model::sql::{Isolation, Statement};
 
 /// A step that a branch left out.
 pub(in super::super) struct Skip {
@@ -85,7 +86,7 @@ impl<'a> TraceQuery<'a> {
             let mut steps = self.block_of_branch(branch)?.steps(self.program);
             let (pc, ..) =
                 steps.find(|(pc, step, request)| is_wanted(*step, request) && self.leaves_out(branch, *pc))?;
-            Some((branch, pc))
+            (!self.is_loop_test(branch)).then_some((branch, pc))
         });
         // Prefer a branch for these items. A loop round without steps has the event of the previous round.
         found.max_by_key(|(branch, _)| {
@@ -120,12 +121,10 @@ impl<'a> TraceQuery<'a> {
         Some(skip)
     }
 
-    /// Explains why a branch skipped the step at `wanted`. If it read several rows, the row of these items is used.
-    pub fn skip_alone(&self, branch: &Branch, wanted: Pc, items: &[ItemId]) -> Option<Skip> {
+    /// Explains why a branch skipped the step at `pc`. If it read several rows, the row of these items is used.
+    pub fn skip_alone(&self, branch: &Branch, pc: Pc, items: &[ItemId]) -> Option<Skip> {
         let (instance, event) = (branch.execution.instance, branch.execution.event());
-        let Instruction::Step { step, .. } = *self.instruction(instance, wanted)? else {
-            return None;
-        };
+        let (step, _) = self.step_at(Lookup { instance, pc, event })?;
         // The one row of an aggregate is no row of the table, and an offset hides rows that match.
         let counts = |read: &BranchRead| {
             let BranchRead::Result(lookup) = read else { return false };
@@ -144,8 +143,14 @@ impl<'a> TraceQuery<'a> {
                 return None;
             };
             let reason = say!(self, event => why_left_out(plain(line), step((instance, step)), who(instance)))?;
-            Some(Skip { reason, write: None })
+            (!self.is_loop_test(branch)).then_some(Skip { reason, write: None })
         })
+    }
+
+    /// `repeat … times` tests and decrements a counter in one line. The user wrote no condition there.
+    fn is_loop_test(&self, Branch { execution, .. }: &Branch) -> bool {
+        let pair = [0, 1].map(|offset| self.instruction(execution.instance, execution.pc + offset));
+        matches!(pair, [Some(Instruction::Unless { line, .. }), Some(Instruction::Set { line: own, .. })] if own == line)
     }
 
     fn skip_for_memory(&self, read: &BranchRead, event: Option<EventId>, step: (InstanceId, u16)) -> Option<Skip> {
@@ -197,8 +202,7 @@ impl<'a> TraceQuery<'a> {
         // A statement that changes the row returns its own values.
         let before = read.event.map_or(EventId::MAX, |event| event + 1);
         let columns = self.columns_asked(branch, row);
-        // With several columns, or several rows and none of these items, the trace does not show which value decided.
-        (columns.is_empty() || columns.len() == 1 && (of_item.is_some() || found.len() == 1)).then_some(())?;
+        let is_reached = of_item.is_some() && read.event.is_none_or(|id| self.left_loop(id, row).is_none());
         let write = match columns[..] {
             [] => self.write_of_state(row, read.event.unwrap_or(before)),
             _ => self.last_write(row, &columns, before),
@@ -207,12 +211,34 @@ impl<'a> TraceQuery<'a> {
         let cell = last.and_then(|last| last.row.fields().nth(usize::from(*columns.first()?)));
         let table = row.relation;
         let reason = match cell {
+            // With several columns or rows, the trace may not show which value decided.
+            Some(_) if columns.len() > 1 || found.len() > 1 && !is_reached => None,
+            Some((column, value)) if read.event.is_some_and(|id| self.sees_other(id, row, column, value)) => None,
+            None if !columns.is_empty() || access == TableAccess::Reads && self.tests_value(branch) => None,
             Some((column, value)) => say!(self, read.event =>
                 why_left_out_for_cell(plain(column), place(table), step(step), value(value), who(who))),
             None => say!(self, read.event => why_left_out_for_row(place(table), step(step), who(who))),
         };
         let reason = reason?.and(self.state_write(write.clone()));
         Some(Skip { reason, write })
+    }
+
+    /// True if a step may not see a committed value, because its transaction has changed it or has an older snapshot.
+    fn sees_other(&self, step: EventId, row: Entry, column: &str, value: &Value) -> bool {
+        let differs = |id| self.journeys.row(row, Some(id)).and_then(|own| own.get(column)) != Some(value);
+        self.up_to(step).any(|id| match self.statement(id) {
+            Some(Statement::Begin(level)) => *level != Isolation::ReadCommitted && differs(id),
+            _ => self.changes_row(id, row) && self.committed_at(id, row).is_none_or(|at| at > step) && differs(id),
+        })
+    }
+
+    /// True if a condition has a field or a text, so it tests more than the existence of a row.
+    fn tests_value(&self, Branch { execution, .. }: &Branch) -> bool {
+        let mut has_value = false;
+        if let Some(Instruction::Unless { condition, .. }) = self.instruction(execution.instance, execution.pc) {
+            condition.visit(&mut |part| has_value |= matches!(part, Expr::Field(..) | Expr::Literal(Value::Text(_))));
+        }
+        has_value
     }
 
     /// The pass that found a row left its loop before it had executed a step for that row.

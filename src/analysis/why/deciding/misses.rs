@@ -11,7 +11,6 @@ use crate::engine::simulation::{BranchRead, Lookup, Pass, UnmetCondition, World}
 use crate::model::expression::Expr;
 use crate::model::program::conditions::visit_conditions;
 use crate::model::program::{Instruction, Relation, Request};
-use std::borrow::Cow;
 
 /// Limit of rows that are compared with a statement. The latest ones are taken.
 const ROWS_MAX: usize = 64;
@@ -39,11 +38,6 @@ impl<'a> TraceQuery<'a> {
         }
     }
 
-    fn world_of(&self, lookup: Lookup) -> Cow<'a, World> {
-        let at_event = |event| Cow::Owned(self.trace.world_at(event));
-        lookup.event.map_or(Cow::Borrowed(&self.trace.last), at_event)
-    }
-
     /// As [`TraceQuery::found`], also for a poll without work.
     pub fn found_by(&self, lookup: Lookup) -> Vec<Entry> {
         if let Some(step) = lookup.event {
@@ -66,9 +60,10 @@ impl<'a> TraceQuery<'a> {
 
     /// Why a statement did not find a row: this one, or else the one that it was meant for.
     pub fn miss(&self, lookup: Lookup, row: Option<Entry>) -> Option<Miss> {
-        let world = self.world_of(lookup);
+        let earlier = lookup.event.map(|event| self.trace.world_at(event));
+        let world = earlier.as_ref().unwrap_or(&self.trace.last);
         if let Some(row) = row {
-            return Some(self.miss_in(&world, lookup, row)?.0);
+            return Some(self.miss_in(world, lookup, row)?.0);
         }
         let (table, _) = TableAccess::of(self.step_at(lookup)?.1)?;
         let mut rows: Vec<Entry> = Vec::new();
@@ -77,7 +72,7 @@ impl<'a> TraceQuery<'a> {
                 rows.push(entry_of(table, fact));
             }
         }
-        let misses = rows.into_iter().filter_map(|row| self.miss_in(&world, lookup, row));
+        let misses = rows.into_iter().filter_map(|row| self.miss_in(world, lookup, row));
         let mut misses: Vec<Miss> = misses.filter(|(_, by_key)| !by_key).map(|(miss, _)| miss).collect();
         let is_own = |miss: &Miss| {
             lookup.event.is_some_and(|step| {

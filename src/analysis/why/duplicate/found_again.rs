@@ -9,8 +9,8 @@ use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::Expr;
+use crate::model::program::Request;
 use crate::model::program::conditions::reads_behind;
-use crate::model::program::{Relation, Request};
 use crate::model::sql::Statement;
 
 impl<'s> Fork<'_, 's> {
@@ -53,11 +53,14 @@ impl<'s> Fork<'_, 's> {
         // The process may also have ended after the pass, before the position was stored.
         let end = interruption.or_else(|| Some(trace.incident(trace.process_end(first.instance, one, other)?)));
         let is_record = |id| trace.changed(id).any(|row| row.relation != self.relation);
-        let mark = shared.and_then(|(_, row)| self.rolled_back_mark(first, one, row));
+        let rolled_back = shared.and_then(|(_, row)| {
+            let mark = first.first_step(|id| *id > one && trace.changes_row(*id, row))?;
+            (!first.has_step(|id| trace.committed_at(mark, row) == Some(id))).then_some(mark)
+        });
         match (end, trace.block(second)?.position_table(trace.program), shared) {
             (Some(end), Some(position), _) => say!(trace, [end.event] =>
                 why_position_not_stored(clause(end), place(position), again(other), who(other))),
-            (Some(end), ..) if interruption.is_some() => match mark {
+            (Some(end), ..) if interruption.is_some() => match rolled_back {
                 Some(mark) => say!(trace, [end.event] =>
                     why_mark_rolled_back(clause(end), step(mark), again(other), who(other))),
                 None => self.again_after(end, other),
@@ -142,23 +145,26 @@ impl<'s> Fork<'_, 's> {
 
     /// The second pass found the row at `looked`, while the first one was still at work.
     fn found_at_work(&self, attempts: TwoAttempts<'s>, row: Entry, looked: EventId) -> Option<Reason> {
-        let (trace, table, TwoAttempts { first, second, one, .. }) = (self.trace, row.relation, attempts);
-        let (holder, by) = (first.instance, second.instance);
-        if let Some(lock) = self.lock_outside_transaction(first, table) {
-            return say!(trace, [looked, lock] => why_lock_not_held(rival(by, holder), place(table), who(holder)));
-        }
+        let (trace, table, TwoAttempts { first, one, other, .. }) = (self.trace, row.relation, attempts);
+        let (holder, by) = (first.instance, attempts.second.instance);
         let marks = trace.writes_of(row, &trace.columns_of_condition(looked, row), EventId::MAX);
         let marks = marks.filter_map(|write| write.event);
         let marks = Vec::from_iter(marks.filter(|id| trace.took_effect_at(*id) > looked));
         // Otherwise a read after the work would have led to the effect, too.
         let is_read = |own: Entry| own.relation == table || self.asks_for(looked, own);
-        let can_prevent = |id| self.can_prevent(trace.statement(id), attempts.other);
-        let writes = first.has_step(|id| trace.changed(id).any(is_read) && can_prevent(id));
-        let is_race = !marks.is_empty() || writes && trace.is_guarded_by(looked, attempts.other);
+        let edits = first.has_step(|id| trace.changed(id).any(is_read) && self.can_prevent(trace.statement(id), other));
+        let is_race = !marks.is_empty() || edits && trace.is_guarded_by(looked, other);
+        // A lock that is held helps only if the second pass waits for it, and then sees a change.
+        let locks = |id| matches!(trace.statement(id), Some(Statement::Select(select)) if select.lock.is_some());
+        let waits = trace.before(other).any(|id| locks(id) || trace.changes_row(id, row));
+        let lock = first.first_step(|&id| locks(id) && trace.reads(id, table) && !trace.is_in_transaction(id));
+        if let Some(lock) = lock.filter(|_| waits && (is_race || !self.checked().is_empty())) {
+            return say!(trace, [looked, lock] => why_lock_not_held(rival(by, holder), place(table), who(holder)));
+        }
         let mark = marks.into_iter().rfind(|id| *id > looked && first.steps.contains(id));
         let mark = mark.or_else(|| first.first_step(|id| *id > looked && trace.changes_row(*id, row)));
         let is_inserter = trace.inserter(row).is_some_and(|id| first.steps.contains(&id));
-        let last_read = trace.before(attempts.other).rfind(|id| trace.is_same_step(*id, looked));
+        let last_read = trace.before(other).rfind(|id| trace.is_same_step(*id, looked));
         match (self.taken_over(attempts, looked), mark) {
             (Some((at, row)), _) => {
                 say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))
@@ -167,7 +173,7 @@ impl<'s> Fork<'_, 's> {
             (_, None) if trace.is_in_handler(looked) && !first.has_step(|id| trace.changes_row(id, row)) => None,
             // A pass that only adds the row leaves it open at its end, too.
             (_, None) if is_inserter && first.end == PassOutcome::Done => None,
-            _ if !is_race && first.end == PassOutcome::Done => self.not_marked(first, row, looked, attempts.other),
+            _ if !is_race && first.end == PassOutcome::Done => self.not_marked(first, row, looked, other),
             (_, None) => say!(trace, [looked, one] => why_found_at_work(rival(holder, by), place(table), who(by))),
             // A read that was repeated after the mark has decided nothing.
             (_, Some(mark)) if last_read > Some(mark) => None,
@@ -185,15 +191,6 @@ impl<'s> Fork<'_, 's> {
         Some(reason.and(write.and_then(|write| say!(trace, [mark] => why_written_later(write(&write))))))
     }
 
-    /// A `select … for update` of a table outside a transaction.
-    fn lock_outside_transaction(&self, pass: &Pass, table: Relation) -> Option<EventId> {
-        let trace = self.trace;
-        pass.first_step(|id| {
-            let locks = matches!(trace.statement(*id), Some(Statement::Select(select)) if select.lock.is_some());
-            locks && trace.reads(*id, table) && !trace.is_in_transaction(*id)
-        })
-    }
-
     /// A row that the first pass had written before `looked`, such as a lock, and that the second one changed before its own effect.
     fn taken_over(&self, attempts: TwoAttempts<'s>, looked: EventId) -> Option<(EventId, Entry)> {
         let (trace, first, other) = (self.trace, attempts.first, attempts.other);
@@ -206,14 +203,6 @@ impl<'s> Fork<'_, 's> {
         let claims = first.steps.iter().take_while(is_claim);
         let (at, row) = taken.find(|(at, row)| claims.clone().any(|id| id < at && trace.changes_row(*id, *row)))?;
         (*first.steps.last()? > at).then_some((at, row))
-    }
-
-    /// The step that marked the row as done after the effect, if that was rolled back.
-    fn rolled_back_mark(&self, pass: &Pass, one: EventId, row: Entry) -> Option<EventId> {
-        let trace = self.trace;
-        let mark = pass.first_step(|id| *id > one && trace.changes_row(*id, row))?;
-        let committed = trace.committed_at(mark, row);
-        committed.is_none_or(|id| !pass.steps.contains(&id)).then_some(mark)
     }
 
     /// The event at which the second pass found a row that the first one had before its effect, and that row.

@@ -60,8 +60,10 @@ impl<'s> Fork<'_, 's> {
     /// A claim or record succeeded in one attempt and changed no row in the other, and no branch checked the result.
     fn failed_claim_ignored(&self, attempts: TwoAttempts<'s>) -> Option<Reason> {
         let (trace, TwoAttempts { one, other, .. }) = (self.trace, attempts);
+        let is_write = |id| trace.access(id).is_some_and(|access| access != TableAccess::Reads);
+        let is_idle = |id| trace.rows(id) == Some(0) || trace.error_class(id) == Some(ErrorClass::Duplicate);
         let found = [(other, one), (one, other)].into_iter().find_map(|(work, rival)| {
-            let claim = trace.before(work).rfind(|id| self.is_idle_write(*id))?;
+            let claim = trace.before(work).rfind(|id| is_write(*id) && is_idle(*id))?;
             let pc = trace.history.step(work)?.pc;
             let mut branches = trace.branches(trace.pass_at(work)?);
             let is_asked = branches
@@ -92,12 +94,6 @@ impl<'s> Fork<'_, 's> {
         let id = trace.message_at(step).and_then(|own| trace.message(own)?.1.get("id"));
         let mut values = trace.versions(row).flat_map(|fact| fact.row.values());
         values.any(|own| Some(own) == id || items.iter().any(|item| trace.journeys.is_key_of(*item, own)))
-    }
-
-    fn is_idle_write(&self, id: EventId) -> bool {
-        let trace = self.trace;
-        let is_write = trace.access(id).is_some_and(|access| access != TableAccess::Reads);
-        is_write && (trace.rows(id) == Some(0) || trace.error_class(id) == Some(ErrorClass::Duplicate))
     }
 
     /// Another pass changed a row or variable between the two attempts, and without that step there is no second effect.
@@ -169,16 +165,12 @@ impl<'s> Fork<'_, 's> {
     /// True if a statement found the row, or may have searched for it without success.
     pub(super) fn asks_for(&self, id: EventId, row: Entry) -> bool {
         let trace = self.trace;
-        let is_read = match (trace.statement(id), row.relation) {
-            (Some(statement), Relation::Table { table, .. }) => statement.tables_read().contains(&table),
-            _ => false,
-        };
-        let is_own = trace.touches(id).is_some_and(|(table, _)| table == row.relation);
         let is_gone = trace.versions_before(row, id).last().map(|last| last.change) == Some(Change::Delete);
-        match is_own {
-            true => trace.finds(id, row) || is_gone || trace.reads(id, row.relation) && trace.rows(id) == Some(0),
-            false => is_read,
+        if trace.touches(id).is_some_and(|(table, _)| table == row.relation) {
+            return trace.finds(id, row) || is_gone || trace.reads(id, row.relation) && trace.rows(id) == Some(0);
         }
+        let read = trace.statement(id).map(|own| own.tables_read()).unwrap_or_default();
+        matches!(row.relation, Relation::Table { table, .. } if read.contains(&table))
     }
 
     /// False for a write that the first effect needs: a run without it has no effect at all, which proves nothing.

@@ -188,10 +188,8 @@ impl EndedDelivery<'_, '_> {
 
     /// A renewal by `keep` is a step without a request in the program.
     fn renewal_failed(&self) -> Option<Reason> {
-        let trace = self.trace;
-        let is_renewal = |id: &EventId| {
-            trace.who(*id) == Some(self.pass.instance) && trace.outcome(*id).is_some() && trace.request(*id).is_none()
-        };
+        let (trace, who) = (self.trace, Some(self.pass.instance));
+        let is_renewal = |&id: &_| trace.who(id) == who && trace.outcome(id).is_some() && trace.request(id).is_none();
         let failed = trace.failure((self.one..self.released?).rfind(is_renewal)?)?.event;
         Some(say!(trace, [failed] => why_renewal_failed(lease(), who(failed)))?.naming(failed))
     }
@@ -207,9 +205,7 @@ impl EndedDelivery<'_, '_> {
             }
             _ if !self.pass.outlasts(expired) => None,
             _ if !matches!(trace.kind(expired)?, EventKind::LeaseEnded { .. }) => None,
-            Some(begun) if begun > ended_at => {
-                say!(trace, [expired] => why_lease_expired_prefetched(lease(), who(who)))
-            }
+            _ if begun > Some(ended_at) => say!(trace, [expired] => why_lease_expired_prefetched(lease(), who(who))),
             Some(begun) if begun - delivered > PREFETCHED && self.pass.steps.len() > 1 => {
                 say!(trace, [expired] => why_lease_expired_after_waiting(lease(), duration(begun - delivered), who(who)))
             }

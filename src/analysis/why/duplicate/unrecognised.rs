@@ -8,9 +8,11 @@ use super::Fork;
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::value::{Name, Row, Value};
-use crate::engine::simulation::{BranchRead, MemoryContent, PassOutcome};
-use crate::model::expression::Expr;
-use crate::model::program::{AssignTarget, Instruction, Relation};
+use crate::engine::simulation::{Branch, BranchRead, MemoryContent, PassOutcome};
+use crate::model::expression::{Expr, Operator};
+use crate::model::program::conditions::condition_columns;
+use crate::model::program::{AssignTarget, Instruction, Relation, Request};
+use crate::model::sql::Statement;
 
 impl Fork<'_, '_> {
     /// Why nothing recognised the second attempt as a duplicate of the first.
@@ -53,9 +55,7 @@ impl Fork<'_, '_> {
     fn record_not_found(&self, checked: &[(Relation, EventId)]) -> Option<Reason> {
         let trace = self.trace;
         let facts = trace.pass(self.first).into_iter().flat_map(|id| trace.facts_of(id));
-        let recorded = facts.filter(|(row, fact)| {
-            fact.change != Change::Delete && checked.iter().any(|(table, _)| *table == row.relation)
-        });
+        let recorded = facts.filter(|(_, fact)| fact.change != Change::Delete);
         let recorded: Vec<(Entry, EventId)> = recorded.map(|(row, fact)| (row, fact.stamp.event)).collect();
         let has_looked = |written, look| trace.up_to(written).any(|id| trace.touches(id) == trace.touches(look));
         checked.iter().find_map(
@@ -84,7 +84,7 @@ impl Fork<'_, '_> {
                     std::mem::swap(&mut swapped.first, &mut swapped.second);
                     swapped.record_not_found(&swapped.checked())
                 }
-                None => self.record_missing(table).filter(|_| trace.failure(looked).is_none()),
+                None => self.record_missing(table).filter(|_| trace.rows(looked).is_some()),
             },
         )
     }
@@ -116,11 +116,9 @@ impl Fork<'_, '_> {
         let note = place_of_note(earlier, slot)?;
         let is_behind_note = |id| trace.history.step(id).is_some_and(|step| step.pc > note);
         (earlier.end == PassOutcome::Done || earlier.has_step(is_behind_note)).then_some(())?;
-        let is_between = |write: &DecidingWrite| {
-            write.after > first && write.event.is_none_or(|event| !trace.is_same_pass(event, first))
-        };
+        let is_foreign = |write: &DecidingWrite| write.event.is_none_or(|event| !trace.is_same_pass(event, first));
         let is_restarted = trace.process_end(who, first, self.second).is_some();
-        let reason = match DecidingWrite::of_memory(read).filter(is_between) {
+        let reason = match DecidingWrite::of_memory(read).filter(|write| write.after > first && is_foreign(write)) {
             _ if trace.who(first) != Some(who) => say!(trace, [first] => why_memory_of_other(who(first), who(who))),
             // A number that has been written since the restart counts attempts.
             Some(_) if is_restarted && matches!(content, MemoryContent::Value(Value::Int(_))) => None,
@@ -188,10 +186,40 @@ impl Fork<'_, '_> {
                 TableAccess::Inserts => !is_effect && schema.uniques.iter().any(|unique| schema.is_chosen(unique)),
                 TableAccess::Changes => false,
             };
-            // A table that the service never writes has no record of its work.
-            (asks && trace.program.is_made_by(table, trace.service(trace.who(id)?)?)).then_some((table, id))
+            // A statement is no check if no write of the service can change its answer.
+            let asked = condition_columns(trace.statement(id)?, table);
+            let decides = |(column, value): &(u16, Expr)| {
+                asked.contains(column) || trace.branches_on(id).any(|branch| self.can_turn(branch, value))
+            };
+            let records = |own: &Request| match own.sql() {
+                _ if !trace.program.written_by(own).contains(&table) => false,
+                Some((_, Statement::Update(update))) => update.set.iter().any(decides),
+                _ => true,
+            };
+            let mut requests = trace.service(trace.who(id)?)?.requests();
+            (asks && requests.any(|(.., own)| records(own))).then_some((table, id))
         });
         touched.collect()
+    }
+
+    /// False if a new value in a row cannot matter to a branch: it only tests that the row exists, or excludes another constant.
+    fn can_turn(&self, branch: &Branch, value: &Expr) -> bool {
+        let (who, pc) = (branch.execution.instance, branch.execution.pc);
+        let Some(Instruction::Unless { condition, .. }) = self.trace.instruction(who, pc) else {
+            return true;
+        };
+        let is_result = |own: &Expr| {
+            (0..pc).filter_map(|at| self.trace.instruction(who, at)).any(|step| {
+                matches!((step, own), (Instruction::Step { into, .. }, Expr::Local(slot)) if *into == Some(AssignTarget::Local(*slot)))
+            })
+        };
+        match (condition, branch.taken == pc + 1) {
+            (Expr::Binary(Operator::NotEqual, _, other), true) | (Expr::Binary(Operator::Equal, _, other), false) => {
+                !matches!((&**other, value), (Expr::Literal(a @ Value::Text(_)), Expr::Literal(b)) if a != b)
+            }
+            (Expr::Not(inner), _) => !is_result(inner),
+            _ => !is_result(condition),
+        }
     }
 
     /// The first attempt had its effect and left no row in a table.

@@ -28,9 +28,7 @@ impl LeftRow<'_, '_> {
             return Some(found);
         }
         let end = change.and_then(|id| trace.interruption_after(id).or_else(|| trace.failure(id)));
-        if asking.is_empty()
-            && let Some(found) = end.and_then(|end| self.retried_in_vain(end))
-        {
+        if let Some(found) = self.retried_in_vain(end.filter(|_| asking.is_empty())) {
             return Some(found);
         }
         if let Some(used) = asking.iter().find(|used| used.unmet.is_empty()) {
@@ -82,11 +80,10 @@ impl LeftRow<'_, '_> {
 
     /// The row meets the condition of a statement, which is not executed any more or skips it.
     fn no_longer_asked(&self, used: &UsedStatement<'_>, change: Option<EventId>) -> Option<Reason> {
-        let trace = self.trace;
+        let (trace, table) = (self.trace, self.row.relation);
         if let Some(end) = trace.final_end(used.instance) {
             return say!(trace, [end] => why_not_restarted(clause(trace.incident(end))));
         }
-        let table = self.row.relation;
         let is_interrupted = |pass: &Pass| pass.instance == used.instance && pass.end != PassOutcome::Done;
         match used.statement {
             _ if let Some(reason) = trace.written_too_late(used, self.row) => Some(reason),
@@ -98,8 +95,8 @@ impl LeftRow<'_, '_> {
     }
 
     /// Each retry finds the row that an interrupted pass left, and ends without the work.
-    fn retried_in_vain(&self, end: Incident) -> Option<Reason> {
-        let (trace, table) = (self.trace, self.row.relation);
+    fn retried_in_vain(&self, end: Option<Incident>) -> Option<Reason> {
+        let (trace, table, end) = (self.trace, self.row.relation, end?);
         let mut steps = trace.passes().rev().flat_map(|pass| &pass.steps).copied();
         let look = steps.find(|id| *id > end.event && trace.finds(*id, self.row))?;
         let (column, value) = &trace.excluding_cell(self.row, &self.statements)?;
@@ -118,9 +115,7 @@ impl LeftRow<'_, '_> {
                 let (relation, identity) = (Relation::Table { database, table }, *rows.first()?);
                 // A row that excludes itself is kept out by its state.
                 let row = Some(Entry { relation, identity }).filter(|row| *row != self.row)?;
-                let mut reason = row_reason(trace, who, row)?;
-                reason.events.extend(change);
-                Some(reason)
+                Some(change.into_iter().fold(row_reason(trace, who, row)?, Reason::and_shows))
             }
             UnmetCondition::NoRows(table) => {
                 let table = Relation::Table { database, table };

@@ -1,5 +1,6 @@
 //! Finds the obstacle that kept a pass from finishing its work: a step that fails, a row that is in the way, or an old snapshot.
 
+use super::super::changes::entry_of;
 use super::super::incident::Incident;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
@@ -7,13 +8,13 @@ use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
 use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
-use crate::engine::simulation::{Pass, PassOutcome};
+use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{InstanceId, Request};
 use crate::model::sql::{Isolation, Statement};
 
 pub(super) fn obstacle<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
-    let obstacle = old_snapshot(trace, pass).or_else(|| failing_step(trace, pass));
+    let obstacle = old_snapshot(trace, pass).or_else(|| failing_step(trace, own_failure(trace, pass)?));
     let obstacle = obstacle.or_else(|| fetched_behind(trace, pass));
     obstacle.or_else(|| match pass.end {
         PassOutcome::Failed(at) => gave_up(trace, pass, at),
@@ -40,13 +41,12 @@ pub(super) fn own_failure(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Inciden
     trace.failures(pass).rfind(|own| is_own(own.event)).or(Some(last))
 }
 
-fn failing_step(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
-    let last = own_failure(trace, pass)?.event;
+pub(super) fn failing_step(trace: &TraceQuery<'_>, Incident { event: last, .. }: Incident) -> Option<Reason> {
     match trace.error_class(last) {
         Some(ErrorClass::Duplicate) if let Some(row) = trace.row_that_refused(last) => row_in_the_way(trace, last, row),
         // The first error of the transaction is the reason for the others.
         Some(ErrorClass::Aborted) => {
-            let mut failures = trace.failures(pass);
+            let mut failures = trace.before(last).filter_map(|id| trace.failure(id));
             let first = failures.rfind(|first| trace.error_class(first.event) != Some(ErrorClass::Aborted))?;
             say!(trace, [first.event, last] => why_fails_after_error(clause(first), noun(last)))
         }
@@ -71,9 +71,18 @@ fn last_look(trace: &TraceQuery<'_>, pass: &Pass) -> Option<EventId> {
     pass.steps.iter().copied().rfind(|id| looks(id) && trace.is_asked(*id))
 }
 
+/// Explains the condition that left out the work of a pass, unless the result of this look-up did.
+fn other_condition(trace: &TraceQuery<'_>, look: EventId) -> Option<Reason> {
+    let is_decisive = trace.branches_on(look).any(|own| trace.work_left_out(own).is_some());
+    let branches = trace.branches(trace.pass_at(look).filter(|_| !is_decisive)?);
+    let mut later = branches.rev().filter(|own| own.execution.events > look);
+    later.find_map(|own| Some(trace.skip(own, trace.work_left_out(own)?, &[])?.reason))
+}
+
 /// `fail`, after a look-up without a result if there was one.
 fn gave_up(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Reason> {
     match last_look(trace, pass).filter(|look| trace.rows(*look) == Some(0)) {
+        Some(look) if let Some(skip) = other_condition(trace, look) => Some(fails(trace, at)?.and(Some(skip))),
         Some(look) => Some(finds_nothing(trace, look)?.and_shows(at)),
         None => fails(trace, at),
     }
@@ -94,12 +103,11 @@ fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
         return None;
     }
     let look = last_look(trace, pass).filter(|look| trace.changed(*look).next().is_none());
-    if let Some((look, row)) = look.and_then(|look| Some((look, trace.found(look).next()?))) {
-        // If a branch compares a value of the row, it is not the row itself that is in the way.
-        let mut branches = trace.branches_on(look);
-        if branches.all(|own| trace.columns_asked(own, row).is_empty()) {
-            return row_in_the_way(trace, look, row);
-        }
+    let look = look.filter(|look| other_condition(trace, *look).is_none());
+    // If a branch compares a value of the row, it is not the row itself that is in the way.
+    let compares = |id, row| trace.branches_on(id).any(|at| !trace.columns_asked(at, row).is_empty());
+    if let Some(row) = look.and_then(|look| trace.found(look).next().filter(|row| !compares(look, *row))) {
+        return row_in_the_way(trace, look?, row);
     }
     let nack = pass.first_step(|id| trace.is_nack(*id));
     if let Some(look) = look.filter(|look| trace.rows(*look) == Some(0) && nack.is_some()) {
@@ -161,7 +169,9 @@ pub(super) fn old_snapshot(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason
     let first = reads.next()?;
     let last = reads.next_back().filter(|last| trace.rows(*last) == Some(0))?;
     let (table, _) = trace.touches(last)?;
+    let wants = |used: &UsedStatement<'_>| Some(used.statement) == trace.statement(last) && used.unmet.is_empty();
+    let is_wanted = |fact| trace.statements_on(entry_of(table, fact)).iter().any(wants);
     let mut facts = trace.written(table);
-    let newer = facts.find(|fact| (first..last).contains(&fact.stamp.event))?;
+    let newer = facts.find(|&fact| (first..last).contains(&fact.stamp.event) && is_wanted(fact))?;
     say!(trace, [first, newer.stamp.event, last] => why_old_snapshot(place(table), noun(first), who(first)))
 }

@@ -3,7 +3,7 @@
 use super::super::changes::entry_of;
 use super::super::reason::{Reason, Sign};
 use super::super::trace_query::{TableAccess, TraceQuery};
-use super::obstacle::obstacle;
+use super::obstacle::{failing_step, obstacle};
 use super::{POLL_TIME, is_cut_off, waits};
 use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
@@ -12,24 +12,18 @@ use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Relation, Request};
 use crate::model::sql::{Default as ColumnDefault, Statement};
 
-type LeftoverRule = fn(&LeftRow<'_, '_>) -> Option<Reason>;
-
-/// Ordered from the most specific rule to the most general.
-const RULES: [LeftoverRule; 8] = [
-    |row| row.locked(),
-    |row| row.mark_failed(),
-    |row| row.skipped_by_reader(),
-    |row| row.asked_too_early(),
-    |row| row.found(),
-    |row| row.poll_fails(),
-    |row| row.behind(),
-    |row| row.excluded(),
-];
-
+/// Tries the most specific rule first.
 pub(in super::super) fn row_left(trace: &TraceQuery<'_>, row: Entry) -> Option<Reason> {
     let statements = trace.statements_on(row);
     let row = LeftRow { trace, row, statements };
-    RULES.iter().find_map(|rule| rule(&row))
+    row.locked()
+        .or_else(|| row.mark_failed())
+        .or_else(|| TriggerBlock::all(trace.program).find_map(|block| trace.skipped_by_reader(block, row.row)))
+        .or_else(|| row.asked_too_early())
+        .or_else(|| row.found())
+        .or_else(|| row.poll_fails())
+        .or_else(|| row.behind())
+        .or_else(|| row.excluded())
 }
 
 pub(super) struct LeftRow<'a, 's> {
@@ -48,8 +42,7 @@ impl<'s> LeftRow<'_, 's> {
         };
         let is_changing = trace.evidence.changing(database, table).contains(&self.row.identity);
         (is_changing && !trace.trace.last.lock_waits().is_empty()).then_some(())?;
-        let running = trace.passes();
-        let mut running = running.filter(|pass| matches!(pass.end, PassOutcome::Running(_)));
+        let mut running = trace.passes().filter(|own| matches!(own.end, PassOutcome::Running(_)));
         let change = *running.find_map(|pass| pass.steps.iter().rfind(|id| trace.changes_row(**id, self.row)))?;
         say!(trace, [change] => why_lock_held(place(self.row.relation), who(change)))
     }
@@ -73,10 +66,6 @@ impl<'s> LeftRow<'_, 's> {
         let used = self.statements.iter().find(is_it)?;
         used.unmet.is_empty().then_some(())?;
         say!(trace, [] => why_poll_fails(error(&failure), noun((used.instance, used.step)), who(used.instance)))
-    }
-
-    fn skipped_by_reader(&self) -> Option<Reason> {
-        TriggerBlock::all(self.trace.program).find_map(|block| self.trace.skipped_by_reader(block, self.row))
     }
 
     /// The statement that would change the row was executed before the row was ready, and not again.
@@ -117,13 +106,18 @@ impl<'s> LeftRow<'_, 's> {
         // If a later poll did not find the row, this failure is not what blocks the other rows.
         let ended_at = trace.event(self.finders().next()?.0.last_event()?)?.at;
         let is_passed_over = (ended_at + 1..trace.trace.ended_at - POLL_TIME).contains(&asking.at);
-        // The handled failure of a later row is no obstacle to a row that the loop has skipped.
-        let has_step = |row| trace.after(look).any(|id| trace.journeys.sources_of(id).contains(&row));
+        // The failure of another row is no obstacle to a row that the loop has skipped, or that has its own failure.
+        let is_about = |id: EventId, row: Entry| trace.journeys.sources_of(id).contains(&row);
+        let has_step = |row| trace.after(look).any(|id| is_about(id, row));
         let mut later = trace.found(look).skip_while(|row| *row != self.row);
-        let is_skipped = pass.end == PassOutcome::Done && !has_step(self.row) && later.any(has_step);
-        if !is_skipped && let Some(found) = obstacle(trace, pass) {
+        let is_done = pass.end == PassOutcome::Done;
+        let is_skipped = !has_step(self.row) && later.any(has_step) && (is_done || self.skipped_change(pass).is_some());
+        let steps = pass.steps.iter().filter(|id| is_done && is_about(**id, self.row));
+        let failure = steps.rev().find_map(|id| failing_step(trace, trace.failure(*id)?));
+        if !is_skipped && let Some(found) = failure.or_else(|| obstacle(trace, pass)) {
             if let Some(head) = self.failed_before(pass, look) {
-                return self.behind_row(head, &obstacle(&trace.about(&[]), pass)?);
+                let found = obstacle(&trace.about(&[]), pass)?;
+                return say!(trace, found.events.clone() => why_behind_other(row(head), reason(&found)));
             }
             return match matches!(found.signs[..], [Sign::Fails]) && !is_passed_over && self.blocks_others() {
                 true => say!(trace, found.events.clone() => why_blocks_others(reason(&found))),
@@ -133,7 +127,7 @@ impl<'s> LeftRow<'_, 's> {
         // A read that only asks whether there is such a row, and then ends its pass, does not look for work.
         let ends = |own| trace.columns_asked(own, self.row).is_empty() && trace.work_left_out(own).is_some();
         let is_guard = trace.after(look).next().is_none() && trace.branches_on(look).any(ends);
-        match (pass.end, trace.interruption(look)) {
+        match (pass.end, trace.interruption(look).filter(|_| !is_skipped)) {
             (PassOutcome::Running(step), _) => waits(trace, pass, step),
             (_, Some(end)) => say!(trace, [end.event] => why_unfinished(clause(end))),
             (_, None) if pass.has_step(|id| trace.changes_row(id, self.row)) || is_guard => None,
@@ -156,21 +150,21 @@ impl<'s> LeftRow<'_, 's> {
         head.filter(|_| is_failed_poll && !pass.has_step(|id| is_about(id, self.row)))
     }
 
-    fn behind_row(&self, head: Entry, obstacle: &Reason) -> Option<Reason> {
-        say!(self.trace, obstacle.events.clone() => why_behind_other(row(head), reason(obstacle)))
+    /// The branch by which a pass left out a change of the table.
+    fn skipped_change(&self, pass: &'s Pass) -> Option<&'s Branch> {
+        let closes = |_, own: &Request| TableAccess::of(own) == Some((self.row.relation, TableAccess::Changes));
+        let items = self.trace.journeys.of_entry(self.row);
+        Some(self.trace.branch_without(pass, items, closes)?.0)
     }
 
-    /// A pass found the row and came to its end without changing it.
+    /// A pass found the row and went on without changing it.
     fn left_as_it_is(&self, pass: &'s Pass, look: EventId) -> Option<Reason> {
         let (trace, table, items) = (self.trace, self.row.relation, self.trace.journeys.of_entry(self.row));
         if let Some(reason) = trace.after(look).find_map(|mark| trace.mark_missed(mark, self.row)) {
             return Some(reason);
         }
-        let closes = |_, request: &Request| TableAccess::of(request) == Some((table, TableAccess::Changes));
-        let skip = || {
-            let (branch, _) = trace.branch_without(pass, items, closes)?;
-            Some(trace.skip(branch, trace.work_left_out(branch)?, items)?.reason)
-        };
+        let explain = |own: &Branch| Some(trace.skip(own, trace.work_left_out(own)?, items)?.reason);
+        let skip = || explain(self.skipped_change(pass)?).or_else(|| trace.branches_on(look).find_map(explain));
         let changes = |id| trace.changes_row(id, self.row);
         let is_changed = self.finders().any(|(pass, _)| pass.has_step(changes));
         let unchanged = say!(trace, [look] => why_leaves_it(place(table), who(look))).filter(|_| !is_changed);
@@ -181,9 +175,8 @@ impl<'s> LeftRow<'_, 's> {
 
     /// True if a later row matches a statement and was never found.
     fn blocks_others(&self) -> bool {
-        let trace = self.trace;
-        let rows = trace.facts(self.row.relation);
-        let rows = rows.map(|fact| entry_of(self.row.relation, fact));
+        let (trace, table) = (self.trace, self.row.relation);
+        let rows = trace.facts(table).map(|fact| entry_of(table, fact));
         rows.filter(|row| *row > self.row).any(|row| {
             let is_found = trace.history.steps().any(|(id, _)| trace.finds(id, row));
             !is_found && trace.statements_on(row).iter().any(|used| used.unmet.is_empty())
@@ -211,10 +204,8 @@ impl<'s> LeftRow<'_, 's> {
         let mut asking = self.statements.iter().filter(|used| used.unmet.is_empty());
         let used = asking.find(|used| !pages(used) && trace.final_end(used.instance).is_none())?;
         let mut passes = trace.passes().rev().filter(|pass| pass.instance == used.instance);
-        let (pass, look) = passes.find_map(|pass| {
-            let look = pass.first_step(|id| trace.step_of(*id) == Some(used.step))?;
-            Some((pass, look))
-        })?;
+        let is_look = |id: &EventId| trace.step_of(*id) == Some(used.step);
+        let (pass, look) = passes.find_map(|pass| Some((pass, pass.first_step(is_look)?)))?;
         // A statement that ran before the row was there has not passed it over.
         let was_there = trace.commits(self.row).next().is_none_or(|commit| commit < look);
         let is_other = |head: &Entry| *head != self.row && head.relation == table;
@@ -223,6 +214,7 @@ impl<'s> LeftRow<'_, 's> {
         trace.statements_on(head).into_iter().find(is_asked)?;
         let is_left = !pass.has_step(|id| trace.changes_row(id, head));
         let left = || say!(trace, [look] => why_leaves_head(place(table), who(look))).filter(|_| is_left);
-        self.behind_row(head, &obstacle(&trace.about(&[]), pass).or_else(left)?)
+        let found = obstacle(&trace.about(&[]), pass).or_else(left)?;
+        say!(trace, found.events.clone() => why_behind_other(row(head), reason(&found)))
     }
 }

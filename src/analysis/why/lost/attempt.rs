@@ -194,10 +194,9 @@ impl LostItem<'_, '_> {
             let is_own = pass.has_step(|id| trace.changes_row(id, entry_of(table, fact)));
             fact.change == Change::Delete && (pass.began_at()..step).contains(&fact.stamp.event) && is_own
         })?;
-        let by = trace
-            .writer(table, deleted)
-            .filter(|by| !trace.is_same_pass(*by, step))?;
+        let by = trace.writer(table, deleted)?;
         say!(trace, [by, step] => why_deleted_at_work(rival(step, by), place(table), who(by)))
+            .filter(|_| !trace.is_same_pass(by, step))
     }
 
     /// Why the transaction of a step was rolled back.
@@ -207,6 +206,7 @@ impl LostItem<'_, '_> {
             return trace.never_committed(step);
         };
         match incident {
+            Some(incident) if self.is_kept_for_retry(incident.event) => None,
             Some(incident) if let Some(reason) = self.keeps_failing(incident) => Some(reason),
             Some(incident) if self.is_cause_committed(pass, end) => {
                 let table = self.cause()?.relation;

@@ -47,9 +47,7 @@ impl LostItem<'_, '_> {
     pub fn client_gave_up(&self) -> Option<Reason> {
         let (trace, (repeats, broker, step)) = (self.trace, self.of_client(ClientChange::WillRepeat)?);
         let client = trace.client(step, broker)?;
-        let (last, _) = trace
-            .since(repeats)
-            .find(|(id, event)| event.cause == Some(step) && *id != repeats)?;
+        let last = trace.first_between(repeats, EventId::MAX, |event| event.cause == Some(step))?;
         let waited = trace.event(last)?.at - trace.event(step)?.sent_at;
         let limits = [client.retries, client.block_max].into_iter().flatten();
         let time = limits.filter(|time| *time <= waited).max()?;
@@ -90,9 +88,8 @@ impl LostItem<'_, '_> {
         });
         let end = attempt.and_then(|pass| {
             let began = pass.began_by?;
-            let later = trace
-                .process_end(pass.instance, began, EventId::MAX)
-                .filter(|end| self.was_in_memory(*end));
+            let later = trace.process_end(pass.instance, began, EventId::MAX);
+            let later = later.filter(|end| self.was_in_memory(*end));
             let incident = trace.interruption(began).or_else(|| trace.failures(pass).next_back());
             incident.or(later.map(|end| trace.incident(end)))
         });

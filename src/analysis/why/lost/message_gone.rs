@@ -27,11 +27,8 @@ impl LostItem<'_, '_> {
     /// True for a step by which a queue on the route to the effect accepted the item.
     pub(super) fn sends_on(&self, step: EventId) -> bool {
         let mut facts = self.trace.facts_of(step).into_iter();
-        facts.any(|(entry, _)| {
-            matches!(entry.relation, Relation::Queue(_))
-                && self.routes.has(entry.relation)
-                && self.journey.entries.contains(&entry)
-        })
+        let is_on_route = |place: Relation| matches!(place, Relation::Queue(_)) && self.routes.has(place);
+        facts.any(|(entry, _)| is_on_route(entry.relation) && self.journey.entries.contains(&entry))
     }
 
     fn fate(&self, message: MessageRef) -> Option<Reason> {
@@ -107,9 +104,7 @@ impl LostItem<'_, '_> {
         let is_later = |id| trace.handled(id).is_some_and(|own| own.0 == message.0 && own > message);
         let moves_offset = |id| is_later(id) && self.is_effective_ack(id) && trace.is_by(id, attempt.instance);
         let (ack, _) = trace.since(began).find(|(id, _)| moves_offset(*id))?;
-        let incident = trace
-            .failures(attempt)
-            .rfind(|failure| trace.concerns(failure.event, message));
+        let incident = trace.failures(attempt).rfind(|own| trace.concerns(own.event, message));
         let incident = incident.or_else(|| trace.interruption(began))?;
         let is_beside = |later| trace.are_side_by_side(attempt, later);
         if incident.event > ack && trace.pass_at(ack).is_some_and(is_beside) {
@@ -148,10 +143,8 @@ impl LostItem<'_, '_> {
             return Some(reason.led_by(self.read_too_early().filter(|_| has_given_up)));
         }
         let (queue, block) = (Relation::Queue(message.0), trace.block_at(ack)?);
-        if !trace.is_partitioned(message.0)
-            && self.routes.takers(queue).all(|taker| taker != block)
-            && queue != self.effect
-        {
+        let is_taker = self.routes.takers(queue).any(|taker| taker == block);
+        if !trace.is_partitioned(message.0) && !is_taker && queue != self.effect {
             return say!(trace, [trace.delivery(ack)?.0, ack] => why_other_receiver(place(queue), who(ack)));
         }
         // Only a write of another pass explains the skip. A write of this pass, such as a buffer count, is normal work.
@@ -202,17 +195,15 @@ impl LostItem<'_, '_> {
                 return Some(reason.and(trace.state(end)));
             }
             let recorded = trace.commits(row).next()?;
-            let failure = trace
-                .failures(trace.pass_at(written)?)
-                .rfind(|own| own.event > recorded);
+            let mut failures = trace.failures(trace.pass_at(written)?);
+            let failure = failures.rfind(|own| own.event > recorded);
             let crash = end.filter(|end| trace.event(end.event).is_some_and(is_end));
             if let Some(end) = crash.or(failure).or(end) {
                 return say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table), who(written)));
             }
         }
-        let insert = trace
-            .changer(written, row)
-            .filter(|id| trace.inserter(row) == Some(*id))?;
+        let changer = trace.changer(written, row);
+        let insert = changer.filter(|_| changer == trace.inserter(row))?;
         let reason = match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
             true if first.is_none_or(|first| first == message) => None,
             true if trace.who(insert) == trace.who(id) => {

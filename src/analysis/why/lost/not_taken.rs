@@ -43,9 +43,8 @@ impl<'s> LostItem<'_, 's> {
     }
 
     fn is_found_by(&self, read: EventId, row: Entry) -> bool {
-        let trace = self.trace;
         let mut steps = self.journey.steps_backwards();
-        steps.any(|(_, id)| trace.is_same_step(id, read) && trace.finds(id, row))
+        steps.any(|(_, id)| self.trace.is_same_step(id, read) && self.trace.finds(id, row))
     }
 
     /// A receiver looked for the item's row while its transaction was still open.
@@ -140,9 +139,8 @@ impl<'s> LostItem<'_, 's> {
     pub fn no_route(&self) -> Option<Reason> {
         let trace = self.trace;
         let last = *self.journey.entries.iter().rfind(|entry| trace.is_stored(**entry))?;
-        let by = trace
-            .last_change(last)
-            .filter(|by| Some(trace.took_effect_at(*by)) >= self.made())?;
+        let is_since_cause = |by: &EventId| Some(trace.took_effect_at(*by)) >= self.made();
+        let by = trace.last_change(last).filter(is_since_cause)?;
         let (writing_block, pc) = (trace.block_at(by)?, trace.history.step(by)?.pc);
         let mut others = TriggerBlock::all(trace.program).filter(|block| *block != writing_block);
         let is_taken = |entry: &Entry| self.routes.takers(entry.relation).any(|block| block != writing_block);
@@ -150,9 +148,8 @@ impl<'s> LostItem<'_, 's> {
         let is_handler = |block: TriggerBlock| matches!(block.kind(trace.program), TriggerKind::Handle { .. });
         let is_served = others.any(|block| is_handler(block) && block.inputs(trace.program).contains(&last.relation));
         let is_new = trace.inserter(last) == Some(by);
-        let mut later = writing_block
-            .steps(trace.program)
-            .filter(|(other, ..)| *other > pc || is_new && *other < pc);
+        let steps = writing_block.steps(trace.program);
+        let mut later = steps.filter(|(other, ..)| *other > pc || is_new && *other < pc);
         let leads_on = last.relation == self.effect.source() || later.any(|(.., step)| self.routes.leads_on(step));
         let is_once = !writing_block.polls(trace.program) && !self.was_in_memory(by);
         (is_once && !is_served && !leads_on && !self.journey.entries.iter().any(is_taken)).then_some(())?;

@@ -49,12 +49,13 @@ impl LostItem<'_, '_> {
         let is_work = |id| self.reaches(id) && trace.failure(id).is_none();
         let has_worked = |pass| trace.had_row(pass, row) && pass.has_step(is_work);
         let is_unsent = self.promised.is_some() && !trace.passes().any(has_worked) && is_needed;
+        let is_sent = |id| is_work(id) && trace.statement(id).is_none() && self.journey.events.contains(&id);
         match self.read_before_insert(by, row) {
             Some(read) => say!(trace, [by, read] => why_closed_unread(place(table), who(by))),
             None if is_deleted => say!(trace, [by] => why_deleted_unsent(place(table), who(by))).filter(|_| is_unsent),
             // Leave this to `error_not_retried`, which is more specific.
             None if self.error_not_retried().is_some() => None,
-            None if is_taker && trace.other_item(mark).is_none() => {
+            None if is_taker && trace.other_item(mark).is_none() && !trace.before(mark).any(is_sent) => {
                 Some(say!(trace, [by] => why_closed_without_effect(write(&last)))?.and(self.left_out()))
             }
             None => None,

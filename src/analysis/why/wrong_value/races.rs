@@ -4,7 +4,7 @@ use super::super::case::Case;
 use super::super::changes::entry_of;
 use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
-use super::{COMPARED_MAX, writes, wrong_rows};
+use super::{COMPARED_MAX, repeated_change, writes, wrong_rows};
 use crate::analysis::journey::Entry;
 use crate::analysis::verdict::FindingDetails;
 use crate::base::fact::EventId;
@@ -22,11 +22,9 @@ struct Race {
 /// The races that led to these steps.
 fn races<'a>(trace: &'a TraceQuery<'_>, acts: Vec<EventId>) -> impl Iterator<Item = Race> + 'a {
     let steps_before = move |act: EventId| trace.before(act).rev().map(move |read| (read, act));
-    let reads = acts.into_iter().flat_map(steps_before);
-    let reads = reads.filter(|(read, act)| trace.is_used(*read, *act));
-    reads.flat_map(move |(read, act)| {
+    acts.into_iter().flat_map(steps_before).flat_map(move |(read, act)| {
         let table = trace.touches(read).into_iter();
-        let table = table.filter(|(_, access)| *access != TableAccess::Inserts);
+        let table = table.filter(move |(_, access)| *access != TableAccess::Inserts && trace.is_used(read, act));
         let facts = table.flat_map(|(table, _)| trace.written(table).map(move |fact| (table, fact)));
         let later = facts.filter(move |(_, fact)| fact.stamp.event > read);
         later.take(COMPARED_MAX).filter_map(move |(table, fact)| {
@@ -72,16 +70,18 @@ fn both_looked(case: &Case<'_, '_>, is_it: fn(Entry, Entry) -> bool) -> Option<R
         let mut others = trace.pass(by).into_iter().flat_map(|id| trace.changed(id));
         let collides = others.any(|other| counts(other) && trace.changed(act).any(|own| is_it(other, own)));
         let looks = |id| id < own && trace.reads(id, row.relation);
-        // A pass can insert its own row before it changes the one that it read, as in an oversell.
-        let changes_later = trace.after(act).any(|id| id > by && trace.changes_row(id, row));
-        let is_second = commit < own || changes_later && trace.access(act) == Some(TableAccess::Inserts);
+        // A pass can do its work before it changes the row that it read, as in an oversell.
+        let is_second = commit < own || trace.after(act).any(|id| id > by && trace.changes_row(id, row));
         say!(trace, [read, commit, own] => why_race(rival(act, by), place(row.relation), who(by)))
             .filter(|_| is_second && collides && looks(read) && trace.before(by).any(looks))
     })
 }
 
 pub(in super::super) fn lost_update(case: &Case<'_, '_>) -> Option<Reason> {
-    both_looked(case, |one, other| one == other)
+    let race = both_looked(case, |one, other| one == other)?;
+    // A repetition that a later incident caused is proven, while the race may have been harmless.
+    let is_later = |again: Reason| again.incidents.iter().min() > race.events.iter().max();
+    (!repeated_change(case).is_some_and(is_later)).then_some(race)
 }
 
 /// Each pass wrote a row of its own, as in a double booking.
