@@ -32,6 +32,10 @@ fn a_change_that_does_harm_is_not_offered() {
         ("last-member-calls-hook", "perhaps-never"),
         // A refused refund could not be tried again, which "at most one" accepts.
         ("../public-reports/406", "stable-key"),
+        // The second article of an order would be dropped.
+        ("../public-reports/488", "inbox"),
+        // Nobody can make a provider send its receipt later.
+        ("../public-reports/472", "number"),
         // The watchdog would not see the reservation.
         ("../public-reports/393", "lock-rows"),
         // The limit of attempts would never be reached.

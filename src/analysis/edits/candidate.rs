@@ -59,7 +59,7 @@ pub(super) struct Candidate {
     called: Vec<u16>,
     /// For each fault of the text, the block in which it strikes.
     struck_blocks: Vec<Option<StruckBlock>>,
-    /// The outside parties that are now called within a transaction, and were not in the original.
+    /// The parties that are now called within a transaction, and were not in the original.
     pub parties_in_transaction: BTreeSet<Name>,
     /// Slow work that is now done with locks.
     pub slow_lock: Option<SlowLock>,

@@ -164,7 +164,8 @@ fn counts_beside_transaction(outline: &Outline<'_>, trigger: &Block<'_>) -> usiz
     trigger.descendants().into_iter().filter(is_beside).count()
 }
 
-/// Inboxes that store an amount, or the argument by which a handler finds its row. Different requests often have the same one.
+/// Inboxes that store an amount, a part of a promise's key, or the argument by which a handler finds its row. Different requests often
+/// have the same one.
 fn fields_that_are_no_ids(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let lines = trigger.descendants();
     let is_term = |field: &str| {
@@ -180,6 +181,13 @@ fn fields_that_are_no_ids(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
         };
         lines.iter().any(has_term)
     };
+    let is_part = |field: &str| {
+        let mut conditions = outline
+            .declared("promise")
+            .filter_map(|own| own.words.behind("matching"));
+        conditions
+            .any(|own| own.has(&format!("cause . {field}")) && own.iter().filter(|word| word.is("cause")).count() > 1)
+    };
     let names_row = |field: &str| {
         let mut conditions = lines
             .iter()
@@ -189,7 +197,7 @@ fn fields_that_are_no_ids(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     };
     let is_it = |line: &&&Block<'_>| {
         stored_field(&outline.code(&line.words))
-            .is_some_and(|field| !is_message_id(field) && is_term(field) || names_row(field))
+            .is_some_and(|field| !is_message_id(field) && (is_term(field) || is_part(field)) || names_row(field))
     };
     lines.iter().filter(is_it).count()
 }

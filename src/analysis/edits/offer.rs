@@ -99,7 +99,7 @@ pub enum Caveat {
     NewDeadLetters(Vec<FaultFilter>),
     /// The promise is about the receiver now; its queue still gets a message twice at this number of crash points.
     RepeatsInQueue(usize),
-    /// A transaction now stays open during a call of this outside party.
+    /// A transaction now stays open during a call of this outside party or service.
     CallInTransaction(Name),
     /// The new value of a number holds, and a nearer one may hold, too.
     NoExactBorder,

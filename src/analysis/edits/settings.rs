@@ -28,11 +28,15 @@ pub(super) fn all(text: &str, scenario: &Scenario) -> Vec<(ChangedSetting, Strin
     // Nor can the user decide when inputs come.
     let outline = Outline::new(text);
     let triggers = outline.declared("service").flat_map(|service| &service.children);
-    let inputs = Vec::from_iter(triggers.filter(|trigger| trigger.is("at")));
+    let (inputs, handlers): (Vec<_>, Vec<_>) = triggers
+        .filter(|own| own.is("at") || own.is("handle"))
+        .partition(|own| own.is("at"));
     let is_input = |kind, line: u32| match kind {
         NumberKind::Every => inputs.iter().any(|input| input.line == line),
+        // A delayed message of a called service stands for its callback.
         NumberKind::Delay => inputs
             .iter()
+            .chain(&handlers)
             .flat_map(|input| input.descendants())
             .any(|own| own.line == line),
         // A duration in the row or the arguments of an input is data.

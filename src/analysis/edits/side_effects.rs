@@ -1,4 +1,4 @@
-//! Effects of a wider transaction that no promise detects: it spans an outside call or other slow work, leaves changes uncommitted, or can deadlock.
+//! Effects of a wider transaction that no promise detects: it spans a call or other slow work, leaves changes uncommitted, or can deadlock.
 
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Name};
@@ -28,7 +28,7 @@ impl SlowLock {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct SideEffects {
-    /// Outside parties that are called while a transaction is open.
+    /// Outside parties and services that are called while a transaction is open.
     pub spanned: Vec<Name>,
     /// A pass ends without an error, and without `commit` or `rollback` for the rows that it has changed. Or it goes on in a
     /// transaction that an error has aborted, or begins one within another, whose commit then ends both.
@@ -152,12 +152,15 @@ impl SideEffects {
     }
 }
 
-/// The outside parties that are called between `begin` and `commit`, also on a branch that no run takes.
+/// The outside parties and services that are called between `begin` and `commit`, also on a branch that no run takes.
 fn calls_in_transaction(program: &Program) -> impl Iterator<Item = Name> {
     TriggerBlock::all(program).flat_map(move |block| {
         block.steps(program).filter_map(move |(pc, _, request)| match *request {
             Request::CallOutside { outside, .. } if is_begun_before(block.service(program), pc) => {
                 Some(program.party_name(Party::Outside(outside)).clone())
+            }
+            Request::CallService { service, .. } if is_begun_before(block.service(program), pc) => {
+                Some(program.party_name(Party::Service(service)).clone())
             }
             _ => None,
         })

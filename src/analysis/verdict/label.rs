@@ -122,7 +122,7 @@ pub(super) fn the_entry(program: &Program, relation: Relation, language: Languag
 
 /// Returns the singular of a plural name. Only for English, the language of the names.
 fn own_noun(name: &str, language: Language) -> Option<String> {
-    const NOT_PLURAL: &str = "analytics apns aws cms dns fts gcs kms mms nats news postgres ses sms sns sqs";
+    const NOT_PLURAL: &str = "analytics apns aws cms dns fts gcs jms kms mms nats news postgres ses sms sns sqs";
     let is_plural = NOT_PLURAL.split(' ').all(|word| name.rsplit('_').next() != Some(word));
     Some(singular(name)).filter(|one| is_plural && one != name && !nouns::is_translated(language))
 }

@@ -212,7 +212,9 @@ impl<'s> LeftRow<'_, 's> {
         let head = trace.found(look).next().filter(|head| was_there && is_other(head))?;
         let is_asked = |other: &UsedStatement<'_>| other.step == used.step && other.unmet.is_empty();
         trace.statements_on(head).into_iter().find(is_asked)?;
-        let is_left = !pass.has_step(|id| trace.changes_row(id, head));
+        // A write to another row can be a cursor that passes the head, unless the head was read before.
+        let is_reread = (0..look).any(|id| trace.is_same_step(id, look) && trace.finds(id, head));
+        let is_left = !pass.has_step(|id| trace.changed(id).any(|row| row == head || !is_reread));
         let left = || say!(trace, [look] => why_leaves_head(place(table), who(look))).filter(|_| is_left);
         let found = obstacle(&trace.about(&[]), pass).or_else(left)?;
         say!(trace, found.events.clone() => why_behind_other(row(head), reason(&found)))
