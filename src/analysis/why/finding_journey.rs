@@ -46,6 +46,12 @@ impl TraceQuery<'_> {
         let used = self.journeys.sources_of(id).into_iter().chain(found);
         let rows = used.chain(self.handled(id).map(entry)).chain(self.changed(id));
         let sent = self.history.step(id).and_then(|step| step.sent.as_ref());
+        // A value that is computed once in a pass, such as a cursor, equals a key only by chance.
+        let is_round = self
+            .pass(id)
+            .into_iter()
+            .any(|own| own != id && self.is_same_step(own, id));
+        let sent = sent.filter(|_| is_round || self.journeys.sources_of(id).is_empty());
         let mut values = rows
             .filter_map(|own| self.journeys.row(own, Some(id)))
             .chain(sent)

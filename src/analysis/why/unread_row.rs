@@ -72,7 +72,11 @@ impl<'a> TraceQuery<'a> {
             }
         };
         (!is_undone).then_some(())?;
-        let (instance, event, pc) = (branch.execution.instance, None, wanted);
+        // A flag also keeps its own update from running. The work behind that update is what is missing.
+        let mut steps = self.block_of(branch.execution.instance, wanted)?.steps(self.program);
+        let is_skipped = |pc| write.pc == wanted && pc > wanted && self.leaves_out(branch, pc);
+        let work = steps.find(|(pc, _, own)| is_skipped(*pc) && self.journeys.changes_what_matters(own));
+        let (instance, event, pc) = (branch.execution.instance, None, work.map_or(wanted, |(pc, ..)| pc));
         let step = (instance, self.step_at(Lookup { instance, pc, event })?.0);
         let end = self.end_after(&write);
         let events = end.map(|end| end.event).into_iter().chain(write.event);

@@ -123,6 +123,8 @@ impl<'s> Fork<'_, 's> {
             Some(_) => say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again))),
             None if reads_behind(trace.statement(looked)?, table) || !self.checked().is_empty() => None,
             None if trace.block(first) != trace.block_at(looked) || trace.ids_from(0).any(is_mark) => None,
+            // A mark would come too late for a rival that runs only once.
+            None if first.outlasts(looked) && !trace.is_poll(looked) => None,
             None => say!(trace, [looked] => why_never_marked(place(table), again(again), who(again))),
         }
     }
