@@ -382,3 +382,13 @@ fn an_offer_names_its_costs_and_no_fault_that_plays_no_part() {
         assert!(said(name).contains(cost), "{name}: {}", said(name));
     }
 }
+
+#[test]
+fn a_handler_that_returns_early_to_further_work_gets_no_transaction() {
+    for name in ["return-to-writing-caller", "handler-in-wider-transaction"] {
+        let all = offers(&text(name));
+        let begins = |offer: &&Offer| offer.text.contains("handle buy(id)\n    begin");
+        assert_eq!(all.iter().find(begins).map(|offer| &offer.text), None, "{name}");
+    }
+    assert!(with_edit(&text("../public-reports/529"), "lock-rows").is_some());
+}

@@ -12,7 +12,8 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 15] = [
+const HAZARDS: [Shape; 16] = [
+    transactions_across_handlers,
     unchecked_markers,
     second_outboxes,
     inboxes_that_answer_own_service,
@@ -86,6 +87,29 @@ fn inboxes_that_answer_own_service(outline: &Outline<'_>, trigger: &Block<'_>) -
     });
     let is_inbox = |line: &&Block<'_>| is_asked && outline.code(&line.words).contains(INBOX_INSERT);
     trigger.descendants().into_iter().filter(is_inbox).count()
+}
+
+/// Calls of an own handler with a transaction: within another one, or before further work if the handler can return without ending it.
+fn transactions_across_handlers(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let (borders, lines) = (all_borders(trigger), trigger.descendants());
+    let leaves_open = |handler: &Block<'_>| {
+        let (borders, lines) = (all_borders(handler), handler.descendants());
+        let is_open = |two: &[&Block<'_>]| {
+            transaction_at(&borders, two[1].line).is_some() && !does(two[0], &["commit", "rollback"])
+        };
+        lines.windows(2).any(|two| does(two[1], &["return"]) && is_open(two))
+    };
+    let service = outline.declared("service").filter(|own| own.line < trigger.line).last();
+    let is_it = |call: &&&Block<'_>| {
+        let goes_on = lines
+            .iter()
+            .any(|own| own.line > call.line && (writes(own) || sends(own)));
+        service.and_then(|own| inlined(own, call)).is_some_and(|(handler, _)| {
+            transaction_at(&borders, call.line).is_some() && !all_borders(handler).is_empty()
+                || goes_on && leaves_open(handler)
+        })
+    };
+    lines.iter().filter(is_it).count()
 }
 
 /// Relays of a new outbox for a queue that has one. Their messages would pass those of the first, or be marked there before they are sent.

@@ -18,6 +18,7 @@ use crate::model::program::{
     EffectCount, Fault, FaultKind, FindingKind, PromiseKind, Relation, Request, Scenario, StepName, StepVisits,
 };
 use crate::model::sql::Statement;
+use std::cmp::Ordering;
 use std::collections::VecDeque;
 use std::rc::Rc;
 
@@ -192,14 +193,17 @@ impl SideBySide {
         }
     }
 
-    /// The findings of the offer, unless the original has as many of that promise that are as bad. Keys are not compared: a rollback or a
-    /// retry changes those that a sequence gives.
+    /// The findings of the offer, unless the original has as many of that promise and kind, or as many that are at least as bad. Keys
+    /// are not compared: a rollback or a retry changes those that a sequence gives.
     fn new_breaches(&self, before: &Outcome, after: &Outcome) -> impl Iterator<Item = Harm> {
         let is_new = |own: &&Finding| {
-            let is_as_bad =
-                |other: &&Finding| other.promise == own.promise && severity(other.kind) <= severity(own.kind);
-            let [then, now] = [&before.possible, &after.findings].map(|all| all.iter().filter(is_as_bad).count());
-            now > then
+            [Ordering::is_eq, Ordering::is_le].into_iter().all(|fits| {
+                let counts = |other: &&Finding| {
+                    other.promise == own.promise && fits(severity(other.kind).cmp(&severity(own.kind)))
+                };
+                let [then, now] = [&before.possible, &after.findings].map(|all| all.iter().filter(counts).count());
+                now > then
+            })
         };
         after.findings.iter().filter(is_new).map(|own| {
             let is_allowed = match self.offered.promises[own.promise].kind {
