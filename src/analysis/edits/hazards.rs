@@ -99,7 +99,7 @@ fn transactions_across_handlers(outline: &Outline<'_>, trigger: &Block<'_>) -> u
         };
         lines.windows(2).any(|two| does(two[1], &["return"]) && is_open(two))
     };
-    let service = outline.declared("service").filter(|own| own.line < trigger.line).last();
+    let service = outline.declared("service").rfind(|own| own.line < trigger.line);
     let is_it = |call: &&&Block<'_>| {
         let goes_on = lines
             .iter()

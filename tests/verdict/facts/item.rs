@@ -3,10 +3,11 @@
 use crashpoint::analysis::journey::{Entry, ItemId, Journeys};
 use crashpoint::analysis::verdict::{Finding, FindingDetails};
 use crashpoint::base::texts::Language;
-use crashpoint::base::value::Value;
+use crashpoint::base::value::{Row, Value};
 use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
 use crashpoint::engine::simulation::{Pass, Trace};
 use crashpoint::model::expression::ErrorClass;
+use crashpoint::model::program::Relation;
 
 /// Words by which a cause turns to the item in front of its own.
 const IN_FRONT: [&str; 2] = ["item waits behind", "is missing before it"];
@@ -71,7 +72,27 @@ impl<'a> ItemScope<'a> {
             _ => false,
         };
         let is_key = |value: &Value| self.journeys.items().iter().any(|item| item.key == value.to_string());
+        // A message that goes on with the one in hand, such as the next page, belongs to all items of its pass.
+        let pass = self
+            .trace
+            .history()
+            .pass_of(id)
+            .map(|own| &self.trace.history().passes[own]);
+        let continues = pass.is_some_and(|pass| {
+            let in_hand = pass.message.and_then(|(queue, identity)| {
+                self.journeys.row(
+                    Entry {
+                        relation: Relation::Queue(queue),
+                        identity,
+                    },
+                    Some(id),
+                )
+            });
+            let is_same = |(old, new): (&Row, &Row)| new.get("id").is_some() && old.get("id") == new.get("id");
+            in_hand.zip(sent).is_some_and(is_same) && self.has_pass(pass)
+        });
         is_open
+            || continues
             || sent.is_some_and(|row| !row.values().iter().any(is_key))
             || self.admits(self.journeys.of_event(id))
             || sent.is_some_and(|row| row.values().iter().any(|value| self.finding.is_about(value)))

@@ -118,13 +118,14 @@ impl<'s> Fork<'_, 's> {
         let asked = trace.columns_of_condition(looked, row);
         let marks = trace.writes_of(row, &asked, EventId::MAX).filter_map(|own| own.event);
         let is_mark = |id| trace.touches(id) == Some((table, TableAccess::Changes));
+        let is_record = |id| trace.statement(id).is_some_and(Statement::writes) && !trace.is_same_step(id, again);
         match marks.filter(|mark| trace.took_effect_at(*mark) > looked).last() {
             Some(mark) if !trace.is_same_pass(mark, looked) => self.found_before_mark(looked, mark, row),
             Some(_) => say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again))),
             None if reads_behind(trace.statement(looked)?, table) || !self.checked().is_empty() => None,
             None if trace.block(first) != trace.block_at(looked) || trace.ids_from(0).any(is_mark) => None,
-            // A mark would come too late for a rival that runs only once.
-            None if first.outlasts(looked) && !trace.is_poll(looked) => None,
+            // Rivals that run only once can keep their record in another table.
+            None if first.outlasts(looked) && !trace.is_poll(looked) && first.has_step(is_record) => None,
             None => say!(trace, [looked] => why_never_marked(place(table), again(again), who(again))),
         }
     }
