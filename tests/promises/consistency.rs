@@ -99,7 +99,7 @@ fn in_words(scenario: &Scenario, faults: &[Fault], assessment: &Assessment, lang
             PromiseCount::InOrder { .. } | PromiseCount::Ends { .. } => true,
             PromiseCount::Left { .. } | PromiseCount::Value => false,
         };
-        fits &= !(is_plain && is_only && looks_healthy) && !owes_nothing;
+        fits &= !(owes_nothing || is_plain && is_only && looks_healthy);
     }
     (!fits).then(|| format!("{sentence} {numbers}"))
 }

@@ -5,7 +5,7 @@ use crashpoint::analysis::verdict::{Finding, FindingDetails};
 use crashpoint::base::texts::Language;
 use crashpoint::base::value::{Row, Value};
 use crashpoint::engine::simulation::trace::{EventKind, StepOutcome};
-use crashpoint::engine::simulation::{Pass, Trace};
+use crashpoint::engine::simulation::{Pass, PassOutcome, Trace};
 use crashpoint::model::expression::ErrorClass;
 use crashpoint::model::program::Relation;
 
@@ -72,7 +72,8 @@ impl<'a> ItemScope<'a> {
             _ => false,
         };
         let is_key = |value: &Value| self.journeys.items().iter().any(|item| item.key == value.to_string());
-        // A message that goes on with the one in hand, such as the next page, belongs to all items of its pass.
+        // A message that goes on with the one in hand, such as the next page, belongs to all items of its pass. So does the last step of a
+        // receiver, which answers that message.
         let pass = self
             .trace
             .history()
@@ -89,7 +90,9 @@ impl<'a> ItemScope<'a> {
                 )
             });
             let is_same = |(old, new): (&Row, &Row)| new.get("id").is_some() && old.get("id") == new.get("id");
-            in_hand.zip(sent).is_some_and(is_same) && self.has_pass(pass)
+            let is_answer =
+                in_hand.is_some() && pass.steps.last() == Some(&id) && sent.is_none() && pass.end == PassOutcome::Done;
+            (is_answer || in_hand.zip(sent).is_some_and(is_same)) && self.has_pass(pass)
         });
         is_open
             || continues

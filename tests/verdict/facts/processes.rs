@@ -249,7 +249,19 @@ fn is_never_resumed(s: &Stated<'_>) -> bool {
         Vec::from_iter(done.filter_map(|(id, ..)| Some(s.trace.history().step(id)?.pc)))
     };
     let resumes = |pass: &Pass, later: &Pass| {
-        let is_same_work = pass.message == later.message && (pass.message.is_some() || s.share_row(pass, later));
+        // A poll that takes only the rest of a list does not resume the row that was marked last.
+        let marked = |id: &u32| {
+            let step = s.trace.history().step(*id)?;
+            step.found.first().filter(|_| !step.changed.is_empty())
+        };
+        let has_marked = pass
+            .steps
+            .iter()
+            .rev()
+            .find_map(marked)
+            .is_none_or(|row| s.rows(later).contains(row));
+        let is_same_work =
+            pass.message == later.message && (pass.message.is_some() || s.share_row(pass, later) && has_marked);
         let (done, again) = (places(pass), places(later));
         let gets_further = again.len() > done.len() && again.starts_with(&done) && !s.commits(later).is_empty();
         later.began_at() > pass.began_at() && later.end == PassOutcome::Done && is_same_work && gets_further

@@ -295,7 +295,7 @@ fn has_row_that_nobody_takes(s: &Stated<'_>) -> bool {
             .filter(|pass| last.is_none_or(|last| first_event(pass) > last.stamp.event));
         let is_search = |id: &u32| {
             s.step(*id)
-                .is_some_and(|(_, request, _)| !matches!(sql(request), Some(Statement::Insert(_))))
+                .is_some_and(|(_, request, _)| !matches!(sql(request), None | Some(Statement::Insert(_))))
         };
         !later.any(|pass| {
             pass.message.is_none()
