@@ -1,4 +1,4 @@
-//! An offer names the runs in which it does worse than its original. Each test makes these runs from the two texts.
+//! An offer names the runs in which it does worse than its original.
 
 use super::offers::offers;
 use super::{assessed, fixture, replaced};

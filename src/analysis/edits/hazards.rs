@@ -1,8 +1,8 @@
 //! Shapes of code that fail with other data or timing than those of the text, so that no check of that text shows it.
 
 use super::reading::{
-    action, all_borders, assignments, borders, counted_columns, does, inlined, is_about, is_inline, is_of_broker,
-    leaves_pass, main_path, mentions, sends, table, transaction_at, variable, writes,
+    action, all_borders, assignments, borders, counted_columns, does, exits, inlined, is_about, is_inline,
+    is_of_broker, leaves_pass, main_path, mentions, sends, table, transaction_at, variable, writes,
 };
 use super::table::editable::tables;
 use super::table::inbox::{INBOX_INSERT, is_message_id, stored_field};
@@ -381,7 +381,7 @@ fn uncommitted_branches(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
         let has = |verbs: &[&str]| branch.children[..exit].iter().any(|line| does(line, verbs));
         let begin = transaction_at(&borders, branch.line);
         let follows_work = begin.is_some_and(|at| work.iter().any(|own| (at.line..branch.line).contains(&own.line)));
-        let drops_work = follows_work && !branch.is("on") && does(&branch.children[exit], &["done", "return"]);
+        let drops_work = follows_work && !branch.is("on") && exits(&branch.children[exit]);
         (begin.is_some() || has(&["begin"]))
             && (drops_work || branch.children[..exit].iter().any(writes))
             && !has(&["commit", "rollback"])

@@ -128,7 +128,7 @@ impl SideBySide {
         let replaced = |faults: Vec<Fault>| (Situation::Faults(faults.clone()), strict.clone(), faults);
         let lasting = |fault: &Fault| fault.with_repetition(true).unwrap_or_else(|| fault.clone());
         let (own, singles) = (faults(original), failing_requests(original));
-        // An edit can move the work around a crash, which then is another crash.
+        // An edit can reorder steps, so the same crash line may interrupt different work in the two texts.
         let is_comparable = own == faults(offered) && !designs[0].has_fault(FaultKind::Crash);
         let own_lasting = Some(Vec::from_iter(own.iter().map(lasting))).filter(|lines| is_comparable && *lines != own);
         let mut open = VecDeque::from_iter(is_comparable.then(|| (Situation::OwnFaults, strict.clone(), own)));
@@ -157,15 +157,16 @@ impl SideBySide {
     /// Compares the runs of the next situation, and returns the work done. `None` if no situation is left.
     pub fn advance(&mut self) -> Option<u64> {
         let (situation, [original, offered], faults) = self.open.pop_front()?;
-        let after = Outcome::of(&offered, &faults);
+        let after = ComparedEnd::of(&offered, &faults);
+        let findings = after.certain_findings(&offered, &faults);
         let mut events = after.world.event_count();
         let mut parties = (0..).zip(&self.usual_calls);
         let has_other_calls = parties.any(|(party, (_, usual))| calls(&after.world, party) != usual[1]);
-        if after.is_struck() && (has_other_calls || !after.findings.is_empty() || situation == Situation::OwnFaults) {
-            let before = Outcome::of(&original, &faults);
+        if after.is_struck() && (has_other_calls || !findings.is_empty()) {
+            let before = ComparedEnd::of(&original, &faults);
             events += before.world.event_count();
             let harms = self
-                .new_breaches(&before, &after)
+                .new_breaches(&before.possible, &findings)
                 .chain(self.changed_calls(&before, &after));
             for harm in Vec::from_iter(harms.filter(|_| before.is_struck())) {
                 self.add(Regression {
@@ -177,7 +178,7 @@ impl SideBySide {
         Some(u64::from(events.max(1)) * WORK_OF_EVENT)
     }
 
-    /// True if it is not enough to name the regressions.
+    /// True if a lost or invented item disqualifies the offer.
     pub fn has_severe_loss(&self) -> bool {
         let is_excused =
             |own: &Regression| self.repeats_anyway && matches!(own.harm, Harm::Breach { is_allowed: true, .. });
@@ -195,17 +196,17 @@ impl SideBySide {
 
     /// The findings of the offer, unless the original has as many of that promise and kind, or as many that are at least as bad. Keys
     /// are not compared: a rollback or a retry changes those that a sequence gives.
-    fn new_breaches(&self, before: &Outcome, after: &Outcome) -> impl Iterator<Item = Harm> {
-        let is_new = |own: &&Finding| {
+    fn new_breaches(&self, before: &[Finding], after: &[Finding]) -> impl Iterator<Item = Harm> {
+        let is_new = move |own: &&Finding| {
             [Ordering::is_eq, Ordering::is_le].into_iter().all(|fits| {
                 let counts = |other: &&Finding| {
                     other.promise == own.promise && fits(severity(other.kind).cmp(&severity(own.kind)))
                 };
-                let [then, now] = [&before.possible, &after.findings].map(|all| all.iter().filter(counts).count());
+                let [then, now] = [before, after].map(|all| all.iter().filter(counts).count());
                 now > then
             })
         };
-        after.findings.iter().filter(is_new).map(|own| {
+        after.iter().filter(is_new).map(|own| {
             let is_allowed = match self.offered.promises[own.promise].kind {
                 PromiseKind::Each {
                     count: EffectCount::AtLeastOne,
@@ -224,8 +225,8 @@ impl SideBySide {
         })
     }
 
-    /// The parties that get more or fewer calls than without faults, where the original does not depart that way.
-    fn changed_calls(&self, before: &Outcome, after: &Outcome) -> impl Iterator<Item = Harm> {
+    /// The parties that get more or fewer calls than without faults, and also more or fewer than in the original.
+    fn changed_calls(&self, before: &ComparedEnd, after: &ComparedEnd) -> impl Iterator<Item = Harm> {
         (0..).zip(&self.usual_calls).filter_map(move |(party, (name, usual))| {
             let [then, now] = [before, after].map(|own| calls(&own.world, party));
             // To call again for a lost item, or to leave out a call without a cause, is the cure.
@@ -242,38 +243,27 @@ impl SideBySide {
 }
 
 /// The end of one run.
-struct Outcome {
+struct ComparedEnd {
     world: World,
     ended: Ended,
-    findings: Vec<Finding>,
-    /// Also those that a longer run might take back.
+    /// All findings, also those that a longer run might take back.
     possible: Vec<Finding>,
 }
 
-impl Outcome {
-    fn of(scenario: &Scenario, faults: &[Fault]) -> Outcome {
+impl ComparedEnd {
+    fn of(scenario: &Scenario, faults: &[Fault]) -> ComparedEnd {
         let (world, ended) = simulation::end_of(&scenario.program, faults, REPAIR_EVENTS);
         let possible = verdict::judge(scenario, &world);
-        let findings = match possible.is_empty() {
-            true => Vec::new(),
-            false => {
-                verdict::conclude(
-                    scenario,
-                    faults,
-                    &world,
-                    ended,
-                    &OtherRuns::default(),
-                    &Tolerance::default(),
-                )
-                .findings
-            }
-        };
-        Outcome {
-            world,
-            ended,
-            findings,
-            possible,
+        ComparedEnd { world, ended, possible }
+    }
+
+    /// The findings that remain when the run continues beyond `until`.
+    fn certain_findings(&self, scenario: &Scenario, faults: &[Fault]) -> Vec<Finding> {
+        if self.possible.is_empty() {
+            return Vec::new();
         }
+        let (runs, tolerance) = (OtherRuns::default(), Tolerance::default());
+        verdict::conclude(scenario, faults, &self.world, self.ended, &runs, &tolerance).findings
     }
 
     fn is_struck(&self) -> bool {

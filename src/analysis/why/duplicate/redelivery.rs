@@ -14,7 +14,7 @@ type RedeliveryRule = fn(&EndedDelivery<'_, '_>) -> Option<Reason>;
 
 /// A copy and another group come first: they need no end of the delivery. A pass without an `ack` is next, whatever ended its delivery later.
 /// Then come immediate ends, the causes of a lease expiry, and the expiry itself.
-const RULES: [RedeliveryRule; 12] = [
+const RULES: [RedeliveryRule; 13] = [
     |delivery| delivery.copied().or_else(|| delivery.other_group()),
     |delivery| delivery.left_unacknowledged(),
     |delivery| delivery.process_ended(),
@@ -26,7 +26,8 @@ const RULES: [RedeliveryRule; 12] = [
     |delivery| delivery.disconnected().or_else(|| delivery.unanswered()),
     |delivery| delivery.renewal_failed(),
     |delivery| delivery.lease_expired(),
-    |delivery| delivery.rebalanced().or_else(|| delivery.ack_refused()),
+    |delivery| delivery.rebalanced(),
+    |delivery| delivery.ack_refused(),
 ];
 
 /// A message that waits longer than this for its first step was fetched in advance.
