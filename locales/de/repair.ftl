@@ -32,6 +32,7 @@ repair-rule = { $rule ->
     [check-claim] Reservierung prüfen
     [add-ack] Bestätigung ergänzen
     [recheck] Zeile erneut prüfen
+    [keep-state] Zustand am Ende prüfen
     [reclaim] verwaiste Jobs freigeben
     [acknowledge-each] jede Nachricht einzeln bestätigen
     [park-row] fehlerhafte Zeile parken
@@ -77,6 +78,7 @@ edit-clause = { $edit ->
     [check-claim] das Update nimmt die Zeile nur, wenn sie noch offen ist, und nur dann folgt die Arbeit
     [add-ack] der Consumer bestätigt die Nachricht nach seiner Arbeit
     [recheck] der Schreibzugriff wiederholt die Bedingung des Selects und überspringt so eine Zeile, die sie nicht mehr erfüllt
+    [keep-state] das letzte Update ändert die Zeile nur, wenn sie noch den Zustand der Reservierung hat
     [reclaim] die Reservierung speichert ihren Zeitpunkt, und ein Sweeper gibt zu alte Reservierungen frei
     [acknowledge-each] jede Nachricht des Batches wird nach ihrer eigenen Arbeit bestätigt
     [park-row] der Poller macht nach einer fehlerhaften Zeile weiter und holt sie nach 5 Fehlschlägen nicht mehr
@@ -102,6 +104,7 @@ edit-cost = { $edit ->
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
     [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
     [recheck] Eine Zeile, die sich seit dem Select geändert hat, wird ohne Fehler übersprungen.
+    [keep-state] Hat ein anderer Prozess den Zustand geändert, wird die Arbeit trotzdem erledigt, und die Zeile zeigt ihr Ergebnis nicht.
     [reclaim] Der Sweeper unterscheidet langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen. Eine Zeile, die immer fehlschlägt, wird ohne Limit erneut genommen.
     [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung und wird verworfen, auch wenn sie neu ist oder andere Werte hat.

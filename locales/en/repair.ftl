@@ -33,6 +33,7 @@ repair-rule = { $rule ->
     [check-claim] check the claim
     [add-ack] add the acknowledgement
     [recheck] check the row again
+    [keep-state] check the state at the end
     [reclaim] take back stale claims
     [acknowledge-each] acknowledge each message
     [park-row] park a failing row
@@ -79,6 +80,7 @@ edit-clause = { $edit ->
     [check-claim] the update takes the row only if it is still open, and the work follows only if it did
     [add-ack] the consumer acknowledges the message after its work
     [recheck] the write repeats the condition of the select, so it skips a row that no longer meets it
+    [keep-state] the last update changes the row only if it still has the state of the claim
     [reclaim] a claim stores its time, and a sweeper releases a claim that is too old
     [acknowledge-each] each message of the batch is acknowledged after its own work
     [park-row] the poller goes on after a row that fails, and no longer takes it after 5 failures
@@ -104,6 +106,7 @@ edit-cost = { $edit ->
     [no-deduplication] A message that is sent again now arrives twice.
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
     [recheck] A row that has changed since the select is skipped without an error.
+    [keep-state] If another process has changed the state, the work is done all the same, and the row does not show its result.
     [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times. A row that always fails is taken again without a limit.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
     [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.

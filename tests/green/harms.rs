@@ -384,11 +384,14 @@ fn an_offer_names_its_costs_and_no_fault_that_plays_no_part() {
 }
 
 #[test]
-fn a_handler_that_returns_early_to_further_work_gets_no_transaction() {
+fn a_new_transaction_of_a_handler_never_reaches_into_its_caller() {
     for name in ["return-to-writing-caller", "handler-in-wider-transaction"] {
-        let all = offers(&text(name));
-        let begins = |offer: &&Offer| offer.text.contains("handle buy(id)\n    begin");
-        assert_eq!(all.iter().find(begins).map(|offer| &offer.text), None, "{name}");
+        let mut all = offers(&text(name));
+        all.retain(|offer| offer.text.contains("handle buy(id)\n    begin"));
+        assert!(!all.is_empty(), "{name}");
+        for offer in all {
+            assert!(offer.text.contains("      rollback\n      return"), "{}", offer.text);
+        }
     }
     assert!(with_edit(&text("../public-reports/529"), "lock-rows").is_some());
 }

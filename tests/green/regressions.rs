@@ -44,7 +44,7 @@ fn an_offer_names_a_fault_under_which_only_it_fails() {
         ("402", "refuse App.insert-grants.1+", "an item is blocked", "blocked"),
         (
             "116",
-            "refuse Payout.mint.1",
+            "lose reply Payout.claim.1",
             "an item is lost, which the promise allows",
             "lost",
         ),

@@ -89,6 +89,7 @@ pub fn edit_names() -> Vec<&'static str> {
     released
         .chain([
             "recheck",
+            "keep-state",
             "add-ack",
             "check-claim",
             "reclaim",

@@ -179,10 +179,13 @@ impl Candidate {
             return None;
         }
         let (before, now) = (&original.side_effects, &candidate.side_effects);
+        // The one write that a guard prevents can be the failure itself.
+        let is_guard = matches!(candidate.proposal.names()[..], ["recheck" | "keep-state"])
+            && original.undisturbed.kind().is_some();
         if now.misuses_transaction && !before.misuses_transaction
             || now.hidden.iter().any(|table| !before.hidden.contains(table))
             || now.can_deadlock() && !before.can_deadlock()
-            || harm::disables_write(&original.writes, &candidate.writes)
+            || !is_guard && harm::disables_write(&original.writes, &candidate.writes)
         {
             return None;
         }

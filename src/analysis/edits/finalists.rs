@@ -147,7 +147,11 @@ pub(super) fn all(original: &Rc<Swept>, tried: &[Rc<Swept>], repair: Option<&[&s
         original.candidate.run.assessment.verdict.kind(),
         Some(Lost | Stuck | Blocked)
     );
-    let may_lose = !original.fails_without_crash() || !is_lost && !original.candidate.has_fault(FaultKind::Refuse);
+    let is_refused = original.candidate.has_fault(FaultKind::Refuse);
+    let may_lose = match original.fails_without_crash() {
+        true => !is_lost && !is_refused,
+        false => !is_lost || !is_refused,
+    };
     for weaker in [Weaker::AtLeastOne]
         .into_iter()
         .chain(may_lose.then_some(Weaker::AtMostOne))

@@ -2,7 +2,8 @@
 
 use super::hazards;
 use super::reading::{
-    action, all_borders, counts_attempts, does, ends_pass, is_of_broker, sends, table, transaction_at, writes,
+    action, all_borders, counted_columns, counts_attempts, does, ends_pass, is_of_broker, main_path, sends, table,
+    transaction_at, writes,
 };
 use crate::base::fact::{Change, Fact};
 use crate::base::sorting::SharedSort;
@@ -199,6 +200,7 @@ pub(super) fn misplaces_statement(original: &str, edited: &str) -> bool {
                 crosses_exit(lines, others)
                     || passes_request(lines, others)
                     || passes_own_update(lines, others)
+                    || calls_before_count(lines, others)
                     || acknowledges_before_exit(lines, others)
                     || relays_recorded_call(lines, others)
                     || leaves_transaction(lines, others)
@@ -214,6 +216,8 @@ struct Line {
     is_send: bool,
     is_call: bool,
     is_update: bool,
+    /// An update that counts a column up or down.
+    counts: bool,
     /// The table that it writes.
     table: Option<String>,
     /// A write with a sub-select.
@@ -244,10 +248,21 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
     let (of_brokers, of_databases): (Vec<_>, Vec<_>) = all_borders(trigger)
         .into_iter()
         .partition(|border| is_of_broker(outline, border));
+    // A count that ends the work advances a position, such as the next day of a schedule.
+    let last_work = main_path(trigger)
+        .into_iter()
+        .rfind(|own| writes(own) || sends(own) || does(own, &["sleep"]))
+        .map(|own| own.line);
     let line = |block: &Block<'_>| {
         let role = match () {
             () if ends_pass(block) || block.words.iter().any(|word| word.text.contains("advisory_")) => LineRole::Exit,
-            () if writes(block) && trigger.is("every") && counts_attempts(trigger, block) => LineRole::Attempt,
+            () if writes(block)
+                && trigger.is("every")
+                && Some(block.line) != last_work
+                && counts_attempts(trigger, block) =>
+            {
+                LineRole::Attempt
+            }
             () if writes(block) || sends(block) => LineRole::Effect,
             () if does(block, &["ack"]) => LineRole::Acknowledgement,
             () => return None,
@@ -259,6 +274,7 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
             is_send: sends(block),
             is_call: does(block, &["call"]),
             is_update: does(block, &["update"]),
+            counts: counted_columns(action(block)).iter().any(Option::is_some),
             table: table(action(block)).filter(|_| writes(block)).map(str::to_owned),
             reads: writes(block) && block.words.has("select"),
             is_in_transaction: transaction_at(borders, block.line).is_some() && !does(block, &["call"]),
@@ -288,6 +304,18 @@ fn crosses_exit(before: &[Line], after: &[Line]) -> bool {
 /// True if a request has passed another one, or a write that reads the database. That write would now see other rows.
 fn passes_request(before: &[Line], after: &[Line]) -> bool {
     changes_order(before, after, |line| line.is_send || line.reads)
+}
+
+/// True if a request has moved before an update that counts, such as a debit. That update could then no longer prevent it by failing.
+fn calls_before_count(before: &[Line], after: &[Line]) -> bool {
+    let counts = |lines: &[Line]| {
+        lines
+            .iter()
+            .take_while(|line| !line.is_send)
+            .filter(|line| line.counts)
+            .count()
+    };
+    counts(after) < counts(before)
 }
 
 /// True if two writes of one table have changed places, such as an insert and the update of its row.

@@ -12,7 +12,9 @@ use crate::language::outline::{Block, Outline, Word, Words};
 type Shape = fn(&Outline<'_>, &Block<'_>) -> usize;
 
 /// An edit may add none of these.
-const HAZARDS: [Shape; 16] = [
+const HAZARDS: [Shape; 18] = [
+    inboxes_before_own_retry,
+    totals_behind_own_change,
     transactions_across_handlers,
     unchecked_markers,
     second_outboxes,
@@ -87,6 +89,18 @@ fn inboxes_that_answer_own_service(outline: &Outline<'_>, trigger: &Block<'_>) -
     });
     let is_inbox = |line: &&Block<'_>| is_asked && outline.code(&line.words).contains(INBOX_INSERT);
     trigger.descendants().into_iter().filter(is_inbox).count()
+}
+
+/// Inboxes in a receiver that publishes to its own queue. That retry would be taken for a duplicate.
+fn inboxes_before_own_retry(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let (lines, retry) = (trigger.descendants(), format!("publish {}", trigger.name()));
+    let retries = trigger.is("receive") && lines.iter().any(|line| does(line, &[&retry]));
+    usize::from(
+        retries
+            && lines
+                .iter()
+                .any(|line| outline.code(&line.words).contains(INBOX_INSERT)),
+    )
 }
 
 /// Calls of an own handler with a transaction: within another one, or before further work if the handler can return without ending it.
@@ -314,7 +328,7 @@ pub(super) fn guards_call(trigger: &Block<'_>, takes: &str, releases: &str) -> b
 pub(super) fn skips_work(original: &str, edited: &str, may_lose: bool) -> bool {
     let in_handler: Shape = |outline, trigger| early_inboxes(outline, trigger) * usize::from(!trigger.is("receive"));
     let shapes: &[Shape] = if may_lose {
-        &[in_handler, reads_behind_own_change]
+        &[in_handler, |_, trigger| reads_behind_own_change(trigger).len()]
     } else {
         &[early_inboxes]
     };
@@ -322,17 +336,26 @@ pub(super) fn skips_work(original: &str, edited: &str, may_lose: bool) -> bool {
     shapes.iter().any(|shape| adds(&original, &edited, *shape))
 }
 
-/// Selects of a table that their transaction has changed. Two rivals miss each other's change, so each can leave the work to the other.
-fn reads_behind_own_change(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+/// Reads of a table that their transaction has changed. Two rivals miss each other's change, so each can leave the work to the other.
+fn reads_behind_own_change<'b>(trigger: &'b Block<'b>) -> Vec<&'b Block<'b>> {
     let (borders, lines) = (all_borders(trigger), trigger.descendants());
-    let is_it = |read: &&&Block<'_>| {
-        transaction_at(&borders, read.line).is_some_and(|begin| {
-            let mut earlier = lines.iter().filter(|own| (begin.line..read.line).contains(&own.line));
-            earlier.any(|own| writes(own) && table(action(own)) == table(action(read)))
-        })
+    let is_it = |read: &&Block<'_>| {
+        let select = action(read).locate("select").map(|found| &action(read)[found.start..]);
+        transaction_at(&borders, read.line)
+            .zip(select)
+            .is_some_and(|(begin, select)| {
+                let mut earlier = lines.iter().filter(|own| (begin.line..read.line).contains(&own.line));
+                earlier.any(|own| writes(own) && table(action(own)) == table(select))
+            })
     };
-    let reads = lines.iter().filter(|line| does(line, &["select"]));
-    reads.filter(is_it).count()
+    lines.iter().copied().filter(is_it).collect()
+}
+
+/// Such reads that add rows up, without a lock that keeps rivals out. Each total would lack the row of the other.
+fn totals_behind_own_change(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
+    let has_lock = trigger.descendants().iter().any(|line| line.words.has("for update"));
+    let is_total = |read: &&Block<'_>| !has_lock && ["sum (", "count (", "max ("].iter().any(|own| read.words.has(own));
+    reads_behind_own_change(trigger).into_iter().filter(is_total).count()
 }
 
 fn early_inboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {

@@ -65,7 +65,7 @@ pub(super) struct Regression {
 
 impl Regression {
     /// True if an item is lost or invented, although no fault lasts for ever and the instances are those of the text.
-    fn is_severe(&self) -> bool {
+    fn is_severe(&self, repeats_anyway: bool) -> bool {
         let Harm::Breach {
             kind: FindingKind::Lost | FindingKind::Phantom,
             is_allowed,
@@ -77,6 +77,7 @@ impl Regression {
         let excuses =
             |fault: &Fault| fault.is_repeated() == Some(true) || is_allowed && fault.kind() == FaultKind::LoseReply;
         match &self.situation {
+            _ if is_allowed && repeats_anyway => false,
             Situation::OwnFaults => !is_allowed,
             Situation::Faults(faults) => !faults.iter().any(excuses),
             Situation::SecondInstance(_) => false,
@@ -180,15 +181,13 @@ impl SideBySide {
 
     /// True if a lost or invented item disqualifies the offer.
     pub fn has_severe_loss(&self) -> bool {
-        let is_excused =
-            |own: &Regression| self.repeats_anyway && matches!(own.harm, Harm::Breach { is_allowed: true, .. });
-        self.regressions.iter().any(|own| own.is_severe() && !is_excused(own))
+        self.regressions.iter().any(|own| own.is_severe(self.repeats_anyway))
     }
 
     fn add(&mut self, new: Regression) {
         let topic = |own: &Regression| (own.harm.kind(), matches!(own.situation, Situation::SecondInstance(_)));
         match self.regressions.iter_mut().find(|known| topic(known) == topic(&new)) {
-            Some(known) if new.is_severe() && !known.is_severe() => *known = new,
+            Some(known) if new.is_severe(self.repeats_anyway) && !known.is_severe(self.repeats_anyway) => *known = new,
             Some(_) => {}
             None => self.regressions.push(new),
         }
@@ -230,7 +229,10 @@ impl SideBySide {
         (0..).zip(&self.usual_calls).filter_map(move |(party, (name, usual))| {
             let [then, now] = [before, after].map(|own| calls(&own.world, party));
             // To call again for a lost item, or to leave out a call without a cause, is the cure.
-            let were_wanted = before.possible.iter().all(|own| own.kind == FindingKind::Duplicate);
+            let were_wanted = before
+                .possible
+                .iter()
+                .all(|own| matches!(own.kind, FindingKind::Duplicate | FindingKind::OutOfOrder));
             if now > usual[1].max(then) && then == usual[0] && before.ended != Ended::Bound {
                 Some(Harm::MoreCalls(name.clone()))
             } else if now < usual[1].min(then) && were_wanted && after.ended != Ended::Bound {

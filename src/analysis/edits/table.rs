@@ -6,6 +6,7 @@ mod clients;
 pub(super) mod declarations;
 pub(super) mod editable;
 mod errors;
+mod guards;
 pub(super) mod inbox;
 mod loops;
 mod messages;
@@ -125,7 +126,7 @@ pub const EDITS: [Edit; 29] = [
         clients::idempotent_producer,
     ),
     plain("commit-after-work", MISSING, clients::commit_after_work),
-    plain("stop-batch", &[OutOfOrder, WrongValue], batches::stop_batch),
+    plain("stop-batch", &[OutOfOrder, WrongValue, Duplicate], batches::stop_batch),
     plain(
         "one-handler",
         &[Lost, Duplicate, WrongValue, OutOfOrder],
@@ -134,14 +135,15 @@ pub const EDITS: [Edit; 29] = [
     plain("resend-failed", MISSING, batches::resend_failed),
 ];
 
-const MORE_EDITS: [Edit; 10] = [
+const MORE_EDITS: [Edit; 11] = [
     plain(
         "add-ack",
         &[Duplicate, WrongValue, Stuck, Blocked, DeadLettered],
         declarations::add_ack,
     ),
-    plain("recheck", &[Lost, Stuck, Duplicate, WrongValue], claims::recheck),
-    plain("check-claim", REPEATED, claims::check_claim),
+    plain("recheck", &[Lost, Stuck, Duplicate, WrongValue], guards::recheck),
+    plain("keep-state", &[Stuck, Duplicate, WrongValue], guards::keep_state),
+    plain("check-claim", REPEATED, guards::check_claim),
     plain("reclaim", &[Lost, Stuck], claims::reclaim),
     plain(
         "acknowledge-each",

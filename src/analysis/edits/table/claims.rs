@@ -1,116 +1,17 @@
-//! Edits of the claim by which a worker takes a row: only one worker gets it, and it is taken back if that one does not finish.
+//! The edit that takes back the claim of a worker which does not finish its row.
 
-use super::editable::{Editable, free};
-use super::loops::{indented, replaced};
-use crate::analysis::edits::hazards::guards_call;
+use super::editable::Editable;
 use crate::analysis::edits::reading::{
-    action, assignments, does, inlined, is_about, lines_of, mentions, name, sends, table, variable, writes,
+    action, all_borders, assignments, counted_columns, does, inlined, is_about, mentions, name, sends, transaction_at,
+    writes,
 };
 use crate::base::value::Millis;
-use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
+use crate::language::outline::{Block, Body, Splice, Word, WordKind, Words};
 
 const MINUTE: Millis = 60_000;
 
 /// A claim is stale after this many times the longest wait in the text.
 const MARGIN: Millis = 3;
-
-/// Repeats the condition of a select in the update that claims its row, and does the work only if that update changed the row.
-pub fn check_claim(editable: &Editable<'_>) -> Vec<String> {
-    let bodies = editable.bodies();
-    editable.texts(bodies.iter().filter_map(|body| checked_claim(editable, body)))
-}
-
-fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let (at, claim) = body.of_kind(StatementKind::Write).next()?;
-    let (words, later) = (claim.request(), &body.statements[at + 1..]);
-    let is_plain = words.begins("update") && !words.has("returning") && variable(claim.block).is_none();
-    let has_border = later
-        .iter()
-        .flat_map(lines_of)
-        .any(|line| does(line, &["commit", "rollback"]));
-    if !is_plain || has_border || !claim.handlers.is_empty() {
-        return None;
-    }
-    let (changes, filter) = (assignments(words.behind("set")?).items(), words.behind("where")?);
-    let (lines, claimed) = (body.trigger.descendants(), table(words)?);
-    let is_read = |line: &&&Block<'_>| does(line, &["select"]) && is_about(action(line), claimed);
-    let read = lines
-        .iter()
-        .filter(is_read)
-        .rfind(|line| line.line < claim.block.line)?;
-    let condition = action(read)
-        .behind("where")
-        .filter(|own| !own.has("or") && !filter.has("or"))?;
-    let mut parts = condition.split(|word| ["and", "order", "limit", "for", ";"].iter().any(|end| word.is(end)));
-    let (open, column) = parts.find_map(|part| {
-        let mut columns = changes.iter().filter_map(|item| item.first());
-        Some((part, columns.find(|column| mentions(part, column.text))?.text))
-    })?;
-    // The update would then not ask for the open state, whatever is added.
-    let is_checked = editable.code(filter).contains(&editable.code(open));
-    (is_checked || !mentions(filter, column)).then_some(())?;
-    let work = later
-        .iter()
-        .rposition(|own| lines_of(own).any(|line| sends(line) || writes(line)))?;
-    // The pass that loses the claim must still release its lock and answer its message.
-    let releases =
-        |line: &Block<'_>| line.words.iter().any(|word| word.text.contains("advisory_unlock")) || does(line, &["ack"]);
-    if later[..=work].iter().flat_map(lines_of).any(releases) || guards_call(body.trigger, "insert", "delete") {
-        return None;
-    }
-    let count = free("claimed", |name| {
-        body.service.descendants().iter().any(|line| line.words.has(name))
-    });
-    let (work, first) = (&later[..=work], words.first()?.at);
-    let mut splices = vec![
-        (first..first, format!("{count} = ")),
-        replaced(
-            editable,
-            work,
-            &format!("if {count} > 0\n{}", indented(editable, work)?),
-        )?,
-    ];
-    if !is_checked {
-        splices.push(editable.appended(words, &format!(" and {}", editable.code(open))));
-    }
-    Some(splices)
-}
-
-/// Repeats the condition of a select in the only statement that follows from its rows, an update or a deletion.
-pub fn recheck(editable: &Editable<'_>) -> Vec<String> {
-    let bodies = editable.bodies();
-    let outermost = bodies.iter().filter(|body| body.is_outermost());
-    editable.each(outermost.filter_map(|body| rechecked(editable, &body.trigger.descendants())))
-}
-
-fn rechecked(editable: &Editable<'_>, lines: &[&Block<'_>]) -> Option<Splice> {
-    let mut work = lines.iter().filter(|line| writes(line) || sends(line));
-    let change = work
-        .next()
-        .filter(|own| does(own, &["update", "delete"]) && work.next().is_none())?;
-    let (words, changed) = (action(change), table(action(change))?);
-    let is_read = |line: &&&Block<'_>| does(line, &["select"]) && is_about(action(line), changed);
-    let read = lines.iter().filter(is_read).rfind(|line| line.line < change.line)?;
-    let (condition, filter) = (action(read).behind("where")?, words.behind("where")?);
-    let condition = condition
-        .split(|word| ["order", "limit", "for", ";"].iter().any(|end| word.is(end)))
-        .next()?;
-    let is_plain = |own: &[Word<'_>]| {
-        ["or", "select", "between", "returning", "for"]
-            .iter()
-            .all(|word| !own.has(word))
-    };
-    if !is_plain(condition) || !is_plain(filter) || action(read).has("join") || condition.has(".") {
-        return None;
-    }
-    let parts = condition.split(|word| word.is("and")).map(|part| editable.code(part));
-    let missing = String::from_iter(
-        parts
-            .filter(|part| !editable.code(filter).contains(part))
-            .map(|part| format!(" and {part}")),
-    );
-    (!missing.is_empty()).then(|| editable.appended(words, &missing))
-}
 
 /// Stores the time of each claim, and adds a service that releases old ones.
 pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
@@ -197,7 +98,13 @@ fn with_sweeper(
     // The sweeper restores the first of several open states, so the work must not depend on the state.
     let reads_state = |own: &&Block<'_>| own.line > claim.line && own.words.has(&format!(". {column}"));
     let loses_state = asking.iter().any(|own| own.has(&format!("{column} in"))) && lines.iter().any(reads_state);
-    if loses_state || triggers.any(ends_there) || editable.service_blocks().map(action).any(sweeps) {
+    // Each new claim would repeat a count that is committed before the end of the work, such as a debit.
+    let borders = all_borders(lines[0]);
+    let counts_again = lines.iter().any(|line| {
+        let is_early = transaction_at(&borders, line.line).is_none_or(|begin| begin.line < claim.line);
+        is_early && !is_about(action(line), table) && counted_columns(action(line)).iter().any(Option::is_some)
+    });
+    if loses_state || counts_again || triggers.any(ends_there) || editable.service_blocks().map(action).any(sweeps) {
         return None;
     }
     let unfinished = unfinished(editable, lines, claim, (table, column), &asking)?;

@@ -45,5 +45,6 @@ pub fn lock_rows(editable: &Editable<'_>) -> Vec<String> {
     // A select that skips locked rows only lacks its transaction.
     let skips = |text: &str| text.matches("skip locked").count();
     waiting.retain(|text| skips(text) >= skips(editable.text));
-    [waiting, transactions::lock_any_read(editable)].concat()
+    let texts = waiting.into_iter().chain(transactions::lock_any_read(editable));
+    texts.map(|text| transactions::with_locks_released(&text)).collect()
 }

@@ -2,8 +2,10 @@
 
 use super::editable::Editable;
 use crate::analysis::edits::hazards::guards_call;
-use crate::analysis::edits::reading::{does, inlined, is_of_broker, lines_of, sends};
-use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
+use crate::analysis::edits::reading::{
+    action, all_borders, does, inlined, is_of_broker, lines_of, name, sends, transaction_at, writes,
+};
+use crate::language::outline::{Block, Body, Outline, Splice, Statement, StatementKind, Words};
 
 /// Merges separately committed statements into one transaction.
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
@@ -99,6 +101,39 @@ pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
         }
     }
     editable.texts(changes)
+}
+
+/// Adds `rollback` to each branch that returns between a lock and the first write. The caller would otherwise keep that lock.
+pub fn with_locks_released(text: &str) -> String {
+    let (outline, mut splices) = (Outline::new(text), Vec::new());
+    for trigger in outline.declared("service").flat_map(|service| &service.children) {
+        let (borders, lines) = (all_borders(trigger), trigger.descendants());
+        let locked = lines
+            .iter()
+            .skip_while(|line| !line.words.has("for update"))
+            .take_while(|line| !writes(line));
+        for branch in locked.filter(|line| line.is("if")) {
+            let Some(begin) = transaction_at(&borders, branch.line) else {
+                continue;
+            };
+            let database = action(begin).behind("on").and_then(name);
+            let rollback = database.map_or("rollback".to_owned(), |own| format!("rollback on {own}"));
+            match &branch.children[..] {
+                [exit] if exit.is("return") => {
+                    let start = outline.lines(exit).start;
+                    splices.push(outline.new_lines(start, start, &rollback));
+                }
+                [] if does(branch, &["return"]) => {
+                    let (test, exit) = branch.words.split_at(branch.words.len() - action(branch).len());
+                    let (place, block) = (outline.lines(branch), format!("  {rollback}\n  {}", outline.code(exit)));
+                    splices.push((test.span().end..exit.span().end, String::new()));
+                    splices.push(outline.new_lines(place.end, place.start, &block));
+                }
+                _ => {}
+            }
+        }
+    }
+    outline.spliced(splices)
 }
 
 /// `begin` and `commit` for a body that has no transaction. Requests behind its last SQL statement stay outside: within the transaction
