@@ -61,6 +61,7 @@ why-others-play-no-part = { $count ->
 why-also-enough = Auch das allein genügt: { $faults }
 why-too-long-to-compare = Die Vergleichsläufe sind zu lang, um zu prüfen, welche Störungen dafür nötig sind.
 # Kein Grund passt.
+why-harmful-write = { $write }. Ohne diese Anweisung wird kein Versprechen gebrochen.
 why-unknown = Keine bekannte Ursache passt zu diesem Lauf.
 why-journey-cut = Der Lauf ist zu lang, um die Spur bis zum Ende zu verfolgen.
 # Die Nachricht wurde erneut zugestellt.
@@ -112,7 +113,7 @@ why-closed-after-failure = { $cause }; { $write }.
 why-checked-too-early = { $who } prüfte { $place }, bevor der erste Versuch seine Änderung dort committet hatte.
 why-checked-once = Beides geschah nach einer einzigen Prüfung von { $place }.
 why-race = { $who } und { $other } sahen beide in { $place } nach, bevor einer seine Änderung committet hatte.
-why-record-missing = { $who } hatte den ersten Versuch nicht in { $place } vermerkt, deshalb konnte der zweite ihn dort nicht sehen.
+why-record-missing = { $who } hatte nicht in { $place } vermerkt, dass die Arbeit erledigt war, deshalb konnte der nächste Versuch das dort nicht sehen.
 why-record-missed = { $who } fand die Zeile des ersten Versuchs in { $place } nicht.
 why-effect-not-rolled-back = Die Zeile in { $place } wurde zurückgerollt, die Wirkung von { $who } außerhalb der Datenbank nicht.
 why-no-record = { $who } erkannte das Duplikat nicht, bevor es wirkte.
@@ -148,7 +149,6 @@ why-left-in-memory = { $who } hatte den Rest der Arbeit im Arbeitsspeicher, und 
 why-only-in-memory = Was sonst zu tun ist, steht nur im Arbeitsspeicher.
 why-closed-before = { $write }, bevor die Arbeit getan war. { $cause }, und nichts holt sie nach.
 why-closed-without-effect = { $write }, ohne die Arbeit getan zu haben.
-why-deleted-at-work = { $who } löschte die Zeile in { $place }, während { $other } noch daran arbeitete.
 why-deleted-unsent = { $who } löschte die Zeile in { $place }, bevor sie verarbeitet war.
 why-acked-before = { $who } bestätigte die Nachricht, bevor die Arbeit getan war. { $cause }, und die Queue stellt sie nicht noch einmal zu.
 why-acked-after-failure = { $cause }. Die Nachricht wurde trotzdem bestätigt.

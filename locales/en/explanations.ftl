@@ -96,6 +96,7 @@ why-others-play-no-part = { $count ->
 why-also-enough = This alone is enough, too: { $faults }
 why-too-long-to-compare = The runs to compare are too long to find out which faults this needs.
 # No reason fits.
+why-harmful-write = { $write }. Without that statement, no promise breaks.
 why-unknown = No known cause fits this run.
 why-journey-cut = The run is too long to follow it to the end.
 # The message was delivered again.
@@ -183,7 +184,7 @@ why-checked-once = Both came after one check of { $place }.
 # Arguments: $other, $place, $who
 why-race = { $who } and { $other } both looked in { $place } before either had committed its change.
 # Arguments: $place, $who
-why-record-missing = { $who } had not recorded the first attempt in { $place }, so the second one could not see it there.
+why-record-missing = { $who } had not recorded in { $place } that the work was done, so the next attempt could not see that there.
 # Arguments: $place, $who
 why-record-missed = { $who } did not find the row of the first attempt in { $place }.
 # Arguments: $place, $who
@@ -236,8 +237,6 @@ why-only-in-memory = Only its memory knows what else is to do.
 # Arguments: $cause, $write
 why-closed-before = { $write } before the work was done. { $cause }, and nothing makes up for it.
 why-closed-without-effect = { $write } without having done the work.
-# Arguments: $other, $place, $who
-why-deleted-at-work = { $who } deleted the row in { $place } while { $other } was still working on it.
 # Arguments: $place, $who
 why-deleted-unsent = { $who } deleted the row in { $place } before it was processed.
 # Arguments: $cause, $who

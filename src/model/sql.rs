@@ -79,6 +79,12 @@ pub struct DatabaseSchema {
 }
 
 impl TableSchema {
+    /// The first column that is unique by itself.
+    pub(crate) fn single_key(&self) -> Option<&Name> {
+        let key = self.uniques.iter().find(|key| key.columns.len() == 1)?;
+        self.names.get(usize::from(key.columns[0]))
+    }
+
     /// True for a unique key that has no serial number.
     pub(crate) fn is_chosen(&self, key: &Unique) -> bool {
         let is_serial = |column: &u16| self.columns[usize::from(*column)].default == Default::Serial;

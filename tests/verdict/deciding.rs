@@ -170,3 +170,33 @@ fn a_select_from_a_part_of_with_is_explained() {
         assert!(said.contains("Worker crashed"), "{condition}: {said}");
     }
 }
+
+/// The statement is taken out of the text here, not out of the compiled program.
+#[test]
+fn no_promise_breaks_in_the_text_without_a_blamed_statement() {
+    for (name, statement) in [
+        (
+            "sentences/dirty-flag-cleared",
+            "update events set dirty = false where id = :r.id",
+        ),
+        (
+            "sentences/digest-marks-new-row",
+            "update denials set digested = true where bot = 7",
+        ),
+        ("public-reports/474", "at 15s delete from transients"),
+    ] {
+        let path = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("tests/fixtures/{name}.crash"));
+        let text = std::fs::read_to_string(path).expect("a text");
+        assert!(
+            explanation(&text, Language::En).contains("Without that statement"),
+            "{name}"
+        );
+        let idle = if statement.starts_with("at ") {
+            "at 15s sleep 1ms"
+        } else {
+            "sleep 1ms"
+        };
+        let (.., findings) = judged(&text.replace(statement, idle));
+        assert_eq!(findings, [], "{name}");
+    }
+}

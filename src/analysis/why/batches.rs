@@ -41,6 +41,10 @@ impl TraceQuery<'_> {
         Some(self.received(step)?.1)
     }
 
+    pub fn is_same_message(&self, one: EventId, other: EventId) -> bool {
+        self.message_at(one).is_some() && self.message_at(one) == self.message_at(other)
+    }
+
     /// False for a step of a batch that is about another message.
     pub fn concerns(&self, step: EventId, message: MessageRef) -> bool {
         let delivery = self.own_delivery(step);

@@ -10,7 +10,10 @@ use crate::analysis::verdict::{Finding, FindingDetails};
 use crate::base::fact::EventId;
 use crate::base::value::Value;
 use crate::engine::simulation::MemoryContent;
-use crate::model::program::{FindingKind, PromiseKind, Relation, Scenario};
+use crate::model::program::{FindingKind, Program, PromiseKind, Relation, Scenario};
+
+/// Limit of writes that are left out on trial, the latest first.
+const WRITES_MAX: usize = 16;
 
 /// A finding with its run and its journey.
 pub(super) struct Case<'a, 's> {
@@ -102,7 +105,37 @@ impl<'a, 's> Case<'a, 's> {
 
     /// True if all promises hold when a queue accepts every id.
     pub fn holds_without_filter(&self, queue: u16) -> bool {
-        self.counterfactuals.findings_without_filter(queue) == Some(Vec::new())
+        let accept = |program: &mut Program| program.queues[usize::from(queue)].rules.dedupe.take().map(drop);
+        self.counterfactuals.findings_after(accept) == Some(Vec::new())
+    }
+
+    /// True if two steps are rivals of one poller, and the finding is the same with a single instance of it.
+    pub fn stays_alone(&self, one: EventId, other: EventId) -> bool {
+        let is_shared = |own: &_| self.trace.is_poll(one) && self.trace.block_at(other) == Some(*own);
+        let findings = self.counterfactuals.findings_after(|program| {
+            program.services[usize::from(self.trace.block_at(one).filter(is_shared)?.service)].instances = 1;
+            Some(())
+        });
+        findings.iter().flatten().any(|other| is_same(other, self.finding))
+    }
+
+    /// The last update or deletion without which no promise breaks. It must follow the cause and end its pass: to leave out a write that
+    /// starts work proves nothing.
+    pub fn harmful_write(&self) -> Option<Reason> {
+        let (trace, runs) = (self.trace, self.counterfactuals);
+        // The last change of a source can be the mark of the poller that copies it.
+        let (source, made) = (self.change_not_copied(), self.finding.subject.made);
+        let is_later = |&id: &EventId| Some(id) > source.or(made) || Some(id) == source && trace.is_poll(id);
+        let is_last = |id| trace.after(id).all(|own| trace.written_by(own).is_empty());
+        let steps = trace.ids_from(0).rev().take_while(is_later);
+        let steps = steps.filter(|&id| trace.is_closing(id) && is_last(id) && trace.interruption(id).is_none());
+        let writes = steps.filter_map(|id| trace.write_by(id, trace.changed(id).next()?));
+        let holds = |own: &DecidingWrite| runs.findings_without(own.instance, own.pc, None) == Some(Vec::new());
+        let write = writes.take(WRITES_MAX).find(holds)?;
+        let mut others = self.journey.passes.iter().filter(|own| own.instance != write.instance);
+        let other = others.find(|own| own.began_at() < write.after && own.outlasts(write.after));
+        let at_work = other.and_then(|own| say!(trace, [] => why_still_at_work(who(own.instance))));
+        Some(say!(trace, write.event => why_harmful_write(write_alone(&write)))?.and(at_work))
     }
 
     /// The relation of the missing or wrong effect.
@@ -116,15 +149,13 @@ impl<'a, 's> Case<'a, 's> {
     /// Shows what happened last to the item. It names no cause.
     pub fn how_far(&self) -> Reason {
         let (trace, whole) = (self.trace, self.finding.subject.relation);
-        if self.finding.subject.row.is_none() {
-            let step = trace.written(whole).last().and_then(|fact| trace.writer(whole, fact));
-            return step.into_iter().fold(Reason::default(), Reason::and_shows);
-        }
-        let last = self.journey.events.iter().rfind(|id| trace.request(**id).is_some());
+        let is_step = |id: &EventId| trace.request(*id).is_some();
+        let last = match self.finding.subject.row {
+            None => trace.written(whole).last().and_then(|fact| trace.writer(whole, fact)),
+            Some(_) => self.journey.events.iter().copied().rfind(is_step),
+        };
         let cut = say!(trace, [] => why_journey_cut()).filter(|_| trace.journeys.is_cut());
-        last.into_iter()
-            .copied()
-            .fold(cut.unwrap_or_default(), Reason::and_shows)
+        last.into_iter().fold(cut.unwrap_or_default(), Reason::and_shows)
     }
 }
 

@@ -251,7 +251,7 @@ impl<'a> TraceQuery<'a> {
     pub fn changed_too_early(&self, id: EventId, table: Relation, row: Option<u64>) -> Option<Reason> {
         let table = table.source();
         let is_read = row.is_some() && self.reads(id, table);
-        let misses = (is_read || self.touches(id) == Some((table, TableAccess::Changes))) && self.rows(id) == Some(0);
+        let misses = is_read && self.rows(id) == Some(0) || self.changes_no_row(id, table);
         let writer = self.who(id).zip(self.step_of(id)).filter(|_| misses)?;
         let mut later = self.written(table).filter(|fact| {
             fact.stamp.event > id && fact.change != Change::Delete && row.is_none_or(|row| row == fact.identity)

@@ -119,15 +119,15 @@ impl<'a> Counterfactuals<'a> {
         let (service, ..) = self.trace.program.process(instance)?;
         let mut known = self.without.borrow_mut();
         let has_room = self.trace.cost() * (known.len() + 1) <= COUNTERFACTUAL_EVENTS;
-        let findings = known.entry((service, pc, column)).or_insert_with(|| {
-            let mut program = Program::clone(&self.trace.program);
-            let changed = &mut program.services[usize::from(service)];
-            (has_room && !changed.is_batch_entry(pc)).then_some(())?;
+        let skip = |program: &mut Program| {
+            let changed = program.services.get_mut(usize::from(service));
+            let changed = changed.filter(|own| has_room && !own.is_batch_entry(pc))?;
             let instruction = &mut changed.code[pc as usize];
             *instruction = column.map_or(Some(Instruction::Jump(pc + 1)), |own| instruction.keeping_column(own))?;
-            self.findings_of(&Rc::new(program), self.trace.faults())
-        });
-        findings.clone()
+            Some(())
+        };
+        let findings = known.entry((service, pc, column));
+        findings.or_insert_with(|| self.findings_after(skip)).clone()
     }
 
     /// True if the run without faults has these events in the same order, and their passes do the same there.
@@ -147,10 +147,10 @@ impl<'a> Counterfactuals<'a> {
         self.findings_of(&self.trace.program, &faults)
     }
 
-    /// The findings of a run in which a queue accepts every id.
-    pub fn findings_without_filter(&self, queue: u16) -> RunFindings {
+    /// The findings of a run of a changed program. `None` if the change does not apply.
+    pub fn findings_after(&self, change: impl FnOnce(&mut Program) -> Option<()>) -> RunFindings {
         let mut program = Program::clone(&self.trace.program);
-        program.queues[usize::from(queue)].rules.dedupe.take()?;
+        change(&mut program)?;
         self.findings_of(&Rc::new(program), self.trace.faults())
     }
 

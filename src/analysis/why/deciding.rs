@@ -7,5 +7,5 @@ mod branches;
 mod misses;
 mod writes;
 
-pub(super) use branches::{Skip, reads_memory};
+pub(super) use branches::Skip;
 pub(super) use writes::{DecidingWrite, Written};

@@ -122,15 +122,15 @@ impl<'a, 's> Fork<'a, 's> {
         let (mut one, mut other) = (self.first, self.second);
         let row = |step| Some(trace.followed(trace.pass_at(step)?)?.entry);
         let is_same_row = |a, b| row(a).is_some() && row(a) == row(b);
-        let is_same_message = |a, b| trace.message_at(a).is_some() && trace.message_at(a) == trace.message_at(b);
+        let is_redelivery = |a, b| trace.is_same_message(a, b) && !trace.is_same_pass(a, b);
         for _ in 0..HAND_OVERS_MAX {
             [one, other] = [one, other].map(|step| trace.gave_up_on(step).unwrap_or(step));
             pairs.push((one, other));
             let is_called = |step| trace.pass_at(step).is_some_and(|pass| trace.call_of(pass).is_some());
             (one, other) = match (trace.handed_by(one), trace.handed_by(other)) {
                 // One delivery did the work, and another one passed it on, for example to a retry queue.
-                (Some(by), _) if is_same_message(by, other) && !trace.is_same_pass(by, other) => (by, other),
-                (_, Some(by)) if is_same_message(by, one) && !trace.is_same_pass(by, one) => (one, by),
+                (Some(by), _) if is_redelivery(by, other) => (by, other),
+                (_, Some(by)) if is_redelivery(by, one) => (one, by),
                 (Some(first), Some(second)) if first != second && !is_same_row(one, other) => (first, second),
                 (Some(first), None) if is_called(one) => (first, other),
                 (None, Some(second)) if is_called(other) => (one, second),

@@ -47,15 +47,10 @@ impl TraceQuery<'_> {
         let rows = used.chain(self.handled(id).map(entry)).chain(self.changed(id));
         let sent = self.history.step(id).and_then(|step| step.sent.as_ref());
         // A value that is computed once in a pass, such as a cursor, equals a key only by chance.
-        let is_round = self
-            .pass(id)
-            .into_iter()
-            .any(|own| own != id && self.is_same_step(own, id));
+        let is_round = self.pass(id).iter().any(|&at| at != id && self.is_same_step(at, id));
         let sent = sent.filter(|_| is_round || self.journeys.sources_of(id).is_empty());
-        let mut values = rows
-            .filter_map(|own| self.journeys.row(own, Some(id)))
-            .chain(sent)
-            .flat_map(Row::values);
+        let stored = rows.filter_map(|own| self.journeys.row(own, Some(id)));
+        let mut values = stored.chain(sent).flat_map(Row::values);
         let has_key = values.any(|value| self.journeys.is_key_of(item, value));
         (is_other && (has_key || self.items_of(self.pass(id).into_iter()) == [item])).then_some(item)
     }

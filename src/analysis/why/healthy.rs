@@ -203,7 +203,9 @@ fn row_still_open(trace: &TraceQuery<'_>, pass: &Pass, at: EventId) -> Option<Re
     let may_resume = |other: &&Pass| {
         let first = other.began_at();
         let is_other_input = !trace.is_poll(first) && pass.has_step(|own| trace.is_same_step(own, first));
-        first > at && (other.message.is_none() || pass.message.is_none()) && !is_other_input
+        let again = other.steps.iter().rfind(|id| trace.is_same_step(**id, at));
+        let fails_too = again.is_some_and(|id| trace.failure(*id).is_some());
+        first > at && (other.message.is_none() || pass.message.is_none()) && !is_other_input && !fails_too
     };
     trace.passes().filter(may_resume).find_map(|later| {
         let is_retry = trace.block(later) == trace.block(pass);

@@ -132,17 +132,24 @@ impl TraceQuery<'_> {
 
     /// How often a service has failed, or found no row, in the same way for the items of a failure. `None` if the run is too long to follow them.
     pub fn times_failed(&self, failure: EventId) -> Option<usize> {
+        let origin = |id| self.end_of_callee(id).map(|end| self.step_of(end.event));
         let manner = |id| match self.kind(id)? {
             EventKind::PassFailed { line, .. } => Some((Some(*line), None, None)),
             _ if self.rows(id) != Some(0) && self.failure(id).is_none() => None,
             _ => Some((None, self.step_of(id), Some((self.rows(id), self.error_class(id))))),
         };
         let row = |id| self.row_taken(id).map(|(_, row)| row);
-        let work = |id| (self.journeys.of_event(id), self.message_at(id), row(id));
+        let items = |id| Some(self.journeys.of_event(id)).filter(|_| row(id).is_none());
+        let work = |id| (items(id), self.message_at(id), row(id));
         let is_own = |id| self.who(failure) == self.who(id);
         let mut like = Vec::from_iter(self.since(0).map(|(id, _)| id));
         like.retain(|id| is_own(*id) && manner(*id).is_some() && manner(*id) == manner(failure));
         let is_followed = like.last().is_none_or(|last| !self.ids_from(*last).is_empty());
+        // After a success, the same row stands for new work.
+        let succeeds = |id: &_| self.is_same_step(*id, failure) && self.has_effect(*id) && manner(*id).is_none();
+        let success =
+            (0..failure).rfind(|id| is_followed && succeeds(id) && row(*id).is_some() && work(*id) == work(failure));
+        like.retain(|id| is_followed && Some(*id) > success && origin(*id) == origin(failure));
         is_followed.then(|| like.into_iter().filter(|id| work(*id) == work(failure)).count())
     }
 

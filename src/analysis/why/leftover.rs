@@ -110,9 +110,9 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
     let mut later = trace.events_of(message).filter(|(id, _)| *id > began);
     let is_released = later.any(|(_, kind)| matches!(kind, LeaseEnded { .. } | Returned { .. } | Exhausted { .. }));
     match last.end {
-        PassOutcome::Running(step) if !is_given_up => obstacle::old_snapshot(trace, last)
+        PassOutcome::Running(_) if !is_given_up => obstacle::old_snapshot(trace, last)
             .or_else(|| outlasts_lease(trace, message))
-            .or_else(|| waits(trace, last, step))
+            .or_else(|| waits(trace, last))
             .or_else(|| attempts_in_vain(trace, message)),
         _ if !is_given_up && let Some(reason) = receivers_gone(trace, message) => Some(reason),
         // With a lease, the message returns later, and the earlier attempts say why it is still there.
@@ -127,8 +127,10 @@ pub(super) fn message_left(trace: &TraceQuery<'_>, message: MessageRef) -> Optio
     }
 }
 
-pub(super) fn waits(trace: &TraceQuery<'_>, pass: &Pass, step: Option<u16>) -> Option<Reason> {
-    let (who, at) = (pass.instance, pass.last_event()?);
+pub(super) fn waits(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason> {
+    let (PassOutcome::Running(step), who, at) = (pass.end, pass.instance, pass.last_event()?) else {
+        return None;
+    };
     let step = (who, step.or_else(|| trace.step_of(at))?);
     let mut events = pass.message.into_iter().flat_map(|message| trace.events_of(message));
     let is_renewal = |id| Some(id) > pass.began_by && trace.outcome(id).is_some() && trace.request(id).is_none();

@@ -120,14 +120,10 @@ impl<'a, 's> LostItem<'a, 's> {
         // A duplicate that the pass has handled is no failure of its work.
         let is_handled = |id| trace.error_class(id) == Some(ErrorClass::Duplicate) && trace.interruption(id).is_none();
         let is_open = |id| !self.succeeded_on_retry(id) && !trace.is_ack(id) && !is_handled(id) && !self.has_rival(id);
-        let failure = failures.find(|own| is_open(own.event))?;
-        let id = failure.event;
-        // A failed call or publish leaves the transaction intact.
-        let is_rolled_back = trace.is_in_transaction(id) && trace.after(id).all(|own| trace.facts_of(own).is_empty());
-        self.not_retried(failure, is_rolled_back)
+        self.not_retried(failures.find(|own| is_open(own.event))?)
     }
 
-    fn not_retried(&self, failure: Incident, is_rolled_back: bool) -> Option<Reason> {
+    fn not_retried(&self, failure: Incident) -> Option<Reason> {
         let (trace, id) = (self.trace, failure.event);
         let attempt = || trace.up_to(id).filter(|own| *own == id || trace.is_asked(*own));
         let comes_again = |own| attempt().any(|earlier| trace.is_same_step(own, earlier));
@@ -137,6 +133,9 @@ impl<'a, 's> LostItem<'a, 's> {
         };
         let is_last = !is_repeated && !self.is_tried_again(id) && !self.journey.steps_backwards().any(is_made_later);
         let times = trace.times_failed(id).filter(|_| is_last)?;
+        // A failed call or publish leaves the transaction intact.
+        let is_aborted = trace.statement(id).is_some() && trace.is_in_transaction(id);
+        let is_rolled_back = is_aborted && trace.after(id).all(|own| trace.facts_of(own).is_empty());
         let reason = self.keeps_failing(failure).or_else(|| match is_rolled_back {
             true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),
             false => say!(trace, [id] => why_not_retried(clause(failure), plain(times))),
@@ -233,22 +232,17 @@ impl<'a, 's> LostItem<'a, 's> {
         let (trace, made) = (self.trace, self.made()?);
         let who = trace.who(made)?;
         let pass = trace.pass_at(made)?;
-        if let PassOutcome::Running(step) = pass.end {
-            return waits(trace, pass, step);
-        }
-        if !trace.writes_memory(pass) || self.journey.passes.iter().any(|pass| pass.instance != who) {
-            return None;
+        let is_handed_over = self.journey.passes.iter().any(|pass| pass.instance != who);
+        if matches!(pass.end, PassOutcome::Running(_)) || !trace.writes_memory(pass) || is_handed_over {
+            return waits(trace, pass);
         }
         if let Some(end) = trace.process_end(who, made, EventId::MAX) {
             return Some(say!(trace, [end] => why_left_in_memory(who(who)))?.naming(end));
         }
-        trace.passes().find_map(|pass| match pass.end {
-            PassOutcome::Running(step) if pass.instance == who => {
-                let reason = waits(trace, pass, step)?.and(say!(trace, [] => why_only_in_memory()));
-                Some(reason.after(trace.state(trace.failures(pass).next_back())))
-            }
-            _ => None,
-        })
+        let mut passes = trace.passes().filter(|pass| pass.instance == who);
+        let failure = |pass| trace.state(trace.failures(pass).next_back());
+        let reason = passes.find_map(|own| Some(waits(trace, own)?.after(failure(own))));
+        Some(reason?.and(say!(trace, [] => why_only_in_memory())))
     }
 
     pub fn no_service_makes_effect(&self) -> Option<Reason> {

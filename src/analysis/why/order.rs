@@ -78,12 +78,10 @@ impl Crossing<'_, '_> {
     fn retried(&self) -> Option<Reason> {
         let trace = Some(self.trace).filter(|trace| trace.gave_up_on(self.late).is_none())?;
         let (items, others) = (trace.journeys.of_event(self.late), trace.journeys.of_event(self.early));
-        let received = trace.received(self.late);
         let is_own = |id: EventId| {
             let mut carried = trace.journeys.of_event(id).iter();
-            let is_same_message = received.is_some_and(|(_, message)| trace.message_at(id) == Some(message));
             let is_same_item = carried.any(|item| items.contains(item) && !others.contains(item));
-            (is_same_message || is_same_item) && trace.is_by(id, self.slow.instance)
+            (trace.is_same_message(id, self.late) || is_same_item) && trace.is_by(id, self.slow.instance)
         };
         let mut earlier = (0..self.late).filter(|id| is_own(*id));
         let ended = |id| trace.interruption(id).filter(|end| end.event < self.late);
@@ -102,7 +100,7 @@ impl Crossing<'_, '_> {
                 false => say!(trace, [incident.event, self.late] => why_retried_later(clause(incident))),
             };
         }
-        let (again, message) = received?;
+        let (again, message) = trace.received(self.late)?;
         let first = trace.delivery_to(trace.attempts(message).next()?, message)?;
         let is_again = !matches!(trace.kind(again)?, EventKind::Delivery { deliveries: 1, .. });
         let reason = redelivered(trace, message, first, again).filter(|_| is_again)?;

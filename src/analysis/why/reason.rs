@@ -96,10 +96,8 @@ impl Reason {
     pub fn led_by(self, first: Option<Reason>) -> Reason {
         let Some(first) = first else { return self };
         let events = [self.events.as_slice(), &first.events].concat();
-        Reason {
-            events,
-            ..first.and(Some(self))
-        }
+        let both = first.and(Some(self));
+        Reason { events, ..both }
     }
 
     /// Begins with the reason that triggered this one, in the same sentence: a phone shows only one.

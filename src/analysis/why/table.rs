@@ -10,7 +10,7 @@ use super::phantom::Phantom;
 use super::reason::Reason;
 use super::{batches, client, growth, leftover, lost, order, wrong_value};
 use crate::analysis::verdict::{FindingDetails, is_final_result};
-use crate::model::program::FindingKind;
+use crate::model::program::{FindingKind, Relation};
 
 /// The shape of a journey that breaks a promise.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -23,6 +23,8 @@ enum JourneyShape {
     Crosses,
     /// The item stays in a table or queue.
     Rests,
+    /// A call was made that a promise forbids.
+    Forbidden,
     /// The effect has no committed cause.
     Unfounded,
     /// Many journeys give a wrong value.
@@ -74,6 +76,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Ends, |case| LostItem::of(case).left_out()),
     (JourneyShape::Ends, |case| LostItem::of(case).not_taken()),
     (JourneyShape::Ends, |case| LostItem::of(case).no_route()),
+    (JourneyShape::Ends, |case| case.harmful_write()),
     // Different statements that each made the effect are no attempts at one work.
     (JourneyShape::Forks, |case| {
         Fork::of(case).filter(Fork::is_of_two_steps)?;
@@ -100,6 +103,7 @@ const TABLE: &[(JourneyShape, ReasonRule)] = &[
     (JourneyShape::Rests, wrong_value::overwritten),
     // The row waits for a change that was lost on its way.
     (JourneyShape::Rests, |case| LostItem::of(case).attempt_failed()),
+    (JourneyShape::Forbidden, wrong_value::outdated_read),
     // Ordered by how far the cause got: committed late, rolled back, attempted, never written.
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.committed_late()),
     (JourneyShape::Unfounded, |case| Phantom::of(case)?.rolled_back()),
@@ -152,6 +156,7 @@ fn shape(case: &Case<'_, '_>) -> JourneyShape {
         (_, FindingKind::WrongValue) => JourneyShape::WrongSum,
         (_, FindingKind::Growth) => JourneyShape::TooMany,
         (FindingDetails::Pairing { held: None, .. }, _) => JourneyShape::Ends,
+        (FindingDetails::Left(_), _) if matches!(case.effect(), Relation::Outside(_)) => JourneyShape::Forbidden,
         _ => JourneyShape::Rests,
     }
 }

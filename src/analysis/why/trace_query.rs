@@ -236,6 +236,11 @@ impl<'a> TraceQuery<'a> {
         TableAccess::of(self.request(id)?).filter(|(table, _)| self.journeys.matters(*table))
     }
 
+    /// True for an update or a deletion that found no row of this table.
+    pub fn changes_no_row(&self, id: EventId, table: Relation) -> bool {
+        self.touches(id) == Some((table, TableAccess::Changes)) && self.rows(id) == Some(0)
+    }
+
     pub fn reads(&self, id: EventId, table: Relation) -> bool {
         self.touches(id) == Some((table, TableAccess::Reads))
     }
@@ -327,15 +332,11 @@ impl<'a> TraceQuery<'a> {
     pub fn delivery(&self, id: EventId) -> Option<(EventId, MessageRef)> {
         let cause = |id: &EventId| self.event(*id)?.cause.filter(|cause| cause < id);
         let mut chain = std::iter::successors(Some(id), cause);
-        let delivery = chain
-            .clone()
-            .find(|id| matches!(self.kind(*id), Some(EventKind::Delivery { .. })))?;
+        let is_delivery = |id: &EventId| matches!(self.kind(*id), Some(EventKind::Delivery { .. }));
+        let delivery = chain.clone().find(is_delivery)?;
         // In a batch, the chain leads to the first message, whichever one the step is about.
-        let received = chain
-            .find(|id| self.is_same_pass(*id, delivery))
-            .and_then(|step| self.received(step));
-        let delivery = received.map_or(delivery, |(event, _)| event);
-        Some((delivery, self.handled(delivery)?))
+        let step = chain.find(|id| self.is_same_pass(*id, delivery))?;
+        self.received(step).or(Some((delivery, self.handled(delivery)?)))
     }
 
     pub fn was_delivered(&self, message: MessageRef, until: EventId) -> bool {

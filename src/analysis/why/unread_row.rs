@@ -1,7 +1,7 @@
 //! Reasons why an existing row is not read: a branch skips the reading statement, or the reader's position has moved past it.
 
 use super::changes::entry_of;
-use super::deciding::{DecidingWrite, Written, reads_memory};
+use super::deciding::{DecidingWrite, Written};
 use super::reason::{Reason, Sign};
 use super::trace_query::{TableAccess, TraceQuery};
 use crate::analysis::journey::Entry;
@@ -56,7 +56,7 @@ impl<'a> TraceQuery<'a> {
         let running = instances.filter(|instance| self.trace.last.instance(*instance).up);
         let branches = running.map(last_of).collect::<Option<Vec<&Branch>>>()?.into_iter();
         // Prefer a branch that reads memory: the instance that holds a lock explains more than those that wait for it.
-        branches.max_by_key(|own| (reads_memory(own), own.execution.at))
+        branches.max_by_key(|own| (own.reads_memory(), own.execution.at))
     }
 
     /// Explains a branch that is taken until the end of the run, if a write of the run decides it.
@@ -94,8 +94,13 @@ impl<'a> TraceQuery<'a> {
         let bound = self.write_of_bound(self.lookup_of(used)?, row.relation, &columns)?;
         let reason = match reads_behind(used.statement, row.relation) {
             true => {
-                let moved = self.passing_write(&bound, &self.excluding_cell(row, [used])?.1);
+                // No position has ever included a null. One in a variable can pass the row before it is stored.
+                let (_, value) = self.excluding_cell(row, [used]).filter(|own| own.1 != Value::Null)?;
+                let is_read = |id: &EventId| self.statement(*id) == Some(used.statement);
+                let miss = |write| self.miss(self.lookup(self.before(write).rfind(is_read)?)?, Some(row));
+                let moved = self.passing_write(&bound, &value);
                 let moved = moved.and_then(|write| match write.is(Change::Insert) {
+                    _ if miss(write.after).is_some() => None,
                     true => self.state_write(Some(write)),
                     false => say!(self, write.event => why_written_earlier(write_alone(&write))),
                 });
@@ -129,9 +134,8 @@ impl<'a> TraceQuery<'a> {
         statements: impl IntoIterator<Item = &'u UsedStatement<'u>>,
     ) -> Option<DecidingWrite> {
         let (name, _) = self.excluding_cell(row, statements)?;
-        let names = &self.program.table_schema(row.relation)?.names;
-        let column = names.iter().position(|column| *column == name)?;
-        self.last_write(row, &[column as u16], EventId::MAX)
+        let column = self.program.table_schema(row.relation)?.column(&name)?;
+        self.last_write(row, &[column], EventId::MAX)
     }
 
     pub fn excluding_update(&self, row: Entry, used: &UsedStatement<'_>) -> Option<DecidingWrite> {

@@ -1,7 +1,7 @@
 //! Branches and reads, as data.
 
 use crate::base::fact::EventId;
-use crate::base::value::{Millis, Value};
+use crate::base::value::{Millis, Name, Row, Value};
 use crate::model::expression::Slot;
 use crate::model::program::{InstanceId, Pc};
 use std::cell::Cell;
@@ -65,6 +65,13 @@ pub(crate) enum MemoryContent {
     Other,
 }
 
+/// A row as a statement returned it.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct ResultRow {
+    pub lookup: Lookup,
+    pub row: Row,
+}
+
 /// An `if`, or an error that an `on` line handled.
 #[derive(Clone, Debug)]
 pub(crate) struct Branch {
@@ -73,6 +80,18 @@ pub(crate) struct Branch {
     pub not_taken: Pc,
     /// Of `a and b` only those of the part that was false, of `a or b` those of the part that was true.
     pub reads: Vec<BranchRead>,
+    /// The fields of results in the same part, each once.
+    pub fields: Vec<(ResultRow, Name)>,
+    /// The current row of each enclosing `for` that runs over a result.
+    pub rounds: Vec<ResultRow>,
+    /// The condition has no field, no text and no value of a result, so it asks at most how many rows a result has.
+    pub only_counts: bool,
+}
+
+impl Branch {
+    pub fn reads_memory(&self) -> bool {
+        self.reads.iter().any(|read| matches!(read, BranchRead::Memory { .. }))
+    }
 }
 
 /// The decisions of one run.

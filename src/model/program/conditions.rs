@@ -89,14 +89,16 @@ pub(crate) fn names_key(
     is_key && !has_condition(statement, table, is_range)
 }
 
-/// True for a condition such as `state = 'new'` with this value.
+/// True for a condition such as `state = 'new'` or `state in ('new', 'failed')` with this value.
 pub(crate) fn asks_for(statement: &Statement, table: Relation, value: &Value) -> bool {
     let is_value = |own: &Expr| matches!(own, Expr::Literal(own) if own == value);
-    has_condition(
-        statement,
-        table,
-        |part| matches!(part, Expr::Binary(Operator::Equal, _, own) if is_value(own)),
-    )
+    let names = |part: &Expr| match part {
+        Expr::Binary(Operator::Equal, _, own) => is_value(own),
+        Expr::InList(_, items) => items.iter().any(is_value),
+        _ => false,
+    };
+    let excludes = |part: &Expr| matches!(part, Expr::Not(inner) if names(inner));
+    has_condition(statement, table, names) && !has_condition(statement, table, excludes)
 }
 
 /// True for a condition such as `run_at <= now()`.

@@ -40,6 +40,13 @@ pub fn one_of_each_design<'s>(scenarios: impl IntoIterator<Item = &'s Scenario>)
     first
 }
 
+impl Instruction {
+    /// Its line in the text. `None` for one that only the compiler adds.
+    pub(crate) fn line(&self) -> Option<u32> {
+        line_of(&mut self.clone()).copied()
+    }
+}
+
 fn line_of(instruction: &mut Instruction) -> Option<&mut u32> {
     match instruction {
         Instruction::Step { line, .. }

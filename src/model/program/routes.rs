@@ -1,7 +1,6 @@
 //! The routes of a program to one relation: the blocks and relations from which an item can get there.
 
 use super::{AssignTarget, FollowStart, Instruction, Pc, Program, Relation, Request, Service, TriggerKind};
-use crate::model::expression::Expr;
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
 use std::ops::Range;
@@ -89,38 +88,10 @@ impl TriggerBlock {
         self.repeats(program, pc) && !self.range(program).filter(is_end).any(|end| leads_to(service, pc, end))
     }
 
-    /// True for an instruction within a `for`.
-    pub(crate) fn is_in_for(self, program: &Program, pc: Pc) -> bool {
-        let code = &self.service(program).code;
-        let mut earlier = self.range(program).start..pc;
-        earlier.any(|start| matches!(code[start as usize], Instruction::ForNext { end, .. } if end > pc))
-    }
-
     /// True if no other step can follow that at `pc`, except after an error.
     pub(crate) fn ends_with(self, program: &Program, pc: Pc) -> bool {
         let follows = |(other, _, _)| leads_to(self.service(program), pc + 1, other);
         !self.repeats(program, pc) && !self.steps(program).any(follows)
-    }
-
-    /// The columns of a table that the condition of the branch at `pc` names, other than as fields of the message.
-    pub(crate) fn columns_asked(self, program: &Program, pc: Pc, table: Relation) -> Vec<u16> {
-        let (instruction, mut columns) = (self.service(program).code.get(pc as usize), Vec::new());
-        let message = match self.kind(program) {
-            TriggerKind::Receive { message: slot, .. } | TriggerKind::Follow { change: slot, .. } => Some(*slot),
-            _ => None,
-        };
-        if let (Some(Instruction::Unless { condition, .. }), Some(schema)) = (instruction, program.table_schema(table))
-        {
-            condition.visit(&mut |part| {
-                let Expr::Field(of, name) = part else { return };
-                if matches!(**of, Expr::Local(slot) if Some(slot) == message) {
-                    return;
-                }
-                let named = (0..).zip(schema.names.iter()).find(|(_, other)| *other == name);
-                columns.extend(named.map(|own| own.0).filter(|column| !columns.contains(column)));
-            });
-        }
-        columns
     }
 
     pub(crate) fn followed_table(self, program: &Program) -> Option<Relation> {

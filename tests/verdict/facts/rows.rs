@@ -156,11 +156,10 @@ pub const FACTS: &[(&str, FactTest)] = &[
     ),
     ("WHO took over the row in PLACE while OTHER", works_beside_other),
     ("WHO changed the row in PLACE while OTHER", works_beside_other),
-    ("WHO deleted the row in PLACE while OTHER", works_beside_other),
     ("A pass of WHO was still in progress", |s| {
         s.passes().any(|pass| s.shown.iter().any(|id| spans(pass, *id)))
     }),
-    ("WHO had not recorded the first attempt in PLACE", |s| {
+    ("WHO had not recorded in PLACE that the work was done", |s| {
         s.passes().any(|pass| s.commits(pass).is_empty()) || s.has_written(Change::Delete)
     }),
     ("Both came after one check of PLACE", |s| {

@@ -3,14 +3,14 @@
 use super::super::reason::Reason;
 use super::super::trace_query::{TableAccess, TraceQuery};
 use super::writes::DecidingWrite;
-use crate::analysis::journey::{Entry, ItemId};
-use crate::base::fact::EventId;
-use crate::base::value::Value;
+use crate::analysis::journey::Entry;
+use crate::base::fact::{EventId, Fact};
+use crate::base::value::{Name, Row};
 use crate::engine::simulation::{Branch, BranchRead, Lookup, MemoryContent, Pass};
-use crate::model::expression::{ErrorClass, Expr};
+use crate::model::expression::ErrorClass;
 use crate::model::program::routes::{TriggerBlock, leads_to};
 use crate::model::program::{InstanceId, Instruction, Pc, Request};
-use crate::model::sql::{Isolation, Statement};
+use crate::model::sql::Statement;
 
 /// A step that a branch left out.
 pub(in super::super) struct Skip {
@@ -30,10 +30,22 @@ impl<'a> TraceQuery<'a> {
         self.block_of(branch.execution.instance, branch.execution.pc)
     }
 
-    /// The columns of a row that the condition of a branch compares.
-    pub fn columns_asked(&self, branch: &Branch, row: Entry) -> Vec<u16> {
-        let asked = |block: TriggerBlock| block.columns_asked(self.program, branch.execution.pc, row.relation);
-        self.block_of_branch(branch).map_or_else(Vec::new, asked)
+    /// True if a row of a result has the unique key of a stored row or, without a key, values that the row has had in these columns.
+    fn is_returned_as(&self, row: Entry, result: &Row) -> bool {
+        let has = |fact: &Fact, (name, value): (&Name, _)| fact.row.get(name).is_none_or(|own| own == value);
+        let key = self.program.table_schema(row.relation).and_then(|own| own.single_key());
+        let key = key.filter(|key| result.get(key).is_some());
+        let mut fields = result.fields().filter(|own| key.is_none_or(|key| key == own.0));
+        fields.all(|field| self.versions(row).any(|fact| has(fact, field)))
+    }
+
+    /// True if a branch is in the loop round of these entries, false in another one. `None` if no loop runs over them.
+    pub fn is_in_round_of(&self, branch: &Branch, entries: &[Entry]) -> Option<bool> {
+        branch.rounds.iter().rev().find_map(|round| {
+            let mut own = self.found_by(round.lookup);
+            own.retain(|row| entries.contains(row));
+            own.iter().map(|row| self.is_returned_as(*row, &round.row)).max()
+        })
     }
 
     /// True if only the other side of a branch leads to an instruction.
@@ -69,29 +81,30 @@ impl<'a> TraceQuery<'a> {
         is_asked || self.up_to(until).any(|step| step > look && uses(step))
     }
 
-    fn sides_towards(&self, branch: &Branch, wanted: Pc) -> (bool, bool) {
+    pub fn sides_towards(&self, branch: &Branch, wanted: Pc) -> (bool, bool) {
         let service = self.service(branch.execution.instance);
         let leads = |from| service.is_some_and(|service| leads_to(service, from, wanted));
         (leads(branch.taken), leads(branch.not_taken))
     }
 
-    /// The last branch of a pass that left out such a step for these items, and the place of that step.
+    /// The last branch of a pass that left out such a step for these entries, and the place of that step.
     pub fn branch_without(
         &self,
         pass: &'a Pass,
-        items: &[ItemId],
+        entries: &[Entry],
         is_wanted: impl Fn(u16, &Request) -> bool,
     ) -> Option<(&'a Branch, Pc)> {
         let found = self.branches(pass).filter_map(|branch| {
             let mut steps = self.block_of_branch(branch)?.steps(self.program);
             let (pc, ..) =
                 steps.find(|(pc, step, request)| is_wanted(*step, request) && self.leaves_out(branch, *pc))?;
-            (!self.is_loop_test(branch)).then_some((branch, pc))
+            (self.is_in_round_of(branch, entries) != Some(false)).then_some((branch, pc))
         });
-        // Prefer a branch for these items. A loop round without steps has the event of the previous round.
+        // In a batch of messages, only the step before a branch tells its item. Of the rounds of an inner loop, take the one that got furthest.
         found.max_by_key(|(branch, _)| {
             let carried = branch.execution.event().map(|event| self.journeys.of_event(event));
-            carried.unwrap_or_default().iter().any(|item| items.contains(item))
+            let is_own = entries.iter().any(|own| self.is_of(*own, carried.unwrap_or_default()));
+            (is_own, branch.rounds.first().map(|_| branch.execution.pc))
         })
     }
 
@@ -109,8 +122,8 @@ impl<'a> TraceQuery<'a> {
     }
 
     /// As [`TraceQuery::skip_alone`], with the item and the end of the pass that made the write.
-    pub fn skip(&self, branch: &Branch, wanted: Pc, items: &[ItemId]) -> Option<Skip> {
-        let (mut skip, event) = (self.skip_alone(branch, wanted, items)?, branch.execution.event());
+    pub fn skip(&self, branch: &Branch, wanted: Pc, entries: &[Entry]) -> Option<Skip> {
+        let (mut skip, event) = (self.skip_alone(branch, wanted, entries)?, branch.execution.event());
         let is_earlier = |write: &&DecidingWrite| write.event.zip(event).is_none_or(|(a, b)| !self.is_same_pass(a, b));
         if let Some(write) = skip.write.as_ref().filter(is_earlier) {
             let end = self.end_after(write);
@@ -121,20 +134,12 @@ impl<'a> TraceQuery<'a> {
         Some(skip)
     }
 
-    /// Explains why a branch skipped the step at `pc`. If it read several rows, the row of these items is used.
-    pub fn skip_alone(&self, branch: &Branch, pc: Pc, items: &[ItemId]) -> Option<Skip> {
+    /// Explains why a branch skipped the step at `pc`. If it read several rows, the row of these entries is used.
+    pub fn skip_alone(&self, branch: &Branch, pc: Pc, entries: &[Entry]) -> Option<Skip> {
         let (instance, event) = (branch.execution.instance, branch.execution.event());
         let (step, _) = self.step_at(Lookup { instance, pc, event })?;
-        // The one row of an aggregate is no row of the table, and an offset hides rows that match.
-        let counts = |read: &BranchRead| {
-            let BranchRead::Result(lookup) = read else { return false };
-            let sql = self.step_at(*lookup).and_then(|(_, request)| request.sql());
-            matches!(sql, Some((_, Statement::Select(select))) if select.items.aggregates || select.offset.is_some())
-        };
-        let has_aggregate = branch.reads.iter().any(counts);
-        let reads = branch.reads.iter().filter(|_| !has_aggregate);
-        let skips = reads.filter_map(|read| match read {
-            BranchRead::Result(lookup) => self.skip_for_result(branch, *lookup, (instance, step), items),
+        let skips = branch.reads.iter().filter_map(|read| match read {
+            BranchRead::Result(lookup) => self.skip_for_result(branch, *lookup, (instance, step), entries),
             BranchRead::Memory { .. } => self.skip_for_memory(read, event, (instance, step)),
         });
         let best = skips.max_by_key(|skip| skip.write.as_ref().map(|write| write.after));
@@ -143,14 +148,8 @@ impl<'a> TraceQuery<'a> {
                 return None;
             };
             let reason = say!(self, event => why_left_out(plain(line), step((instance, step)), who(instance)))?;
-            (!self.is_loop_test(branch)).then_some(Skip { reason, write: None })
+            Some(Skip { reason, write: None })
         })
-    }
-
-    /// `repeat … times` tests and decrements a counter in one line. The user wrote no condition there.
-    fn is_loop_test(&self, Branch { execution, .. }: &Branch) -> bool {
-        let pair = [0, 1].map(|offset| self.instruction(execution.instance, execution.pc + offset));
-        matches!(pair, [Some(Instruction::Unless { line, .. }), Some(Instruction::Set { line: own, .. })] if own == line)
     }
 
     fn skip_for_memory(&self, read: &BranchRead, event: Option<EventId>, step: (InstanceId, u16)) -> Option<Skip> {
@@ -176,15 +175,15 @@ impl<'a> TraceQuery<'a> {
         branch: &Branch,
         read: Lookup,
         step: (InstanceId, u16),
-        items: &[ItemId],
+        entries: &[Entry],
     ) -> Option<Skip> {
         let (name, request) = self.step_at(read)?;
         let ((table, access), look, who) = (TableAccess::of(request)?, (read.instance, name), step.0);
-        let error = read.event.and_then(|event| self.error_class(event));
+        let has_failed = |id| self.failure(id).is_some() && self.error_class(id) != Some(ErrorClass::Duplicate);
+        // The one row of an aggregate is no row of the table, and an offset hides rows that match.
+        let counts = matches!(request.sql()?.1, Statement::Select(own) if own.items.aggregates || own.offset.is_some());
         let is_empty = read.event.is_none_or(|event| self.rows(event) == Some(0));
-        (error == Some(ErrorClass::Duplicate) || read.event.and_then(|event| self.failure(event)).is_none())
-            .then_some(())?;
-        let found = self.found_by(read);
+        let found = Some(self.found_by(read)).filter(|_| !counts && !read.event.is_some_and(has_failed))?;
         if found.is_empty() && access != TableAccess::Inserts || is_empty && access == TableAccess::Changes {
             let miss = self.miss(read, None);
             let reason = match access {
@@ -197,48 +196,28 @@ impl<'a> TraceQuery<'a> {
             let reason = reason?.and(self.state_miss(miss));
             return Some(Skip { reason, write });
         }
-        let of_item = found.iter().find(|row| self.is_of(**row, items));
-        let row = *of_item.or(found.first())?;
-        // A statement that changes the row returns its own values.
-        let before = read.event.map_or(EventId::MAX, |event| event + 1);
-        let columns = self.columns_asked(branch, row);
-        let is_reached = of_item.is_some() && read.event.is_none_or(|id| self.left_loop(id, row).is_none());
-        let write = match columns[..] {
-            [] => self.write_of_state(row, read.event.unwrap_or(before)),
-            _ => self.last_write(row, &columns, before),
-        };
-        let last = self.versions_before(row, before).pop();
-        let cell = last.and_then(|last| last.row.fields().nth(usize::from(*columns.first()?)));
-        let table = row.relation;
-        let reason = match cell {
-            // With several columns or rows, the trace may not show which value decided.
-            Some(_) if columns.len() > 1 || found.len() > 1 && !is_reached => None,
-            Some((column, value)) if read.event.is_some_and(|id| self.sees_other(id, row, column, value)) => None,
-            None if !columns.is_empty() || access == TableAccess::Reads && self.tests_value(branch) => None,
-            Some((column, value)) => say!(self, read.event =>
-                why_left_out_for_cell(plain(column), place(table), step(step), value(value), who(who))),
-            None => say!(self, read.event => why_left_out_for_row(place(table), step(step), who(who))),
+        let has_item = found.iter().any(|row| entries.contains(row));
+        let mut rows = found.into_iter().filter(|row| !has_item || entries.contains(row));
+        let (reason, write) = match &branch.fields[..] {
+            [] if access != TableAccess::Reads || branch.only_counts => {
+                let row = rows.next()?;
+                let reason = say!(self, read.event => why_left_out_for_row(place(row.relation), step(step), who(who)));
+                (reason, self.write_of_state(row, read.event.unwrap_or(EventId::MAX)))
+            }
+            [(result, name)] if result.lookup == read => {
+                // A statement that changes the row returns its own values. A transaction may see others than the committed ones.
+                let (value, before) = (result.row.get(name)?, read.event.map_or(EventId::MAX, |id| id + 1));
+                let committed = |row| self.versions_before(row, before).pop()?.row.get(name);
+                let row = rows.find(|row| committed(*row) == Some(value) && self.is_returned_as(*row, &result.row))?;
+                let column = self.program.table_schema(row.relation)?.column(name)?;
+                let reason = say!(self, read.event =>
+                    why_left_out_for_cell(plain(name), place(row.relation), step(step), value(value), who(who)));
+                (reason, self.last_write(row, &[column], before))
+            }
+            _ => return None,
         };
         let reason = reason?.and(self.state_write(write.clone()));
         Some(Skip { reason, write })
-    }
-
-    /// True if a step may not see a committed value, because its transaction has changed it or has an older snapshot.
-    fn sees_other(&self, step: EventId, row: Entry, column: &str, value: &Value) -> bool {
-        let differs = |id| self.journeys.row(row, Some(id)).and_then(|own| own.get(column)) != Some(value);
-        self.up_to(step).any(|id| match self.statement(id) {
-            Some(Statement::Begin(level)) => *level != Isolation::ReadCommitted && differs(id),
-            _ => self.changes_row(id, row) && self.committed_at(id, row).is_none_or(|at| at > step) && differs(id),
-        })
-    }
-
-    /// True if a condition has a field or a text, so it tests more than the existence of a row.
-    fn tests_value(&self, Branch { execution, .. }: &Branch) -> bool {
-        let mut has_value = false;
-        if let Some(Instruction::Unless { condition, .. }) = self.instruction(execution.instance, execution.pc) {
-            condition.visit(&mut |part| has_value |= matches!(part, Expr::Field(..) | Expr::Literal(Value::Text(_))));
-        }
-        has_value
     }
 
     /// The pass that found a row left its loop before it had executed a step for that row.
@@ -257,8 +236,4 @@ impl<'a> TraceQuery<'a> {
         };
         say!(self, [look] => why_left_loop(who(look), plain(word)))
     }
-}
-
-pub(in super::super) fn reads_memory(branch: &Branch) -> bool {
-    (branch.reads.iter()).any(|read| matches!(read, BranchRead::Memory { .. }))
 }

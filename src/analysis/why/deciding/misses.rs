@@ -78,9 +78,7 @@ impl<'a> TraceQuery<'a> {
             lookup.event.is_some_and(|step| {
                 let own = self.pass_at(step);
                 let had_row = |pass: &Pass| self.had_row(pass, miss.row);
-                let message = own.and_then(|pass| pass.message);
-                let is_attempt = |pass: &&Pass| message.is_some() && pass.message == message;
-                let mut attempts = self.history.passes.iter().filter(is_attempt);
+                let mut attempts = self.message_at(step).into_iter().flat_map(|own| self.attempts(own));
                 let items = self.journeys.of_event(step);
                 self.is_of(miss.row, items) || own.is_some_and(had_row) && items.is_empty() || attempts.any(had_row)
             })
@@ -88,7 +86,7 @@ impl<'a> TraceQuery<'a> {
         if let Some(index) = misses.iter().position(is_own) {
             return Some(misses.swap_remove(index));
         }
-        misses.retain(|miss| miss.cell.is_some());
+        misses.retain(|miss| !matches!((&miss.cell, &miss.write), (None, _) | (Some((_, Value::Int(_))), None)));
         misses.pop().filter(|_| misses.is_empty())
     }
 
@@ -100,12 +98,7 @@ impl<'a> TraceQuery<'a> {
             let (cell, write) = (None, self.last_write(row, &[], before));
             return Some((Miss { row, cell, write }, false));
         }
-        let ((_, statement), Relation::Table { database, table }) = (self.step_at(lookup)?.1.sql()?, row.relation)
-        else {
-            return None;
-        };
-        let (database, parameters) = (world.database(database), self.history.parameters(lookup)?);
-        let unmet = database.unmet_conditions(statement, parameters, world.now(), (table, row.identity))?;
+        let unmet = self.unmet_in(world, lookup, row)?;
         let columns = Vec::from_iter(unmet.iter().flat_map(UnmetCondition::columns));
         let cells = columns.iter().filter_map(|at| last.row.fields().nth(usize::from(*at)));
         let (name, value) = cells.min_by_key(|(_, value)| rank_of_value(value))?;
@@ -116,6 +109,21 @@ impl<'a> TraceQuery<'a> {
         let by_key = keys.any(|own| columns.contains(own));
         let write = write.filter(|write| !write.is(Change::Insert) && !by_key);
         Some((Miss { row, cell, write }, by_key))
+    }
+
+    /// The conditions of a statement, with the parameters of that execution, that a row fails in this state.
+    fn unmet_in(&self, world: &World, lookup: Lookup, row: Entry) -> Option<Vec<UnmetCondition>> {
+        let ((_, statement), Relation::Table { database, table }) = (self.step_at(lookup)?.1.sql()?, row.relation)
+        else {
+            return None;
+        };
+        let (database, parameters) = (world.database(database), self.history.parameters(lookup)?);
+        database.unmet_conditions(statement, parameters, world.now(), (table, row.identity))
+    }
+
+    /// True if a row, as it is at the end, meets the condition of a step. `None` if that condition cannot be tested.
+    pub fn would_find(&self, step: EventId, row: Entry) -> Option<bool> {
+        Some(self.unmet_in(&self.trace.last, self.lookup(step)?, row)?.is_empty())
     }
 
     pub fn state_miss(&self, miss: Option<Miss>) -> Option<Reason> {
@@ -136,7 +144,7 @@ impl<'a> TraceQuery<'a> {
 
     /// An update or delete that left the row as it was, although its pass had found that row.
     pub fn mark_missed(&self, mark: EventId, row: Entry) -> Option<Reason> {
-        let is_idle = self.touches(mark) == Some((row.relation, TableAccess::Changes)) && self.rows(mark) == Some(0);
+        let is_idle = self.changes_no_row(mark, row.relation);
         let (items, row_items) = (self.journeys.of_event(mark), self.journeys.of_entry(row));
         (is_idle && (items.is_empty() || row_items.is_empty() || self.is_of(row, items))).then_some(())?;
         let reason = say!(self, [mark] => why_mark_missed(place(row.relation), noun(mark), who(mark)))?;

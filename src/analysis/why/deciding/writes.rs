@@ -98,7 +98,8 @@ impl ReasonWords<'_, '_> {
                 }
             }
             Written::Memory { slot, content } => {
-                let (name, line) = (self.variable(write.instance, *slot), line_of(instruction));
+                let name = self.variable(write.instance, *slot);
+                let line = instruction.and_then(Instruction::line).unwrap_or(0);
                 match (content, instruction) {
                     (MemoryContent::Value(value), _) => {
                         texts::why_set_variable(language, &line, &name, &self.value(value), &who)
@@ -116,14 +117,6 @@ impl ReasonWords<'_, '_> {
     pub fn variable(&self, instance: InstanceId, slot: Slot) -> String {
         let service = self.trace.service(instance);
         self.needed(service.and_then(|service| Some(service.memory.get(usize::from(slot))?.0.to_string())))
-    }
-}
-
-fn line_of(instruction: Option<&Instruction>) -> u32 {
-    use Instruction::{Append, Set, Step};
-    match instruction {
-        Some(Set { line, .. } | Append { line, .. } | Step { line, .. }) => *line,
-        _ => 0,
     }
 }
 
@@ -168,6 +161,10 @@ impl<'a> TraceQuery<'a> {
     /// See [`TraceQuery::writes_of`]. `None` for initial values.
     pub fn last_write(&self, row: Entry, columns: &[u16], before: EventId) -> Option<DecidingWrite> {
         self.writes_of(row, columns, before).next()
+    }
+
+    pub fn write_by(&self, step: EventId, row: Entry) -> Option<DecidingWrite> {
+        self.writes_of(row, &[], EventId::MAX).find(|own| own.after == step)
     }
 
     /// The last update of a column for which a step asks, or else the insert. If it asks for none, those of all statements count.

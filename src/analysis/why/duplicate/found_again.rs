@@ -10,7 +10,7 @@ use crate::base::fact::{Change, EventId};
 use crate::engine::simulation::{Pass, PassOutcome};
 use crate::model::expression::Expr;
 use crate::model::program::Request;
-use crate::model::program::conditions::reads_behind;
+use crate::model::program::conditions::{asks_for, reads_behind};
 use crate::model::sql::Statement;
 
 impl<'s> Fork<'_, 's> {
@@ -108,12 +108,12 @@ impl<'s> Fork<'_, 's> {
 
     /// The row was unchanged: a branch skipped the mark, another pass marks it later, or nothing marks it.
     fn not_marked(&self, first: &'s Pass, row: Entry, looked: EventId, again: EventId) -> Option<Reason> {
-        let (trace, table, items) = (self.trace, row.relation, self.trace.journeys.of_entry(row));
+        let (trace, table) = (self.trace, row.relation);
         let changes = |own: &Request| TableAccess::of(own) == Some((table, TableAccess::Changes));
         let closes = |_, own: &Request| changes(own) && self.can_prevent(own.sql().map(|sql| sql.1), again);
-        if let Some((branch, mark)) = trace.branch_without(first, items, closes) {
+        if let Some((branch, mark)) = trace.branch_without(first, &[row], closes) {
             let stayed = say!(trace, [looked] => why_stayed_open(place(table), again(again), who(again)));
-            return Some(trace.skip(branch, mark, items)?.reason.and(stayed));
+            return Some(trace.skip(branch, mark, &[row])?.reason.and(stayed));
         }
         let asked = trace.columns_of_condition(looked, row);
         let marks = trace.writes_of(row, &asked, EventId::MAX).filter_map(|own| own.event);
@@ -168,6 +168,9 @@ impl<'s> Fork<'_, 's> {
         let mark = mark.or_else(|| first.first_step(|id| *id > looked && trace.changes_row(*id, row)));
         let is_inserter = trace.inserter(row).is_some_and(|id| first.steps.contains(&id));
         let last_read = trace.before(other).rfind(|id| trace.is_same_step(*id, looked));
+        let at_work = say!(trace, [looked, one] => why_found_at_work(rival(holder, by), place(table), who(by)));
+        // A state that the poll asks for, such as 'failed', is no mark.
+        let is_open = |own: DecidingWrite| Some(asks_for(trace.statement(looked)?, table, own.value()?.1));
         match (self.taken_over(attempts, looked), mark) {
             (Some((at, row)), _) => {
                 say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))
@@ -177,9 +180,10 @@ impl<'s> Fork<'_, 's> {
             // A pass that only adds the row leaves it open at its end, too.
             (_, None) if is_inserter && first.end == PassOutcome::Done => None,
             _ if !is_race && first.end == PassOutcome::Done => self.not_marked(first, row, looked, other),
-            (_, None) => say!(trace, [looked, one] => why_found_at_work(rival(holder, by), place(table), who(by))),
+            (_, None) => at_work,
             // A read that was repeated after the mark has decided nothing.
             (_, Some(mark)) if last_read > Some(mark) => None,
+            (_, Some(mark)) if trace.write_by(mark, row).and_then(is_open) == Some(true) => at_work,
             (_, Some(mark)) => Some(self.found_before_mark(looked, mark, row)?.and_shows(one)),
         }
     }
@@ -188,9 +192,8 @@ impl<'s> Fork<'_, 's> {
         let trace = self.trace;
         let reason =
             say!(trace, [looked] => why_found_before_mark(rival(mark, looked), place(row.relation), who(looked)))?;
-        let asked = trace.writes_of(row, &trace.columns_of_condition(looked, row), EventId::MAX);
-        let mut writes = asked.chain(trace.writes_of(row, &[], EventId::MAX));
-        let write = writes.find(|write| write.event == Some(mark));
+        let mut asked = trace.writes_of(row, &trace.columns_of_condition(looked, row), EventId::MAX);
+        let write = asked.find(|own| own.after == mark).or(trace.write_by(mark, row));
         Some(reason.and(write.and_then(|write| say!(trace, [mark] => why_written_later(write(&write))))))
     }
 

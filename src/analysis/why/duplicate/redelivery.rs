@@ -1,6 +1,5 @@
 //! Reasons for a redelivery: how the previous delivery ended.
 
-use super::super::deciding::reads_memory;
 use super::super::incident::Incident;
 use super::super::reason::Reason;
 use super::super::trace_query::{MessageRef, TraceQuery};
@@ -84,7 +83,7 @@ impl EndedDelivery<'_, '_> {
         (pass.end == PassOutcome::Done && !pass.outlasts(self.until) && !self.is_answered()).then_some(())?;
         let (branch, ack) = trace.branch_without(pass, &[], |_, request| matches!(request, Request::Ack(_)))?;
         // A counter in memory leaves the acknowledgement to a later pass.
-        (!reads_memory(branch)).then_some(())?;
+        (!branch.reads_memory()).then_some(())?;
         let reason = say!(trace, pass.last_event() => why_not_acknowledged(who(pass.instance)))?;
         let failure = trace.state(trace.failures(pass).next_back());
         Some(reason.and(trace.skip(branch, ack, &[]).map(|skip| skip.reason).or(failure)))

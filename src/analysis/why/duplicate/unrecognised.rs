@@ -74,8 +74,7 @@ impl Fork<'_, '_> {
                 Some(&(_, written)) => {
                     let race = say!(trace, [looked, written] => why_race(who(looked), place(table), who(written)))?;
                     // For a redelivery during the work, the redelivery is the main cause and the race comes second.
-                    let message = trace.message_at(looked);
-                    let is_redelivery = message.is_some() && message == trace.message_at(written);
+                    let is_redelivery = trace.is_same_message(looked, written);
                     Some(if is_redelivery { race } else { race.showing(Sign::Leads) })
                 }
                 // The attempt that began later can have won the race.
@@ -208,17 +207,11 @@ impl Fork<'_, '_> {
         let Some(Instruction::Unless { condition, .. }) = self.trace.instruction(who, pc) else {
             return true;
         };
-        let is_result = |own: &Expr| {
-            (0..pc).filter_map(|at| self.trace.instruction(who, at)).any(|step| {
-                matches!((step, own), (Instruction::Step { into, .. }, Expr::Local(slot)) if *into == Some(AssignTarget::Local(*slot)))
-            })
-        };
         match (condition, branch.taken == pc + 1) {
             (Expr::Binary(Operator::NotEqual, _, other), true) | (Expr::Binary(Operator::Equal, _, other), false) => {
                 !matches!((&**other, value), (Expr::Literal(a @ Value::Text(_)), Expr::Literal(b)) if a != b)
             }
-            (Expr::Not(inner), _) => !is_result(inner),
-            _ => !is_result(condition),
+            _ => !branch.only_counts,
         }
     }
 

@@ -70,8 +70,7 @@ fn has_sent(trace: &TraceQuery<'_>, id: EventId) -> bool {
 /// True if the passes of two steps had a message or an item in common.
 fn is_same_work(trace: &TraceQuery<'_>, one: EventId, other: EventId) -> bool {
     let [own, others] = [one, other].map(|id| trace.items_of(trace.up_to(id)));
-    let is_same_message = trace.message_at(one).is_some() && trace.message_at(one) == trace.message_at(other);
-    is_same_message || own.iter().any(|item| others.contains(item))
+    trace.is_same_message(one, other) || own.iter().any(|item| others.contains(item))
 }
 
 /// A branch skipped the work because of another pass's write: a write for the same item, or one that came first due to the fault.
@@ -92,7 +91,7 @@ fn skipped(trace: &TraceQuery<'_>, from: EventId, other: Option<&Trace>) -> Opti
     });
     skips.take(SKIPS_MAX).find_map(|(branch, event, work)| {
         let items = trace.journeys.of_event(event);
-        let skip = trace.skip_alone(branch, work, items)?;
+        let skip = trace.skip_alone(branch, work, &[])?;
         let write = skip.write?.event.filter(|write| !trace.is_same_pass(*write, event))?;
         let is_repetition = || trace.is_in_handler(event) && trace.journeys.of_event(write) == items;
         let is_again = |(id, _)| !matches!(trace.kind(id), Some(EventKind::Delivery { deliveries: 1, .. }));

@@ -64,8 +64,10 @@ impl LeftRow<'_, '_> {
             // A statement does ask for such rows. Another condition keeps this one out, or the statement did not run.
             (Some(cell), _) => {
                 let nearness = |used: &&&UsedStatement<'_>| {
-                    let own = trace.excluding_cell(self.row, [**used]);
-                    own.map(|own| (Some(used.at) > changed_at, rank_of_value(&own.1), own != *cell))
+                    let (own, is_later) = (trace.excluding_cell(self.row, [**used])?, Some(used.at) > changed_at);
+                    let polls = trace.block_of_use(used)?.polls(trace.program);
+                    let is_changed = !polls && trace.excluding_update(self.row, used).is_some();
+                    Some((is_later, is_changed, rank_of_value(&own.1), own != *cell))
                 };
                 let used = asking.iter().rev().max_by_key(nearness)?;
                 let reason = trace.condition_misses(used, self.row)?;
@@ -89,6 +91,11 @@ impl LeftRow<'_, '_> {
             _ if let Some(reason) = trace.written_too_late(used, self.row) => Some(reason),
             Statement::Select(select) if select.offset.is_some() && !trace.passes().any(is_interrupted) => {
                 say!(trace, change => why_offset_skips(place(table), who(used.instance)))
+            }
+            // A recovery at the start can come before the row is old enough.
+            own if compares_time(own, table) => {
+                let is_recovery = |id: &EventId| trace.statement(*id) == Some(own) && !trace.is_poll(*id);
+                trace.mark_missed(trace.ids_from(change?).rfind(is_recovery)?, self.row)
             }
             _ => None,
         }

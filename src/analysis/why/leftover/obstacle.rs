@@ -8,13 +8,18 @@ use crate::analysis::journey::Entry;
 use crate::base::fact::EventId;
 use crate::base::value::Value;
 use crate::engine::simulation::trace::EventKind;
-use crate::engine::simulation::{Pass, PassOutcome, UsedStatement};
+use crate::engine::simulation::{Branch, Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{InstanceId, Request};
 use crate::model::sql::{Isolation, Statement};
 
 pub(super) fn obstacle<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
-    let obstacle = old_snapshot(trace, pass).or_else(|| failing_step(trace, own_failure(trace, pass)?));
+    // A handled error is no obstacle if a later test of a value, outside its handler, ends the pass.
+    let test = trace.branches(pass).next_back();
+    let test = test.filter(|own| !own.only_counts && matches!(pass.end, PassOutcome::Failed(_)));
+    let is_over = |own: &Branch| test.is_some_and(|test| trace.sides_towards(own, test.execution.pc) == (true, true));
+    let failure = own_failure(trace, pass).filter(|own| !trace.branches_on(own.event).any(is_over));
+    let obstacle = old_snapshot(trace, pass).or_else(|| failing_step(trace, failure?));
     let obstacle = obstacle.or_else(|| fetched_behind(trace, pass));
     obstacle.or_else(|| match pass.end {
         PassOutcome::Failed(at) => gave_up(trace, pass, at),
@@ -105,8 +110,8 @@ fn left_alone<'s>(trace: &TraceQuery<'s>, pass: &'s Pass) -> Option<Reason> {
     let look = last_look(trace, pass).filter(|look| trace.changed(*look).next().is_none());
     let look = look.filter(|look| other_condition(trace, *look).is_none());
     // If a branch compares a value of the row, it is not the row itself that is in the way.
-    let compares = |id, row| trace.branches_on(id).any(|at| !trace.columns_asked(at, row).is_empty());
-    if let Some(row) = look.and_then(|look| trace.found(look).next().filter(|row| !compares(look, *row))) {
+    let stops = |own: &Branch| own.fields.is_empty() && trace.work_left_out(own).is_some();
+    if let Some(row) = look.and_then(|look| trace.found(look).next().filter(|_| trace.branches_on(look).any(stops))) {
         return row_in_the_way(trace, look?, row);
     }
     let nack = pass.first_step(|id| trace.is_nack(*id));
@@ -150,8 +155,8 @@ pub(super) fn row_reason(trace: &TraceQuery<'_>, who: InstanceId, row: Entry) ->
         return say!(trace, [] => why_row_in_the_way(place(table), who(who)));
     };
     let end = trace.interruption_after(change).or_else(|| trace.failure(change));
-    let writers = trace.versions(row).filter_map(|fact| trace.writer(table, fact));
     let write = trace.write_of_state(row, EventId::MAX);
+    let writers = trace.versions(row).filter_map(|fact| trace.writer(table, fact));
     let is_time = matches!(write.as_ref().and_then(|own| own.value()), Some((_, Value::Time(_))));
     if end.is_none() && is_time && writers.filter(|id| trace.is_same_step(*id, change)).count() > 2 {
         return say!(trace, [change] => why_renewed_row_in_the_way(place(table), who(change)));
@@ -169,8 +174,7 @@ pub(super) fn old_snapshot(trace: &TraceQuery<'_>, pass: &Pass) -> Option<Reason
     let first = reads.next()?;
     let last = reads.next_back().filter(|last| trace.rows(*last) == Some(0))?;
     let (table, _) = trace.touches(last)?;
-    let wants = |used: &UsedStatement<'_>| Some(used.statement) == trace.statement(last) && used.unmet.is_empty();
-    let is_wanted = |fact| trace.statements_on(entry_of(table, fact)).iter().any(wants);
+    let is_wanted = |fact| trace.would_find(last, entry_of(table, fact)) == Some(true);
     let mut facts = trace.written(table);
     let newer = facts.find(|&fact| (first..last).contains(&fact.stamp.event) && is_wanted(fact))?;
     say!(trace, [first, newer.stamp.event, last] => why_old_snapshot(place(table), noun(first), who(first)))

@@ -87,7 +87,7 @@ impl<'s> LeftRow<'_, 's> {
     fn found(&self) -> Option<Reason> {
         let trace = self.trace;
         let is_whole = |pass: &Pass| !is_cut_off(trace, pass) && !pass.is_kept;
-        let is_busy = |own: &Pass| matches!(own.end, PassOutcome::Running(step) if waits(trace, own, step).is_none());
+        let is_busy = |own: &Pass| matches!(own.end, PassOutcome::Running(_)) && waits(trace, own).is_none();
         let mut finders = self.finders().filter(|(pass, _)| is_whole(pass));
         let whole = finders.find(|(pass, look)| !trace.is_poll(*look) || !is_busy(pass));
         let (pass, look) = whole.or_else(|| self.finders().next())?;
@@ -98,7 +98,7 @@ impl<'s> LeftRow<'_, 's> {
         let mut statements = self.statements.iter().filter(is_own);
         let Some(asking) = statements.find(|used| used.unmet.is_empty()) else {
             return match pass.end {
-                PassOutcome::Running(step) if whole.is_some() => waits(trace, pass, step),
+                PassOutcome::Running(_) if whole.is_some() => waits(trace, pass),
                 _ if is_cut_off(trace, trace.pass_at(trace.last_change(self.row)?)?) => obstacle(trace, pass),
                 _ => None,
             };
@@ -111,7 +111,8 @@ impl<'s> LeftRow<'_, 's> {
         let has_step = |row| trace.after(look).any(|id| is_about(id, row));
         let mut later = trace.found(look).skip_while(|row| *row != self.row);
         let is_done = pass.end == PassOutcome::Done;
-        let is_skipped = !has_step(self.row) && later.any(has_step) && (is_done || self.skipped_change(pass).is_some());
+        let is_left_out = || trace.is_in_round_of(self.skipped_change(pass)?, &[self.row]);
+        let is_skipped = !has_step(self.row) && (is_done && later.any(has_step) || is_left_out() == Some(true));
         let steps = pass.steps.iter().filter(|id| is_done && is_about(**id, self.row));
         let failure = steps.rev().find_map(|id| failing_step(trace, trace.failure(*id)?));
         if !is_skipped && let Some(found) = failure.or_else(|| obstacle(trace, pass)) {
@@ -125,10 +126,10 @@ impl<'s> LeftRow<'_, 's> {
             };
         }
         // A read that only asks whether there is such a row, and then ends its pass, does not look for work.
-        let ends = |own| trace.columns_asked(own, self.row).is_empty() && trace.work_left_out(own).is_some();
+        let ends = |own: &Branch| own.fields.is_empty() && trace.work_left_out(own).is_some();
         let is_guard = trace.after(look).next().is_none() && trace.branches_on(look).any(ends);
         match (pass.end, trace.interruption(look).filter(|_| !is_skipped)) {
-            (PassOutcome::Running(step), _) => waits(trace, pass, step),
+            (PassOutcome::Running(_), _) => waits(trace, pass),
             (_, Some(end)) => say!(trace, [end.event] => why_unfinished(clause(end))),
             (_, None) if pass.has_step(|id| trace.changes_row(id, self.row)) || is_guard => None,
             (_, None) => self.left_as_it_is(pass, look),
@@ -140,11 +141,10 @@ impl<'s> LeftRow<'_, 's> {
         let (trace, last) = (self.trace, self.trace.interruption(look)?.event);
         let mut earlier = trace.found(look).take_while(|row| *row != self.row);
         let is_about = |id: EventId, row: Entry| id > look && trace.journeys.sources_of(id).contains(&row);
-        let is_in_for = |own: &Branch| Some(trace.block_of_branch(own)?.is_in_for(trace.program, own.execution.pc));
-        let fails_in_round = || is_in_for(trace.branches(pass).next_back()?);
+        let fails_in = |row| trace.is_in_round_of(trace.branches(pass).next_back()?, &[row]);
         let head = earlier.find(|row| match trace.failure(last) {
             Some(_) => is_about(last, *row),
-            None => fails_in_round() == Some(true) && !pass.has_step(|id| trace.changes_row(id, *row)),
+            None => fails_in(*row) == Some(true),
         });
         let is_failed_poll = matches!(pass.end, PassOutcome::Failed(_)) && trace.is_poll(look);
         head.filter(|_| is_failed_poll && !pass.has_step(|id| is_about(id, self.row)))
@@ -153,18 +153,20 @@ impl<'s> LeftRow<'_, 's> {
     /// The branch by which a pass left out a change of the table.
     fn skipped_change(&self, pass: &'s Pass) -> Option<&'s Branch> {
         let closes = |_, own: &Request| TableAccess::of(own) == Some((self.row.relation, TableAccess::Changes));
-        let items = self.trace.journeys.of_entry(self.row);
-        Some(self.trace.branch_without(pass, items, closes)?.0)
+        Some(self.trace.branch_without(pass, &[self.row], closes)?.0)
     }
 
     /// A pass found the row and went on without changing it.
     fn left_as_it_is(&self, pass: &'s Pass, look: EventId) -> Option<Reason> {
-        let (trace, table, items) = (self.trace, self.row.relation, self.trace.journeys.of_entry(self.row));
+        let (trace, table) = (self.trace, self.row.relation);
         if let Some(reason) = trace.after(look).find_map(|mark| trace.mark_missed(mark, self.row)) {
             return Some(reason);
         }
-        let explain = |own: &Branch| Some(trace.skip(own, trace.work_left_out(own)?, items)?.reason);
-        let skip = || explain(self.skipped_change(pass)?).or_else(|| trace.branches_on(look).find_map(explain));
+        // To repeat the last change of the row would be no cure.
+        let last = trace.last_change(self.row).and_then(|id| trace.lookup(id));
+        let is_new = |pc: &_| last.is_none_or(|own| own.pc != *pc || !trace.is_by(look, own.instance));
+        let explain = |own| trace.skip(own, trace.work_left_out(own).filter(is_new)?, &[self.row]);
+        let skip = || Some(explain(self.skipped_change(pass)?)?.reason);
         let changes = |id| trace.changes_row(id, self.row);
         let is_changed = self.finders().any(|(pass, _)| pass.has_step(changes));
         let unchanged = say!(trace, [look] => why_leaves_it(place(table), who(look))).filter(|_| !is_changed);

@@ -1,12 +1,12 @@
 //! Attempts without an effect: a send that failed, was discarded or was rolled back, and a row that was rolled back.
 
 use super::super::case::Case;
-use super::super::changes::{changed_entry, entry_of};
+use super::super::changes::changed_entry;
 use super::super::incident::Incident;
 use super::super::reason::Reason;
 use super::super::trace_query::TableAccess;
 use super::LostItem;
-use crate::base::fact::{Change, EventId};
+use crate::base::fact::EventId;
 use crate::base::value::{Row, Value};
 use crate::engine::simulation::trace::{DisconnectReason, EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome};
@@ -21,17 +21,11 @@ impl LostItem<'_, '_> {
         steps.find_map(|(pass, step)| match self.trace.request(step)? {
             Request::Sql { .. } => self
                 .rolled_back(pass, step)
-                .or_else(|| self.deleted_at_work(pass, step))
                 .or_else(|| self.trace.changed_too_early(step, self.effect, None)),
-            request if self.routes.leads_on(request) || self.is_unroutable(step) => {
-                self.sent_without_effect(pass, step)
-            }
+            Request::Publish { .. } if self.trace.written_by(step).is_empty() => self.sent_without_effect(pass, step),
+            request if self.routes.leads_on(request) => self.sent_without_effect(pass, step),
             _ => None,
         })
-    }
-
-    fn is_unroutable(&self, step: EventId) -> bool {
-        matches!(self.trace.request(step), Some(Request::Publish { .. })) && self.trace.written_by(step).is_empty()
     }
 
     /// The message or call of a step. That of an asynchronous publish is noted when it is buffered.
@@ -112,17 +106,15 @@ impl LostItem<'_, '_> {
         }
         let is_noted = pass.has_step(|id| id > step && !trace.facts_of(id).is_empty());
         // A retry from memory ends with the process.
+        let is_kept = trace.writes_memory(pass) && (trace.is_asked(step) || trace.is_poll(step));
         match trace.process_end(pass.instance, step, EventId::MAX) {
-            Some(end)
-                if trace.in_code(step, TriggerBlock::repeats) && pass.outlasts(end - 1)
-                    || trace.writes_memory(pass) =>
-            {
+            Some(end) if trace.in_code(step, TriggerBlock::repeats) && pass.outlasts(end - 1) || is_kept => {
                 Some(say!(trace, [end, step] => why_retry_forgotten(clause(failure), who(step)))?.naming(end))
             }
             Some(end) if let Some(crash) = trace.interruption(step).filter(|crash| crash.event == end && !is_noted) => {
                 Some(self.cut_short(pass, crash)?.and_shows(step))
             }
-            _ => self.not_retried(failure, false),
+            _ => self.not_retried(failure),
         }
     }
 
@@ -184,19 +176,6 @@ impl LostItem<'_, '_> {
             last.is_some_and(|last| std::ptr::eq(last, pass)) && pass.has_step(|id| trace.is_ack(id))
         });
         self.transaction_lost(pass, step).filter(|_| is_lost && is_last)
-    }
-
-    /// A step changes no row, because another pass deleted the row that this pass had written.
-    fn deleted_at_work(&self, pass: &Pass, step: EventId) -> Option<Reason> {
-        let (trace, table) = (self.trace, self.effect.source());
-        (trace.touches(step) == Some((table, TableAccess::Changes)) && trace.rows(step) == Some(0)).then_some(())?;
-        let deleted = trace.written(table).find(|fact| {
-            let is_own = pass.has_step(|id| trace.changes_row(id, entry_of(table, fact)));
-            fact.change == Change::Delete && (pass.began_at()..step).contains(&fact.stamp.event) && is_own
-        })?;
-        let by = trace.writer(table, deleted)?;
-        say!(trace, [by, step] => why_deleted_at_work(rival(step, by), place(table), who(by)))
-            .filter(|_| !trace.is_same_pass(by, step))
     }
 
     /// Why the transaction of a step was rolled back.

@@ -44,23 +44,25 @@ impl<'s> LostItem<'_, 's> {
             })
         };
         let mut done = done.filter(|pass| pass.end == PassOutcome::Done && !is_other(pass));
-        Some(done.find_map(|pass| self.left_out_in(pass))?.reason)
+        let skip = done.find_map(|pass| Some(self.left_out_in(pass)?.reason));
+        let look = |row| self.journey.steps_backwards().find(|(_, id)| trace.finds(*id, row));
+        skip.or_else(|| self.open_rows().find_map(|row| trace.left_loop(look(row)?.1, row)))
     }
 
     pub(super) fn left_out_in(&self, pass: &'s Pass) -> Option<Skip> {
-        let (trace, items) = (self.trace, &self.journey.items);
+        let (trace, entries) = (self.trace, &self.journey.entries);
         let since = self.made().unwrap_or(0);
         let is_open = |step| !self.journey.succeeded_later((pass.instance, step), since);
         let is_handed_on = pass.has_step(|id| self.journey.is_about(id) && self.sends_on(id));
         let leads_on = |request: &Request| self.routes.leads_on(request) && !is_handed_on && self.is_new_place(request);
         let deletes = |own: &Request| matches!(own.sql(), Some((_, Statement::Delete(_))));
         let without = |is_it: &dyn Fn(&Request) -> bool| {
-            trace.branch_without(pass, items, |step, own| {
+            trace.branch_without(pass, entries, |step, own| {
                 is_it(own) && is_open(step) && !(self.lacks_row && deletes(own))
             })
         };
         let (branch, wanted) = without(&|request| self.routes.reaches(request)).or_else(|| without(&leads_on))?;
-        trace.skip(branch, wanted, items)
+        trace.skip(branch, wanted, entries)
     }
 
     /// False for a step that writes to a relation that already contains the item.

@@ -32,10 +32,8 @@ impl<'s> LostItem<'_, 's> {
     /// True if the statement of a read never found the row, and at the end excludes it by a number or time, not by a state.
     fn has_passed(&self, read: EventId, row: Entry) -> bool {
         let trace = self.trace;
-        let reader = trace.who(read).zip(trace.step_of(read));
-        let statements = trace.asking(row);
-        let is_own = |used: &&UsedStatement<'_>| Some((used.instance, used.step)) == reader;
-        let used = statements.iter().find(is_own);
+        let (reader, statements) = (trace.who(read).zip(trace.step_of(read)), trace.asking(row));
+        let used = statements.iter().find(|own| Some((own.instance, own.step)) == reader);
         let cell = trace.excluding_cell(row, used);
         let is_state = matches!(cell, Some((_, Value::Text(_) | Value::Bool(_))));
         let is_past = |used: &UsedStatement<'_>| !used.unmet.is_empty() && reads_behind(used.statement, row.relation);

@@ -4,7 +4,6 @@ use super::super::case::Case;
 use super::super::finding_journey::FindingJourney;
 use super::super::lost::LostItem;
 use super::super::reason::Reason;
-use super::super::trace_query::TableAccess;
 use super::{COMPARED_MAX, wrong_rows};
 use crate::analysis::journey::ItemId;
 use crate::analysis::verdict::subject::shown_key;
@@ -16,10 +15,9 @@ const UPDATES_MAX: usize = 8;
 /// An update missed its row because another pass had changed it, such as after a version check, and it was not tried again.
 pub(in super::super) fn update_missed(case: &Case<'_, '_>) -> Option<Reason> {
     let (trace, table) = (case.trace, case.effect().source());
-    let is_idle =
-        |id: &EventId| trace.touches(*id) == Some((table, TableAccess::Changes)) && trace.rows(*id) == Some(0);
-    let is_redelivery = |later, id| trace.message_at(id).is_some() && trace.message_at(later) == trace.message_at(id);
-    let is_retry = |own, id| trace.is_same_step(own, id) && (trace.is_same_pass(own, id) || is_redelivery(own, id));
+    let is_idle = |id: &EventId| trace.changes_no_row(*id, table);
+    let is_same_work = |own, id| trace.is_same_pass(own, id) || trace.is_same_message(own, id);
+    let is_retry = |own, id| trace.is_same_step(own, id) && is_same_work(own, id);
     let is_repeated = |id: EventId| trace.ids_from(id + 1).any(|later| is_retry(later, id));
     let idle = trace.ids_from(0).rev().filter(is_idle).take(UPDATES_MAX);
     let is_heartbeat = |id| trace.pass_at(id).is_some_and(|pass| pass.is_kept);
@@ -47,11 +45,9 @@ pub(in super::super) fn item_lost(case: &Case<'_, '_>, of_other_row: bool) -> Op
         let is_other = !named.is_empty() && !wrong.is_empty() && !named.iter().any(|row| wrong.contains(row));
         let lost = (is_other == of_other_row).then(|| LostItem::on_its_way_to(trace, &journey, table))?;
         let reason = lost.attempt_failed().or_else(|| lost.message_gone());
-        let reason = reason.or_else(|| lost.acked_into_memory());
+        let reason = reason.or_else(|| lost.acked_into_memory().or_else(|| lost.wrote_nothing()));
         // A miss did no harm if the row got the promised value afterwards.
         let is_made_up = |id: &EventId| trace.rows(*id) == Some(0) && super::overwritten(case).is_some();
-        reason
-            .or_else(|| lost.wrote_nothing())
-            .filter(|own| !own.events.first().is_some_and(is_made_up))
+        reason.filter(|own| !own.events.first().is_some_and(is_made_up))
     })
 }

@@ -31,16 +31,10 @@ fn races<'a>(trace: &'a TraceQuery<'_>, acts: Vec<EventId>) -> impl Iterator<Ite
             let (by, row) = (trace.writer(table, fact)?, entry_of(table, fact));
             let is_own_heartbeat = trace.pass_at(by)?.is_kept && trace.who(by) == trace.who(act);
             let is_beside = !trace.is_same_pass(by, act) && !is_own_heartbeat && trace.pass(by)[0] < act;
-            (is_beside && matters(trace, read, row)).then_some(Race { read, act, by, row })
+            let matters = || trace.finds(read, row) || trace.would_find(read, row) != Some(false);
+            (is_beside && matters()).then_some(Race { read, act, by, row })
         })
     })
-}
-
-/// True if a select found the row, or would find it now. For an aggregate, no conditions are available to test.
-fn matters(trace: &TraceQuery<'_>, read: EventId, row: Entry) -> bool {
-    let mut uses = trace.statements_on(row);
-    uses.retain(|used| Some((used.instance, used.step)) == trace.who(read).zip(trace.step_of(read)));
-    trace.finds(read, row) || uses.is_empty() || uses.iter().any(|used| used.unmet.is_empty())
 }
 
 /// False if the other pass changed no column that the select tests or returns. Joins and computed items count as changed.
@@ -72,8 +66,9 @@ fn both_looked(case: &Case<'_, '_>, is_it: fn(Entry, Entry) -> bool) -> Option<R
         let looks = |id| id < own && trace.reads(id, row.relation);
         // A pass can do its work before it changes the row that it read, as in an oversell.
         let is_second = commit < own || trace.after(act).any(|id| id > by && trace.changes_row(id, row));
-        say!(trace, [read, commit, own] => why_race(rival(act, by), place(row.relation), who(by)))
-            .filter(|_| is_second && collides && looks(read) && trace.before(by).any(looks))
+        say!(trace, [read, commit, own] => why_race(rival(act, by), place(row.relation), who(by))).filter(|_| {
+            is_second && collides && looks(read) && trace.before(by).any(looks) && !case.stays_alone(act, by)
+        })
     })
 }
 

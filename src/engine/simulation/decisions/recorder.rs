@@ -14,6 +14,12 @@ use std::cell::Cell;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+/// Rounds of a loop whose branches are kept even without an event between them. Of the later ones, only the last is.
+const ROUNDS_MAX: i64 = 64;
+
+/// The number of events before a branch, its instance and place, the side taken, and the round of its loop.
+type BranchKey = (EventId, InstanceId, Pc, Pc, i64);
+
 /// The state of one pass of a task.
 #[derive(Default)]
 struct PassState {
@@ -31,7 +37,7 @@ pub(super) struct DecisionRecorder<'a> {
     /// By instance and life.
     memory: BTreeMap<(InstanceId, u32), BTreeMap<Slot, MemoryWrites>>,
     /// With their numbers in the run. The key lets a poll without work replace the one before.
-    branches: BTreeMap<(EventId, InstanceId, Pc, Pc), (u64, Branch)>,
+    branches: BTreeMap<BranchKey, (u64, Branch)>,
     branch_count: u64,
     decisions: Decisions,
 }
@@ -92,6 +98,7 @@ impl<'a> DecisionRecorder<'a> {
     fn execute(&mut self, world: &World, id: TaskId, task: &RunningTask, service: &Service) {
         let (pc, variables) = (task.pc, self.variables(world, id, task));
         let open = match &service.code[pc as usize] {
+            Instruction::Unless { .. } if is_loop_test(service, pc) => return,
             Instruction::Unless { condition, .. } => vec![variables.deciding(condition)],
             Instruction::Step {
                 request: Request::Sql { parameters, .. },
@@ -174,14 +181,35 @@ impl<'a> DecisionRecorder<'a> {
         (pc, not_taken): (Pc, Pc),
         reads: Vec<BranchRead>,
     ) {
+        let variables = self.variables(world, own.0, own.1);
+        let code = &self.program.services[usize::from(world.instance(own.1.instance).service)].code;
+        let mut rounds = code[..pc as usize].iter().filter_map(|earlier| match *earlier {
+            Instruction::ForNext { index, item, end, .. }
+                if pc < end
+                    && let Value::Int(number) = variables.scope.local(index) =>
+            {
+                Some((number, item))
+            }
+            _ => None,
+        });
+        let (mut fields, mut only_counts) = (Vec::new(), true);
+        if let Instruction::Unless { condition, .. } = &code[pc as usize] {
+            fields = variables.deciding_fields(condition);
+            condition.visit(&mut |part| only_counts &= !variables.is_value(part));
+        }
         let branch = Branch {
             execution: self.execution(world, own, pc),
             taken: own.1.pc,
             not_taken,
             reads,
+            fields,
+            rounds: Vec::from_iter(rounds.clone().filter_map(|(_, item)| variables.result_row(item))),
+            only_counts,
         };
+
+        let number = rounds.next_back().map_or(0, |(number, _)| number.min(ROUNDS_MAX));
+        let key = (world.events, own.1.instance, pc, branch.taken, number);
         self.branch_count += 1;
-        let key = (world.events, own.1.instance, pc, branch.taken);
         self.branches.insert(key, (self.branch_count, branch));
     }
 
@@ -237,6 +265,20 @@ impl<'a> DecisionRecorder<'a> {
             first_step: pass.map(|pass| Rc::clone(&pass.first_step)).unwrap_or_default(),
         }
     }
+}
+
+/// `repeat … times` tests a counter and decrements it. The user wrote no condition there.
+fn is_loop_test(service: &Service, pc: Pc) -> bool {
+    let [
+        Instruction::Unless { line, otherwise, .. },
+        Instruction::Set { line: next, .. },
+        ..,
+    ] = service.code[pc as usize..]
+    else {
+        return false;
+    };
+    // An `if` with an assignment in its line skips only that assignment.
+    line == next && otherwise > pc + 2
 }
 
 /// True for a jump out of a `for` that has items left.

@@ -1,8 +1,8 @@
 //! Keeps the reads behind each local variable, and the last writes of each variable in memory.
 
-use super::super::branch::{BranchExecution, BranchRead, MemoryContent};
+use super::super::branch::{BranchExecution, BranchRead, MemoryContent, ResultRow};
 use super::super::process::TaskScope;
-use crate::base::value::Value;
+use crate::base::value::{Name, Value};
 use crate::model::expression::{Expr, Operator, Scope, Slot, evaluate};
 use std::collections::BTreeMap;
 
@@ -27,16 +27,60 @@ pub(super) struct VariableOrigins<'a> {
 impl VariableOrigins<'_> {
     /// The reads that gave a condition its value.
     pub fn deciding(&self, condition: &Expr) -> Vec<BranchRead> {
+        let parts = self.deciding_parts(condition).into_iter();
+        parts.flat_map(|part| self.behind(part)).collect()
+    }
+
+    /// The fields of results that gave a condition its value.
+    pub fn deciding_fields(&self, condition: &Expr) -> Vec<(ResultRow, Name)> {
+        let mut fields = Vec::new();
+        for part in self.deciding_parts(condition) {
+            part.visit(&mut |expr| {
+                if let Expr::Field(of, name) = expr
+                    && let Expr::Local(slot) = **of
+                {
+                    let field = self.result_row(slot).map(|row| (row, name.clone()));
+                    fields.extend(field.filter(|field| !fields.contains(field)));
+                }
+            });
+        }
+        fields
+    }
+
+    /// True for a field, a text, and a variable with a single value that comes from a read.
+    pub fn is_value(&self, expr: &Expr) -> bool {
+        match expr {
+            Expr::Local(_) => {
+                !self.behind(expr).is_empty() && !matches!(self.value(expr), Value::List(_) | Value::Row(_))
+            }
+            _ => matches!(expr, Expr::Field(..) | Expr::Literal(Value::Text(_))),
+        }
+    }
+
+    /// The row in a variable, or the first one of its list, if a single statement returned it.
+    pub fn result_row(&self, slot: Slot) -> Option<ResultRow> {
+        let [BranchRead::Result(lookup)] = self.locals?.get(&slot)?[..] else {
+            return None;
+        };
+        let first = match self.scope.local(slot) {
+            Value::List(rows) => rows.first()?.clone(),
+            value => value,
+        };
+        let Value::Row(row) = first else { return None };
+        Some(ResultRow { lookup, row })
+    }
+
+    fn deciding_parts<'e>(&self, condition: &'e Expr) -> Vec<&'e Expr> {
         match condition {
-            Expr::Not(inner) => self.deciding(inner),
+            Expr::Not(inner) => self.deciding_parts(inner),
             Expr::Binary(operator @ (Operator::And | Operator::Or), one, other) => {
                 let decides = |part: &&Expr| self.holds(part) == (*operator == Operator::Or);
                 match [&**one, &**other].into_iter().find(decides) {
-                    Some(part) => self.deciding(part),
-                    None => [self.deciding(one), self.deciding(other)].concat(),
+                    Some(part) => self.deciding_parts(part),
+                    None => [self.deciding_parts(one), self.deciding_parts(other)].concat(),
                 }
             }
-            _ => self.behind(condition),
+            _ => vec![condition],
         }
     }
 
