@@ -99,7 +99,7 @@ edit-cost = { $edit ->
     [perhaps-never] Ein fehlgeschlagener Aufruf kann auch ohne Absturz verloren gehen.
     [inbox] Auch eine andere Nachricht mit derselben ID wird übersprungen, selbst in einem anderen Block dieses Service, der die Inbox nutzt.
     [acknowledge-last] Nach einem Absturz oder Fehler kommt die Nachricht erneut, und ungeschützte Arbeit geschieht doppelt. Eine Nachricht, die immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann die späteren aufhalten.
-    [one-transaction] Schlägt eine Anweisung immer fehl, werden die anderen nie committet, und jeder neue Versuch trifft denselben Fehler. Andere Prozesse sehen die Zeilen erst nach dem Commit und können deshalb mit alten Zeilen arbeiten oder Arbeit übersehen. Ein hängender Prozess hält die Zeilen gesperrt.
+    [one-transaction] Ein Fehler oder Absturz vor dem Commit macht auch die früheren Anweisungen rückgängig, und nur ein neuer Versuch holt sie nach. Schlägt eine Anweisung immer fehl, werden die anderen nie committet. Andere Prozesse sehen die Zeilen erst nach dem Commit und können deshalb mit alten Zeilen arbeiten oder Arbeit übersehen. Ein hängender Prozess hält die Zeilen gesperrt.
     [deduplication] Auch eine andere Nachricht mit derselben ID wird verworfen.
     [no-deduplication] Eine erneut gesendete Nachricht kommt jetzt zweimal an.
     [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
@@ -122,10 +122,10 @@ edit-cost = { $edit ->
     [raise-error] Die Arbeit vor dem Fehler geschieht erneut. Was immer fehlschlägt, kommt bis zum letzten Versuch zurück und kann Späteres aufhalten.
     [fetch-one] Der Consumer stellt mehr Anfragen, und sein Durchsatz sinkt.
     [one-handler] Der Durchsatz sinkt, und eine langsame Nachricht hält die späteren auf. Bei einem Rückstau kann die Lease oder die Zeit für einen Poll ablaufen, und Arbeit geschieht dann doppelt.
-    [lock-rows] Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen. Ändert ein aufgerufener Service diese Zeilen, blockiert er den Aufrufer.
+    [lock-rows] Ein Fehler oder Absturz vor dem Commit macht alle Änderungen seit der Sperre rückgängig. Andere Transaktionen warten auf diese Zeilen, ein Abbruch kann also zu spät kommen. Ein Vorgang, der immer fehlschlägt, kann die späteren aufhalten. Sperrt eine Transaktion in umgekehrter Reihenfolge, droht ein Deadlock, und eine von beiden wird abgebrochen. Ändert ein aufgerufener Service diese Zeilen, blockiert er den Aufrufer.
     [send-after-commit] Schlägt die Anfrage fehl oder kommt ihr ein Absturz zuvor, bleiben die Änderungen committet und zeigen nicht, dass sie fehlt.
     [await-confirmation] Der Sender wird langsamer, und ein Senden, das immer fehlschlägt, kann seine spätere Arbeit aufhalten.
-    [outbox] Das Relay sendet später als das Original, andere Nachrichten können also früher ankommen. Nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut, und eine Zeile, die immer fehlschlägt, hält die späteren auf.
+    [outbox] Lässt sich die Anfrage nicht speichern, wird auch die Arbeit zurückgerollt. Das Relay sendet später als das Original, andere Nachrichten können also früher ankommen. Nach einem Absturz oder Fehler sendet es alle Anfragen einer Zeile erneut, und eine Zeile, die immer fehlschlägt, hält die späteren auf.
    *[other] { "" }
 }
 

@@ -101,7 +101,7 @@ edit-cost = { $edit ->
     [perhaps-never] A call that fails can be lost without a crash, too.
     [inbox] Another message with the same id is skipped, too, even in another block of this service that uses the inbox.
     [acknowledge-last] After a crash or a failure the message comes again, and unguarded work is done twice. A message that always fails comes back until its attempts are used up, and can hold up the later ones.
-    [one-transaction] If one statement always fails, the others never commit, and each retry meets that failure again. Other processes see none of the rows before the commit, so they can act on old ones or miss work. A process that hangs keeps the rows locked.
+    [one-transaction] A failure or a crash before the commit undoes the earlier statements, too, and only a retry brings them back. If one statement always fails, the others never commit. Other processes see none of the rows before the commit, so they can act on old ones or miss work. A process that hangs keeps the rows locked.
     [deduplication] Another message with the same id is dropped, too.
     [no-deduplication] A message that is sent again now arrives twice.
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
@@ -124,10 +124,10 @@ edit-cost = { $edit ->
     [raise-error] Work before the error is done again. An item that always fails comes back until its attempts are used up, and can hold up the later ones.
     [fetch-one] The consumer makes more requests, and its throughput falls.
     [one-handler] Throughput falls, and a slow message holds up the later ones. With a backlog, the lease or the time for a poll can run out, and work is then done twice.
-    [lock-rows] Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted. A called service that changes these rows blocks its caller.
+    [lock-rows] A failure or a crash before the commit undoes all changes since the lock. Other transactions wait for these rows, so a cancellation can come too late. An item that always fails can hold up the later ones. A transaction that locks rows in the opposite order can deadlock with this one, and one of them is then aborted. A called service that changes these rows blocks its caller.
     [send-after-commit] If the request fails, or a crash comes before it, the changes stay committed and do not show that it is missing.
     [await-confirmation] The sender is slower, and a publish that keeps failing can hold up its later work.
-    [outbox] The relay sends later than the original, so other messages can come first. After a crash or a failure it sends all requests of a row again, and a row that always fails holds up the later ones.
+    [outbox] If the request cannot be stored, the work is rolled back with it. The relay sends later than the original, so other messages can come first. After a crash or a failure it sends all requests of a row again, and a row that always fails holds up the later ones.
    *[other] { "" }
 }
 

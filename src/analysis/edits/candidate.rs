@@ -90,8 +90,11 @@ impl Proposal {
             .iter()
             .filter(|own| BLUNT.contains(&ALL_EDITS[**own].name))
             .count();
+        // A transaction for each row comes before one for the whole loop.
+        let spans_loop =
+            ALL_EDITS[edit].name == "one-transaction" && super::hazards::shares_transaction(original, &text);
         Proposal {
-            size: removed.len().max(added.len()) + edits.len() + blunt * BLUNT_SIZE,
+            size: removed.len().max(added.len()) + edits.len() + blunt * BLUNT_SIZE + usize::from(spans_loop),
             edits,
             text,
             setting: None,

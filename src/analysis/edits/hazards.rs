@@ -299,9 +299,10 @@ fn publishes_before_state(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     later.filter(is_asked_for).count()
 }
 
-/// Handlers that note or announce that a call has failed. They would not run if a relay made that call.
+/// Handlers that note, announce or answer that a call has failed. They would not run if a relay made that call.
 fn handled_calls(_: &Outline<'_>, trigger: &Block<'_>) -> usize {
-    let reacts = |handler: &Block<'_>| handler.descendants().into_iter().any(|own| writes(own) || sends(own));
+    let tells = |own: &Block<'_>| writes(own) || sends(own) || does(own, &["return"]) && action(own).len() > 1;
+    let reacts = |handler: &Block<'_>| handler.descendants().into_iter().any(tells);
     let is_it = |(line, handler): &(&Block<'_>, &Block<'_>)| does(line, &["call"]) && reacts(handler);
     handled(trigger).into_iter().filter(is_it).count()
 }

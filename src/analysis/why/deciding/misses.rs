@@ -73,7 +73,7 @@ impl<'a> TraceQuery<'a> {
             }
         }
         let misses = rows.into_iter().filter_map(|row| self.miss_in(world, lookup, row));
-        let mut misses: Vec<Miss> = misses.filter(|(_, by_key)| !by_key).map(|(miss, _)| miss).collect();
+        let mut misses: Vec<Miss> = misses.filter(|(_, is_other)| !is_other).map(|(miss, _)| miss).collect();
         let is_own = |miss: &Miss| {
             lookup.event.is_some_and(|step| {
                 let own = self.pass_at(step);
@@ -90,7 +90,7 @@ impl<'a> TraceQuery<'a> {
         misses.pop().filter(|_| misses.is_empty())
     }
 
-    /// Also returns true if a column of a unique key fails the condition: then the statement was probably meant for another row.
+    /// Also returns true if the statement was probably meant for another row: a key differs, or one of several unmet conditions never held.
     fn miss_in(&self, world: &World, lookup: Lookup, row: Entry) -> Option<(Miss, bool)> {
         let before = lookup.event.unwrap_or(EventId::MAX);
         let last = *self.versions_before(row, before).last()?;
@@ -106,9 +106,11 @@ impl<'a> TraceQuery<'a> {
         let write = self.last_write(row, &columns, before);
         let keys = &self.program.table_schema(row.relation)?.uniques;
         let mut keys = keys.iter().flat_map(|key| &key.columns);
-        let by_key = keys.any(|own| columns.contains(own));
-        let write = write.filter(|write| !write.is(Change::Insert) && !by_key);
-        Some((Miss { row, cell, write }, by_key))
+        let write_of = |own: &UnmetCondition| self.last_write(row, &Vec::from_iter(own.columns()), before);
+        let never_held = |own| write_of(own).is_none_or(|write| write.is(Change::Insert));
+        let is_other = keys.any(|own| columns.contains(own)) || unmet.len() > 1 && unmet.iter().any(never_held);
+        let write = write.filter(|write| !write.is(Change::Insert) && !is_other);
+        Some((Miss { row, cell, write }, is_other))
     }
 
     /// The conditions of a statement, with the parameters of that execution, that a row fails in this state.
