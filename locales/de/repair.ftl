@@ -105,7 +105,7 @@ edit-cost = { $edit ->
     [check-claim] Stürzt der Worker ab, der die Zeile genommen hat, übernimmt kein anderer, bis die Reservierung freigegeben ist.
     [recheck] Eine Zeile, die sich seit dem Select geändert hat, wird ohne Fehler übersprungen.
     [keep-state] Hat ein anderer Prozess den Zustand geändert, wird die Arbeit trotzdem erledigt, und die Zeile zeigt ihr Ergebnis nicht.
-    [reclaim] Der Sweeper unterscheidet langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen. Eine Zeile, die immer fehlschlägt, wird ohne Limit erneut genommen.
+    [reclaim] Ohne Heartbeat unterscheidet der Sweeper langsame oder wartende Arbeit nicht von der eines toten Workers, deshalb kann sie mehrmals geschehen. Eine Zeile, die immer fehlschlägt, wird ohne Limit erneut genommen.
     [unique-index] Jede Anweisung, die eine solche Zeile einfügt, kann jetzt als Duplikat scheitern.
     [stable-key] Arbeit mit demselben Schlüssel gilt als Wiederholung und wird verworfen, auch wenn sie neu ist oder andere Werte hat.
     [mark-after-sending] Nach einem Absturz oder Fehler werden alle Anfragen vor der Markierung erneut gesendet. Eine Zeile, die immer fehlschlägt, kann die späteren aufhalten, und eine Markierung ohne Bedingung überschreibt, was sich während der Anfrage geändert hat. Bis zur Markierung sehen andere Durchläufe die alte Zeile und können deshalb Arbeit wiederholen oder auslassen.

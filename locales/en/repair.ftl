@@ -107,7 +107,7 @@ edit-cost = { $edit ->
     [check-claim] If the worker that took the row crashes, no other one does its work until the claim is released.
     [recheck] A row that has changed since the select is skipped without an error.
     [keep-state] If another process has changed the state, the work is done all the same, and the row does not show its result.
-    [reclaim] The sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times. A row that always fails is taken again without a limit.
+    [reclaim] Unless a heartbeat renews the claim, the sweeper cannot tell slow or queued work from that of a dead worker, so such work can be done several times. A row that always fails is taken again without a limit.
     [unique-index] Every statement that inserts such a row can now fail as a duplicate.
     [stable-key] Work that gets the same key counts as a retry and is dropped, even if it is new or has other values.
     [mark-after-sending] After a crash or a failure, all requests before the mark are sent again. A row that always fails can hold up the later ones, and a mark without a condition overwrites what changed during the request. Until the mark, other passes see the old row and can repeat or skip work for that reason.

@@ -180,9 +180,7 @@ fn deeds(run: &Trace, id: EventId) -> impl Iterator<Item = impl PartialEq> {
 }
 
 pub(super) fn struck(trace: &Trace) -> FaultSet {
-    (0..trace.struck.len())
-        .filter(|fault| trace.struck[*fault].is_some())
-        .collect()
+    Vec::from_iter((0..trace.struck.len()).filter(|fault| trace.struck[*fault].is_some()))
 }
 
 /// The run without one of its faults. `None` if it would be too long.

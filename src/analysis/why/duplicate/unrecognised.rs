@@ -147,7 +147,8 @@ impl Fork<'_, '_> {
         let is_inbox = |(_, check): &(Relation, EventId)| trace.access(*check) == Some(TableAccess::Inserts);
         let has_filter = |(_, (queue, _))| trace.program.queues[usize::from(queue)].rules.dedupe.is_some();
         let is_compared = || self.checked().iter().any(is_inbox) || trace.delivery(self.second).is_some_and(has_filter);
-        let are_copies = || Some(are_twins()? && (!self.are_different_inputs() || is_compared()));
+        let may_check = !self.checked().is_empty() || trace.in_code(self.second, |own, all, _| own.writes_memory(all));
+        let are_copies = || Some(are_twins()? && (may_check && !self.are_different_inputs() || is_compared()));
         of_effects.or_else(|| are_copies()?.then_some(("id".into(), queue()?)))
     }
 

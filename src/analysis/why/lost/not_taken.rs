@@ -54,7 +54,8 @@ impl<'s> LostItem<'_, 's> {
                 let is_own = trace.touches(*id).is_some_and(|(table, _)| table == row.relation);
                 *id < committed && is_own && trace.rows(*id) == Some(0) && !trace.is_same_pass(*id, committed)
             })?;
-            let is_other_block = trace.block_at(read) != trace.block_at(committed);
+            let checks_first = trace.before(committed).any(|id| trace.is_same_step(id, read));
+            let is_other_block = trace.block_at(read) != trace.block_at(committed) && !checks_first;
             let misses_again = |(_, id)| id > committed && trace.is_same_step(id, read) && trace.rows(id) == Some(0);
             let is_repeated = self.is_found_by(read, row) || self.journey.steps_backwards().any(misses_again);
             say!(trace, [read, committed] => why_read_too_early(place(row.relation), step(read), who(read)))
