@@ -352,7 +352,7 @@ why-changed-too-early = { $who } ran { $step } before the row in { $place } was 
 why-changed-before-state = { $who } ran { $step } before { $other } had prepared the row in { $place } for it, so it changed nothing.
 # Left over.
 # Arguments: $cause, $count
-why-fails-often = { $cause } { $count } times for the same item.
+why-fails-often = { $cause }, { $count } times for the same item.
 why-keeps-failing = { $cause }, again and again.
 # Arguments: $error, $step, $who
 why-poll-fails = Each poll of { $who } fails at { $step } ({ $error }).

@@ -493,7 +493,7 @@ expect blocked 'm1'
         signature.starts_with("1 more message with key 7 waits behind it; 'm1' in the queue “q”"),
         "{signature}"
     );
-    assert_eq!(conclusion, "Reader gave up with `fail` 4 times for the same item.");
+    assert_eq!(conclusion, "Reader gave up with `fail`, 4 times for the same item.");
     let (kind, signature, conclusion) = explain(behind);
     assert_eq!(kind, "blocked");
     assert!(signature.starts_with("'m2' in the queue “q”"), "{signature}");

@@ -65,8 +65,7 @@ impl Incident {
                 texts::why_held_back(language, &words.place(Relation::Queue(*queue)), &lasts(*until))
             }
             EventKind::StopRequested { .. } => texts::why_asked_to_stop(language, &words.who(id)),
-            EventKind::GaveUp { .. } => texts::why_no_answer(language, &words.noun(id), &words.who(id)),
-            EventKind::Step { outcome, .. } => step_clause(words, id, outcome)?,
+            EventKind::Step { .. } | EventKind::GaveUp { .. } => step_clause(words, id)?,
             kind => self.end_clause(words, kind, event.instance?),
         };
         // An empty place would leave a double space.
@@ -107,19 +106,20 @@ impl Incident {
     }
 }
 
-fn step_clause(words: &ReasonWords<'_, '_>, id: EventId, outcome: &StepOutcome) -> Option<String> {
+fn step_clause(words: &ReasonWords<'_, '_>, id: EventId) -> Option<String> {
     let (trace, language) = (words.trace, words.language);
     let other = trace.other_item(id).filter(|_| trace.end_of_callee(id).is_none());
     let (step, who) = (words.for_other(other, words.noun(id)), words.who(id));
-    Some(match outcome {
-        StepOutcome::RequestLost { .. } => texts::why_request_lost(language, &step, &who),
-        StepOutcome::ReplyLost { .. } => texts::why_reply_lost(language, &step, &who),
-        StepOutcome::Failed(failure) => {
+    Some(match trace.outcome(id) {
+        None => texts::why_no_answer(language, &step, &who),
+        Some(StepOutcome::RequestLost { .. }) => texts::why_request_lost(language, &step, &who),
+        Some(StepOutcome::ReplyLost { .. }) => texts::why_reply_lost(language, &step, &who),
+        Some(StepOutcome::Failed(failure)) => {
             let end = trace.end_of_callee(id).map(|end| words.clause(end));
             let error = end.unwrap_or_else(|| describe::failure(failure, language));
             texts::why_step_failed(language, &error, &step, &who)
         }
-        StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held => return None,
+        Some(StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held) => return None,
     })
 }
 
