@@ -144,7 +144,7 @@ promise one app.results for each bus.tasks matching effect.id = cause.id
     let why = Explainer::new(&scenario, &trace).why_healthy();
     let said = why.conclusion(&scenario.program, Language::En);
     assert!(
-        said.contains(". Worker failed at the insert into results (refused as a duplicate) "),
+        said.contains(". Worker failed at the insert into results (refused as a duplicate), "),
         "{said}"
     );
     assert!(!said.contains("skipped"), "{said}");

@@ -657,7 +657,7 @@ expect blocked
     };
     assert_eq!((first.as_str(), second.as_str()), ("7", "8"));
     assert!(
-        stops.starts_with("Worker failed at the call to bank (refused) "),
+        stops.starts_with("Worker failed at the call to bank (refused), "),
         "{stops}"
     );
     assert_eq!(

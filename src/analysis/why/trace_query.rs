@@ -138,8 +138,7 @@ impl<'a> TraceQuery<'a> {
 
     /// The relations that the request of a step can add to or change.
     pub fn written_by(&self, id: EventId) -> Vec<Relation> {
-        self.request(id)
-            .map_or_else(Vec::new, |own| self.program.written_by(own))
+        self.request(id).map_or(Vec::new(), |own| self.program.written_by(own))
     }
 
     pub fn statement(&self, id: EventId) -> Option<&'a Statement> {

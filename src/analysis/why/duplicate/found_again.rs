@@ -169,8 +169,9 @@ impl<'s> Fork<'_, 's> {
         let is_inserter = trace.inserter(row).is_some_and(|id| first.steps.contains(&id));
         let last_read = trace.before(other).rfind(|id| trace.is_same_step(*id, looked));
         let at_work = say!(trace, [looked, one] => why_found_at_work(rival(holder, by), place(table), who(by)));
-        // A state that the poll asks for, such as 'failed', is no mark.
+        // A state that the poll asks for, such as 'failed', is no mark. Nor is a change that was rolled back.
         let is_open = |own: DecidingWrite| Some(asks_for(trace.statement(looked)?, table, own.value()?.1));
+        let is_kept = |mark| first.has_step(|id| trace.committed_at(mark, row) == Some(id));
         match (self.taken_over(attempts, looked), mark) {
             (Some((at, row)), _) => {
                 say!(trace, [at, one] => why_taken_over(rival(holder, by), place(row.relation), who(by)))
@@ -180,11 +181,11 @@ impl<'s> Fork<'_, 's> {
             // A pass that only adds the row leaves it open at its end, too.
             (_, None) if is_inserter && first.end == PassOutcome::Done => None,
             _ if !is_race && first.end == PassOutcome::Done => self.not_marked(first, row, looked, other),
-            (_, None) => at_work,
             // A read that was repeated after the mark has decided nothing.
             (_, Some(mark)) if last_read > Some(mark) => None,
             (_, Some(mark)) if trace.write_by(mark, row).and_then(is_open) == Some(true) => at_work,
-            (_, Some(mark)) => Some(self.found_before_mark(looked, mark, row)?.and_shows(one)),
+            (_, Some(id)) if is_kept(id) => Some(self.found_before_mark(looked, id, row)?.and_shows(one)),
+            _ => at_work,
         }
     }
 
