@@ -89,7 +89,7 @@ fn copy_of_inputs(release: &str) -> PathBuf {
 #[test]
 fn each_command_line_keeps_its_exit_status_and_json_keys() {
     let mut failures = Vec::new();
-    let counts: [usize; RELEASES.len()] = [40, 42, 13];
+    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15];
     for (release, count) in RELEASES.into_iter().zip(counts) {
         let commands = rows::<3>(&format!("{release}/commands.txt"));
         assert_eq!(commands.len(), count);
@@ -169,4 +169,19 @@ fn the_findings_of_one_cause_are_those_of_the_baseline() {
     assert_eq!(known.len(), 4);
     let output = crashpoint("77e6abb", "check designs --format json", Path::new(""));
     assert_eq!(joined(&output.stdout), known);
+}
+
+#[test]
+fn each_doubt_of_a_baseline_keeps_its_kind_and_subject() {
+    let doubts = |report: &[u8]| -> Vec<[Value; 3]> {
+        let report: Value = serde_json::from_slice(report).expect("JSON");
+        let doubts = report["doubts"].as_array().expect("doubts").iter();
+        doubts
+            .map(|doubt| ["file", "kind", "subject"].map(|key| doubt[key].clone()))
+            .collect()
+    };
+    let known = doubts(read("837fcbb/baseline.json").as_bytes());
+    assert_eq!(known.len(), 4);
+    let output = crashpoint("837fcbb", "check designs --format json", Path::new(""));
+    assert_eq!(doubts(&output.stdout), known);
 }

@@ -44,8 +44,21 @@ mod of_fc2d028 {
 #[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
 mod items_of_77e6abb;
 
+#[path = "837fcbb"]
+mod of_837fcbb {
+    pub struct UserProgram;
+    #[rustfmt::skip]
+    #[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
+    mod user;
+
+    #[rustfmt::skip]
+    #[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
+    mod items;
+}
+
 #[test]
 fn the_programs_of_users_compile_and_their_assertions_hold() {
     assert_eq!(of_7147834::UserProgram::run(), ExitCode::SUCCESS);
     assert_eq!(of_fc2d028::UserProgram::run(), ExitCode::SUCCESS);
+    assert_eq!(of_837fcbb::UserProgram::run(), ExitCode::SUCCESS);
 }

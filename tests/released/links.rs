@@ -6,7 +6,7 @@ use crashpoint::{app, language, link, scenarios};
 #[test]
 fn each_link_opens_its_scenario_with_the_same_verdict() {
     let links = RELEASES.map(|release| rows::<6>(&format!("{release}/links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3]);
+    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3, 9]);
     for [kind, _, verdict, id, lines, address] in links.concat() {
         let (model, _) = app::open(&start_at(&address));
         let (session, is_prediction) = (&model.session, kind.starts_with("prediction"));
@@ -63,7 +63,7 @@ const WITH_A_PRODUCT: &str = "C01 C01-ok C10 C10-ok C11 C15 C15-ok C27 C27-ok C3
 #[test]
 fn the_link_of_each_preset_opens_it_without_the_notice_of_a_change() {
     let links = RELEASES.map(|release| rows::<2>(&format!("{release}/preset-links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261]);
+    assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261, 271]);
     for [id, address] in links.concat() {
         let preset = scenarios::find(&id).unwrap_or_else(|| panic!("{id} is gone"));
         let decoded = link::decode(&address).unwrap_or_else(|error| panic!("{id}: {error:?}"));
@@ -93,5 +93,15 @@ fn each_preset_keeps_its_verdict_and_the_names_of_its_steps() {
                 "{id}: {step}"
             );
         }
+    }
+}
+
+#[test]
+fn the_title_of_a_changed_preset_names_the_change() {
+    let links = rows::<6>("837fcbb/links.txt");
+    for (row, word) in [(2, "outbox"), (3, "crash")] {
+        let (model, _) = app::open(&start_at(&links[row][5]));
+        let title = app::view(&model).header.title.to_lowercase();
+        assert!(title.contains(word), "{title}");
     }
 }

@@ -30,7 +30,7 @@ mod links;
 mod paths;
 mod storage;
 
-const RELEASES: [&str; 3] = ["7147834", "fc2d028", "77e6abb"];
+const RELEASES: [&str; 4] = ["7147834", "fc2d028", "77e6abb", "837fcbb"];
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")

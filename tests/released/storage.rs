@@ -172,3 +172,25 @@ fn the_stored_progress_marks_its_steps_in_a_built_in_and_an_own_lesson() {
         ["outbox/save-then-send missed", "refunds/crash done"]
     );
 }
+
+#[test]
+fn a_changed_preset_and_a_text_with_pasted_sql_open_as_stored() {
+    let texts = [1, 2].map(|key| (key, stored("837fcbb/page", "localStorage", &format!("own.{key}"))));
+    let storage = OwnScenarios(texts.clone().into());
+    let mut page = Page::open(&start_at("#"), storage.clone());
+    for (key, text) in texts {
+        page.send(Command::Show(Some(Overlay::Picker)));
+        let saved = app::view(&page.model).saved.clone();
+        assert_eq!(saved.scenarios.len(), 2);
+
+        let entry = saved
+            .scenarios
+            .iter()
+            .find(|entry| entry.key == key)
+            .expect("it is listed");
+        page.send(Command::Open(Opening::Design(entry.text.clone())));
+        assert_eq!(*page.model.session.text, text);
+        assert!(!page.model.session.is_outdated(), "{key}");
+    }
+    assert_eq!(page.storage, storage);
+}
