@@ -60,8 +60,8 @@ why-others-play-no-part = { $count ->
 }
 why-also-enough = Auch das allein genügt: { $faults }
 why-too-long-to-compare = Die Vergleichsläufe sind zu lang, um zu prüfen, welche Störungen dafür nötig sind.
-# Kein Grund passt.
 why-harmful-write = { $write }. Ohne diese Anweisung wird kein Versprechen gebrochen.
+# Kein Grund passt.
 why-unknown = Keine bekannte Ursache passt zu diesem Lauf.
 why-journey-cut = Der Lauf ist zu lang, um die Spur bis zum Ende zu verfolgen.
 # Die Nachricht wurde erneut zugestellt.

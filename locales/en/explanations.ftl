@@ -95,8 +95,8 @@ why-others-play-no-part = { $count ->
 }
 why-also-enough = This alone is enough, too: { $faults }
 why-too-long-to-compare = The runs to compare are too long to find out which faults this needs.
-# No reason fits.
 why-harmful-write = { $write }. Without that statement, no promise breaks.
+# No reason fits.
 why-unknown = No known cause fits this run.
 why-journey-cut = The run is too long to follow it to the end.
 # The message was delivered again.

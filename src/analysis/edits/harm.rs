@@ -2,7 +2,7 @@
 
 use super::hazards;
 use super::reading::{
-    action, all_borders, counted_columns, counts_attempts, does, ends_pass, is_of_broker, main_path, sends, table,
+    action, all_borders, counts_attempts, does, ends_pass, has_count, is_of_broker, main_path, sends, table,
     transaction_at, writes,
 };
 use crate::base::fact::{Change, Fact};
@@ -274,7 +274,7 @@ fn lines(outline: &Outline<'_>, trigger: &Block<'_>) -> Vec<Line> {
             is_send: sends(block),
             is_call: does(block, &["call"]),
             is_update: does(block, &["update"]),
-            counts: counted_columns(action(block)).iter().any(Option::is_some),
+            counts: has_count(block),
             table: table(action(block)).filter(|_| writes(block)).map(str::to_owned),
             reads: writes(block) && block.words.has("select"),
             is_in_transaction: transaction_at(borders, block.line).is_some() && !does(block, &["call"]),

@@ -1,8 +1,8 @@
 //! Shapes of code that fail with other data or timing than those of the text, so that no check of that text shows it.
 
 use super::reading::{
-    action, all_borders, assignments, borders, counted_columns, does, exits, inlined, is_about, is_inline,
-    is_of_broker, leaves_pass, main_path, mentions, sends, table, transaction_at, variable, writes,
+    action, all_borders, assignments, borders, does, exits, has_count, inlined, is_about, is_inline, is_of_broker,
+    leaves_pass, main_path, mentions, sends, table, transaction_at, variable, writes,
 };
 use super::table::editable::tables;
 use super::table::inbox::{INBOX_INSERT, is_message_id, stored_field};
@@ -54,6 +54,11 @@ fn triggers<'o>(outline: &'o Outline<'_>) -> impl Iterator<Item = &'o Block<'o>>
     outline.declared("service").flat_map(|service| &service.children)
 }
 
+/// True for the insert that the edit *inbox* writes.
+fn is_new_inbox(outline: &Outline<'_>, line: &Block<'_>) -> bool {
+    outline.code(&line.words).contains(INBOX_INSERT)
+}
+
 /// The statements of a trigger whose error a handler takes, each with that handler.
 fn handled<'b>(trigger: &'b Block<'b>) -> Vec<(&'b Block<'b>, &'b Block<'b>)> {
     let mut found = Vec::new();
@@ -87,7 +92,7 @@ fn inboxes_that_answer_own_service(outline: &Outline<'_>, trigger: &Block<'_>) -
             .into_iter()
             .any(|line| runs_it(line) && (variable(line).is_some() || line.is("if")))
     });
-    let is_inbox = |line: &&Block<'_>| is_asked && outline.code(&line.words).contains(INBOX_INSERT);
+    let is_inbox = |line: &&Block<'_>| is_asked && is_new_inbox(outline, line);
     trigger.descendants().into_iter().filter(is_inbox).count()
 }
 
@@ -95,12 +100,7 @@ fn inboxes_that_answer_own_service(outline: &Outline<'_>, trigger: &Block<'_>) -
 fn inboxes_before_own_retry(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let (lines, retry) = (trigger.descendants(), format!("publish {}", trigger.name()));
     let retries = trigger.is("receive") && lines.iter().any(|line| does(line, &[&retry]));
-    usize::from(
-        retries
-            && lines
-                .iter()
-                .any(|line| outline.code(&line.words).contains(INBOX_INSERT)),
-    )
+    usize::from(retries && lines.iter().any(|line| is_new_inbox(outline, line)))
 }
 
 /// Calls of an own handler with a transaction: within another one, or before further work if the handler can return without ending it.
@@ -196,7 +196,7 @@ fn counts_beside_transaction(outline: &Outline<'_>, trigger: &Block<'_>) -> usiz
             let is_named = |begin: &Block<'_>| action(begin).has("on");
             transaction_at(&borders(trigger, own), line.line).is_some_and(is_named)
         });
-        let counts = writes(line) && counted_columns(&line.words).iter().any(Option::is_some);
+        let counts = writes(line) && has_count(line);
         counts && others.any(|own| tables(own).all(|(name, _)| table(action(line)) != Some(name)))
     };
     trigger.descendants().into_iter().filter(is_beside).count()
@@ -369,7 +369,7 @@ fn early_inboxes(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let commits = |(_, handler): (_, &Block<'_>)| {
         !handler.words.begins("on duplicate") && handler.descendants().iter().any(|line| does(line, &["commit"]))
     };
-    let is_early = path.any(|line| outline.code(&line.words).contains(INBOX_INSERT))
+    let is_early = path.any(|line| is_new_inbox(outline, line))
         && (handled(trigger).into_iter().any(commits)
             || path.any(|line| does(line, &["commit"]))
                 && path.any(|line| sends(line) || writes(line) || does(line, &["sleep"]) || runs_handler(line)));
@@ -397,7 +397,7 @@ pub(super) fn shares_transaction(original: &str, edited: &str) -> bool {
 fn uncommitted_branches(outline: &Outline<'_>, trigger: &Block<'_>) -> usize {
     let (borders, mut work) = (all_borders(trigger), main_path(trigger));
     // A write whose result is used is a guard: its exit has nothing to commit.
-    work.retain(|own| writes(own) && variable(own).is_none() && !outline.code(&own.words).contains(INBOX_INSERT));
+    work.retain(|own| writes(own) && variable(own).is_none() && !is_new_inbox(outline, own));
     let is_uncommitted = |branch: &&Block<'_>| {
         let Some(exit) = branch.children.iter().position(leaves_pass) else {
             return false;

@@ -303,6 +303,11 @@ pub(super) fn counted_columns<'w>(write: &'w [Word<'w>]) -> Vec<Option<&'w str>>
     changes.into_iter().map(counted).collect()
 }
 
+/// True if a line counts any column up or down.
+pub(super) fn has_count(line: &Block<'_>) -> bool {
+    counted_columns(action(line)).iter().any(Option::is_some)
+}
+
 /// True for the `begin` or `commit` of a broker's transaction, which does not cover SQL.
 pub(super) fn is_of_broker(outline: &Outline<'_>, border: &Block<'_>) -> bool {
     let party = action(border).behind("on").unwrap_or_default();

@@ -145,12 +145,12 @@ impl TraceQuery<'_> {
         let mut like = Vec::from_iter(self.since(0).map(|(id, _)| id));
         like.retain(|id| is_own(*id) && manner(*id).is_some() && manner(*id) == manner(failure));
         let is_followed = like.last().is_none_or(|last| !self.ids_from(*last).is_empty());
+        let (own_work, own_origin) = is_followed.then(|| (work(failure), origin(failure)))?;
         // After a success, the same row stands for new work.
-        let succeeds = |id: &_| self.is_same_step(*id, failure) && self.has_effect(*id) && manner(*id).is_none();
-        let success =
-            (0..failure).rfind(|id| is_followed && succeeds(id) && row(*id).is_some() && work(*id) == work(failure));
-        like.retain(|id| is_followed && Some(*id) > success && origin(*id) == origin(failure));
-        is_followed.then(|| like.into_iter().filter(|id| work(*id) == work(failure)).count())
+        let succeeds = |id| self.is_same_step(id, failure) && self.has_effect(id) && manner(id).is_none();
+        let success = (0..failure).rfind(|&id| succeeds(id) && row(id).is_some() && work(id) == own_work);
+        like.retain(|&id| Some(id) > success && work(id) == own_work && origin(id) == own_origin);
+        Some(like.len())
     }
 
     /// The failure of a step, also if only its reply was lost or its caller stopped waiting.

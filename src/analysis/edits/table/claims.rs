@@ -2,8 +2,7 @@
 
 use super::editable::Editable;
 use crate::analysis::edits::reading::{
-    action, all_borders, assignments, counted_columns, does, inlined, is_about, mentions, name, sends, transaction_at,
-    writes,
+    action, all_borders, assignments, does, has_count, inlined, is_about, mentions, name, sends, transaction_at, writes,
 };
 use crate::base::value::Millis;
 use crate::language::outline::{Block, Body, Splice, Word, WordKind, Words};
@@ -102,7 +101,7 @@ fn with_sweeper(
     let borders = all_borders(lines[0]);
     let counts_again = lines.iter().any(|line| {
         let is_early = transaction_at(&borders, line.line).is_none_or(|begin| begin.line < claim.line);
-        is_early && !is_about(action(line), table) && counted_columns(action(line)).iter().any(Option::is_some)
+        is_early && !is_about(action(line), table) && has_count(line)
     });
     if loses_state || counts_again || triggers.any(ends_there) || editable.service_blocks().map(action).any(sweeps) {
         return None;

@@ -27,12 +27,8 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
         return None;
     }
     let (changes, filter) = (assignments(words.behind("set")?).items(), words.behind("where")?);
-    let (lines, claimed) = (body.trigger.descendants(), table(words)?);
-    let is_read = |line: &&&Block<'_>| does(line, &["select"]) && is_about(action(line), claimed);
-    let read = lines
-        .iter()
-        .filter(is_read)
-        .rfind(|line| line.line < claim.block.line)?;
+    let lines = body.trigger.descendants();
+    let read = last_select(&lines, table(words)?, claim.block.line)?;
     let condition = action(read)
         .behind("where")
         .filter(|own| !own.has("or") && !filter.has("or"))?;
@@ -83,6 +79,12 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
     Some(splices)
 }
 
+/// The last select from a table before a line.
+fn last_select<'b>(lines: &[&'b Block<'b>], table: &str, before: u32) -> Option<&'b Block<'b>> {
+    let mut earlier = lines.iter().copied().filter(|line| line.line < before);
+    earlier.rfind(|line| does(line, &["select"]) && is_about(action(line), table))
+}
+
 /// The condition on a column of a row, as SQL, under which an `if` leads to a claim: it encloses that claim, or ends the pass before it.
 fn tested_state(
     editable: &Editable<'_>,
@@ -128,9 +130,8 @@ fn rechecked(editable: &Editable<'_>, lines: &[&Block<'_>]) -> Option<Splice> {
     let change = work
         .next()
         .filter(|own| does(own, &["update", "delete"]) && work.next().is_none())?;
-    let (words, changed) = (action(change), table(action(change))?);
-    let is_read = |line: &&&Block<'_>| does(line, &["select"]) && is_about(action(line), changed);
-    let read = lines.iter().filter(is_read).rfind(|line| line.line < change.line)?;
+    let words = action(change);
+    let read = last_select(lines, table(words)?, change.line)?;
     let (condition, filter) = (action(read).behind("where")?, words.behind("where")?);
     let condition = condition
         .split(|word| ["order", "limit", "for", ";"].iter().any(|end| word.is(end)))

@@ -103,19 +103,24 @@ pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
     editable.texts(changes)
 }
 
-/// Adds `rollback` to each branch that returns between a lock and the first write. The caller would otherwise keep that lock.
+/// Adds `rollback` to each branch that returns behind a lock, before its transaction has written anything. The caller would otherwise keep that lock.
 pub fn with_locks_released(text: &str) -> String {
     let (outline, mut splices) = (Outline::new(text), Vec::new());
-    for trigger in outline.declared("service").flat_map(|service| &service.children) {
-        let (borders, lines) = (all_borders(trigger), trigger.descendants());
-        let locked = lines
-            .iter()
-            .skip_while(|line| !line.words.has("for update"))
-            .take_while(|line| !writes(line));
+    for body in outline.bodies().iter().filter(|body| body.is_outermost()) {
+        let (borders, lines) = (all_borders(body.trigger), body.trigger.descendants());
+        let may_write = |line| writes(line) || does(line, &["with"]) || inlined(body.service, line).is_some();
+        let locked = lines.iter().skip_while(|line| !line.words.has("for update"));
         for branch in locked.filter(|line| line.is("if")) {
             let Some(begin) = transaction_at(&borders, branch.line) else {
                 continue;
             };
+            let mut earlier = lines
+                .iter()
+                .copied()
+                .filter(|own| (begin.line..=branch.line).contains(&own.line));
+            if earlier.any(may_write) {
+                continue;
+            }
             let database = action(begin).behind("on").and_then(name);
             let rollback = database.map_or("rollback".to_owned(), |own| format!("rollback on {own}"));
             match &branch.children[..] {
