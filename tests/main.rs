@@ -39,6 +39,7 @@ mod partitions;
 mod picture;
 mod products;
 mod promises;
+mod public_reports;
 mod questions;
 mod repair;
 mod reply_timeouts;
