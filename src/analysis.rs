@@ -10,6 +10,7 @@
 //! | telling | `why` | the cause of a finding, and what saved a healthy run |
 //! | | `journey` | the rows, messages, variables and calls that carry each item |
 //! | | `story` | one sentence for each event; the decisive events of a run |
+//! | | `excerpt` | the item that a large run follows, and the events that show it |
 //! | | `describe` | events and faults in words |
 //! | changing | `suggest` | writes missing promises |
 //! | | `edits` | named changes of a text: repairs, switches and moved steps |
@@ -20,6 +21,7 @@ pub mod bound;
 pub mod costs;
 pub mod describe;
 pub mod edits;
+pub(crate) mod excerpt;
 pub mod journey;
 pub mod lessons;
 pub(crate) mod library;

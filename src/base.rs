@@ -19,6 +19,7 @@ pub mod fingerprint;
 pub mod limits;
 pub(crate) mod printable;
 pub(crate) mod sentences;
+pub(crate) mod short_names;
 pub mod sorting;
 pub mod texts;
 pub mod value;

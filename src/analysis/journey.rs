@@ -14,11 +14,13 @@ mod causes;
 mod chain;
 mod flow;
 mod hops;
+mod item_names;
 mod naming;
 mod write_only;
 mod writes;
 
 use crate::analysis::describe::LeaseWord;
+use crate::analysis::verdict::item_key::item_key;
 use crate::analysis::verdict::{self, Subject};
 use crate::base::fact::{Change, EventId};
 use crate::base::texts::Language;
@@ -71,6 +73,17 @@ pub struct Item {
     words: Vec<String>,
     /// The first version of its cause.
     row: Row,
+    /// Its key is a serial number or a uuid, and so says nothing without its noun.
+    is_numbered: bool,
+    /// The ids of the messages that carry only this item.
+    message_ids: Vec<String>,
+}
+
+/// An item in any run of its program. Its [`ItemId`] can differ from run to run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub(crate) struct ItemIdentity {
+    relation: Relation,
+    words: Vec<String>,
 }
 
 /// The journeys of all items of one run.
@@ -116,7 +129,7 @@ impl Journeys {
             write_only: Vec::new(),
         };
         journeys.find_items(promises, trace);
-        naming::tell_apart(&journeys.program, &mut journeys.items);
+        item_names::assign(&mut journeys);
         journeys.hops = hops::of(&journeys, trace);
         journeys.events = journeys.items_of_events(trace);
         journeys.labels = naming::labels(&journeys);
@@ -141,9 +154,57 @@ impl Journeys {
             .any(|own| self.matters(own))
     }
 
-    /// True for the value by which an item is named, or the first of them.
+    /// True for the key of an item's cause, or the first of its values. A generated key counts only if the row has nothing else.
     pub(crate) fn is_key_of(&self, item: ItemId, value: &Value) -> bool {
-        self.items[item.0].key.split(", ").next() == Some(&value.to_string())
+        let key = self.items[item.0].words.last();
+        key.and_then(|key| key.split(", ").next()) == Some(&value.to_string())
+    }
+
+    pub(crate) fn identity(&self, item: ItemId) -> ItemIdentity {
+        let Item { relation, words, .. } = &self.items[item.0];
+        ItemIdentity {
+            relation: *relation,
+            words: words.clone(),
+        }
+    }
+
+    pub(crate) fn find(&self, identity: &ItemIdentity) -> Option<ItemId> {
+        let is_same = |item: &Item| item.relation == identity.relation && item.words == identity.words;
+        self.items.iter().position(is_same).map(ItemId)
+    }
+
+    /// Returns the only item of a promise whose cause is the row with this key.
+    pub(crate) fn caused_by(&self, relation: Relation, key: &Value) -> Option<ItemId> {
+        let mut found = self.items.iter().enumerate().filter(|(_, item)| {
+            item.relation == relation && verdict::shown_key(&self.program, relation, &item.row) == *key
+        });
+        let (index, item) = found.next()?;
+        let is_promised = item_key(&self.program, &self.promises, relation, &item.row).is_some();
+        (is_promised && found.next().is_none()).then_some(ItemId(index))
+    }
+
+    /// Returns the item whose name is to stand for a label: "order 2" for "2".
+    pub(crate) fn numbered(&self, label: &str, items: &[ItemId]) -> Option<ItemId> {
+        let [item] = *items else { return None };
+        (self.items[item.0].is_numbered && self.items[item.0].key == label).then_some(item)
+    }
+
+    /// A label of something that carries these items, as it is drawn.
+    pub(crate) fn spelled(&self, label: &str, items: &[ItemId], language: Language) -> String {
+        match self.numbered(label, items) {
+            Some(item) => self.name(item, language),
+            None => label.to_owned(),
+        }
+    }
+
+    /// The label of an entry as it is drawn: "evt-1003", "order 2".
+    pub(crate) fn spelled_entry(&self, entry: Entry, language: Language) -> String {
+        self.spelled(self.label(entry), self.of_entry(entry), language)
+    }
+
+    /// The key of an item as it is drawn: "1003", "order 2".
+    pub(crate) fn spelled_key(&self, item: ItemId, language: Language) -> String {
+        self.spelled(&self.items[item.0].key, &[item], language)
     }
 
     /// By [`ItemId`].

@@ -9,8 +9,9 @@ mod steps;
 
 use crate::analysis::describe;
 use crate::analysis::journey::{Entry, ItemId, Journeys};
-use crate::analysis::verdict::Assessment;
+use crate::analysis::verdict::{Assessment, Verdict};
 use crate::base::fact::EventId;
+use crate::base::short_names::with_short_uuids;
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::{Ended, Event, EventKind};
@@ -53,7 +54,7 @@ impl Caption {
         let piece = |part: &str| {
             let named = part.split_once(SEPARATOR);
             CaptionPiece {
-                text: named.map_or(part, |(_, name)| name).to_owned(),
+                text: with_short_uuids(named.map_or(part, |(_, name)| name)),
                 item: named.and_then(|(item, _)| item.parse().ok()).map(ItemId),
             }
         };
@@ -150,14 +151,14 @@ impl<'a> Story<'a> {
             Some((breach, BreachKind::Left)) if breach.finding == FindingKind::Lost => texts::story_end_unchanged(
                 language,
                 &self.place(breach.relation),
-                &marked(&breach.label, &breach.items),
+                &self.label(&breach.label, &breach.items),
             ),
             Some((breach, BreachKind::Left)) => texts::story_end_left(
                 language,
                 &self.place(breach.relation),
-                &marked(&breach.label, &breach.items),
+                &self.label(&breach.label, &breach.items),
             ),
-            _ if self.trace.ended == Ended::Rest => texts::story_end(language).to_owned(),
+            _ if is_over(self.trace, assessment) => texts::story_end(language).to_owned(),
             _ => texts::story_stopped(language, &texts::duration(self.trace.ended_at, language)),
         })
     }
@@ -196,13 +197,21 @@ impl<'a> Story<'a> {
         }
     }
 
+    /// "evt-1003", or "order 2" in place of a bare number.
+    fn label(&self, label: &str, items: &[ItemId]) -> String {
+        match self.journeys.numbered(label, items) {
+            Some(item) => self.item(item),
+            None => marked(label, items),
+        }
+    }
+
     /// The items of an event; empty without any.
     fn items(&self, id: EventId) -> String {
         self.list(self.journeys.of_event(id).iter().map(|item| self.item(*item)))
     }
 
     fn entries(&self, entries: &[Entry], id: EventId) -> String {
-        let name = |entry: &Entry| marked(self.journeys.label(*entry), self.journeys.of_entry_at(*entry, Some(id)));
+        let name = |entry: &Entry| self.label(self.journeys.label(*entry), self.journeys.of_entry_at(*entry, Some(id)));
         self.list(entries.iter().map(name))
     }
 
@@ -219,6 +228,15 @@ impl<'a> Story<'a> {
             true => last,
             false => texts::list_and(self.language, &names.join(", "), &last),
         }
+    }
+}
+
+/// True if a run came to rest, or has its verdict at an end that was chosen for its timers. The reader has set no `until` then.
+pub(crate) fn is_over(trace: &Trace, assessment: &Assessment) -> bool {
+    match (trace.ended, &trace.program.settings.end_by_timers) {
+        (Ended::Rest, _) => true,
+        (Ended::Until, Some(timers)) => timers.too_slow().is_none() && assessment.verdict != Verdict::Unknown,
+        _ => false,
     }
 }
 

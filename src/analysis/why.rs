@@ -55,6 +55,8 @@ use trace_query::TraceQuery;
 pub struct Explanation {
     /// The decisive event, then ascending: the others that show the cause, the facts of the finding, and the journey of its item.
     pub events: Vec<EventId>,
+    /// Those of the events that the sentences speak of.
+    pub(crate) named: Vec<EventId>,
     sentences: Sentences,
     symptoms: Vec<Sentences>,
     names_interrupted_step: bool,
@@ -135,6 +137,7 @@ impl<'a> Explainer<'a> {
         let others = others.into_iter().filter(|event| Some(*event) != decisive);
         Explanation {
             events: decisive.into_iter().chain(others).collect(),
+            named: reason.events.clone(),
             is_unknown: reason.signs.contains(&Sign::Unknown),
             symptoms: symptom::symptoms(&case),
             sentences: reason.sentences,

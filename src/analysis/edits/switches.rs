@@ -21,6 +21,7 @@ mod version;
 
 use super::table::Editable;
 use super::{fault_places, stated_results};
+use crate::analysis::excerpt::has_many_processes;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::model::program::{Scenario, product};
@@ -57,7 +58,7 @@ pub struct Switch {
     kind: SwitchKind,
     key: String,
     line: u32,
-    /// Tells switches of the same kind apart. `None` if the text has only one.
+    /// Tells switches of the same kind apart. `None` if a small system has only one.
     subject: Option<String>,
     choices: Vec<Choice>,
     current: usize,
@@ -89,6 +90,10 @@ pub fn switches(text: &str, scenario: &Scenario) -> Vec<Switch> {
         bytes += text.len() * site.choices.len();
         found.extend(Switch::at(site, &version));
     }
+    if has_many_processes(&scenario.program) {
+        return found;
+    }
+
     for kind in SwitchKind::ALL {
         let mut same = found.iter_mut().filter(|switch| switch.kind == kind);
         if let (Some(only), None) = (same.next(), same.next()) {
@@ -207,7 +212,7 @@ impl Switch {
         self.line
     }
 
-    /// "Ack", or "Ack (Payment)" if there are two.
+    /// "Ack", or "Ack (Payment)" if there are two or the system is large.
     pub fn label(&self, language: Language) -> String {
         let kind = texts::switch_kind(language, self.kind.name());
         match &self.subject {

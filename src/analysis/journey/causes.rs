@@ -3,6 +3,7 @@
 use super::writes::Write;
 use super::{Item, ItemId, Journeys, naming};
 use crate::analysis::verdict::PromiseRows;
+use crate::analysis::verdict::item_key::cause_columns;
 use crate::base::value::{Name, Row, Value};
 use crate::engine::simulation::Trace;
 use crate::model::expression::{Expr, Slot, is_true};
@@ -58,7 +59,7 @@ impl Journeys {
             {
                 continue;
             }
-            let name = naming::item_key(&self.program, relation, &write.row, &set.key);
+            let name = naming::row_key(&self.program, relation, &write.row, &set.key);
             let values = set.key.iter().filter_map(|column| row.get(column));
             let mut words: Vec<String> = values
                 .filter(|value| **value != Value::Null)
@@ -78,6 +79,8 @@ impl Journeys {
                     relation,
                     key: name,
                     words,
+                    is_numbered: false,
+                    message_ids: Vec::new(),
                     row,
                 });
             }
@@ -171,15 +174,6 @@ fn cause_sets<'a>(promises: &'a [Promise], writes: &[Write]) -> Vec<CauseSet<'a>
     sets.extend(ordered);
     sets.extend(written.iter().map(|relation| whole(*relation, true, false)));
     sets
-}
-
-fn cause_columns(condition: &Expr) -> Vec<Name> {
-    let mut columns = Vec::new();
-    condition.visit(&mut |part| match part {
-        Expr::Field(of, name) if **of == Expr::Local(CAUSE) && !columns.contains(name) => columns.push(name.clone()),
-        _ => {}
-    });
-    columns
 }
 
 /// The row of a write as a set of this relation has it.

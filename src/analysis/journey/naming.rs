@@ -1,14 +1,14 @@
-//! Names of items, rows, messages and calls, and the state of a row in a few words.
+//! Names of rows, messages and calls, and the state of a row in a few words.
 
 use super::{Entry, Item, ItemId, Journeys};
 use crate::analysis::verdict;
-use crate::base::sorting::Inserting;
+use crate::base::short_names::{is_uuid, with_short_uuids};
 use crate::base::texts::{self, Language};
 use crate::base::value::{Name, Row, Value};
 use crate::model::expression::{Function, SqlType};
 use crate::model::program::{Program, Relation, Request};
 use crate::model::sql::{Column, Default, Statement, TableSchema};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 /// Characters of a name. A longer value is a text, not an id, and is shortened.
 const NAME_MAX: usize = 40;
@@ -29,6 +29,10 @@ pub(super) fn label(journeys: &Journeys, relation: Relation, row: &Row, items: &
         [only] => Some(&journeys.items[only.0]),
         _ => None,
     };
+    if let Some(item) = item.filter(|item| takes_name_of(item, &journeys.program, relation, row)) {
+        return item.key.clone();
+    }
+
     let of_item = |item: &Item| {
         let schema = journeys.program.table_schema(relation);
         let mut values = row
@@ -44,17 +48,30 @@ pub(super) fn label(journeys: &Journeys, relation: Relation, row: &Row, items: &
             .map_or(item.key.clone(), |text| shortened(&text))
     };
     let key = own_key(&journeys.program, relation, row).or_else(|| item.map(of_item));
-    key.unwrap_or_else(|| match journeys.program.table_schema(relation) {
+    let label = key.unwrap_or_else(|| match journeys.program.table_schema(relation) {
         // The first column of a table without a key can change, as that of a counter does.
         Some(schema) if schema.uniques.is_empty() && updated_column(&journeys.program, relation) == Some(0) => {
             schema.names[0].to_string()
         }
-        _ => item_key(&journeys.program, relation, row, &[]),
-    })
+        _ => row_key(&journeys.program, relation, row, &[]),
+    });
+    with_short_uuids(&label)
 }
 
-/// Returns the name of a cause: its own key, else what the promise knows it by, else its first value.
-pub(super) fn item_key(program: &Program, relation: Relation, row: &Row, promised: &[Name]) -> String {
+/// True if the key of a row or message would be a second name of its item, and one that no reader knows.
+fn takes_name_of(item: &Item, program: &Program, relation: Relation, row: &Row) -> bool {
+    if own_key(program, relation, row).is_none() {
+        return item.is_numbered;
+    }
+    let key = verdict::shown_key(program, relation, row);
+    let text = key.to_string();
+    let is_message_id = item.message_ids.contains(&text);
+    let is_number = matches!(key, Value::Int(_));
+    matches!(key, Value::Row(_)) || is_uuid(&text) || is_message_id && (item.is_numbered || is_number)
+}
+
+/// Returns the value that identifies a row: its own key, else what the promise knows it by, else its first value.
+pub(super) fn row_key(program: &Program, relation: Relation, row: &Row, promised: &[Name]) -> String {
     let schema = program.table_schema(relation);
     let telling = |(column, (_, value)): &(usize, (&Name, &Value))| {
         !is_generated(schema, *column) && matches!(value, Value::Int(_) | Value::Text(_))
@@ -69,31 +86,6 @@ pub(super) fn item_key(program: &Program, relation: Relation, row: &Row, promise
             .filter(|value| **value != Value::Null)
             .map_or("–".to_owned(), |value| shortened(&value.to_string()))
     })
-}
-
-/// Adds a value to the keys of items that have the same one: two prices of product 7 are "7, 100" and "7, 120".
-pub(super) fn tell_apart(program: &Program, items: &mut [Item]) {
-    let mut namesakes: BTreeMap<(Relation, String), Vec<usize>> = BTreeMap::new();
-    for (index, item) in items.iter().enumerate() {
-        namesakes
-            .entry((item.relation, item.key.clone()))
-            .or_default()
-            .push(index);
-    }
-    for ((relation, key), group) in namesakes.into_iter().filter(|(_, group)| group.len() > 1) {
-        let value = |item: usize, column: usize| items[item].row.values().get(column);
-        let differs = |column: &usize| {
-            let values: BTreeSet<Option<&Value>> = group.iter().map(|item| value(*item, *column)).inserted();
-            values.len() == group.len()
-        };
-        let columns = (0..items[group[0]].row.values().len()).filter(differs);
-        let Some(column) = columns.min_by_key(|column| is_generated(program.table_schema(relation), *column)) else {
-            continue;
-        };
-        for item in group {
-            items[item].key = shortened(&format!("{key}, {}", items[item].row.values()[column]));
-        }
-    }
 }
 
 /// Returns the id of a message, or the key of a row unless the database has generated it.
@@ -114,11 +106,13 @@ fn own_key(program: &Program, relation: Relation, row: &Row) -> Option<String> {
     }
     match verdict::shown_key(program, relation, row) {
         Value::Null => None,
+        // A cut through a uuid would leave it long, and the same for all rows.
+        key if key.to_string().len() > NAME_MAX => Some(shown(&key.to_string())),
         key => Some(shortened(&key.to_string())),
     }
 }
 
-fn is_generated(schema: Option<&TableSchema>, column: usize) -> bool {
+pub(super) fn is_generated(schema: Option<&TableSchema>, column: usize) -> bool {
     match schema
         .and_then(|schema| schema.columns.get(column))
         .map(|column| &column.default)
@@ -185,9 +179,9 @@ fn state(column: &Column, value: &Value, label: &str, language: Language) -> Str
         Value::Bool(true) => texts::row_marked(language, name),
         Value::Time(_) if is_done_mark(name) => texts::row_marked(language, name.trim_end_matches("_at")),
         Value::Time(at) => format!("{name} {}", texts::instant(*at, language)),
-        Value::Text(_) if is_status(name) => shortened(&value.to_string()),
-        _ if name == label => shortened(&value.to_string()),
-        _ => format!("{name} {}", shortened(&value.to_string())),
+        Value::Text(_) if is_status(name) => shown(&value.to_string()),
+        _ if name == label => shown(&value.to_string()),
+        _ => format!("{name} {}", shown(&value.to_string())),
     }
 }
 
@@ -251,6 +245,11 @@ pub(super) fn updated_column(program: &Program, relation: Relation) -> Option<u1
             _ => 1,
         }
     })
+}
+
+/// A value as a name.
+pub(super) fn shown(text: &str) -> String {
+    shortened(&with_short_uuids(text))
 }
 
 /// Control characters are left out, so that a name is one line.

@@ -182,7 +182,7 @@ impl Harm<'_> {
         let program = &scenario.program;
         match self {
             Harm::Breach(finding) => {
-                let item = verdict::subject_name(&finding.subject, program, language);
+                let item = verdict::item_name(&finding.subject, scenario, language);
                 texts::doubt_breach(language, &item, &Verdict::Broken(finding.kind).word(language))
             }
             Harm::Endless => texts::doubt_endless(language).to_owned(),

@@ -1,10 +1,12 @@
 //! Names of rows and relations: `order 1001`, `shop.orders`.
 
+use super::item_key::item_key;
 use super::{Subject, nouns};
 use crate::analysis::describe;
+use crate::base::short_names::with_short_uuids;
 use crate::base::texts::{self, Language};
 use crate::base::value::Value;
-use crate::model::program::{Program, Relation};
+use crate::model::program::{Program, Relation, Scenario};
 use std::fmt::Display;
 
 /// The name of a subject in reports. Baselines store it, so null keys and the names of dead-letter queues are not replaced.
@@ -22,6 +24,14 @@ pub fn subject_label(subject: &Subject, program: &Program) -> String {
 /// The [`entry_name`] of a subject: `order 1001`. A relation as a whole has its full name.
 pub fn subject_name(subject: &Subject, program: &Program, language: Language) -> String {
     named(subject, &subject.shown_key(), program, language)
+}
+
+/// As [`subject_name`], but the cause of a promise has the name of its item.
+pub(crate) fn item_name(subject: &Subject, scenario: &Scenario, language: Language) -> String {
+    let row = subject.row.as_ref().filter(|_| subject.name.is_none());
+    let key = row.and_then(|row| item_key(&scenario.program, &scenario.promises, subject.relation, row));
+    let key = key.unwrap_or_else(|| subject.shown_key());
+    with_short_uuids(&named(subject, &key, &scenario.program, language))
 }
 
 fn named(subject: &Subject, key: &Value, program: &Program, language: Language) -> String {
@@ -49,13 +59,14 @@ pub fn entry_name(program: &Program, relation: Relation, key: &dyn Display, lang
     let noun = match nouns::noun(program, relation, language) {
         Some(noun) => noun.one.to_owned(),
         None if name.ends_with("outbox") => texts::entry_noun(language, "outbox").to_owned(),
+        None if let Some(noun) = nouns::of_model(name, language) => noun.to_owned(),
         // A participle such as `failed` or `shipped` is the state of an entry, not its name.
         None if nouns::is_translated(language) || name.ends_with("ed") => {
             texts::entry_noun(language, nouns::kind(relation)).to_owned()
         }
         None => own_noun(name, language).unwrap_or_else(|| name.to_owned()),
     };
-    format!("{noun} {key}")
+    with_short_uuids(&format!("{noun} {key}"))
 }
 
 /// A dead letter keeps the name that it had in its queue, if only one queue moves its messages there.

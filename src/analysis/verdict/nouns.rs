@@ -54,6 +54,17 @@ pub(super) fn noun(program: &Program, relation: Relation, language: Language) ->
     Some(noun)
 }
 
+/// Returns the noun of a table that is named after its model, as `auth_user` is, if the list has that noun.
+pub(super) fn of_model(table: &str, language: Language) -> Option<&str> {
+    let model = table.rsplit('_').next()?;
+    let plural = format!("table {model}s");
+    let listed = |language| lines(language).find(|(names, _)| names.split(", ").any(|name| name == plural));
+    if is_translated(language) {
+        return listed(language).map(|(_, noun)| noun.one);
+    }
+    Language::ALL.into_iter().find_map(listed).map(|_| model)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -1,11 +1,12 @@
 //! A finding in one or two sentences: the custom sentence of the scenario for this kind of finding, or else general ones.
 
 use super::join::flatten;
-use super::label::{quoted, subject_name};
+use super::label::{item_name, quoted};
 use super::promise_rows::PromiseRows;
 use super::signature::{columns_of, first_late, is_final_result, is_narrow, sequence};
 use super::{Finding, FindingDetails, Leftover, Subject, Verdict};
 use crate::analysis::describe;
+use crate::base::short_names::with_short_uuids;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Name, Row, Value};
 use crate::model::expression::{Expr, Operator, evaluate};
@@ -16,14 +17,16 @@ use crate::model::program::{FindingKind, Program, Promise, PromiseKind, Relation
 pub fn sentence(finding: &Finding, scenario: &Scenario, language: Language) -> String {
     let promise = scenario.promises.get(finding.promise);
     let written = promise.and_then(|promise| own_sentence(promise, Some(finding.kind), language, rows(finding)));
-    written.unwrap_or_else(|| {
+    let sentence = written.unwrap_or_else(|| {
         let writer = SentenceWriter {
+            scenario,
             program: &scenario.program,
             promise: promise.map(|promise| &promise.kind),
             language,
         };
         describe::with_capitals(&writer.finding(finding))
-    })
+    });
+    with_short_uuids(&sentence)
 }
 
 /// The verdict in one line: the kind and the sentence of the worst finding, or that all promises hold.
@@ -93,6 +96,7 @@ fn row(subject: Option<&Subject>) -> Option<&Row> {
 
 /// Writes the general sentences.
 struct SentenceWriter<'a> {
+    scenario: &'a Scenario,
     program: &'a Program,
     promise: Option<&'a PromiseKind>,
     language: Language,
@@ -111,7 +115,7 @@ impl SentenceWriter<'_> {
             } => match (finding.kind, held) {
                 (FindingKind::Phantom, _) => self.phantom(&finding.subject, about, place, cause.as_ref()),
                 (FindingKind::Duplicate, _) => {
-                    self.duplicate(&subject_name(&finding.subject, self.program, language), effects)
+                    self.duplicate(&item_name(&finding.subject, self.scenario, language), effects)
                 }
                 (kind, Some(held)) => {
                     let (cause, place) = (self.cause(finding), self.relation(held.subject.relation));
@@ -129,7 +133,7 @@ impl SentenceWriter<'_> {
                     Relation::Outside(_) => texts::left_call(language, &quoted(&held.subject.shown_key()), place),
                     _ if let Some(cells) = self.forbidden_cells(&held.subject) => texts::left_state(
                         language,
-                        &subject_name(&held.subject, self.program, language),
+                        &item_name(&held.subject, self.scenario, language),
                         &cells,
                         place,
                     ),
@@ -225,7 +229,7 @@ impl SentenceWriter<'_> {
         match (late_cause, self.promise) {
             (Some(cause), _) => {
                 let (cause, origin) = (
-                    subject_name(cause, self.program, self.language),
+                    item_name(cause, self.scenario, self.language),
                     self.relation(cause.relation),
                 );
                 let has_condition = matches!(self.promise, Some(PromiseKind::Each { cause, .. })
@@ -313,7 +317,7 @@ impl SentenceWriter<'_> {
             {
                 texts::left_state(
                     self.language,
-                    &subject_name(&held.subject, self.program, self.language),
+                    &item_name(&held.subject, self.scenario, self.language),
                     &cells,
                     place,
                 )
@@ -382,7 +386,7 @@ impl SentenceWriter<'_> {
 
     /// A subject at the beginning of a sentence.
     fn subject(&self, subject: &Subject) -> String {
-        let name = subject_name(subject, self.program, self.language);
+        let name = item_name(subject, self.scenario, self.language);
         let mut letters = name.chars();
         let first = letters.next().into_iter().flat_map(char::to_uppercase);
         first.chain(letters.clone()).collect()

@@ -1,6 +1,6 @@
 //! Verdicts, notes and numbers in words.
 
-use super::label::{number_in, number_of, number_of_effects, quoted, subject_name, the_entry};
+use super::label::{item_name, number_in, number_of, number_of_effects, quoted, the_entry};
 use super::repetition;
 use super::{Assessment, Note, OutdatedRow, PromiseCount, Verdict, healthy, sentence};
 use crate::analysis::describe;
@@ -267,11 +267,11 @@ impl Note {
             Note::Repeats(repetition) => repetition::sentence(repetition, scenario, language),
             Note::BrokenLater { finding, by } => {
                 let until = Duration(repetition::round_time_after(*by));
-                let item = subject_name(&finding.subject, program, language);
+                let item = item_name(&finding.subject, scenario, language);
                 texts::note_broken_later(language, &item, &until, &Verdict::Broken(finding.kind).word(language))
             }
             Note::InProgress(finding) => {
-                texts::note_in_progress(language, &subject_name(&finding.subject, program, language))
+                texts::note_in_progress(language, &item_name(&finding.subject, scenario, language))
             }
             Note::NotHit { fault: index, missing } => {
                 let kind = faults.get(*index).map(Fault::kind);

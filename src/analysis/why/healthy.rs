@@ -45,6 +45,7 @@ pub(super) fn explain(trace: &TraceQuery<'_>) -> Explanation {
         events,
         sentences: whole.sentences,
         symptoms: Vec::new(),
+        named: Vec::new(),
         is_unknown: false,
         names_interrupted_step: whole.names_interrupted_step,
     }

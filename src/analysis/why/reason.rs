@@ -8,6 +8,7 @@ use crate::analysis::journey::{Entry, ItemId};
 use crate::analysis::verdict::label::{entry_name, quoted};
 use crate::base::fact::EventId;
 use crate::base::sentences::{joined, split_first};
+use crate::base::short_names::with_short_uuids;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Value};
 use crate::model::expression::Failure;
@@ -62,12 +63,13 @@ impl Reason {
         let (named, is_whole) = (RefCell::default(), Cell::new(true));
         let sentences = Language::ALL.map(|language| {
             named.take();
-            describe::with_capitals(&sentence(&ReasonWords {
+            let words = ReasonWords {
                 trace,
                 language,
                 named: &named,
                 is_whole: &is_whole,
-            }))
+            };
+            with_short_uuids(&describe::with_capitals(&sentence(&words)))
         });
         is_whole.get().then(|| Reason {
             sentences,
@@ -256,7 +258,10 @@ impl ReasonWords<'_, '_> {
 
     /// "order 1003".
     pub fn entry(&self, relation: Relation, key: &Value) -> String {
-        entry_name(self.trace.program, relation, key, self.language)
+        match self.trace.journeys.caused_by(relation, key) {
+            Some(item) => self.trace.journeys.name(item, self.language),
+            None => entry_name(self.trace.program, relation, key, self.language),
+        }
     }
 
     pub fn row(&self, row: Entry) -> String {

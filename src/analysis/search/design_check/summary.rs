@@ -15,6 +15,8 @@ pub(crate) struct DesignResult {
     pub without: Verdict,
     /// The first of the worst crash points, if any breaks a promise.
     pub worst: Option<Point>,
+    /// The crash points that break a promise, in the order of the run.
+    pub harmful: Vec<Point>,
     pub assumptions: Vec<Assumption>,
     /// Names of the rules of clients that it rests on.
     pub client_rules: Vec<&'static str>,
@@ -35,8 +37,14 @@ impl DesignCheck {
     pub(crate) fn result(&self) -> DesignResult {
         let verdict = self.verdict();
         let is_cut = self.state != CheckState::Done || self.doubting.as_ref().is_some_and(|own| own.is_cut);
+        let harmful = self
+            .sweep
+            .points
+            .iter()
+            .filter(|swept| matches!(swept.verdict, Some(Verdict::Broken(_))));
         DesignResult {
             verdict,
+            harmful: harmful.map(|swept| swept.point.clone()).collect(),
             points: self.sweep.points.iter().filter_map(|swept| swept.verdict).collect(),
             without: self.sweep.without,
             worst: self.worst_point().map(|swept| swept.point.clone()),
