@@ -36,14 +36,25 @@ result-at-end = Das Ergebnis kommt am Ende des Laufs.
 design-pending = Absturzstellen werden geprüft …
 design-too-large = zu viele Absturzstellen für diese Prüfung
 design-fails-without-crash = scheitert auch ohne Absturz
-design-fails = ein Absturz schadet an { $failing } von { $points } Stellen
+design-fails = ein Absturz schadet { $places }
+harm-at-points = an { $failing } von { $points } Stellen
+harm-after-steps = nach { $steps ->
+    [one] 1 Schritt
+   *[other] { $steps } Schritten
+}
+harm-at-steps = bei { $steps ->
+    [one] 1 Schritt
+   *[other] { $steps } Schritten
+}
+harm-in-service = { $steps } in { $service }
+harm-in-services = { $steps } in { $services } Services
 design-holds = { $points ->
     [one] die einzige Absturzstelle hält
    *[other] alle { $points } Absturzstellen halten
 }
 design-holds-one-crash = bei einem Absturz mit Neustart halten { $points } von { $points } Stellen
 design-undecided = { $holding } von { $points } Absturzstellen halten, die übrigen ohne Urteil
-but-design-fails = Aber ein Absturz schadet an { $failing } von { $points } Stellen.
+but-design-fails = Aber ein Absturz schadet { $places }.
 but-fails-without-crash = Aber ohne Absturz scheitert der Entwurf.
 fix-it = Reparieren
 changes-pending = Die bekannten Änderungen werden an jeder Absturzstelle geprüft …

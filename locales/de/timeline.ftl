@@ -50,10 +50,13 @@ fold-steps = { $steps ->
     [one] 1 Schritt
    *[other] { $steps } Schritte
 }
-show-lanes = { $count ->
-    [one] 1 weitere Spur
-   *[other] { $count } weitere Spuren
-} zeigen
+follow = Verfolgen
+follow-all = alle
+follow-folded = { $others ->
+    [one] 1 weiterer Vorgang ist ausgeblendet
+   *[other] { $others } weitere sind ausgeblendet
+}
+follow-idle-folded = Untätige Instanzen und leere Abfragen sind ausgeblendet
 fold-prevented = verhinderte Schritte
 block-starts = Start
 block-memory-empty = Speicher leer

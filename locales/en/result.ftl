@@ -40,8 +40,21 @@ result-at-end = The result comes at the end of the run.
 design-pending = trying every crash point …
 design-too-large = too many crash points to try here
 design-fails-without-crash = fails even without a crash
+design-fails = a crash does harm { $places }
 # Arguments: $failing, $points
-design-fails = a crash does harm at { $failing } of { $points } points
+harm-at-points = at { $failing } of { $points } points
+harm-after-steps = after { $steps ->
+    [one] 1 step
+   *[other] { $steps } steps
+}
+harm-at-steps = at { $steps ->
+    [one] 1 step
+   *[other] { $steps } steps
+}
+# Arguments: $steps, $service
+harm-in-service = { $steps } in { $service }
+# Arguments: $steps, $services
+harm-in-services = { $steps } in { $services } services
 design-holds = { $points ->
     [one] its one crash point holds
    *[other] all { $points } crash points hold
@@ -49,8 +62,7 @@ design-holds = { $points ->
 design-holds-one-crash = with one crash and a restart, { $points } of { $points } crash points hold
 # Arguments: $holding, $points
 design-undecided = { $holding } of { $points } crash points hold, the others have no verdict
-# Arguments: $failing, $points
-but-design-fails = But a crash does harm at { $failing } of { $points } points.
+but-design-fails = But a crash does harm { $places }.
 but-fails-without-crash = But the design fails without a crash.
 fix-it = Fix it
 changes-pending = Trying the known changes at every crash point …

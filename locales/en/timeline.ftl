@@ -54,10 +54,13 @@ fold-steps = { $steps ->
     [one] 1 step
    *[other] { $steps } steps
 }
-show-lanes = Show { $count ->
-    [one] 1 more lane
-   *[other] { $count } more lanes
+follow = Follow
+follow-all = all
+follow-folded = { $others ->
+    [one] 1 other is folded away
+   *[other] { $others } others are folded away
 }
+follow-idle-folded = Idle instances and polls are folded away
 fold-prevented = prevented steps
 block-starts = starts
 block-memory-empty = memory empty

@@ -13,7 +13,8 @@ pub mod icons;
 pub mod items;
 
 use crate::analysis::describe;
-use crate::analysis::journey::Journeys;
+use crate::analysis::excerpt;
+use crate::analysis::journey::{ItemId, Journeys};
 use crate::analysis::story::{self, Breach, Story};
 use crate::app::core::keys::KeyHelp;
 use crate::app::core::lanes::{self, LaneOwner};
@@ -36,6 +37,8 @@ pub struct ViewContext<'a> {
     pub faults: Vec<Fault>,
     pub lanes: Vec<LaneOwner>,
     pub buttons: Vec<Button>,
+    /// The items of the excerpt; none if the whole run is shown.
+    pub followed: Option<Vec<ItemId>>,
 }
 
 impl<'a> ViewContext<'a> {
@@ -43,6 +46,7 @@ impl<'a> ViewContext<'a> {
         ViewContext {
             head: session.head_in_run(),
             lanes: lanes::of(&session.loaded),
+            followed: session.loaded.followed_items(),
             ..ViewContext::of_design(session, &session.loaded)
         }
     }
@@ -59,6 +63,7 @@ impl<'a> ViewContext<'a> {
             faults: loaded.bare_faults(),
             lanes: Vec::new(),
             buttons: Vec::new(),
+            followed: None,
         }
     }
 
@@ -95,14 +100,22 @@ impl<'a> ViewContext<'a> {
         Story::new(&self.run.trace, self.journeys(), &self.faults, self.language)
     }
 
+    /// False for a row or message that carries only items outside the excerpt.
+    pub fn follows(&self, items: &[ItemId]) -> bool {
+        excerpt::is_followed(self.followed.as_deref(), items)
+    }
+
+    /// The breaches of the followed items.
     pub fn breaches(&self) -> Vec<Breach> {
-        story::breaches(
+        let mut breaches = story::breaches(
             &self.loaded.scenario,
             &self.run.trace,
             &self.run.assessment,
             self.journeys(),
             self.language,
-        )
+        );
+        breaches.retain(|breach| self.follows(&breach.items));
+        breaches
     }
 
     pub fn explain(&self, event: &Event) -> String {

@@ -13,6 +13,8 @@ pub(super) fn sync(model: &mut Model, (tab, was_compared): (Tab, bool), effects:
     follow_file(model, effects);
     follow_lesson(model, effects);
     model.result.sync(&model.session);
+    let harmful = model.result.design.harmful_points(&model.session);
+    model.session.sync_excerpt(harmful);
     if std::mem::take(&mut model.session.unannounced) {
         let verdict = result::view::announcement(&model.result, &ViewContext::of(&model.session));
         effects.push(Effect::Announce(verdict));
@@ -91,19 +93,15 @@ fn follow_file(model: &mut Model, effects: &mut Vec<Effect>) {
 /// The height at which an embedded page shows all lanes in a column of text, on either side of the width of a phone's layout.
 fn embed_height(model: &Model) -> i32 {
     /// Result card, player, foot and source, with room for long sentences.
-    const AROUND: i32 = 230;
+    const AROUND: i32 = 220;
     const GUTTERS: i32 = 32;
     let context = ViewContext::of(&model.session);
     let picture = picture::view::view(&context, None);
     let lanes = timeline::view::view(&model.timeline, &context, None);
     let height = |width, is_narrow| {
-        let room = timeline::layout::TimelineRoom {
-            width,
-            height: timeline::layout::TimelineRoom::USUAL_HEIGHT,
-            is_narrow,
-        };
+        let room = timeline::layout::TimelineRoom::within(width, None, is_narrow);
         let picture = crate::export::picture::Layout::of(&picture.wiring, &picture.room, width - GUTTERS);
-        picture.height + timeline::layout::Sheet::of(&lanes, room, None).height
+        picture.height + timeline::layout::Band::of(&lanes, room, None).height
     };
     AROUND + height(600, true).max(height(700, false))
 }

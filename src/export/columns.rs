@@ -33,6 +33,8 @@ pub struct TimelineColumns {
     first_cut: Option<usize>,
     /// Number of events beyond the last column.
     pub cut: usize,
+    /// For each event whether it is in the excerpt; empty if the whole run is shown.
+    shown: Vec<bool>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -77,13 +79,20 @@ impl TimelineColumn {
 
 impl TimelineColumns {
     /// The columns of a run by itself. Linear in the number of its events.
-    fn of(events: &[Event]) -> TimelineColumns {
-        let mut columns = TimelineColumns::default();
+    fn of(events: &[Event], shown: Vec<bool>) -> TimelineColumns {
+        let mut columns = TimelineColumns {
+            shown,
+            ..TimelineColumns::default()
+        };
         let mut last = 0;
         let mut polls = 0;
         for (id, event) in events.iter().enumerate() {
             if let EventKind::Idle { polls: more, .. } = event.kind {
                 polls += more;
+                columns.before.push(columns.len());
+                continue;
+            }
+            if !columns.shows(id as EventId) {
                 columns.before.push(columns.len());
                 continue;
             }
@@ -107,6 +116,11 @@ impl TimelineColumns {
             }
         }
         columns
+    }
+
+    /// False for an event outside the excerpt. It has no column.
+    pub fn shows(&self, event: EventId) -> bool {
+        self.shown.get(event as usize).copied().unwrap_or(true)
     }
 
     /// True for a column that this run has: not one of the undisturbed run that it never got to.

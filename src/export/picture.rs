@@ -15,7 +15,8 @@ mod services;
 mod spoken;
 mod wiring;
 
-use crate::analysis::journey::Journeys;
+use crate::analysis::excerpt::{self, Excerpt, ItemRun};
+use crate::analysis::journey::{ItemId, Journeys};
 use crate::analysis::story::{self, Breach, Story};
 use crate::analysis::verdict::Assessment;
 use crate::base::fact::EventId;
@@ -46,6 +47,10 @@ pub struct PicturedRun<'a> {
     journeys: &'a Journeys,
     story: Story<'a>,
     breaches: Vec<Breach>,
+    /// The items of the excerpt; none if the whole run is drawn.
+    followed: Option<Vec<ItemId>>,
+    /// For each event whether it is in the excerpt; empty without one.
+    shown: Vec<bool>,
     language: Language,
 }
 
@@ -63,7 +68,41 @@ impl<'a> PicturedRun<'a> {
             journeys,
             story: Story::new(trace, journeys, faults, language),
             breaches: story::breaches(scenario, trace, assessment, journeys, language),
+            followed: None,
+            shown: Vec::new(),
             language,
         }
+    }
+
+    /// Draws only the rows, messages and instances of an excerpt. The others are counted.
+    pub(crate) fn within(mut self, excerpt: Option<&Excerpt>) -> PicturedRun<'a> {
+        if let Some(excerpt) = excerpt {
+            let items = excerpt.items_in(self.journeys);
+            self.breaches
+                .retain(|breach| excerpt::is_followed(Some(&items), &breach.items));
+            self.shown = excerpt.shown_in(ItemRun {
+                trace: self.trace,
+                journeys: self.journeys,
+            });
+            self.followed = Some(items);
+        }
+        self
+    }
+
+    pub(crate) fn wiring(&self) -> Wiring {
+        let wiring = Wiring::of(&self.scenario.program, self.language);
+        if self.followed.is_some() {
+            wiring.for_excerpt()
+        } else {
+            wiring
+        }
+    }
+
+    fn follows(&self, items: &[ItemId]) -> bool {
+        excerpt::is_followed(self.followed.as_deref(), items)
+    }
+
+    fn shows(&self, event: EventId) -> bool {
+        self.shown.get(event as usize).copied().unwrap_or(true)
     }
 }

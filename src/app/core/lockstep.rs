@@ -1,10 +1,10 @@
 //! The instants at which anything happens in any of the compared designs: the rows of their common timeline.
 
 use crate::app::core::play_head::PlayHead;
-use crate::app::core::scenario::LoadedScenario;
+use crate::app::core::scenario::{LoadedScenario, is_shown};
 use crate::base::sorting::Inserting;
 use crate::base::value::Millis;
-use crate::engine::simulation::trace::{Event, EventKind};
+
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -49,9 +49,4 @@ impl Lockstep {
             Some(_) => PlayHead::End,
         }
     }
-}
-
-/// A poll that finds nothing is not shown.
-pub fn is_shown(event: &Event) -> bool {
-    !matches!(event.kind, EventKind::Idle { .. })
 }

@@ -1,5 +1,7 @@
 //! A text without errors, its run and the verdict on it.
 
+use crate::analysis::excerpt::{Excerpt, ItemRun, LargeRun};
+use crate::analysis::journey::ItemId;
 use crate::analysis::journey::Journeys;
 use crate::analysis::load::{self, TextError};
 use crate::analysis::search::CheckLimits;
@@ -8,8 +10,9 @@ use crate::analysis::verdict::{self, Assessment, Finding, Verdict};
 use crate::analysis::why::{Explainer, Explanation};
 use crate::app::core::highlight::{self, Piece};
 use crate::app::core::values::MarkerId;
+use crate::base::fact::EventId;
 use crate::base::texts::Language;
-use crate::engine::simulation::trace::{Ended, InstanceId};
+use crate::engine::simulation::trace::{Ended, Event, EventKind, InstanceId};
 use crate::engine::simulation::{self, Trace};
 use crate::export::columns::{TimelineColumns, UndisturbedRun};
 use crate::export::title::Title;
@@ -37,6 +40,8 @@ pub struct LoadedScenario {
     pub faults: Rc<[FaultLine]>,
     pub run: Rc<JudgedRun>,
     pub undisturbed: Rc<UndisturbedRun>,
+    /// Set if the run does not fit, and follows one item.
+    pub(crate) large: Option<Rc<LargeRun>>,
     /// Bound on the events of the run.
     pub events_max: u32,
     /// The text's lines, coloured.
@@ -70,15 +75,37 @@ impl JudgedRun {
     /// `faults` are those of the run.
     pub fn judged(scenario: &Scenario, faults: &[Fault], trace: Trace, undisturbed: &UndisturbedRun) -> JudgedRun {
         let assessment = verdict::assess(scenario, faults, &trace.last, trace.ended);
-        let columns = undisturbed.columns_of(&trace.events);
-        JudgedRun {
+        let run = JudgedRun {
             trace,
             assessment,
-            columns,
+            columns: TimelineColumns::default(),
             journeys: OnceCell::new(),
             why: OnceCell::new(),
             decisive: OnceCell::new(),
+        };
+        run.placed(scenario, undisturbed)
+    }
+
+    fn placed(mut self, scenario: &Scenario, undisturbed: &UndisturbedRun) -> JudgedRun {
+        self.columns = match &undisturbed.excerpt {
+            Some(excerpt) => undisturbed.columns_of_excerpt(excerpt, self.with_items(scenario)),
+            None => undisturbed.columns_of(&self.trace.events),
+        };
+        self
+    }
+
+    pub(crate) fn with_items(&self, scenario: &Scenario) -> ItemRun<'_> {
+        ItemRun {
+            trace: &self.trace,
+            journeys: self.journeys(scenario),
         }
+    }
+
+    /// The events at which the player stops: those of the excerpt, without idle polls.
+    pub fn played(&self) -> impl DoubleEndedIterator<Item = EventId> {
+        // A trace numbers its events with 32 bits.
+        let all = 0..self.trace.events.len() as EventId;
+        all.filter(|id| is_shown(&self.trace.events[*id as usize]) && self.columns.shows(*id))
     }
 
     /// Computed at the first call: previews that are never shown do not pay for it.
@@ -126,10 +153,11 @@ impl LoadedScenario {
         let scenario = Rc::new(load::read(&text)?);
         let faults: Rc<[FaultLine]> = scenario.faults.clone().into();
         let trace = simulation::run(&scenario.program, &bare(&faults), events_max);
-        let undisturbed = match faults.is_empty() {
-            true => UndisturbedRun::from(&trace),
-            false => UndisturbedRun::of(&scenario.program, events_max),
-        };
+        let faultless = (!faults.is_empty()).then(|| simulation::run(&scenario.program, &[], events_max));
+        let faultless = faultless.as_ref().unwrap_or(&trace);
+        let undisturbed = UndisturbedRun::from(faultless);
+        let large = LargeRun::of(&scenario, faultless).map(Rc::new);
+
         let run = Rc::new(JudgedRun::judged(&scenario, &bare(&faults), trace, &undisturbed));
         let lines = text.lines().map(highlight::line).collect();
         Ok(LoadedScenario {
@@ -138,8 +166,32 @@ impl LoadedScenario {
             faults,
             run,
             undisturbed: Rc::new(undisturbed),
+            large,
             events_max,
             lines,
+        })
+    }
+
+    pub(crate) fn excerpt(&self) -> Option<&Excerpt> {
+        self.undisturbed.excerpt.as_ref()
+    }
+
+    /// The items of the excerpt; `None` if the whole run is shown.
+    pub fn followed_items(&self) -> Option<Vec<ItemId>> {
+        Some(self.excerpt()?.items_in(self.run.journeys(&self.scenario)))
+    }
+
+    /// The same run with another excerpt, or whole. `None` if that changes nothing.
+    pub(crate) fn with_excerpt(&self, excerpt: Option<&Excerpt>) -> Option<LoadedScenario> {
+        let large = self.large.as_ref().filter(|_| self.excerpt() != excerpt)?;
+        let undisturbed = match excerpt {
+            Some(excerpt) => UndisturbedRun::of_excerpt(excerpt, large.run()),
+            None => UndisturbedRun::from(large.run().trace),
+        };
+        Some(LoadedScenario {
+            run: Rc::new((*self.run).clone().placed(&self.scenario, &undisturbed)),
+            undisturbed: Rc::new(undisturbed),
+            ..self.clone()
         })
     }
 
@@ -195,6 +247,7 @@ impl LoadedScenario {
             faults: faults.into(),
             run,
             undisturbed: self.undisturbed.clone(),
+            large: self.large.clone(),
             events_max: self.events_max,
         })
     }
@@ -212,4 +265,9 @@ pub fn events_max(without_fault: &Trace) -> u32 {
 
 pub fn bare(faults: &[FaultLine]) -> Vec<Fault> {
     faults.iter().map(|line| line.fault.clone()).collect()
+}
+
+/// A poll that finds nothing is not shown.
+pub fn is_shown(event: &Event) -> bool {
+    !matches!(event.kind, EventKind::Idle { .. })
 }

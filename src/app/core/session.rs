@@ -22,6 +22,7 @@ pub use crate::app::core::values::{
 pub use reloading::Reload;
 
 mod editing;
+mod followed_item;
 mod reloading;
 
 /// Cloning it is cheap: what is large is shared.
@@ -51,6 +52,7 @@ pub struct Session {
     /// Scenario and play head before the drag.
     before_drag: Option<(Rc<LoadedScenario>, PlayHead, bool)>,
     moved_faults: reloading::MovedFaults,
+    followed: followed_item::FollowedItem,
     pub history: History,
     /// The first valid text of this document.
     pub opened: Option<Rc<str>>,
@@ -112,6 +114,7 @@ impl Session {
             selected: None,
             before_drag: None,
             moved_faults: reloading::MovedFaults::default(),
+            followed: followed_item::FollowedItem::default(),
             history: History::default(),
             revision: None,
             design_controls: DesignControls::ALL,
@@ -268,10 +271,16 @@ impl Session {
         self.address = Some(AddressChange::Replace);
     }
 
-    /// Puts the play head on the first step of this line, if the run has one.
+    /// Puts the play head on the first step of this line, if the run has one. The excerpt comes first.
     pub fn show_step(&mut self, line: u32) {
-        let mut events = self.loaded.run.trace.events.iter().zip(0..);
-        if let Some((_, event)) = events.find(|(event, _)| step_line(event) == Some(line)) {
+        let run = &self.loaded.run;
+        let steps = run
+            .trace
+            .events
+            .iter()
+            .zip(0..)
+            .filter(|(event, _)| step_line(event) == Some(line));
+        if let Some((_, event)) = steps.min_by_key(|(_, id)| !run.columns.shows(*id)) {
             self.move_head(PlayHead::after_event(event), false);
         }
     }

@@ -12,6 +12,17 @@ use yew::prelude::*;
 
 /// The type is still 9 pixels high.
 const SMALLEST_PERCENT: i32 = 75;
+/// The type is 8 pixels high. That is worth it only if the picture is then whole.
+const WHOLE_PERCENT: i32 = 66;
+
+/// The size in per cent at which a picture is drawn, given the one at which it would fit.
+fn scale(fitting: i32) -> i32 {
+    if fitting >= WHOLE_PERCENT {
+        fitting.min(100)
+    } else {
+        SMALLEST_PERCENT
+    }
+}
 
 #[derive(Properties, PartialEq)]
 pub struct SystemPictureProps {
@@ -40,7 +51,7 @@ impl SystemPicture {
     fn lay_out(&mut self, picture: &PictureView, asks_anew: bool) {
         let whole = Layout::of(&picture.wiring, &picture.room, self.width);
         if asks_anew {
-            let wanted = whole.height * (100 * self.width / whole.width.max(1)).clamp(SMALLEST_PERCENT, 100) / 100;
+            let wanted = whole.height * scale(100 * self.width / whole.width.max(1)) / 100;
             self.is_wanted_new |= std::mem::replace(&mut self.wanted, wanted) != wanted;
         }
         self.layout = match self.height.filter(|height| *height < whole.height) {
@@ -57,8 +68,8 @@ impl SystemPicture {
     fn shown_size(&self) -> (i32, i32) {
         let Layout { width, height, .. } = self.layout;
         let tall = self.height.filter(|_| self.layout.is_upright).unwrap_or(height);
-        let percent = (100 * self.width / width.max(1)).min(100 * tall / height.max(1));
-        let percent = percent.clamp(SMALLEST_PERCENT, 100);
+        let by_height = (100 * tall / height.max(1)).max(SMALLEST_PERCENT);
+        let percent = scale(100 * self.width / width.max(1)).min(by_height);
         (width * percent / 100, height * percent / 100)
     }
 }

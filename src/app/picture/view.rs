@@ -36,13 +36,14 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         (trace, &context.run.assessment),
         journeys,
         language,
-    );
+    )
+    .within(context.loaded.excerpt());
     let moment = match context.head {
         PlayHead::After(happened) => happened.checked_sub(1).map_or(Moment::Start, Moment::After),
         PlayHead::End | PlayHead::At(_) => Moment::End,
     };
     let is_beyond = journeys.is_cut() && moment >= Moment::After(Lineage::EVENTS_MAX);
-    let wiring = Wiring::of(context.program, language);
+    let wiring = run.wiring();
     let before = before.filter(|before| *before.wiring == wiring);
     let scene = Scene::of(&run, &wiring, moment);
     if let Some(before) = before.filter(|_| context.session.is_dragging()) {

@@ -1,7 +1,7 @@
 //! Moves of the play head, from event to event or, while designs are compared, from one common instant to the next.
 
 use crate::app::core::command::{Command, Effect};
-use crate::app::core::lockstep::is_shown;
+
 use crate::app::core::play_head::PlayHead;
 use crate::app::core::session::Session;
 use crate::app::run_view::ViewContext;
@@ -78,7 +78,8 @@ fn pace(session: &Session, head: PlayHead) -> u32 {
         }
         _ => STEP_MS,
     };
-    let next = events[happened as usize..].iter().find(|event| is_shown(event));
+    let next = session.loaded.run.played().find(|next| *next >= happened);
+    let next = next.map(|next| &events[next as usize]);
     own + u32::from(next.is_some_and(|next| next.at - event.at >= BREAK_MIN)) * IDLE_MS
 }
 
@@ -86,13 +87,12 @@ fn pace(session: &Session, head: PlayHead) -> u32 {
 pub fn scrub(value: i32, session: &Session) -> Command {
     // A range never goes below its least value, which is 0.
     let steps = usize::try_from(value).unwrap_or(0);
-    let events = &session.loaded.run.trace.events;
-    let mut shown = events.iter().zip(0..).filter(|(event, _)| is_shown(event));
+    let mut shown = session.loaded.run.played();
     Command::MovePlayHead(match (&session.lockstep, steps.checked_sub(1)) {
         (Some(lockstep), _) => lockstep.head_after(steps),
         (None, None) => PlayHead::After(0),
         (None, Some(last)) => match (shown.nth(last), shown.next()) {
-            (Some((_, event)), Some(_)) => PlayHead::after_event(event),
+            (Some(event), Some(_)) => PlayHead::after_event(event),
             _ => PlayHead::End,
         },
     })
@@ -113,13 +113,15 @@ fn step(session: &Session, forward: bool) -> PlayHead {
         PlayHead::After(happened) => happened as usize,
         PlayHead::End | PlayHead::At(_) => events.len(),
     };
-    let next = if forward {
-        let later = events.iter().skip(now).position(is_shown);
-        later.map_or(events.len(), |later| now + later + 1)
+    let mut played = session.loaded.run.played();
+    let head = if forward {
+        played
+            .find(|event| *event as usize >= now)
+            .map_or(PlayHead::End, PlayHead::after_event)
     } else {
-        let before = events.get(..now.saturating_sub(1)).unwrap_or_default();
-        before.iter().rposition(is_shown).map_or(0, |index| index + 1)
+        played
+            .rfind(|event| *event as usize + 1 < now)
+            .map_or(PlayHead::After(0), PlayHead::after_event)
     };
-    // A trace numbers its events with 32 bits.
-    PlayHead::After(next as u32).within(events)
+    head.within(events)
 }

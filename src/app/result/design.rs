@@ -151,6 +151,12 @@ impl DesignState {
         (shown.result.worst.is_some() || is_broken(shown.result.without)).then_some(shown)
     }
 
+    /// The crash points of the open design that break a promise; none until the sweep has ended.
+    pub fn harmful_points(&self, session: &Session) -> Vec<Point> {
+        self.failure(session)
+            .map_or_else(Vec::new, |shown| shown.result.harmful.clone())
+    }
+
     /// The doubts of the open design. None while they would give away the answer of a lesson, or belong to an earlier text.
     pub(crate) fn doubts(&self, session: &Session) -> Vec<Doubt> {
         match self.current(session) {

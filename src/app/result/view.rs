@@ -153,7 +153,7 @@ fn finding(context: &ViewContext<'_>, finding: &verdict::Finding, is_worst: bool
         symbol: Verdict::Broken(finding.kind).symbol(),
         word: describe::finding_kind(finding.kind, context.language).to_owned(),
         sentence: verdict::sentence(finding, scenario, context.language),
-        subject: verdict::subject_name(&finding.subject, context.program, context.language),
+        subject: verdict::item_name(&finding.subject, &context.loaded.scenario, context.language),
         signature,
         line: finding.line,
         conclusion: conclusion.unwrap_or_default(),

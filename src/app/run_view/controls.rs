@@ -1,7 +1,7 @@
 //! The player, of one run or of compared designs.
 
 use crate::analysis::story::Caption;
-use crate::app::core::lockstep::{Lockstep, is_shown};
+use crate::app::core::lockstep::Lockstep;
 use crate::app::core::play_head::{PlayHead, Speed};
 use crate::app::run_view::{Button, Place, ViewContext, items};
 use crate::base::texts::{self, instant};
@@ -65,10 +65,11 @@ fn caption(context: &ViewContext<'_>) -> Caption {
         (PlayHead::End | PlayHead::At(_), None) => {
             let end = story.end(&context.run.assessment, &context.breaches());
             // The play head has no place between the last event and the end.
-            let last = events
-                .last()
-                .filter(|event| is_shown(event))
-                .map(|_| events.len() as u32 - 1);
+            let last = context
+                .run
+                .played()
+                .next_back()
+                .filter(|last| *last as usize + 1 == events.len());
             items::joined(last.map(|last| story.sentence(last)).unwrap_or_default(), end)
         }
     }
@@ -80,7 +81,13 @@ fn in_run(context: &ViewContext<'_>) -> (String, usize, usize) {
         PlayHead::After(happened) => happened as usize,
         PlayHead::End | PlayHead::At(_) => events.len(),
     };
-    let steps = |count: usize| events.iter().take(count).filter(|event| is_shown(event)).count();
+    let steps = |count: usize| {
+        context
+            .run
+            .played()
+            .take_while(|event| (*event as usize) < count)
+            .count()
+    };
     let shown = context.session.cover.shown_events();
     let (step, all) = (
         steps(happened),

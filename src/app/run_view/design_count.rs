@@ -2,7 +2,10 @@
 
 use crate::analysis::search::DesignResult;
 use crate::analysis::verdict::Verdict;
+use crate::base::sorting::Inserting;
 use crate::base::texts::{self, Language};
+use crate::model::program::Side;
+use std::collections::BTreeSet;
 
 /// More crash points are only counted.
 const DOTS_MAX: usize = 24;
@@ -30,10 +33,37 @@ pub(crate) fn count(result: &DesignResult, language: Language) -> String {
     match failing {
         _ if without.kind().is_some() => texts::design_fails_without_crash(language).to_owned(),
         _ if all == 0 => String::new(),
-        1.. => texts::design_fails(language, &failing, &all),
+        1.. => texts::design_fails(language, &harmful_places(result, language)),
         0 if holding < all => texts::design_undecided(language, &holding, &all),
         0 if result.doubts.is_empty() => texts::design_holds(language, &all),
         0 => with_doubts(&texts::design_holds(language, &all), result.doubts.len(), language),
+    }
+}
+
+/// Returns "But a crash does harm at 1 of 5 points."
+pub(crate) fn warning(result: &DesignResult, language: Language) -> String {
+    texts::but_design_fails(language, &harmful_places(result, language))
+}
+
+/// Returns "at 1 of 5 points". Where many points repeat a few steps, it counts those: "after 2 steps in Payment".
+fn harmful_places(result: &DesignResult, language: Language) -> String {
+    let harmful = &result.harmful;
+    let steps: BTreeSet<_> = harmful
+        .iter()
+        .map(|point| (&point.step.service, &point.step.step))
+        .inserted();
+    if result.points.len() <= DOTS_MAX || steps.len() == harmful.len() {
+        return texts::harm_at_points(language, &harmful.len(), &result.points.len());
+    }
+
+    let places = match harmful.iter().all(|point| point.side == Side::After) {
+        true => texts::harm_after_steps(language, &steps.len()),
+        false => texts::harm_at_steps(language, &steps.len()),
+    };
+    let services: BTreeSet<_> = steps.iter().map(|(service, _)| *service).inserted();
+    match services.first() {
+        Some(service) if services.len() == 1 => texts::harm_in_service(language, &places, service),
+        _ => texts::harm_in_services(language, &places, &services.len()),
     }
 }
 

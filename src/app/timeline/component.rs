@@ -10,6 +10,7 @@ use crate::app::timeline::layout::{Band, HANDLE, Sheet, TimelineRoom};
 use crate::app::timeline::view;
 use crate::app::ui::browser::{self, Viewports};
 use crate::base::texts::{self, Language};
+use item_chips::ItemRow;
 use lane::Lane;
 use options::{Options, OptionsView};
 use overlay::{Overlay, Underlay};
@@ -19,6 +20,7 @@ use tools::Tools;
 use yew::prelude::*;
 
 mod carried;
+mod item_chips;
 mod lane;
 mod marker;
 mod menu;
@@ -33,7 +35,6 @@ pub use menu::Menu;
 
 /// Kept in view beside a revealed place.
 const AROUND: i32 = 130;
-const PHONE_WIDTH_MAX: i32 = 500;
 
 pub fn focus_marker(marker: MarkerId) {
     browser::focus_first(&[format!("#{}", marker::element_id(marker))]);
@@ -96,12 +97,12 @@ pub fn Timeline(
     });
     *shown.borrow_mut() = Some(band.clone());
     let sheet = band.sheet.clone();
-    let options = use_mut_ref(|| OptionsView::of(timeline, controls, sheet.folded_lanes));
+    let options = use_mut_ref(|| OptionsView::of(timeline, controls));
     if !timeline.dragging {
-        *options.borrow_mut() = OptionsView::of(timeline, controls, sheet.folded_lanes);
+        *options.borrow_mut() = OptionsView::of(timeline, controls);
     }
     let options = options.borrow().clone();
-    let is_too_high = sheet.height > band.height || room.is_narrow;
+    let is_too_high = band.scrolls || room.is_narrow;
     *surface.sheet.borrow_mut() = Some(sheet.clone());
     use_following(timeline, &band, &surface, send);
     let zoomed = send.reform(TimelineMessage::Zoom);
@@ -132,6 +133,8 @@ pub fn Timeline(
     let class = classes!(
         "timeline",
         timeline.dragging.then_some("timeline-dragging"),
+        timeline.items.is_some().then_some("timeline-large"),
+        (band.scrolls && !room.is_narrow).then_some("timeline-high"),
         timeline.curtain.map(|_| "timeline-covered")
     );
     html! {
@@ -140,7 +143,11 @@ pub fn Timeline(
                 // Gives the band its height: the page's policy forbids style attributes.
                 <svg class="timeline-height" width="0" height={band.height.to_string()} aria-hidden="true" />
                 <Tools language={*language} choices={timeline.fault_filter.choices.clone()} spare={timeline.spare.clone()}
-                    has_hint={timeline.markers.is_empty()} placed={options.placed.clone()} surface={surface.clone()} {send} />
+                    has_hint={timeline.markers.is_empty()} placed={options.placed.clone()} surface={surface.clone()} {send}>
+                    if let Some(items) = &options.items {
+                        <ItemRow language={*language} {items} is_menu={room.is_narrow || !items.fit(room.width)} {ask} />
+                    }
+                </Tools>
                 <div class={classes!("timeline-scroller", (sheet.width > room.width).then_some("timeline-wide"))} id={browser::SCROLLER} role="group" aria-label={texts::lanes(*language)}
                     tabindex={(sheet.width > room.width || is_too_high).then_some("0")}>
                     <div class="timeline-sheet" {onclick} {onpointerdown}>
@@ -173,18 +180,7 @@ pub fn Timeline(
 
 fn measured() -> TimelineRoom {
     let (width, heights, is_narrow) = browser::timeline_room();
-    TimelineRoom {
-        width,
-        height: match (heights, is_narrow) {
-            (Some((both, picture)), true) => TimelineRoom::height_on_phone(both, picture),
-            (Some((both, picture)), false) => TimelineRoom::height_beside(both, picture),
-            (None, true) if width < PHONE_WIDTH_MAX => TimelineRoom::PHONE_HEIGHT,
-            // An embed in a column of text shows all lanes.
-            (None, true) => i32::MAX,
-            (None, false) => TimelineRoom::USUAL_HEIGHT,
-        },
-        is_narrow,
-    }
+    TimelineRoom::within(width, heights, is_narrow)
 }
 
 /// Measures when the page announces a resize and when another scenario opens, but not under a held pointer.
@@ -234,7 +230,9 @@ fn use_following(timeline: &view::Timeline, band: &Band, surface: &Surface, send
     use_effect_with(x, move |x| x.iter().copied().for_each(reveal));
     let pin = selected.and_then(|(_, pin)| *pin);
     let pin = pin.or_else(|| sheet.markers.iter().copied().flatten().next());
-    let (lane, viewport) = (pin.map(|pin| (pin.top, pin.y + HANDLE + 1)), surface.viewport.clone());
+    let lane = pin.map(|pin| (pin.top, pin.y + HANDLE + 1));
+    let lane = lane.or_else(|| sheet.failing_row().filter(|_| timeline.items.is_some()));
+    let viewport = surface.viewport.clone();
     let followed = Some(sheet.head_row).filter(|_| timeline.head.is_moved || lane.is_none());
     // A link with a play head opens at its bolt, too.
     let shown = use_mut_ref(|| None);

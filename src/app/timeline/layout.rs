@@ -9,6 +9,7 @@ use crate::export::columns::HalfColumns;
 use crate::export::text_width;
 use std::rc::Rc;
 
+mod arrangement;
 mod axis;
 mod band;
 mod beside;
@@ -19,6 +20,7 @@ mod grid;
 mod lines;
 mod names;
 mod packing;
+mod room;
 mod rows;
 mod shape;
 mod slots;
@@ -30,6 +32,7 @@ pub use beside::menu_offset;
 pub use carried::CarriedStep;
 pub use dots::{Dot, Dots};
 pub use names::ICON;
+pub use room::TimelineRoom;
 pub use rows::RowPlace;
 pub use shape::{AFTER_NAME, Figure, Shape, Text, TimelineWire};
 
@@ -37,45 +40,6 @@ use grid::Grid;
 
 /// Radius of a marker's handle.
 pub const HANDLE: i32 = 16;
-
-/// Room for the lanes with their names and the axis.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct TimelineRoom {
-    pub width: i32,
-    pub height: i32,
-    /// A phone: the timeline breaks into lines.
-    pub is_narrow: bool,
-}
-
-impl TimelineRoom {
-    /// Height of the lanes where the window gives none.
-    pub const USUAL_HEIGHT: i32 = 340;
-
-    /// The height of the lanes on a phone whose page is not fitted to its window.
-    pub const PHONE_HEIGHT: i32 = 216;
-
-    /// The part of a height that the lanes get on a phone: what the picture leaves, but always the lane of the bolt and another.
-    pub fn height_on_phone(both: i32, picture: i32) -> i32 {
-        const LEAST: i32 = 132;
-        (both - picture).max(LEAST).max(both * 2 / 5)
-    }
-
-    /// The part of a height that the lanes get beside a picture. The picture comes first, unless it is very high.
-    pub fn height_beside(both: i32, picture: i32) -> i32 {
-        /// The axis and three services.
-        const LEAST: i32 = 152;
-        const USUAL_PICTURE: i32 = 256;
-        // A picture that scrolls anyway leaves half.
-        let least = if picture > USUAL_PICTURE.max(both - LEAST) {
-            LEAST.max(both / 2)
-        } else {
-            LEAST
-        };
-        (both - picture)
-            .max((both - USUAL_PICTURE).min(TimelineRoom::USUAL_HEIGHT))
-            .max(least)
-    }
-}
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sheet {
@@ -88,7 +52,7 @@ pub struct Sheet {
     /// Idle spans and folds, under the lanes.
     pub breaks: Rc<[Shape]>,
     pub wires: Rc<[TimelineWire]>,
-    /// The labels of folds and play head, and the hint.
+    /// The hint, the curtain, and the signs of folds that have no label.
     pub cover: Rc<[Shape]>,
     /// One for each marker; none if its lane is not drawn.
     pub markers: Vec<Option<Pin>>,
@@ -100,8 +64,7 @@ pub struct Sheet {
     pub head_row: (i32, i32),
     /// The step before the play head is folded away to fit the window.
     pub hides_head: bool,
-    /// Number of lanes with steps that are left out to fit the window.
-    pub folded_lanes: usize,
+
     grid: Rc<Grid>,
 }
 
@@ -114,6 +77,8 @@ pub struct LaneRow {
     /// Measured from the top of the row.
     pub shapes: Vec<Shape>,
     pub dots: Option<Rc<Dots>>,
+    /// On an axis: the labels of play head and folds.
+    pub flags: Vec<Shape>,
 }
 
 /// A marker's handle, and the upper end of its stem.
@@ -128,12 +93,16 @@ impl Sheet {
     /// `resting` is the sheet as it was before a drag.
     pub fn of(timeline: &Timeline, room: TimelineRoom, resting: Option<&Sheet>) -> Sheet {
         let resting = resting.filter(|_| timeline.dragging).map(|sheet| &*sheet.grid);
-        Sheet::on(timeline, Grid::of(timeline, room, resting, None), resting)
+        let grid = match resting {
+            Some(resting) => arrangement::dragged(timeline, room, resting),
+            None => arrangement::fitting(timeline, room),
+        };
+        Sheet::on(timeline, grid, resting)
     }
 
     /// The sheet after a drop. It has the columns from before the drag if they suit, so that the marker stays under the pointer.
     fn dropped(timeline: &Timeline, room: TimelineRoom, before: &Sheet) -> Sheet {
-        let grid = Grid::of(timeline, room, None, Some(&before.grid));
+        let grid = arrangement::dropped(timeline, room, &before.grid);
         match grid.suits(timeline, room, &before.grid) {
             true => Sheet::on(timeline, grid, None),
             false => Sheet::of(timeline, room, None),
@@ -160,6 +129,7 @@ impl Sheet {
                 }),
                 shapes,
                 dots,
+                flags: axis::flags(timeline, &grid, place),
             })
         };
         let rows: Vec<Rc<LaneRow>> = grid.rows.iter().map(row).collect();
@@ -189,7 +159,7 @@ impl Sheet {
             head: axis::head(timeline, &grid).x,
             head_row: head_row(timeline, &grid),
             hides_head: grid.hides(timeline.head.position),
-            folded_lanes: grid.folded_lanes(timeline),
+
             markers,
             rows,
             grid: Rc::new(grid),
@@ -199,6 +169,16 @@ impl Sheet {
     /// The edge between two columns that is nearest to a point.
     pub fn position_at(&self, x: i32, y: i32) -> HalfColumns {
         self.grid.position_at(self.row_at(y).map_or(0, |row| row.place.line), x)
+    }
+
+    /// Top and bottom of the first row with a crash point that fails.
+    pub fn failing_row(&self) -> Option<(i32, i32)> {
+        let fails = |dot: &Dot| dot.cell.verdict.is_some_and(|verdict| verdict.kind().is_some());
+        let row = self
+            .rows
+            .iter()
+            .find(|row| row.dots.iter().flat_map(|dots| &dots.list).any(fails))?;
+        Some((row.place.top, row.place.top + row.place.height))
     }
 
     /// Lane and position of the dot nearest to a point: on the nearest lane that has dots; of two, on the lane `own`.

@@ -2,6 +2,7 @@
 //!
 //! A moving fault changes everything to its right, also the columns under the pointer; the run without it does not change.
 
+use crate::analysis::excerpt::step_of;
 use crate::base::fact::EventId;
 use crate::base::sorting::{Inserting, SharedSort};
 use crate::engine::simulation::trace::{CrashPoint, EventKind};
@@ -66,8 +67,22 @@ pub fn of_instance(
         InjectionSite::BetweenSteps => crash_points(instance, trace, columns),
         InjectionSite::InFlight | InjectionSite::Request => visits(filter, instance, program, trace, columns),
     };
+    keep_excerpt(&mut points, program, trace, columns);
     spread(&mut points);
     points
+}
+
+/// Removes the points at the steps of items that are not followed.
+fn keep_excerpt(points: &mut Vec<SnapPoint>, program: &Program, trace: &Trace, columns: &TimelineColumns) {
+    let hidden = (0..).zip(&trace.events).filter(|(id, _)| !columns.shows(*id));
+    let hidden: BTreeSet<StepId> = hidden.filter_map(|(_, event)| step_of(event)).inserted();
+    if hidden.is_empty() {
+        return;
+    }
+    points.retain(|point| {
+        let step = point.location.step().and_then(|step| program.step_id(step));
+        step.is_none_or(|step| !hidden.contains(&step))
+    });
 }
 
 fn crash_points(instance: InstanceId, trace: &Trace, columns: &TimelineColumns) -> Vec<SnapPoint> {

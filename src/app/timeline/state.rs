@@ -5,6 +5,7 @@ use super::preview_queue::{PreviewQueue, compute};
 use super::previews::{FaultPreviews, PreviewStrip};
 use super::snap_points::{self, SnapPoint};
 use super::step_move::KeyedStep;
+use crate::analysis::excerpt::Excerpt;
 use crate::app::core::kept::DocumentId;
 use crate::app::core::lanes::{self, LaneOwner};
 use crate::app::core::session::{MarkerId, Session};
@@ -27,6 +28,8 @@ pub struct TimelineState {
     pub zoom: i32,
     /// The text and the kind of fault that the previews were computed for.
     computed: (Rc<str>, FaultFilter),
+    /// The excerpt that they cover.
+    excerpt: Option<Excerpt>,
     /// A marker was selected: the previews turn to its kind of fault.
     follows_selection: bool,
     /// The run is shown whole, also if it is wider than the window.
@@ -46,6 +49,7 @@ impl TimelineState {
             first_drag_done,
             zoom: 0,
             computed: ("".into(), FaultFilter::CRASH),
+            excerpt: None,
             follows_selection: false,
             is_unfolded: false,
             document: None,
@@ -88,11 +92,14 @@ impl TimelineState {
         }
         let filter = &self.fault_filter;
         let changes_strips = || self.previews.changes(loaded, session.selected, filter);
-        if is_other_text || self.computed.1 != *filter || follows && changes_strips() {
+        let is_other_excerpt = self.excerpt.as_ref() != loaded.excerpt();
+        if is_other_text || is_other_excerpt || self.computed.1 != *filter || follows && changes_strips() {
             let (previews, queue) = compute(loaded, session.selected, filter);
             self.computed = (loaded.text.clone(), filter.clone());
             self.previews = Rc::new(previews);
             self.preview_queue = queue;
+            self.excerpt = loaded.excerpt().cloned();
+            self.is_unfolded &= !is_other_excerpt;
         }
     }
 

@@ -14,12 +14,14 @@ use crate::export::columns::TimelineColumn;
 use crate::model::program::{FaultKind, Party};
 use std::mem::discriminant;
 use std::ops::Deref;
+use std::rc::Rc;
 
 mod arrows;
 mod blocks;
 mod cover;
 mod entry_state;
 mod fault_filter;
+mod item_chips;
 mod markers;
 mod menu;
 mod messages;
@@ -31,6 +33,7 @@ mod tracks;
 mod transactions;
 
 pub use fault_filter::{FaultFilterOption, FaultFilterView};
+pub use item_chips::{ItemChip, ItemChips};
 pub use menu::{MarkerMenu, MenuEntry, MenuGroup, menu};
 pub use shapes::{
     ArrowKind, Bar, BarKind, BlockForm, ColumnShape, Head, Lane, LaneArrow, LaneKind, LaneNote, LaneSpan, Marker,
@@ -73,7 +76,13 @@ impl<'a> TimelineContext<'a> {
         }
         let (journeys, breaches) = (view.journeys(), view.breaches());
         let story = view.run.decisive(&view.loaded.scenario);
-        let main = || story.cause.into_iter().chain(story.breach);
+        let is_shown = |event: &EventId| view.run.columns.shows(*event);
+        // The breach of a chosen item need not be the worst one.
+        let breach = story
+            .breach
+            .filter(is_shown)
+            .or_else(|| view.followed.as_ref().and(breaches.first()?.event));
+        let main = || story.cause.into_iter().chain(breach).filter(is_shown);
         let mut decisive_items: Vec<ItemId> = breaches.first().map(|breach| breach.items.clone()).unwrap_or_default();
         decisive_items.extend(main().flat_map(|event| journeys.of_event(event).iter().take(1)));
         if decisive_items.is_empty() {
@@ -87,7 +96,9 @@ impl<'a> TimelineContext<'a> {
             steps: StepKinds::of(view.program),
             journeys,
             breaches,
-            decisive: main().chain(story.events.iter().copied().take(DECISIVE_MAX)).collect(),
+            decisive: main()
+                .chain(story.events.iter().copied().filter(is_shown).take(DECISIVE_MAX))
+                .collect(),
             main: main().count(),
             decisive_items,
         }
@@ -123,7 +134,11 @@ pub fn view(state: &TimelineState, view: &ViewContext<'_>, before: Option<&Timel
     };
     let added = possible.iter().map(|run| run.columns.added()).max().unwrap_or(0);
     let main = &context.decisive[..context.main];
+    let items = before.map_or_else(|| ItemChips::of(view).map(Rc::new), |before| before.items.clone());
+    let followed = items.as_ref().map_or_else(String::new, |items| items.followed());
     let mut timeline = Timeline {
+        items,
+        is_excerpt: view.followed.is_some(),
         document: context.session.document,
         language,
         columns: columns(context, &markers),
@@ -142,7 +157,7 @@ pub fn view(state: &TimelineState, view: &ViewContext<'_>, before: Option<&Timel
         dragging: state.drag.is_some(),
         zoom: state.zoom,
         is_unfolded: state.is_unfolded,
-        fault_filter: fault_filter::view(context),
+        fault_filter: fault_filter::view(context, &followed),
         cut: (run.columns.cut > 0).then(|| texts::more_events(language, &run.columns.cut)),
         curtain: None,
     };

@@ -1,6 +1,8 @@
 //! Places the events of a run on the columns of the undisturbed run, and the rest behind them.
 
 use super::{BREAK_MIN, COLUMNS_MAX, TimelineColumn, TimelineColumns, UndisturbedRun, has_column};
+use crate::analysis::excerpt::{Excerpt, ItemRun, common_start};
+use crate::base::fact::EventId;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::{Event, EventKind};
 use std::mem::discriminant;
@@ -9,11 +11,25 @@ use std::mem::discriminant;
 const STABLE_MAX: u32 = 300;
 
 impl UndisturbedRun {
-    /// The columns of a run of the same program.
+    /// The columns of a whole run of the same program.
     pub fn columns_of(&self, events: &[Event]) -> TimelineColumns {
+        self.placed(events, Vec::new())
+    }
+
+    /// The columns of the excerpt of such a run.
+    pub(crate) fn columns_of_excerpt(&self, excerpt: &Excerpt, run: ItemRun<'_>) -> TimelineColumns {
+        let mut shown = excerpt.shown_in(run);
+        // A pass that a crash ends early may never get to its item. The run without faults knows that item.
+        for (event, undisturbed) in common_start(&run.trace.events, &self.events) {
+            shown[event] = self.columns.shows(undisturbed as EventId);
+        }
+        self.placed(&run.trace.events, shown)
+    }
+
+    fn placed(&self, events: &[Event], shown: Vec<bool>) -> TimelineColumns {
         match self.columns.len() <= STABLE_MAX && self.columns.cut == 0 {
-            true => Placement::new(self, events).columns(),
-            false => TimelineColumns::of(events),
+            true => Placement::new(self, events, shown).columns(),
+            false => TimelineColumns::of(events, shown),
         }
     }
 }
@@ -33,7 +49,7 @@ struct Placement<'a> {
 }
 
 impl<'a> Placement<'a> {
-    fn new(undisturbed: &'a UndisturbedRun, events: &'a [Event]) -> Placement<'a> {
+    fn new(undisturbed: &'a UndisturbedRun, events: &'a [Event], shown: Vec<bool>) -> Placement<'a> {
         let prevented = |column: &TimelineColumn| TimelineColumn {
             event: None,
             prevented: column.event,
@@ -47,6 +63,7 @@ impl<'a> Placement<'a> {
                 stable: list.len(),
                 before: vec![0; events.len()],
                 list,
+                shown,
                 ..TimelineColumns::default()
             },
             edge: 0,
@@ -62,7 +79,7 @@ impl<'a> Placement<'a> {
             if let EventKind::Idle { polls, .. } = event.kind {
                 self.polls += polls;
             }
-            if !has_column(&event.kind) {
+            if !self.gets_column(id) {
                 self.waiting.push(id);
             } else if self.columns.list.len() >= COLUMNS_MAX as usize {
                 self.columns.before[id] = self.columns.len();
@@ -72,7 +89,11 @@ impl<'a> Placement<'a> {
                 self.place(id, event);
             }
         }
-        let is_late = |id: &usize| !matches!(self.events[*id].kind, EventKind::Idle { .. }) && self.is_late(*id);
+        let is_late = |id: &usize| {
+            !matches!(self.events[*id].kind, EventKind::Idle { .. })
+                && self.is_late(*id)
+                && self.columns.shows(*id as EventId)
+        };
         if let Some(late) = self.waiting.iter().copied().find(is_late) {
             self.open_break(self.events[late].at);
         }
@@ -82,6 +103,10 @@ impl<'a> Placement<'a> {
             self.columns.passed = self.edge;
         }
         self.columns
+    }
+
+    fn gets_column(&self, id: usize) -> bool {
+        has_column(&self.events[id].kind) && self.columns.shows(id as EventId)
     }
 
     fn place(&mut self, id: usize, event: &Event) {
@@ -126,7 +151,8 @@ impl<'a> Placement<'a> {
         if !matches!(event.kind, EventKind::Restart | EventKind::PassFailed { .. }) {
             return None;
         }
-        let next = self.events[id + 1..].iter().find(|next| has_column(&next.kind))?;
+        let next = (id + 1..self.events.len()).find(|next| self.gets_column(*next))?;
+        let next = &self.events[next];
         let column = self.own_column(next)?.checked_sub(1)?;
         let span = &self.columns.list[column];
         let is_within = span.is_break() && span.at <= event.at && span.at + span.idle == next.at;

@@ -38,7 +38,10 @@ fn crash(at: Millis) -> Event {
 
 #[test]
 fn a_crash_has_an_edge_and_its_down_time_is_one_break() {
-    let columns = TimelineColumns::of(&[step(1), step(3), crash(4), event(5_004, EventKind::Restart)]);
+    let columns = TimelineColumns::of(
+        &[step(1), step(3), crash(4), event(5_004, EventKind::Restart)],
+        Vec::new(),
+    );
     // step, step, break, restart
     assert_eq!(columns.len(), 4);
     assert_eq!(columns.before(2), 4, "the crash stands right of the second step");
@@ -49,8 +52,11 @@ fn a_crash_has_an_edge_and_its_down_time_is_one_break() {
 
 #[test]
 fn left_of_a_fault_both_runs_have_the_same_columns() {
-    let without = TimelineColumns::of(&[step(1), step(3), step(5), step(20_000)]);
-    let with = TimelineColumns::of(&[step(1), step(3), crash(4), event(5_004, EventKind::Restart)]);
+    let without = TimelineColumns::of(&[step(1), step(3), step(5), step(20_000)], Vec::new());
+    let with = TimelineColumns::of(
+        &[step(1), step(3), crash(4), event(5_004, EventKind::Restart)],
+        Vec::new(),
+    );
     for event in [0, 1] {
         assert_eq!(without.column(event), with.column(event));
     }
@@ -59,8 +65,8 @@ fn left_of_a_fault_both_runs_have_the_same_columns() {
 
 #[test]
 fn a_crash_point_long_after_the_last_event_is_right_of_the_break() {
-    let without = TimelineColumns::of(&[step(1), step(10_001)]);
-    let with = TimelineColumns::of(&[step(1), crash(10_000), event(15_000, EventKind::Restart)]);
+    let without = TimelineColumns::of(&[step(1), step(10_001)], Vec::new());
+    let with = TimelineColumns::of(&[step(1), crash(10_000), event(15_000, EventKind::Restart)], Vec::new());
     assert_eq!(without.crash_point(Some(0), 10_000), 4);
     assert_eq!(with.before(1), 4, "where the crash stands in its own run");
     assert_eq!(without.crash_point(Some(0), 2), 2);
@@ -69,14 +75,14 @@ fn a_crash_point_long_after_the_last_event_is_right_of_the_break() {
 #[test]
 fn idle_polls_are_counted_with_their_break() {
     let idle = EventKind::Idle { polls: 3, until: 9_000 };
-    let columns = TimelineColumns::of(&[step(1), event(2_000, idle), step(10_000)]);
+    let columns = TimelineColumns::of(&[step(1), event(2_000, idle), step(10_000)], Vec::new());
     assert_eq!(columns.len(), 3);
     assert_eq!(columns.iter().map(|column| column.polls).collect::<Vec<_>>(), [0, 3, 0]);
 }
 
 #[test]
 fn a_time_within_a_break_is_its_middle() {
-    let columns = TimelineColumns::of(&[step(1), step(10_001)]);
+    let columns = TimelineColumns::of(&[step(1), step(10_001)], Vec::new());
     assert_eq!(columns.at_time(0), 0);
     assert_eq!(columns.at_time(5_000), 3, "column 1 is the break");
     assert_eq!(columns.at_time(20_000), 6);
@@ -86,14 +92,14 @@ fn a_time_within_a_break_is_its_middle() {
 fn a_slow_request_has_a_tail_over_the_break() {
     let mut slow = step(30_005);
     slow.sent_at = 5;
-    let columns = TimelineColumns::of(&[step(1), slow.clone()]);
+    let columns = TimelineColumns::of(&[step(1), slow.clone()], Vec::new());
     assert_eq!(columns.sent(1, &slow), 3, "from the middle of the break on");
     assert_eq!(columns.sent(0, &step(1)), 0);
 }
 
 #[test]
 fn a_scrub_moves_behind_the_event_to_its_left() {
-    let columns = TimelineColumns::of(&[step(1), step(3), step(10_000)]);
+    let columns = TimelineColumns::of(&[step(1), step(3), step(10_000)], Vec::new());
     let heads: Vec<Option<EventId>> = (-1..=8).map(|position| columns.event_before(position)).collect();
     let (first, second, third) = (Some(0), Some(1), Some(2));
     // step, step, break, step: positions -1 to 8
@@ -106,7 +112,7 @@ fn a_scrub_moves_behind_the_event_to_its_left() {
 #[test]
 fn a_long_run_is_cut_and_counted() {
     let events: Vec<Event> = (0..1_000).map(step).collect();
-    let columns = TimelineColumns::of(&events);
+    let columns = TimelineColumns::of(&events, Vec::new());
     assert_eq!(columns.len(), COLUMNS_MAX);
     assert_eq!(columns.cut, 400);
     assert_eq!(columns.column(999), None);
@@ -120,7 +126,7 @@ fn a_restart_in_an_idle_span_leaves_the_later_steps_in_their_columns() {
     };
     let events = vec![step(1), poll.clone()];
     let undisturbed = UndisturbedRun {
-        columns: TimelineColumns::of(&events),
+        columns: TimelineColumns::of(&events, Vec::new()),
         events,
     };
     let columns = undisturbed.columns_of(&[step(1), crash(2), event(5_002, EventKind::Restart), poll]);

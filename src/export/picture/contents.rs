@@ -57,6 +57,7 @@ impl Now<'_> {
         let can_matter = |index: &usize| *index < Lineage::EVENTS_MAX as usize || index + LINES_MAX >= found.len();
         let mut ranked: Vec<(u8, usize)> = (0..found.len())
             .filter(can_matter)
+            .filter(|index| self.is_in_excerpt(relation, &found[*index]))
             .map(|index| (self.rank(relation, &found[index]), index))
             .collect();
         // A queue shows its next messages, a table its latest rows.
@@ -83,7 +84,10 @@ impl Now<'_> {
         {
             match breach.kind {
                 BreachKind::Missing => lines.push(Line {
-                    key: breach.label.clone(),
+                    key: self
+                        .run
+                        .journeys
+                        .spelled(&breach.label, &breach.items, self.run.language),
                     detail: breach.words.clone(),
                     items: breach.items.clone(),
                     look: Look::Missing,
@@ -110,6 +114,18 @@ impl Now<'_> {
             count: found.len(),
             notes,
         }
+    }
+
+    /// True for an entry of a followed item, and for one that the event at the play head uses alone.
+    fn is_in_excerpt(&self, relation: Relation, found: &FoundEntry) -> bool {
+        let (Some(identity), Some(_)) = (found.identity, &self.run.followed) else {
+            return true;
+        };
+        let (entry, journeys) = (Entry { relation, identity }, self.run.journeys);
+        let is_single = self.event.is_some_and(|event| journeys.of_event(event).len() <= 1);
+        let (first, latest) = (journeys.of_entry(entry), journeys.of_entry_at(entry, self.last));
+        // A row that several items change, such as a balance, belongs to each.
+        self.run.follows(first) || first != latest || is_single && self.is_active(entry)
     }
 
     fn is_active(&self, entry: Entry) -> bool {
@@ -171,7 +187,7 @@ impl Now<'_> {
         let detail = breach.map(str::to_owned).or_else(|| found.detail.clone());
         Line {
             detail: detail.unwrap_or_else(|| journeys.detail_of_row(relation, &found.row, &key, self.run.language)),
-            key,
+            key: journeys.spelled(&key, items, self.run.language),
             items: items.to_vec(),
             look: if breach.is_some() { Look::Wrong } else { found.look },
             is_active: self.is_active(entry),
@@ -239,7 +255,12 @@ impl Now<'_> {
             .collect()
     }
 
+    /// An excerpt has none: offsets count all items, and the box of the receiver shows who has the followed one.
     fn queue_notes(&self, number: u16) -> Vec<Remark> {
+        if self.run.followed.is_some() {
+            return Vec::new();
+        }
+
         let schema = &self.run.trace.program.queues[usize::from(number)];
         let in_flight = self.world.queue(number).in_flight();
         let held: Vec<&InFlight> = in_flight
@@ -347,7 +368,7 @@ impl PicturedRun<'_> {
             _ => return None,
         };
         let line = Line {
-            key: journeys.label(entry).to_owned(),
+            key: journeys.spelled_entry(entry, self.language),
             detail,
             items: journeys.of_entry(entry).to_vec(),
             look: Look::Refused,

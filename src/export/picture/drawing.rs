@@ -9,9 +9,9 @@ mod small_boxes;
 
 use super::Palette;
 use super::layout::Route;
-use super::layout::{Frame, Layout};
+use super::layout::{Frame, Layout, zigzag};
 use super::scene::{Motion, Scene};
-use super::wiring::Wiring;
+use super::wiring::{WireTarget, Wiring};
 use crate::base::texts::Language;
 use crate::export::text_width::{bold, plain};
 use pen::{Anchor, Pen, TextStyle, item_token};
@@ -40,12 +40,7 @@ pub fn svg(
         };
         draw(&mut pen, (node, placed), layout, scene, language);
     }
-    let route_of = |motion: &Motion| {
-        let mut routes = layout.routes.iter();
-        routes.find(|route| {
-            route.instances.contains(&motion.instance) && wiring.wires[route.wire].target == motion.target
-        })
-    };
+    let route_of = |motion: &Motion| route_of(wiring, layout, motion);
     let active = scene
         .motion
         .as_ref()
@@ -53,7 +48,10 @@ pub fn svg(
     let mut labels = Vec::new();
     let is_drawn = |route: &&Route| !route.is_spare || scene.missed.contains(&route.wire);
     let routes = layout.routes.iter().filter(is_drawn);
-    for route in routes.filter(|route| active.is_none_or(|(own, _)| own.points != route.points)) {
+    let used_way = active
+        .as_ref()
+        .and_then(|(used, _)| layout.routes.iter().find(|route| route.wire == used.wire));
+    for route in routes.filter(|route| used_way.is_none_or(|used| used.points != route.points)) {
         let wire = &wiring.wires[route.wire];
         let is_missed = scene.missed.contains(&route.wire);
         let colour = if is_missed { "bad" } else { "line-strong" };
@@ -79,9 +77,21 @@ pub fn svg(
         label(&mut pen, route, wiring.wires[route.wire].label, layout, &mut labels);
     }
     if let Some((travel, route)) = travel.and_then(|travel| Some((travel, route_of(travel.motion)?))) {
-        traveller(&mut pen, route, travel);
+        traveller(&mut pen, &route, travel);
     }
     pen.finish()
+}
+
+/// The way that a thing takes between its instance and its target.
+fn route_of(wiring: &Wiring, layout: &Layout, motion: &Motion) -> Option<Route> {
+    let mut routes = layout.routes.iter();
+    let route = routes
+        .find(|route| route.instances.contains(&motion.instance) && wiring.wires[route.wire].target == motion.target)?;
+    if !layout.is_upright {
+        return Some(route.clone());
+    }
+    let service = wiring.node_of(WireTarget::Service(wiring.wires[route.wire].service))?;
+    Some(zigzag::from_instance(route, &layout.nodes[service], motion.instance))
 }
 
 /// Writes the label above a wire that is level enough and long enough, unless another label or wire is there.

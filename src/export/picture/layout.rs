@@ -31,8 +31,6 @@ pub(super) const PADDING: i32 = 6;
 pub(super) const SERVICE_PADDING: i32 = 10;
 /// Width of "+9" after the items of an instance.
 pub(super) const MORE: i32 = 20;
-/// Instances of a service that get a box each.
-pub(super) const BOXES_MAX: usize = 2;
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
@@ -93,7 +91,9 @@ impl Layout {
     /// Folds spare rows until the picture is no higher than `height`, as far as they may fold.
     pub(crate) fn within(wiring: &Wiring, room: &Room, width: i32, height: i32) -> Layout {
         let in_columns = |is_narrow| {
-            let mut folded = (0..=ROWS_MAX)
+            // An excerpt has few rows, and each is a part of its story.
+            let rows_min = if wiring.is_excerpt { 2 } else { 0 };
+            let mut folded = (rows_min..=ROWS_MAX)
                 .rev()
                 .map(|rows| Layout::in_columns(wiring, room, rows, is_narrow, width));
             let mut best = folded.next()??;
@@ -113,6 +113,10 @@ impl Layout {
             return zigzag::layout(wiring, room, width, height);
         };
         routes::add(&mut layout, wiring);
+        // The lanes of a large system leave the picture little height, and the zigzag needs less.
+        if wiring.is_excerpt && layout.height > height {
+            return zigzag::layout(wiring, room, width, height);
+        }
         layout
     }
 

@@ -4,7 +4,7 @@ use super::contents::OFFSETS_MAX;
 use super::scene::is_slow;
 use super::wiring::{Node, WireTarget};
 use super::{PicturedRun, Wiring};
-use crate::analysis::journey::{Entry, HopKind};
+use crate::analysis::journey::{Entry, HopKind, ItemId};
 use crate::analysis::story::{Breach, BreachKind};
 use crate::base::fact::EventId;
 use crate::base::texts::{self, rough_duration};
@@ -109,8 +109,10 @@ impl Room {
                 room.services.insert(service, run.service_room(node, service));
             }
         }
-        for event in
-            (0..run.trace.events.len().min(MEASURED_MAX) as EventId).filter(|event| run.story.refusal(*event).is_some())
+        let shown = (0..run.trace.events.len() as EventId).filter(|event| run.shows(*event));
+        for event in shown
+            .take(MEASURED_MAX)
+            .filter(|event| run.story.refusal(*event).is_some())
         {
             if let Some((relation, line)) = run.refusal(event) {
                 let own = room.relations.entry(relation).or_default();
@@ -156,6 +158,11 @@ impl Room {
 }
 
 impl PicturedRun<'_> {
+    fn key_widths(&self) -> impl Iterator<Item = i32> + Clone {
+        let items = (0..self.journeys.items().len().min(MEASURED_MAX)).map(ItemId);
+        items.map(|item| line_width(&self.journeys.spelled_key(item, self.language), 0))
+    }
+
     fn room(&self, wiring: &Wiring, relation: Relation, name: &str) -> RelationRoom {
         let (language, journeys) = (self.language, self.journeys);
         let (mut room, has_state) = (RelationRoom::default(), journeys.has_state(relation));
@@ -177,17 +184,16 @@ impl PicturedRun<'_> {
         let (mut entries, mut key_width) = (BTreeSet::new(), 0);
         for (identity, row) in initial.chain(written) {
             let entry = Entry { relation, identity };
-            let (key, detail) = (journeys.label(entry), plain(&journeys.detail(entry, row, language)));
+            let (key, detail) = (
+                &journeys.spelled_entry(entry, language),
+                plain(&journeys.detail(entry, row, language)),
+            );
             entries.insert(identity);
             key_width = key_width.max(line_width(key, 0));
             room.wide = room.wide.max(line_width(key, detail));
             room.fit_line(line_width(key, 0), if has_state { detail } else { 0 });
         }
-        let keys = journeys
-            .items()
-            .iter()
-            .take(MEASURED_MAX)
-            .map(|item| line_width(&item.key, 0));
+        let keys = self.key_widths();
         let key_width = if entries.is_empty() {
             keys.max().unwrap_or(60)
         } else {
@@ -198,9 +204,12 @@ impl PicturedRun<'_> {
             .wires
             .iter()
             .any(|wire| wire.target == WireTarget::Relation(relation) && wire.is_outward);
+        let followed = entries
+            .iter()
+            .filter(|&&identity| self.follows(journeys.of_entry(Entry { relation, identity })));
         room.rows = self
             .most_at_once(relation)
-            .unwrap_or(entries.len())
+            .unwrap_or(followed.count())
             .max(usize::from(is_wired))
             .min(ROWS_MAX);
         if !matches!(relation, Relation::Outside(_)) {
@@ -211,7 +220,15 @@ impl PicturedRun<'_> {
                 0 => texts::picture_empty(language).to_owned(),
                 count => texts::picture_more(language, &count),
             };
-            room.fit(bold(name) + VALUE_GAP + plain(&count));
+            let title = bold(name) + VALUE_GAP + plain(&count);
+            // The zigzag writes "+4" for "4 more".
+            let short_title = bold(name) + VALUE_GAP + plain(&format!("+{}", entries.len()));
+            room.fit(if wiring.is_excerpt {
+                title.min(short_title)
+            } else {
+                title
+            });
+            (room.wide, room.narrow) = (room.wide.max(title), room.narrow.max(title));
             room.folded = bold(name) + VALUE_GAP + plain(&texts::picture_count(language, &entries.len()));
         }
         self.add_notes(wiring, relation, key_width, &mut room);
@@ -224,7 +241,7 @@ impl PicturedRun<'_> {
         let (mut present, mut most) = (BTreeSet::new(), 0);
         for hop in self.journeys.hops().iter().filter(|hop| hop.entry.relation == relation) {
             match (hop.kind, self.trace.request(hop.event)) {
-                (HopKind::Write, _) => _ = present.insert(hop.entry),
+                (HopKind::Write, _) if self.follows(self.journeys.of_entry(hop.entry)) => _ = present.insert(hop.entry),
                 (HopKind::Answer, Some(Request::Ack(_))) => _ = present.remove(&hop.entry),
                 _ => {}
             }
@@ -252,7 +269,8 @@ impl PicturedRun<'_> {
                     .lease
                     .map(|lease| [lease, 99].map(|left| rough_duration(left, language)));
                 let time = time.and_then(|both| both.into_iter().max_by_key(|time| plain(time)));
-                for who in &names {
+                let has_notes = !wiring.is_excerpt;
+                for who in names.iter().filter(|_| has_notes) {
                     match &time {
                         None => room.fit(plain(&texts::held_by(language, who))),
                         Some(time) => room.fit_leased(
@@ -273,6 +291,10 @@ impl PicturedRun<'_> {
                     &state
                 };
                 room.fit_line(key_width, plain(state).max(plain(texts::message_waiting(language))));
+                if !has_notes {
+                    return;
+                }
+
                 let offsets = (schema.groups.len() * schema.rules.partitions.unwrap_or(0) as usize).min(OFFSETS_MAX);
                 for group in schema.groups.iter() {
                     room.fit(plain(&self.offset(
@@ -313,6 +335,9 @@ impl PicturedRun<'_> {
                 let words = bold(texts::breach_missing(language)).max(bold(texts::breach_second(language)));
                 room.fit_line(key_width, words);
                 room.rows = room.rows.max(2);
+                if self.followed.is_some() {
+                    room.rows_min = 2;
+                }
             }
         }
         for breach in self.breaches.iter().filter(|breach| breach.relation == relation) {
@@ -320,7 +345,10 @@ impl PicturedRun<'_> {
             room.rows = room.rows.max(1);
             room.rows_min = room.rows_min.max(2 * usize::from(breach.kind == BreachKind::Wrong));
             room.notes = room.notes.max(usize::from(breach.kind == BreachKind::Total));
-            room.fit_line(line_width(&breach.label, 0), bold(&breach.words));
+            room.fit_line(
+                line_width(&self.journeys.spelled(&breach.label, &breach.items, language), 0),
+                bold(&breach.words),
+            );
         }
         is_kept |= matches!(relation, Relation::Outside(_));
         room.rows = room.rows.max(usize::from(matches!(relation, Relation::Outside(_))));
@@ -330,13 +358,13 @@ impl PicturedRun<'_> {
     fn service_room(&self, node: &Node, number: u16) -> ServiceRoom {
         let (program, language) = (&self.trace.program, self.language);
         let service = &program.services[usize::from(number)];
-        let keys = self
-            .journeys
-            .items()
-            .iter()
-            .take(MEASURED_MAX)
-            .map(|item| line_width(&item.key, 0));
-        let name = heading(&program.instance_name(node.instances.end.saturating_sub(1)));
+        let keys = self.key_widths();
+        // The lines of a shared box have only the number of their instance.
+        let name = if node.shares_box {
+            0
+        } else {
+            heading(&program.instance_name(node.instances.end.saturating_sub(1)))
+        };
         let variable = service
             .memory
             .first()

@@ -5,6 +5,7 @@ use super::{Moment, PicturedRun, Wiring};
 use crate::analysis::journey::{HopKind, ItemId};
 use crate::analysis::story::BreachKind;
 use crate::base::fact::EventId;
+use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::engine::simulation::World;
 use crate::engine::simulation::trace::{Event, EventKind};
@@ -226,19 +227,27 @@ impl<'a> Now<'a> {
             Some((
                 id,
                 event,
-                self.run.trace.request(id).filter(|_| is_sent && is_slow(event))?,
+                self.run
+                    .trace
+                    .request(id)
+                    .filter(|_| is_sent && is_slow(event) && self.run.shows(id))?,
             ))
         })
     }
 
     fn motion(&self, event: EventId) -> Option<Motion> {
         let (trace, journeys) = (self.run.trace, self.run.journeys);
-        let items = journeys.of_event(event).to_vec();
-        let (target, is_inward, label) = match journeys.hops_of(event).first() {
+        // Of a batch, the followed item travels.
+        let mut items = journeys.of_event(event).to_vec();
+        items.sort_shared_by_key(|item| !self.run.follows(&[*item]));
+        let hops = journeys.hops_of(event).iter();
+        let hop = hops.min_by_key(|hop| !self.run.follows(journeys.of_entry(hop.entry)));
+
+        let (target, is_inward, label) = match hop {
             Some(hop) => {
                 let label = match hop.kind {
-                    HopKind::Answer if matches!(trace.request(event), Some(Request::Ack(_))) => "ack",
-                    _ => journeys.label(hop.entry),
+                    HopKind::Answer if matches!(trace.request(event), Some(Request::Ack(_))) => "ack".to_owned(),
+                    _ => journeys.spelled_entry(hop.entry, self.run.language),
                 };
                 (
                     WireTarget::Relation(hop.entry.relation),
@@ -247,7 +256,9 @@ impl<'a> Now<'a> {
                 )
             }
             None => {
-                let key = items.first().map_or("?", |item| &journeys.items()[item.0].key);
+                let key = items
+                    .first()
+                    .map_or("?".to_owned(), |item| journeys.spelled_key(*item, self.run.language));
                 (*targets(&trace.program, trace.request(event)?).first()?, false, key)
             }
         };
@@ -255,7 +266,7 @@ impl<'a> Now<'a> {
             instance: trace.events[event as usize].instance?,
             target,
             is_inward,
-            label: label.to_owned(),
+            label,
             is_refused: self.run.story.refusal(event).is_some(),
             items,
         })

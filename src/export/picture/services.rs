@@ -2,7 +2,7 @@
 
 use super::PicturedRun;
 use super::scene::{InstanceState, Line, Look, Now, Remark};
-use super::wiring::Node;
+use super::wiring::{INSTANCES_MAX, Node};
 use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
@@ -11,9 +11,6 @@ use crate::base::value::Value;
 use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::{Event, EventKind};
 use crate::model::program::{InstanceId, Request};
-
-/// Instances of one service that are shown.
-pub(super) const INSTANCES_MAX: usize = 4;
 
 /// Events before the play head that are searched for a crash or the end of a lease.
 const LOOK_BACK: usize = 400;
@@ -28,10 +25,34 @@ impl<'a> Now<'a> {
             .event
             .and_then(|event| self.run.trace.events[event as usize].instance);
         let acting = acting.filter(|acting| node.instances.contains(acting));
-        let others = node.instances.clone().filter(|instance| Some(*instance) != acting);
-        let mut shown: Vec<InstanceId> = acting.into_iter().chain(others).take(INSTANCES_MAX).collect();
+        let others = self
+            .taking_part(node)
+            .into_iter()
+            .filter(|instance| Some(*instance) != acting);
+        let mut shown: Vec<InstanceId> = acting.into_iter().chain(others).take(node.places).collect();
         shown.sort_shared();
         shown
+    }
+
+    /// The instances that have an event in the excerpt, the nearest to the play head first; at least one. Without an excerpt, all.
+    fn taking_part(&self, node: &Node) -> Vec<InstanceId> {
+        if self.run.followed.is_none() {
+            return node.instances.clone().collect();
+        }
+
+        let events = &self.run.trace.events;
+        let happened = self.last.map_or(0, |last| last + 1);
+        let nearest_first = (0..happened).rev().chain(happened..events.len() as EventId);
+        let mut instances = Vec::new();
+        for event in nearest_first.filter(|event| self.run.shows(*event)) {
+            let instance = events[event as usize].instance;
+            instances
+                .extend(instance.filter(|instance| node.instances.contains(instance) && !instances.contains(instance)));
+        }
+        if instances.is_empty() {
+            instances.extend(node.instances.clone().next());
+        }
+        instances
     }
 
     pub(super) fn instance(&self, id: InstanceId) -> InstanceState {
@@ -78,7 +99,11 @@ impl<'a> Now<'a> {
                 Some(_) => quiet(texts::memory_wiped(language).to_owned()),
                 None => self.status(id),
             },
-            memory: items.iter().map(|item| self.chip(*item, look)).collect(),
+            memory: items
+                .iter()
+                .filter(|item| self.run.follows(&[**item]))
+                .map(|item| self.chip(*item, look))
+                .collect(),
             variable: variables
                 .next()
                 .map(|((name, _), value)| variable(name, value, language))
@@ -98,7 +123,7 @@ impl<'a> Now<'a> {
 
     fn chip(&self, item: ItemId, look: Look) -> Line {
         Line {
-            key: self.run.journeys.items()[item.0].key.clone(),
+            key: self.run.journeys.spelled_key(item, self.run.language),
             detail: String::new(),
             items: vec![item],
             look,

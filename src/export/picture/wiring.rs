@@ -8,6 +8,13 @@ use crate::model::sql::Statement;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
+/// Instances of a service that get a box each.
+const BOXES_MAX: usize = 2;
+/// Instances of a service that are shown.
+pub(super) const INSTANCES_MAX: usize = 4;
+/// The same in an excerpt: the instance that has the item, and the one that takes over.
+const FOLLOWED_INSTANCES_MAX: usize = 2;
+
 /// A service, database, broker or outside party.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Node {
@@ -16,8 +23,14 @@ pub(super) struct Node {
     pub name: String,
     /// "database"; empty for a service.
     pub kind: &'static str,
+    /// The kind is the name of a broker product.
+    pub has_product: bool,
     /// Of a service.
     pub instances: Range<InstanceId>,
+    /// The instances are lines in one box.
+    pub shares_box: bool,
+    /// Number of the instances that have a box or a line.
+    pub places: usize,
     /// Of a store, with their names, as declared.
     pub relations: Vec<(Relation, String)>,
     pub column: usize,
@@ -48,6 +61,7 @@ pub struct Wiring {
     /// In the order in which the work reaches them.
     pub(super) nodes: Vec<Node>,
     pub(super) wires: Vec<Wire>,
+    pub(super) is_excerpt: bool,
 }
 
 impl Wiring {
@@ -60,7 +74,21 @@ impl Wiring {
         let nodes = columns
             .map(|(party, column)| node(program, party, column, language))
             .collect();
-        Wiring { nodes, wires }
+        Wiring {
+            nodes,
+            wires,
+            is_excerpt: false,
+        }
+    }
+
+    /// Gives each service one box, whichever of its instances take part.
+    pub(super) fn for_excerpt(mut self) -> Wiring {
+        self.is_excerpt = true;
+        for node in &mut self.nodes {
+            node.shares_box = node.instances.len() > 1;
+            node.places = node.places.min(FOLLOWED_INSTANCES_MAX);
+        }
+        self
     }
 
     pub(super) fn relations(&self) -> impl Iterator<Item = &(Relation, String)> {
@@ -82,9 +110,11 @@ fn node(program: &Program, party: Party, column: usize, language: Language) -> N
     let service = program
         .processes()
         .find(|(number, ..)| party == Party::Service(*number));
+    let instances = service.map_or(0..0, |(.., instances)| instances);
     Node {
         party,
         name: name(program, party).to_owned(),
+        has_product: matches!(party, Party::Broker(broker) if program.brokers[usize::from(broker)].product.is_some()),
         kind: match party {
             Party::Database(_) => texts::picture_database(language),
             Party::Broker(broker) => match program.brokers[usize::from(broker)].product {
@@ -95,7 +125,9 @@ fn node(program: &Program, party: Party, column: usize, language: Language) -> N
             Party::Outside(_) => texts::picture_outside(language),
             Party::Service(_) => "",
         },
-        instances: service.map_or(0..0, |(.., instances)| instances),
+        shares_box: instances.len() > BOXES_MAX,
+        places: instances.len().min(INSTANCES_MAX),
+        instances,
         relations: own
             .map(|relation| (relation, program.short_relation_name(relation).to_owned()))
             .collect(),
@@ -103,13 +135,13 @@ fn node(program: &Program, party: Party, column: usize, language: Language) -> N
     }
 }
 
-/// A generic broker that is named after a product gets no name: its box would promise the rules of that product.
+/// A broker that is named after a product gets no name. It would repeat the product in its box, or promise the rules of another.
 fn name(program: &Program, party: Party) -> &str {
     let name = program.party_name(party);
-    let is_generic = matches!(party, Party::Broker(broker) if program.brokers[usize::from(broker)].product.is_none());
+    let is_broker = matches!(party, Party::Broker(_));
     let lower = name.to_lowercase();
     let is_named = |product: &Product| lower.contains(product.name) || product.name.strip_suffix("mq") == Some(&lower);
-    if is_generic && product::all().iter().any(is_named) {
+    if is_broker && product::all().iter().any(is_named) {
         ""
     } else {
         name

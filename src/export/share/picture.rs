@@ -6,12 +6,15 @@ mod drawing;
 mod theme;
 
 use super::{Answer, icons};
+use crate::analysis::excerpt::{Excerpt, Highlights, ItemRun, LargeRun};
 use crate::analysis::journey::Journeys;
 use crate::analysis::story::{self, Decisive, Story};
 use crate::analysis::verdict::{Note, Verdict};
+use crate::analysis::why::{Explainer, Explanation};
 use crate::base::texts::Language;
+use crate::engine::simulation::{self, Lineage};
 use crate::export::picture::Frame;
-use crate::export::picture::{self, Layout, Moment, PicturedRun, Room, Scene, Wiring};
+use crate::export::picture::{self, Layout, Moment, PicturedRun, Room, Scene};
 use crate::export::svg::{Anchor, Font};
 pub use drawing::{Drawing, HEIGHT, WIDTH};
 pub use theme::Theme;
@@ -35,7 +38,11 @@ pub fn picture(answer: &Answer, theme: Theme, language: Language) -> String {
     let mut drawing = Drawing::new(theme.colours_of(answer.is_reserved()), &title, spoken.trim());
     let journeys = Journeys::of(scenario, trace);
     let story = Story::new(trace, &journeys, &faults, language);
-    let (moment, caption) = match Decisive::of(scenario, trace, &answer.assessment).opening {
+    let why = Decisive::explanation(
+        &Explainer::new(scenario, trace).with_journeys(&journeys),
+        &answer.assessment,
+    );
+    let (moment, caption) = match Decisive::explained(trace, &answer.assessment, why.as_ref()).opening {
         Some(event) => (Moment::After(event), story.sentence(event)),
         None => {
             let breaches = story::breaches(scenario, trace, &answer.assessment, &journeys, language);
@@ -52,8 +59,21 @@ pub fn picture(answer: &Answer, theme: Theme, language: Language) -> String {
     let bottom = bottom - line_height(font) * lines.len() as i32 - 16;
     paragraph(&mut drawing, (font, &lines), bottom + 8, theme.colours().text);
     let run = PicturedRun::new((scenario, &faults), (trace, &answer.assessment), &journeys, language);
-    system(&mut drawing, &run, (moment, theme), (top, bottom), (scenario, language));
+    let run = run.within(excerpt(answer, &journeys, why.as_ref()).as_ref());
+    system(&mut drawing, &run, (moment, theme), (top, bottom), language);
     drawing.finish()
+}
+
+/// The excerpt that the link of this run opens with; none if the run fits.
+fn excerpt(answer: &Answer, journeys: &Journeys, why: Option<&Explanation>) -> Option<Excerpt> {
+    let undisturbed = simulation::run(&answer.scenario.program, &[], Lineage::EVENTS_MAX);
+    let large = LargeRun::of(&answer.scenario, &undisturbed)?;
+    let run = ItemRun {
+        trace: &answer.trace,
+        journeys,
+    };
+    let highlights = Highlights::new(run, large.run(), &answer.faults());
+    Some(highlights.with_result(&answer.assessment, why).excerpt(None))
 }
 
 /// Draws the system picture as large as it fits between two heights.
@@ -62,9 +82,9 @@ fn system(
     run: &PicturedRun<'_>,
     (moment, theme): (Moment, Theme),
     (top, bottom): (i32, i32),
-    (scenario, language): (&crate::model::program::Scenario, Language),
+    language: Language,
 ) {
-    let wiring = Wiring::of(&scenario.program, language);
+    let wiring = run.wiring();
     let (room, height) = (Room::of(run, &wiring), (bottom - top).max(1));
     // Columns, as on the page, win against the zigzag unless that is a third larger.
     let widths = SCALES

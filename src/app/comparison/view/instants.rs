@@ -3,8 +3,8 @@
 use crate::analysis::describe;
 use crate::analysis::describe::event_table::{EventPlace, event_row};
 use crate::app::comparison::state::ComparedRuns;
-use crate::app::core::lockstep::is_shown;
 use crate::app::core::scenario::LoadedScenario;
+use crate::app::core::scenario::is_shown;
 use crate::app::core::session::Session;
 use crate::app::run_view::ViewContext;
 use crate::app::run_view::blocks::{BlockClass, StepKinds, block_class, short_form};

@@ -4,6 +4,7 @@ use super::OfferView;
 use super::notes::{doubt_offer, notes};
 use crate::analysis::describe;
 use crate::analysis::journey::ChainLink;
+use crate::analysis::story;
 use crate::analysis::verdict::Verdict;
 use crate::app::result::ResultState;
 use crate::app::result::advice::AdviceAction;
@@ -239,6 +240,7 @@ fn ended(context: &ViewContext<'_>) -> Option<String> {
     Some(match (trace.ended, &context.session.long_run) {
         (Ended::Rest, _) => return None,
         (_, Some(long_run)) => texts::still_running(language, &grouped(events.max(long_run.events().into()), language)),
+        (Ended::Until, None) if story::is_over(trace, &context.run.assessment) => return None,
         (Ended::Until, None) => {
             texts::stopped_until(language, &duration(trace.ended_at, language), &Duration(trace.ended_at))
         }
@@ -320,7 +322,7 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
         0 if !result.doubts.is_empty() => texts::but_doubts(language, &result.doubts.len()),
         0 if result.owes_nothing => texts::but_nothing_owed(language).to_owned(),
         0 => String::new(),
-        _ => texts::but_design_fails(language, &failing, &all),
+        _ => design_count::warning(result, language),
     };
     let count = design_count::count(result, language);
     if is_broken(without) {

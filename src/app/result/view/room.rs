@@ -6,6 +6,7 @@ use crate::app::core::scenario::JudgedRun;
 use crate::app::core::session::Session;
 use crate::app::result::ResultState;
 use crate::app::result::design::{DesignOutcome, is_broken};
+use crate::app::run_view::design_count;
 use crate::base::sentences::split_first;
 use crate::base::texts;
 use crate::export::text_width;
@@ -78,7 +79,7 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
     }
     let failing = result.points.iter().filter(|verdict| is_broken(**verdict)).count();
     if (1..result.points.len()).contains(&failing) && !session.cover.hides_design() {
-        room.warning = texts::but_design_fails(language, &failing, &result.points.len());
+        room.warning = design_count::warning(result, language);
     }
     room
 }

@@ -45,14 +45,16 @@ pub(super) fn Lane(
     let followed = use_mut_ref(|| None::<[EventListener; 3]>);
     let (width, height) = (width.to_string(), row.place.height.to_string());
     let Some((name, title, kind)) = owner else {
-        let is_axis = row.place.top == 0;
+        // On a phone the first row can be the sign of a fold, which takes the click.
+        let is_axis = row.place.top == 0 && !row.shapes.iter().any(|shape| shape.class.starts_with("divider"));
         return html! {
             <div class={if is_axis { "axis" } else { "lane-divider" }}>
                 <svg class="lane-name" width={names.to_string()} height={height.clone()} aria-hidden="true" />
-                <svg class={classes!("lane-drawing", is_axis.then_some("axis-times"))} {width} {height} aria-hidden="true"
+                <svg class={classes!("lane-drawing", is_axis.then_some("axis-times"))} width={width.clone()} height={height.clone()} aria-hidden="true"
                     onpointerdown={is_axis.then(|| scrub(&followed, surface, send))}>
                     { shape::shapes(&row.shapes) }
                 </svg>
+                <svg class="lane-drawing axis-flags" {width} {height} aria-hidden="true">{ shape::shapes(&row.flags) }</svg>
             </div>
         };
     };

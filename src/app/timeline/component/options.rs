@@ -7,7 +7,7 @@ use crate::app::core::session::{MarkerId, Overlay};
 use crate::app::run_view::controls::Controls;
 use crate::app::run_view::{Button, component::buttons, icons};
 use crate::app::timeline::TimelineMessage;
-use crate::app::timeline::view::{FaultFilterView, Marker, NotReached, Timeline};
+use crate::app::timeline::view::{FaultFilterView, ItemChips, Marker, NotReached, Timeline};
 use crate::app::ui::browser;
 use crate::app::ui::icon::{self, Icon, IconPath};
 use crate::app::ui::send::sends;
@@ -22,6 +22,7 @@ const MENU: &str = "timeline-options";
 pub(super) struct OptionsView {
     pub not_reached: Vec<NotReached>,
     pub cut: Option<String>,
+    pub items: Option<Rc<ItemChips>>,
     /// The faults on the timeline, each with its description.
     pub placed: Vec<(MarkerId, String)>,
     filter: FaultFilterView,
@@ -29,12 +30,11 @@ pub(super) struct OptionsView {
     zoom: Vec<Button>,
     speed: Speed,
     moment: String,
-    folded_lanes: usize,
     is_playing: bool,
 }
 
 impl OptionsView {
-    pub fn of(timeline: &Timeline, controls: &Controls, folded_lanes: usize) -> Rc<OptionsView> {
+    pub fn of(timeline: &Timeline, controls: &Controls) -> Rc<OptionsView> {
         let selected = timeline.markers.iter().find(|marker| marker.selected);
         Rc::new(OptionsView {
             not_reached: timeline.not_reached.clone(),
@@ -47,7 +47,7 @@ impl OptionsView {
             zoom: controls.zoom.clone(),
             speed: controls.speed,
             moment: controls.step.clone(),
-            folded_lanes,
+            items: timeline.items.clone(),
             is_playing: timeline.head.hides_future,
         })
     }
@@ -98,9 +98,6 @@ pub(super) fn Options(props: &OptionsProps) -> Html {
                     <span>{ texts::zoom(language) }</span>
                     <div>{ buttons(&view.zoom, ask) }</div>
                 </div>
-                <button type="button" class="link lanes-unfold" hidden={view.folded_lanes == 0} onclick={sends(send, TimelineMessage::Unfold)}>
-                    { texts::show_lanes(language, &view.folded_lanes) }
-                </button>
             </div>
         </div>
     }

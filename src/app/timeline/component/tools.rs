@@ -31,6 +31,7 @@ pub(super) struct ToolsProps {
     pub placed: Vec<(MarkerId, String)>,
     pub surface: Surface,
     pub send: Callback<TimelineMessage>,
+    pub children: Html,
 }
 
 #[component]
@@ -94,6 +95,7 @@ pub(super) fn Tools(props: &ToolsProps) -> Html {
                 <Icon drawing={bolt} />
             </button>
             <p class="fault-none" hidden={!props.has_hint || props.spare.is_empty()}>{ texts::drag_spare(*language) }</p>
+            { props.children.clone() }
             <div ref={carried} class="fault-carried" aria-hidden="true" hidden=true><Icon drawing={bolt} /></div>
         </div>
     }

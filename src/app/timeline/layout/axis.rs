@@ -2,7 +2,7 @@
 
 use super::beside::{hint_extent, hinted};
 use super::grid::{Grid, Spot};
-use super::rows::{AXIS, RowPlace};
+use super::rows::RowPlace;
 use super::shape::{Shape, Text, TimelineWire};
 use super::slots::TimeSlot;
 use super::{Dot, LaneRow, Pin};
@@ -43,13 +43,14 @@ pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Vec<Shape> 
     if grid.is_narrow {
         return divider(timeline, grid, place).into_iter().collect();
     }
-    let flags = flags(timeline, grid);
+    let flags = flags(timeline, grid, place);
     let mut free = 0;
     let mut shapes = Vec::new();
     for (index, (column, slot)) in timeline.columns.iter().zip(&grid.plan.slots).enumerate() {
-        let text = Text::new("quiet", slot.own.left, AXIS / 2, &column.time);
+        let text = Text::new("quiet", slot.own.left, place.height / 2, &column.time);
         let right = text.x + text.width();
-        let is_free = text.x >= free
+        let is_free = slot.own.line == place.line
+            && text.x >= free
             && right < grid.width
             && flags.iter().all(|flag| right + 4 < flag.x || flag.right() + 4 < text.x);
         if is_free && !column.time.is_empty() && !slot.is_folded && is_revealed(timeline, index) {
@@ -62,13 +63,15 @@ pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Vec<Shape> 
 
 fn divider(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Shape> {
     let first = grid.plan.slots.iter().position(|slot| slot.own.line == place.line);
-    let first = first.filter(|first| place.line > 0 && is_revealed(timeline, *first))?;
-    let fold = grid.plan.folds.iter().find(|fold| fold.from == first);
+    let first = first.filter(|first| is_revealed(timeline, *first))?;
+    let fold = grid
+        .plan
+        .folds
+        .iter()
+        .find(|fold| grid.plan.slots[fold.from].own.line == place.line);
     let (class, words) = match fold {
-        Some(fold) => (
-            if fold.rounds == 0 { "divider fold" } else { "divider" },
-            fold_label(timeline, fold),
-        ),
+        Some(fold) => ("divider fold", fold_label(timeline, fold)),
+        None if place.line == 0 => return None,
         None => ("divider", timeline.columns[first].idle.clone().unwrap_or_default()),
     };
     let line = Shape::line(class, (10, grid.width - 10), (place.height / 2, 0)).saying("middle", &words);
@@ -87,7 +90,6 @@ fn fold_label(timeline: &Timeline, fold: &Fold) -> String {
 
 /// Bands under the lanes: idle spans and folds.
 pub fn breaks(timeline: &Timeline, grid: &Grid) -> Vec<Shape> {
-    let down = (AXIS - 4, grid.height() - AXIS + 4);
     let band = |(column, slot): (usize, &TimeSlot)| {
         let class = match (slot.is_folded, slot.is_break) {
             (true, _) => "folded",
@@ -95,43 +97,71 @@ pub fn breaks(timeline: &Timeline, grid: &Grid) -> Vec<Shape> {
             (false, false) => return None,
         };
         let is_seen = slot.own.left < slot.own.right && is_revealed(timeline, column);
-        is_seen.then(|| Shape::new(class, (slot.own.left, slot.own.right), down))
+        let (top, bottom) = grid.lanes_of(slot.own.line);
+        is_seen.then(|| Shape::new(class, (slot.own.left, slot.own.right), (top - 4, bottom - top + 4)))
     };
     grid.plan.slots.iter().enumerate().filter_map(band).collect()
 }
 
-/// The label of the play head, and those of the folds that have room beside it.
-fn flags(timeline: &Timeline, grid: &Grid) -> Vec<Shape> {
-    let down = ((AXIS - FLAG) / 2, FLAG);
-    let mut flags =
-        vec![Shape::new("head-flag", flag(timeline, grid), down).saying("middle strong", &timeline.head.label)];
-    for fold in grid.plan.folds.iter().filter(|fold| is_revealed(timeline, fold.from)) {
-        let (own, words) = (grid.plan.slots[fold.from].own, fold_label(timeline, fold));
+/// The labels on an axis: that of the play head, and those of the folds that have room beside it.
+pub fn flags(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Vec<Shape> {
+    if grid.is_narrow || place.lane.is_some() {
+        return Vec::new();
+    }
+    labels(timeline, grid, place).0
+}
+
+/// Returns the labels of an axis, and the folds that got none.
+fn labels(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> (Vec<Shape>, Vec<Fold>) {
+    let down = ((place.height - FLAG) / 2, FLAG);
+    let (mut flags, mut unlabelled) = (Vec::new(), Vec::new());
+    if head(timeline, grid).line == place.line {
+        flags.push(Shape::new("head-flag", flag(timeline, grid), down).saying("middle strong", &timeline.head.label));
+    }
+
+    for fold in &grid.plan.folds {
+        let band = grid.plan.slots[fold.from].own;
+        if band.line != place.line || !is_revealed(timeline, fold.from) {
+            continue;
+        }
+        let words = fold_label(timeline, fold);
         let width = text_width::plain(&words) + 10;
         let is_free = |left: &i32| {
             let is_within = *left >= grid.names && left + width <= grid.width;
             is_within
                 && flags
                     .iter()
-                    .all(|other| other.right() < *left || left + width < other.x)
+                    .all(|other: &Shape| other.right() < *left || left + width < other.x)
         };
-        if let Some(left) = [own.middle() - width / 2, own.left, own.right - width]
+        match [band.middle() - width / 2, band.left, band.right - width]
             .into_iter()
             .find(is_free)
         {
-            let class = if fold.rounds == 0 { "rounds fold" } else { "rounds" };
-            flags.push(Shape::new(class, (left, left + width), down).saying("middle", &words));
+            Some(left) => flags.push(Shape::new("rounds fold", (left, left + width), down).saying("middle", &words)),
+            None => unlabelled.push(*fold),
         }
     }
-    flags
+    (flags, unlabelled)
+}
+
+/// A plus in the band of each fold that has no label.
+fn fold_signs(timeline: &Timeline, grid: &Grid) -> Vec<Shape> {
+    let mut signs = Vec::new();
+    for axis in grid.rows.iter().filter(|row| row.lane.is_none() && !grid.is_narrow) {
+        for fold in labels(timeline, grid, axis).1 {
+            let band = grid.plan.slots[fold.from].own;
+            let sign = Shape::new("rounds fold", (band.left, band.right), (axis.top + axis.height, FLAG));
+            signs.push(Shape {
+                title: fold_label(timeline, &fold),
+                ..sign.saying("middle", "+")
+            });
+        }
+    }
+    signs
 }
 
 pub fn cover(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>], rows: &[Rc<LaneRow>]) -> Vec<Shape> {
-    let mut shapes = if grid.is_narrow {
-        Vec::new()
-    } else {
-        flags(timeline, grid)
-    };
+    let mut shapes = fold_signs(timeline, grid);
     shapes.extend(hint(timeline, grid, markers, rows));
     shapes.extend(curtain(timeline, grid));
     shapes
@@ -142,7 +172,9 @@ fn curtain(timeline: &Timeline, grid: &Grid) -> Option<Shape> {
     let position = timeline.curtain.filter(|_| !grid.is_narrow)?;
     let (left, right) = (grid.spot(position).x + CURTAIN_GAP, grid.end().x);
     let words = texts::what_happens_next(timeline.language);
-    let shape = Shape::new("curtain", (left, right), (AXIS / 4, grid.height() - AXIS / 4));
+    let axis = grid.axis(grid.spot(position).line);
+    let top = axis.top + axis.height / 4;
+    let shape = Shape::new("curtain", (left, right), (top, grid.height() - top));
     (text_width::bold(words) + 16 <= shape.width).then(|| shape.saying("middle strong", words))
 }
 
@@ -158,7 +190,11 @@ pub fn head_line(timeline: &Timeline, grid: &Grid) -> Option<TimelineWire> {
     Some(TimelineWire {
         class: "head".to_owned(),
         x: head.x,
-        from: if grid.is_narrow { first.top } else { AXIS / 2 },
+        from: if grid.is_narrow {
+            first.top
+        } else {
+            first.top - (grid.axis(head.line).height - FLAG) / 2
+        },
         to: last.top + last.height,
         ..TimelineWire::default()
     })

@@ -14,6 +14,8 @@ const SLACK: i32 = 10;
 const FOOT: i32 = 26;
 
 const SPARE_ROW: i32 = 44;
+/// Height of the row that chooses an item.
+const ITEMS_ROW: i32 = 32;
 
 /// The band takes a new height when one of these changes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -23,6 +25,7 @@ struct BandSubject {
     room: TimelineRoom,
     zoom: i32,
     is_unfolded: bool,
+    is_excerpt: bool,
     processes: usize,
 }
 
@@ -30,6 +33,8 @@ struct BandSubject {
 pub struct Band {
     pub height: i32,
     pub sheet: Rc<Sheet>,
+    /// The lanes are higher than their part of the band.
+    pub scrolls: bool,
     subject: BandSubject,
     /// Lane and position of each marker; none once one has moved.
     markers: Option<Vec<(usize, HalfColumns)>>,
@@ -37,6 +42,8 @@ pub struct Band {
     undragged: Option<Rc<Sheet>>,
     /// Column and label of each step; none during a drag.
     steps: Option<Vec<(u32, String)>>,
+    /// The followed items, and the number of their columns without faults. A drop can lead to another excerpt.
+    excerpt: (Option<String>, usize),
 }
 
 impl Band {
@@ -59,19 +66,25 @@ impl Band {
             room,
             zoom: timeline.zoom,
             is_unfolded: timeline.is_unfolded,
+            is_excerpt: timeline.is_excerpt,
             processes: processes.count(),
         };
         let markers = timeline.markers.iter().map(|marker| (marker.lane, marker.position));
         let markers = Some(markers.collect());
         let kept = before.filter(|before| before.subject == subject && before.markers != markers);
-        let foot = FOOT * i32::from(has_remarks(timeline));
+        let around = FOOT * i32::from(has_remarks(timeline)) + tools_height(timeline, room);
+        let stable = timeline.columns.iter().filter(|column| column.is_stable).count();
+        let excerpt = (timeline.items.as_ref().map(|items| items.followed()), stable);
         let blocks = timeline.lanes.iter().flat_map(|lane| &lane.blocks);
         let steps = Some(blocks.map(|block| (block.column, block.label.clone())).collect());
-        let is_dropped = |before: &&Band| (before.steps.is_none() || before.steps == steps) && !room.is_narrow;
+        let is_dropped = |before: &&Band| {
+            (before.steps.is_none() || before.steps == steps) && before.excerpt == excerpt && !room.is_narrow
+        };
         let undragged = kept.filter(is_dropped).and_then(|before| before.undragged.clone());
-        let within = |height: i32| {
+        let within = |height: i32, height_max: i32| {
             let room = TimelineRoom {
-                height: height - foot,
+                height: height - around,
+                height_max: height_max - around,
                 ..room
             };
             match &undragged {
@@ -79,16 +92,20 @@ impl Band {
                 None => Sheet::of(timeline, room, None),
             }
         };
-        let sheet = within(room.height);
-        // On a phone the spare crash has a row of its own.
-        let tools = SPARE_ROW * i32::from(room.is_narrow && !timeline.spare.is_empty());
-        let height = kept.map_or((sheet.height + foot + tools + SLACK).min(room.height), |kept| {
-            kept.height
-        });
-        let is_too_high = sheet.height + foot > height && height < room.height && !room.is_narrow;
+
+        let mut sheet = within(room.height, room.height_max);
+        let needed = sheet.height + sheet.grid.heights.spare(timeline, sheet.grid.plan.flow) + around;
+        let wanted = (needed + SLACK).min(room.height).max(needed).min(room.height_max);
+        let height = kept.map_or(wanted, |kept| kept.height);
+        if sheet.height + around > height && height < room.height_max && !room.is_narrow {
+            sheet = within(height, height);
+        }
+
         Band {
             height,
-            sheet: Rc::new(if is_too_high { within(height) } else { sheet }),
+            scrolls: sheet.height + around > height,
+            sheet: Rc::new(sheet),
+            excerpt,
             subject,
             markers: markers.filter(|_| kept.is_none()),
             undragged,
@@ -99,4 +116,15 @@ impl Band {
 
 fn has_remarks(timeline: &Timeline) -> bool {
     !timeline.not_reached.is_empty() || timeline.cut.is_some()
+}
+
+/// The tools stand beside the axis, unless they need a row of their own.
+fn tools_height(timeline: &Timeline, room: TimelineRoom) -> i32 {
+    if room.is_narrow && !timeline.spare.is_empty() {
+        SPARE_ROW
+    } else if timeline.items.is_some() {
+        ITEMS_ROW
+    } else {
+        0
+    }
 }

@@ -1,7 +1,7 @@
 //! Makes a run fit its room: services share columns, second lines go, and at last the stretches between the decisive events fold.
 
 use super::TimelineRoom;
-use super::slots::{Cell, Placer, Spacing, TimeSlot, cells};
+use super::slots::{Cell, Flow, Placer, Spacing, TimeSlot, cells};
 use crate::app::run_view::blocks::BlockClass;
 use crate::app::timeline::view::{BlockForm, ColumnShape, Timeline, Weight};
 use crate::base::sorting::SharedSort;
@@ -19,6 +19,10 @@ const GROWTH_MAX: i32 = 110;
 const ZOOM: i32 = 20;
 /// Lines on a phone, beyond which stretches fold.
 const LINES_MAX: usize = 9;
+/// The same in a wider window.
+const WIDE_LINES_MAX: usize = 4;
+/// Columns that a drag in an excerpt adds at least: the previews keep only the runs of one lane.
+const EXCERPT_RESERVE: usize = 8;
 
 /// More columns than these fit no window.
 const WHOLE_MAX: usize = 100;
@@ -55,6 +59,7 @@ const BARE: Spacing = Spacing {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Plan {
+    pub flow: Flow,
     pub spacing: Spacing,
     pub slots: Vec<TimeSlot>,
     /// A fold with 0 rounds is there to fit the window.
@@ -78,6 +83,7 @@ struct Fitter<'a> {
     timeline: &'a Timeline,
     cells: Vec<Cell<'a>>,
     room: TimelineRoom,
+    flow: Flow,
     origin: i32,
     is_low: bool,
     frozen: &'a [TimeSlot],
@@ -85,7 +91,13 @@ struct Fitter<'a> {
 }
 
 /// `origin` is the left edge of the first column; `resting` the plan before a drag.
-pub fn plan(timeline: &Timeline, room: TimelineRoom, origin: i32, is_low: bool, resting: Option<&Plan>) -> Plan {
+pub fn plan(
+    timeline: &Timeline,
+    room: TimelineRoom,
+    (flow, origin): (Flow, i32),
+    is_low: bool,
+    resting: Option<&Plan>,
+) -> Plan {
     let cells = cells(timeline);
     let before = resting.map_or(&[][..], |plan| &plan.slots);
     let is_same = |((cell, slot), column): &((&Cell<'_>, &TimeSlot), &ColumnShape)| {
@@ -106,6 +118,7 @@ pub fn plan(timeline: &Timeline, room: TimelineRoom, origin: i32, is_low: bool, 
         timeline,
         cells,
         room,
+        flow,
         origin,
         is_low,
         frozen: &before[..same],
@@ -123,7 +136,8 @@ impl Fitter<'_> {
     fn plan(&self, resting: Option<Spacing>) -> Plan {
         let zoom = self.timeline.zoom;
         let usual: &[Spacing] = match zoom {
-            _ if self.room.is_narrow => &[TIGHT],
+            _ if self.flow != Flow::OneLine => &[TIGHT],
+            0 if self.timeline.is_excerpt => &[UNEVEN],
             ..=-2 => &[BARE],
             -1 => &[TIGHT, BARE],
             0 => &[ROOMY, SHARED, TIGHT, UNEVEN, BARE],
@@ -135,12 +149,17 @@ impl Fitter<'_> {
         let unfolded = spacings()
             .filter(|spacing| spacing.has_details && may_be_whole)
             .map(|spacing| (spacing, &[][..]));
-        let tried = unfolded.chain(spacings().map(|spacing| (spacing, &self.timeline.rounds[..])));
+        let rounds = if self.timeline.is_unfolded {
+            &[][..]
+        } else {
+            &self.timeline.rounds
+        };
+        let tried = unfolded.chain(spacings().map(|spacing| (spacing, rounds)));
         let whole = tried
             .map(|(spacing, rounds)| self.placed(*spacing, self.folds(rounds, &|_| false)))
             .find(|plan| self.fits(plan));
         match whole {
-            Some(plan) if resting.is_some() || zoom < 0 || self.room.is_narrow => plan,
+            Some(plan) if resting.is_some() || zoom < 0 || self.flow != Flow::OneLine => plan,
             Some(plan) => self.grown(&plan),
             None if zoom > 0 || self.timeline.is_unfolded => {
                 let growth = ZOOM * zoom;
@@ -149,16 +168,18 @@ impl Fitter<'_> {
                 } else {
                     TIGHT
                 };
-                self.placed(resting.unwrap_or(own), self.folds(&self.timeline.rounds, &|_| false))
+                self.placed(resting.unwrap_or(own), self.folds(rounds, &|_| false))
             }
             None => self.folded(usual[usual.len() - 1]),
         }
     }
 
     fn fits(&self, plan: &Plan) -> bool {
-        match self.room.is_narrow {
-            true => plan.slots.last().is_none_or(|slot| slot.own.line < LINES_MAX),
-            false => plan.width() <= self.room.width,
+        let lines = plan.slots.last().map_or(0, |slot| slot.own.line + 1);
+        match self.flow {
+            Flow::OneLine => plan.width() <= self.room.width,
+            Flow::Wrapped => lines <= WIDE_LINES_MAX,
+            Flow::Bursts => lines <= LINES_MAX,
         }
     }
 
@@ -167,9 +188,14 @@ impl Fitter<'_> {
             is_low: self.is_low,
             ..spacing
         };
-        let wrap = self.room.is_narrow.then_some(self.room.width - TAIL);
-        let placer = Placer::new(spacing, self.origin, wrap, self.timeline.lanes.len());
+        let wrap = match self.flow {
+            Flow::OneLine => None,
+            Flow::Wrapped => Some(self.room.width - TAIL - MARGIN),
+            Flow::Bursts => Some(self.room.width - TAIL),
+        };
+        let placer = Placer::new(spacing, self.flow, self.origin, wrap, self.timeline.lanes.len());
         Plan {
+            flow: self.flow,
             spacing,
             slots: placer.place(&self.cells, &folds, self.frozen),
             folds,
@@ -206,7 +232,13 @@ impl Fitter<'_> {
             .iter()
             .filter(|slot| slot.lane.is_some() && !slot.is_folded)
             .count();
-        let reserved = count(self.timeline.reserve.min(steps)) * RESERVED;
+        let added = self.timeline.columns.iter().filter(|column| !column.is_stable).count();
+        let least = if self.timeline.is_excerpt {
+            EXCERPT_RESERVE.saturating_sub(added)
+        } else {
+            0
+        };
+        let reserved = count(self.timeline.reserve.min(steps).max(least)) * RESERVED;
         let spare = (self.room.width - plan.width() - TAIL_WANTED.max(reserved)).max(0);
         let growth = (spare / count(steps).max(1)).min(GROWTH_MAX) + ZOOM * self.timeline.zoom.max(0);
         self.placed(Spacing { growth, ..plan.spacing }, plan.folds.clone())
@@ -242,6 +274,8 @@ impl Fitter<'_> {
                 .map(|(other, is_decisive)| 2 * other.abs_diff(column) + usize::from(!is_decisive));
             let nearest = distances.min().unwrap_or(column);
             match cell.block.map(|(_, block)| (block.form, block.class)) {
+                // A drag must reach each crash point of the followed item.
+                _ if self.timeline.is_excerpt && columns[column].is_stable => 0,
                 Some((BlockForm::Postponed | BlockForm::Absent, _)) => nearest * columns.len(),
                 Some((_, BlockClass::Prevented)) => nearest * 3,
                 _ => nearest,

@@ -1,10 +1,10 @@
 //! Places of all columns and rows, and of the positions between them.
 
-use super::fit::{self, MARGIN, Plan};
+use super::fit::{MARGIN, Plan};
 use super::rows::{Heights, RowPlace};
 use super::slots::{SlotExtent, TimeSlot};
-use super::{HANDLE, Pin, TimelineRoom, lines, names};
-use crate::app::timeline::view::{Lane, LaneKind, Timeline, Weight};
+use super::{HANDLE, Pin, TimelineRoom};
+use crate::app::timeline::view::{Timeline, Weight};
 use crate::export::columns::HalfColumns;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -25,33 +25,6 @@ pub struct Spot {
 }
 
 impl Grid {
-    /// `resting` keeps its rows and columns, `columns` only its columns.
-    pub fn of(timeline: &Timeline, room: TimelineRoom, resting: Option<&Grid>, columns: Option<&Grid>) -> Grid {
-        let names = resting.map_or_else(|| names::width(timeline, room), |grid| grid.names);
-        let heights = resting.map_or_else(|| Heights::fitting(timeline, room), |grid| grid.heights);
-        let plan = fit::plan(
-            timeline,
-            room,
-            names + HANDLE + 2,
-            heights.is_low(),
-            resting.or(columns).map(|grid| &grid.plan),
-        );
-        let needed = plan.width() - if room.is_narrow { MARGIN } else { 0 };
-        let rows = match (room.is_narrow, resting) {
-            (true, _) => lines::rows(timeline, heights, &plan, resting.map_or(&[], |grid| &grid.rows)),
-            (false, Some(grid)) => grid.rows.clone(),
-            (false, None) => heights.rows(timeline),
-        };
-        Grid {
-            is_narrow: room.is_narrow,
-            names,
-            width: needed.max(resting.map_or(room.width, |grid| grid.width)),
-            heights,
-            plan,
-            rows,
-        }
-    }
-
     /// True if the columns of an earlier grid serve this run, too: it fits its room, and no decisive step is folded away.
     pub fn suits(&self, timeline: &Timeline, room: TimelineRoom, earlier: &Grid) -> bool {
         let mut columns = timeline.columns.iter().zip(&self.plan.slots);
@@ -80,18 +53,20 @@ impl Grid {
         self.rows.iter().find(|row| row.line == line && row.lane == Some(lane))
     }
 
-    /// Number of the processes that have steps and no row. A phone never has a row for each.
-    pub fn folded_lanes(&self, timeline: &Timeline) -> usize {
-        let is_folded = |(index, lane): &(usize, &Lane)| {
-            lane.kind == LaneKind::Instance && self.row(0, *index).is_none() && !lane.blocks.is_empty()
-        };
-        timeline
-            .lanes
+    /// The axis of a line or, on a phone, its divider.
+    pub fn axis(&self, line: usize) -> RowPlace {
+        self.rows
             .iter()
-            .enumerate()
-            .filter(|_| !self.is_narrow)
-            .filter(is_folded)
-            .count()
+            .find(|row| row.line == line)
+            .copied()
+            .unwrap_or_default()
+    }
+
+    /// Top and bottom of the lanes of a line.
+    pub fn lanes_of(&self, line: usize) -> (i32, i32) {
+        let axis = self.axis(line);
+        let last = self.rows.iter().rfind(|row| row.line == line).unwrap_or(&axis);
+        (axis.top + axis.height, last.top + last.height)
     }
 
     /// The middle of a column for an odd position, else the edge right of the column before.

@@ -1,7 +1,9 @@
-//! The rows of a phone: in each line the processes that work there, and the stores with a refusal or a breach.
+//! The rows of a timeline with several lines: in each line the processes that work there, and the stores that they use or,
+//! where height is short, those with a refusal or a breach.
 
 use super::fit::Plan;
-use super::rows::{Heights, RowPlace, cells, stacked};
+use super::rows::{Heights, RowPlace, axis_height, cells, stacked};
+use super::slots::Flow;
 use crate::app::run_view::blocks::BlockClass;
 use crate::app::timeline::view::{Bar, BarKind, BlockForm, StepBlock, Timeline, Weight};
 use crate::export::columns::HalfColumns;
@@ -30,8 +32,13 @@ pub fn rows(timeline: &Timeline, heights: Heights, plan: &Plan, resting: &[RowPl
     for line in open..=last {
         if !rows.iter().any(|row| row.line == line) {
             let first = plan.slots.iter().find(|slot| slot.own.line == line);
-            let has_words = line > 0 && first.is_some_and(|slot| slot.is_break || slot.is_folded);
-            let height = if has_words { DIVIDER } else { SPACE };
+            let has_fold = plan.folds.iter().any(|fold| lines.of(fold.from) == line);
+            let has_words = has_fold || line > 0 && first.is_some_and(|slot| slot.is_break);
+            let height = match plan.flow {
+                Flow::Bursts if has_words => DIVIDER,
+                Flow::Bursts => SPACE,
+                Flow::OneLine | Flow::Wrapped => axis_height(timeline, line),
+            };
             rows.push(RowPlace {
                 line,
                 height,
@@ -44,7 +51,9 @@ pub fn rows(timeline: &Timeline, heights: Heights, plan: &Plan, resting: &[RowPl
                 .iter()
                 .any(|marker| marker.lane == lane && lines.at(marker.position) == line);
             let is_new = !rows.iter().any(|row| (row.line, row.lane) == (line, Some(lane)));
-            if is_new && (is_marked || lines.has_lane(line, lane)) {
+            let is_wanted = plan.flow == Flow::Bursts || heights.shows(timeline, lane);
+            let is_used_store = plan.flow == Flow::Wrapped && heights.has_stores() && lines.uses_store(line, lane);
+            if is_new && is_wanted && (is_marked || is_used_store || lines.has_lane(line, lane)) {
                 let row = heights.row(timeline, lane, is_marked, lines.has_dots(line, lane));
                 rows.push(RowPlace { line, ..row });
             }
@@ -71,7 +80,8 @@ impl Lines<'_> {
                 .get(block.column as usize)
                 .filter(|slot| !slot.is_folded);
             let is_seen = match block.form {
-                BlockForm::Absent => false,
+                // Its crash points are still there.
+                BlockForm::Absent => self.timeline.is_excerpt && lane.strip.is_some(),
                 BlockForm::Minor => {
                     block.class == BlockClass::Error
                         || self.timeline.columns[block.column as usize].weight == Weight::Decisive
@@ -95,6 +105,13 @@ impl Lines<'_> {
                 .spans
                 .iter()
                 .any(|span| span.event.is_some() && self.at(span.from) == line)
+    }
+
+    /// True if a step of this line reads or changes a store.
+    fn uses_store(&self, line: usize, lane: usize) -> bool {
+        let mut bars = self.timeline.lanes[lane].tracks.iter().flat_map(|track| &track.bars);
+        let mut arrows = self.timeline.arrows.iter().filter(|arrow| arrow.store == lane);
+        bars.any(|bar| self.at(bar.from) == line) || arrows.any(|arrow| self.of(arrow.column as usize) == line)
     }
 
     /// A dot beside a step can have a position in another line.

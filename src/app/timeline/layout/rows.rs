@@ -1,13 +1,18 @@
 //! Heights of the lanes, and the places of their rows.
 
+use super::slots::Flow;
 use super::{HANDLE, Pin, TimelineRoom, packing};
-use crate::app::timeline::view::{ArrowKind, BarKind, LaneArrow, LaneKind, PreviewCell, Timeline, Weight};
+use crate::app::timeline::view::{BarKind, LaneKind, PreviewCell, StepBlock, Timeline, Weight};
 
-pub const AXIS: i32 = 32;
+/// Heights of an axis that has the tools beside it, and of any other.
+const AXIS: i32 = 32;
+const LOW_AXIS: i32 = 22;
 /// With this much room, lanes of tables and queues stay, and steps lose their second lines first.
 const ROOM_FOR_STORES: i32 = 290;
 /// Tracks of one lane at most.
 const TRACKS_MAX: usize = 4;
+/// Height of a strip with the handle of a marker.
+const MARKED_STRIP: i32 = 2 * HANDLE + 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Heights {
@@ -20,10 +25,18 @@ pub struct Heights {
     tracks_max: usize,
     /// Lanes have room for what a drag can bring, and idle lanes are drawn.
     is_ample: bool,
-    /// Only the lanes of the decisive events, and the tables.
-    is_essential: bool,
-    /// Tables, queues and outside parties have lanes, although the picture shows them, too.
-    has_stores: bool,
+    stores: Stores,
+}
+
+/// The tables, queues and outside parties that have lanes, beside those with a fault or a decisive event. The picture shows all.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+enum Stores {
+    All,
+    /// The tables, and the stores of the decisive item.
+    Main,
+    /// Those in which a promise breaks.
+    Broken,
+    None,
 }
 
 const ROOMY: Heights = Heights {
@@ -33,8 +46,7 @@ const ROOMY: Heights = Heights {
     track: 26,
     tracks_max: TRACKS_MAX,
     is_ample: true,
-    is_essential: false,
-    has_stores: true,
+    stores: Stores::All,
 };
 const USUAL: Heights = Heights {
     step: 34,
@@ -63,16 +75,30 @@ const LOW: Heights = Heights {
     ..FEW
 };
 const THIN: Heights = Heights { air: 1, ..LOW };
-const ESSENTIAL: Heights = Heights {
-    is_essential: true,
-    ..LOW
-};
 const LEAST: Heights = Heights {
-    air: 1,
     strip: 6,
     track: 16,
-    ..ESSENTIAL
+    ..THIN
 };
+/// The lowest lanes whose steps have their second line.
+const DENSE: Heights = Heights {
+    air: 1,
+    strip: 9,
+    ..FEW
+};
+pub const PHONE: Heights = Heights {
+    tracks_max: 1,
+    is_ample: false,
+    ..USUAL
+};
+
+pub fn axis_height(timeline: &Timeline, line: usize) -> i32 {
+    if line == 0 && timeline.items.is_none() {
+        AXIS
+    } else {
+        LOW_AXIS
+    }
+}
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct RowPlace {
@@ -109,40 +135,86 @@ impl RowPlace {
 }
 
 impl Heights {
-    /// The largest heights with which the lanes fit their room; if none do, the lanes scroll.
-    pub fn fitting(timeline: &Timeline, room: TimelineRoom) -> Heights {
-        if room.is_narrow {
+    /// The largest heights with which the lanes fit their room; if none do, the lanes scroll. `measure` gives the height of all rows.
+    pub fn fitting(timeline: &Timeline, room: TimelineRoom, flow: Flow, measure: &dyn Fn(Heights) -> i32) -> Heights {
+        if timeline.zoom > 0 {
             return Heights {
-                tracks_max: 1,
-                is_ample: false,
+                is_ample: !timeline.is_excerpt,
                 ..USUAL
             };
         }
-        if timeline.zoom > 0 {
-            return USUAL;
+        let fits = |heights: &Heights, height: i32| measure(*heights) + heights.spare(timeline, flow) <= height;
+
+        if flow == Flow::OneLine && !timeline.is_excerpt {
+            let mut choices = vec![ROOMY, AIRY, USUAL, SNUG, FEW];
+            if room.height >= ROOM_FOR_STORES {
+                choices.extend([LOW, LOW.with(Stores::Main), LEAST.with(Stores::Main)]);
+            }
+            choices.extend([AIRY, USUAL, SNUG, LOW, THIN].map(|heights| heights.with(Stores::None)));
+            let found = choices.into_iter().find(|heights| fits(heights, room.height));
+            return found.unwrap_or(LEAST.with(Stores::None));
         }
-        let fits = |heights: &Heights| {
-            let last = heights.rows(timeline).last().map_or(0, |row| row.top + row.height);
-            last <= room.height && !(heights.is_essential && timeline.is_unfolded)
-        };
-        let low: &[Heights] = if room.height >= ROOM_FOR_STORES {
-            &[LOW, ESSENTIAL, LEAST]
-        } else {
-            &[]
-        };
-        let services = |heights| Heights {
-            has_stores: false,
-            tracks_max: 1,
+
+        // The steps of a large system differ only in their second lines. These stay, also at the cost of the picture's height.
+        let mut choices = vec![ROOMY, AIRY, USUAL, SNUG, FEW];
+        choices.extend([AIRY, USUAL, SNUG].map(|heights| heights.with(Stores::Broken)));
+        let mut choices = choices.into_iter().map(|heights| Heights {
+            is_ample: false,
             ..heights
+        });
+        let services = Some(SNUG.with(Stores::None)).filter(|heights| fits(heights, room.height));
+        choices
+            .find(|heights| fits(heights, room.height))
+            .or(services)
+            .unwrap_or(DENSE.with(Stores::None))
+    }
+
+    fn with(self, stores: Stores) -> Heights {
+        Heights {
+            stores,
+            tracks_max: 1,
+            ..self
+        }
+    }
+
+    /// The height that an excerpt keeps free for what a crash can add: its handle, and the lane in which the work is done again.
+    pub fn spare(self, timeline: &Timeline, flow: Flow) -> i32 {
+        if !timeline.is_excerpt {
+            return 0;
+        }
+
+        let processes = || timeline.lanes.iter().filter(|lane| lane.kind == LaneKind::Instance);
+        let is_added = |block: &StepBlock| !timeline.columns[block.column as usize].is_stable;
+        let has_taken_over = processes().any(|lane| lane.blocks.first().is_some_and(is_added));
+        let lane = self.step + 2 * self.air;
+        let repetition = match flow {
+            _ if has_taken_over => 0,
+            Flow::OneLine if processes().all(|lane| !lane.blocks.is_empty()) => 0,
+            Flow::OneLine | Flow::Bursts => lane,
+            Flow::Wrapped => LOW_AXIS + lane,
         };
-        let with_stores = [ROOMY, AIRY, USUAL, SNUG, FEW].into_iter().chain(low.iter().copied());
-        let without = [AIRY, USUAL, SNUG, LOW, THIN, ESSENTIAL, LEAST].map(services);
-        let last = if timeline.is_unfolded { LOW } else { LEAST };
-        with_stores.chain(without).find(fits).unwrap_or(services(last))
+        let handle = if timeline.markers.is_empty() {
+            MARKED_STRIP - self.strip.max(LABELLED_STRIP)
+        } else {
+            0
+        };
+        repetition + handle
+    }
+
+    /// Adds a row for each process that has got steps since `rows` were placed.
+    pub fn with_new_processes(self, timeline: &Timeline, rows: &[RowPlace]) -> Vec<RowPlace> {
+        let mut rows = rows.to_vec();
+        for (index, lane) in timeline.lanes.iter().enumerate() {
+            let is_new = rows.iter().all(|row| row.lane != Some(index));
+            if is_new && lane.kind == LaneKind::Instance && !lane.blocks.is_empty() {
+                rows.push(self.row(timeline, index, false, false));
+            }
+        }
+        stacked(rows)
     }
 
     pub fn has_stores(self) -> bool {
-        self.has_stores
+        matches!(self.stores, Stores::All | Stores::Main)
     }
 
     pub fn is_low(self) -> bool {
@@ -152,7 +224,7 @@ impl Heights {
     /// The axis and the lanes of a timeline with one line.
     pub fn rows(self, timeline: &Timeline) -> Vec<RowPlace> {
         let axis = RowPlace {
-            height: AXIS,
+            height: axis_height(timeline, 0),
             ..RowPlace::default()
         };
         let shown = (0..timeline.lanes.len()).filter(|lane| self.shows(timeline, *lane));
@@ -167,29 +239,31 @@ impl Heights {
         stacked(std::iter::once(axis).chain(lanes).collect())
     }
 
-    fn shows(self, timeline: &Timeline, index: usize) -> bool {
+    pub fn shows(self, timeline: &Timeline, index: usize) -> bool {
         let lane = &timeline.lanes[index];
-        let weight = |column: u32| {
-            let column = timeline.columns.get(column as usize);
-            column.map_or(Weight::Usual, |column| column.weight)
-        };
-        let is_idle = match self.is_essential {
-            true => {
-                !lane.blocks.iter().any(|block| weight(block.column) > Weight::Usual)
-                    && !lane.tracks.iter().any(|track| track.is_decisive)
-            }
-            false => lane.blocks.is_empty() && lane.tracks.is_empty(),
-        };
-        let has_fault = is_marked(timeline, index)
-            || !lane.moments.is_empty()
-            || lane.spans.iter().any(|span| span.event.is_some());
-        let reads = |arrow: &LaneArrow| arrow.kind == ArrowKind::Read && arrow.process == index;
-        match lane.kind {
-            // Without the stores, only a service that merely sends may go.
-            LaneKind::Instance if !self.has_stores && timeline.arrows.iter().any(reads) => true,
-            LaneKind::Instance => has_fault || self.is_ample || !is_idle,
-            _ if self.has_stores => has_fault || self.is_ample || !is_idle || lane.kind == LaneKind::Table,
-            _ => has_fault || lane.blocks.iter().any(|block| weight(block.column) == Weight::Decisive),
+        if is_marked(timeline, index) || !lane.moments.is_empty() || lane.spans.iter().any(|span| span.event.is_some())
+        {
+            return true;
+        }
+
+        let is_used = self.is_ample || !lane.blocks.is_empty() || !lane.tracks.is_empty();
+        if lane.kind == LaneKind::Instance {
+            return is_used || cells(timeline, index).next().is_some();
+        }
+
+        let columns = lane
+            .blocks
+            .iter()
+            .filter_map(|block| timeline.columns.get(block.column as usize));
+        let weight = columns.map(|column| column.weight).max().unwrap_or(Weight::Usual);
+        let is_table = lane.kind == LaneKind::Table;
+        let mut bars = lane.tracks.iter().flat_map(|track| &track.bars);
+        match self.stores {
+            _ if weight == Weight::Decisive => true,
+            Stores::All => is_table || is_used,
+            Stores::Main => is_table || weight > Weight::Usual || lane.tracks.iter().any(|track| track.is_decisive),
+            Stores::Broken => bars.any(|bar| bar.kind.is_breach()),
+            Stores::None => false,
         }
     }
 
@@ -218,7 +292,7 @@ impl Heights {
             _ => (0, tracks as i32 * self.track), // at most TRACKS_MAX
         };
         let strip = match (is_marked, has_dots) {
-            (true, _) => self.strip.max(2 * HANDLE + 2),
+            (true, _) => self.strip.max(MARKED_STRIP),
             // One strip has room for the words that explain the dots.
             (false, true) if index == 0 && timeline.markers.is_empty() => self.strip.max(LABELLED_STRIP),
             (false, true) => self.strip,

@@ -36,6 +36,16 @@ pub struct Spacing {
     pub growth: i32,
 }
 
+/// How columns are broken into lines.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Flow {
+    OneLine,
+    /// A line ends where the window does.
+    Wrapped,
+    /// It also ends at each idle span and fold.
+    Bursts,
+}
+
 /// The content of a column.
 #[derive(Clone, Copy)]
 pub struct Cell<'a> {
@@ -132,7 +142,8 @@ impl Spacing {
 pub struct Placer {
     spacing: Spacing,
     origin: i32,
-    /// A line ends here, and at each break; none: there is one line.
+    flow: Flow,
+    /// A line ends here; none: there is one line.
     wrap: Option<i32>,
     line: usize,
     /// Least left edge, least middle and least right edge of the next column.
@@ -144,8 +155,9 @@ pub struct Placer {
 }
 
 impl Placer {
-    pub fn new(spacing: Spacing, origin: i32, wrap: Option<i32>, lanes: usize) -> Placer {
+    pub fn new(spacing: Spacing, flow: Flow, origin: i32, wrap: Option<i32>, lanes: usize) -> Placer {
         Placer {
+            flow,
             spacing,
             origin,
             wrap,
@@ -239,7 +251,7 @@ impl Placer {
     fn begin_line(&mut self, line: usize) {
         *self = Placer {
             line,
-            ..Placer::new(self.spacing, self.origin, self.wrap, self.lanes.len())
+            ..Placer::new(self.spacing, self.flow, self.origin, self.wrap, self.lanes.len())
         };
     }
 
@@ -249,8 +261,8 @@ impl Placer {
 
     /// A break or a fold: all lanes continue right of it, or in the next line.
     fn barrier(&mut self, width: i32) -> SlotExtent {
-        if self.wrap.is_none() {
-            return self.extent(self.edge + self.spacing.gap, width);
+        if self.flow != Flow::Bursts {
+            return self.wrapped(self.edge + self.spacing.gap, width);
         }
         if self.is_line_used() {
             self.begin_line(self.line + 1);

@@ -156,10 +156,11 @@ impl Painter<'_> {
     pub fn span(&self, span: &LaneSpan, taken: &[Shape]) -> Option<Shape> {
         let tense = span.event.map_or(Some(""), |event| self.tense(event))?;
         let (from, to) = self.stretch(span);
+        let least = if to.line == from.line { from.x + THIN } else { 0 };
         let (left, right) = self.seen(
             from,
             Spot {
-                x: to.x.max(from.x + THIN),
+                x: to.x.max(least),
                 ..to
             },
         )?;
@@ -263,7 +264,9 @@ impl Painter<'_> {
         } else {
             ""
         };
-        let class = format!("block block-{}{form}{now}{undone}{tense}", block.class.slug());
+        let has_happened = !head.hides_future || !head.is_before(block.event);
+        let breach = if block.is_breach && has_happened { " breach" } else { "" };
+        let class = format!("block block-{}{form}{now}{undone}{breach}{tense}", block.class.slug());
         let mut shape = Shape {
             event: is_real.then_some(block.event),
             step: block.step,

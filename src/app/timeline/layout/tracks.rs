@@ -240,7 +240,7 @@ impl Painter<'_> {
 }
 
 /// Without the lane of a store, a read has its arrow from the step of the service that wrote the entry. Returns its row and its middle.
-fn writer<'g>(timeline: &Timeline, grid: &'g Grid, read: &LaneArrow) -> Option<(&'g RowPlace, i32)> {
+fn writer<'g>(timeline: &Timeline, grid: &'g Grid, read: &LaneArrow, line: usize) -> Option<(&'g RowPlace, i32)> {
     (read.kind == ArrowKind::Read && !grid.is_narrow).then_some(())?;
     let tracks = &timeline.lanes[read.store].tracks;
     let track = tracks.iter().find(|track| track.entry == Some(read.entry))?;
@@ -255,7 +255,8 @@ fn writer<'g>(timeline: &Timeline, grid: &'g Grid, read: &LaneArrow) -> Option<(
     others.find_map(|(index, lane)| {
         let is_write = |block: &&StepBlock| block.event == written && block.form != BlockForm::Absent;
         let slot = grid.slot(lane.blocks.iter().find(is_write)?.column)?;
-        Some((grid.row(0, index).filter(|_| !slot.is_folded)?, slot.own.middle()))
+        let is_in_line = slot.own.line == line && !slot.is_folded;
+        Some((grid.row(line, index).filter(|_| is_in_line)?, slot.own.middle()))
     })
 }
 
@@ -272,7 +273,7 @@ pub fn wires(timeline: &Timeline, grid: &Grid, packed: &Packed) -> Vec<TimelineW
                 let row = row_of(&timeline.lanes[arrow.store], &packed[arrow.store], Some(arrow.entry))?;
                 (store, down(grid, row), None)
             }
-            None => writer(timeline, grid, arrow).map(|(row, x)| (row, row.content, Some(x)))?,
+            None => writer(timeline, grid, arrow, line).map(|(row, x)| (row, row.content, Some(x)))?,
         };
         let step = process.content;
         let (step, bar) = match process.top < store.top {

@@ -14,7 +14,15 @@ const PER_STEP: usize = 4;
 
 pub(super) fn arrows(context: &TimelineContext<'_>) -> Vec<LaneArrow> {
     let events = 0..context.drawn().len() as EventId; // a trace numbers its events with 32 bits
-    let hops = events.flat_map(|event| context.journeys.hops_of(event).iter().take(PER_STEP));
+    let is_followed = |hop: &&Hop| context.follows(context.journeys.of_entry_at(hop.entry, Some(hop.event)));
+    let hops = events.flat_map(|event| {
+        context
+            .journeys
+            .hops_of(event)
+            .iter()
+            .filter(is_followed)
+            .take(PER_STEP)
+    });
     hops.filter_map(|hop| arrow(context, hop)).collect()
 }
 

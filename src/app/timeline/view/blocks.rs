@@ -3,12 +3,14 @@
 use super::{BlockForm, StepBlock, TimelineContext, TransactionStep, transactions};
 use crate::analysis::describe;
 use crate::analysis::describe::event_table::{EventPlace, event_row};
+use crate::analysis::excerpt::step_of;
 use crate::analysis::journey::{Entry, HopKind};
 use crate::app::core::lanes::LaneOwner;
 use crate::app::core::play_head::step_line;
 use crate::app::run_view::blocks::{BlockClass, StepKind, block_class, step_name, step_words};
 use crate::app::run_view::items::ItemTag;
 use crate::base::fact::EventId;
+use crate::base::short_names::abridged;
 use crate::base::texts::{self, rough_duration};
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::export::columns::{BREAK_MIN, HalfColumns, TimelineColumns};
@@ -16,6 +18,8 @@ use crate::model::program::{FaultKind, Request};
 
 /// Characters of a row's value in the second line of its step.
 const DETAIL_MAX: usize = 16;
+/// Characters of a line of a step. A longer one would not fit a phone.
+const LINE_MAX: usize = 26;
 
 /// The blocks of each lane, from left to right.
 pub(super) fn blocks(context: &TimelineContext<'_>) -> Vec<Vec<StepBlock>> {
@@ -41,6 +45,7 @@ pub(super) fn blocks(context: &TimelineContext<'_>) -> Vec<Vec<StepBlock>> {
         if block.form == BlockForm::Long && column.event.is_some() {
             make_way(own, &mut block);
         }
+        (block.label, block.detail) = (abridged(&block.label, LINE_MAX), abridged(&block.detail, LINE_MAX));
         own.push(block);
     }
     lanes
@@ -139,6 +144,7 @@ fn bare(
         title: String::new(),
         transaction: TransactionStep::Other,
         is_undone: false,
+        is_breach: false,
         entry: event.kind.message().map(|(_, message)| u64::from(message)),
         handler: None,
         item: ItemTag::default(),
@@ -164,6 +170,7 @@ fn happened(context: &TimelineContext<'_>, id: EventId, event: &Event, column: u
         transaction: transactions::step(&context.steps, event),
         handler: calls_service(context, event).then(|| handler(context, id)).flatten(),
         item: ItemTag::of(context.journeys.of_event(id)),
+        is_breach: context.followed.is_some() && context.breaches.iter().any(|breach| breach.event == Some(id)),
         ..bare(context, &context.run.columns, (id, event), column)
     };
     let is_taken = context
@@ -222,7 +229,7 @@ fn subject(context: &TimelineContext<'_>, id: EventId, event: &Event) -> Option<
     let (journeys, language) = (context.journeys, context.language);
     let hop = journeys.hops_of(id).first();
     match &event.kind {
-        EventKind::Followed { .. } => Some(journeys.label(hop?.entry).to_owned()),
+        EventKind::Followed { .. } => Some(journeys.spelled_entry(hop?.entry, language)),
         EventKind::Buffered { .. } => Some(texts::block_buffered(language).to_owned()),
         EventKind::Step {
             outcome: StepOutcome::Rows(0),
@@ -231,9 +238,9 @@ fn subject(context: &TimelineContext<'_>, id: EventId, event: &Event) -> Option<
         EventKind::Step {
             line, message, step, ..
         } => match (context.steps.on_line(*line), message) {
-            (StepKind::Ack, _) if journeys.items().len() < 2 => None,
+            (StepKind::Ack, _) if context.followed.as_ref().map_or(journeys.items().len(), Vec::len) < 2 => None,
             (StepKind::Publish | StepKind::Ack, Some((queue, number))) => {
-                Some(journeys.label(Entry::message(*queue, *number)).to_owned())
+                Some(journeys.spelled_entry(Entry::message(*queue, *number), language))
             }
             (StepKind::Other, None) if !step_name(context, event, *step).contains('-') => {
                 let entry = hop.filter(|hop| hop.kind == HopKind::Write)?.entry;
@@ -260,17 +267,22 @@ fn prevented(context: &TimelineContext<'_>, id: EventId, event: &Event, column: 
         };
     };
     let is_same = |other: &&Event| {
-        other.instance == event.instance
-            && matches!(other.kind, EventKind::Step { step: own, visit: count, .. } if (own, count) == (step, visit))
+        // In an excerpt, the visits for other items shift the numbers.
+        let is_for_same_item = context.followed.is_some() && other.at >= event.at;
+        step_of(other).is_some_and(|found| {
+            other.instance == event.instance && found.step == step && (found.visit == visit || is_for_same_item)
+        }) && matches!(other.kind, EventKind::Step { .. })
     };
     // A second copy or another order is the broker's doing, and prevents no step of the process.
     let is_struck = |marker: usize| {
         !FaultKind::BY_NAME.contains(&context.faults[marker].kind())
             && context.loaded.instance_of(marker) == event.instance
     };
-    let elsewhere = context
-        .drawn()
-        .iter()
+    let shown = (0..)
+        .zip(context.drawn())
+        .filter(|(id, _)| context.run.columns.shows(*id));
+    let elsewhere = shown
+        .map(|(_, other)| other)
         .find(is_same)
         .filter(|_| !(0..context.faults.len()).any(is_struck));
     block.form = match (elsewhere, block.form) {

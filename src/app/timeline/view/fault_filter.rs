@@ -30,7 +30,8 @@ pub struct FaultFilterOption {
     pub chosen: bool,
 }
 
-pub(super) fn view(context: &TimelineContext<'_>) -> FaultFilterView {
+/// The counts are those of the dots, so in an excerpt they begin with the names of the `followed` items.
+pub(super) fn view(context: &TimelineContext<'_>, followed: &str) -> FaultFilterView {
     let present = &context.state.fault_filter;
     let mut all = FaultFilter::all_of(context.program);
     all.extend(FaultFilter::by_name_in(context.program));
@@ -44,13 +45,25 @@ pub(super) fn view(context: &TimelineContext<'_>) -> FaultFilterView {
         filter,
     };
     let is_covered = context.session.cover.hides_design();
+    let scoped = |count: String| match followed.is_empty() || count.is_empty() {
+        true => count,
+        false => format!("{followed} · {count}"),
+    };
     FaultFilterView {
         choices: all.into_iter().map(choice).collect(),
         marker: context.state.previews.marker,
         has_dots: strip::has_dots(context) && !is_covered,
         breaks_anyway: context.state.previews.breaks_anyway && !is_covered,
-        count: if is_covered { String::new() } else { count(context) },
-        other_kind: if is_covered { String::new() } else { other_kind(context) },
+        count: if is_covered {
+            String::new()
+        } else {
+            scoped(count(context))
+        },
+        other_kind: if is_covered {
+            String::new()
+        } else {
+            scoped(other_kind(context))
+        },
     }
 }
 

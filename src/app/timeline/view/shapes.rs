@@ -1,6 +1,6 @@
 //! Parts of the timeline, without pixels: positions are half columns.
 
-use super::{FaultFilterView, StripView};
+use super::{FaultFilterView, ItemChips, StripView};
 use crate::app::core::kept::DocumentId;
 use crate::app::core::session::MarkerId;
 use crate::app::run_view::blocks::BlockClass;
@@ -9,11 +9,16 @@ use crate::base::fact::EventId;
 use crate::base::texts::Language;
 use crate::export::columns::{Fold, HalfColumns};
 use crate::model::program::FaultKind;
+use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline {
     pub document: DocumentId,
     pub language: Language,
+    /// None if the run fits.
+    pub items: Option<Rc<ItemChips>>,
+    /// Only the passes of the followed items are shown.
+    pub is_excerpt: bool,
     pub columns: Vec<ColumnShape>,
     /// Columns that a drag can add to those of this run.
     pub reserve: usize,
@@ -140,6 +145,8 @@ pub struct StepBlock {
     pub transaction: TransactionStep,
     /// Its transaction was rolled back.
     pub is_undone: bool,
+    /// It breaks a promise. Set in an excerpt only, where the lane of its effect is rarely drawn.
+    pub is_breach: bool,
     /// For a queue's event: the number of its message.
     pub entry: Option<u64>,
     /// For a call to a service: lane and column of the first step of its handler.

@@ -63,6 +63,14 @@ fn ranked(
             !touched.contains(&identity),
         )
     };
+    if context.followed.is_some() {
+        let hops = journeys.hops().iter().filter(|hop| hop.entry.relation == relation);
+        let followed = hops.filter(|hop| {
+            context.run.columns.shows(hop.event) && context.follows(journeys.of_entry_at(hop.entry, Some(hop.event)))
+        });
+        let followed: BTreeSet<u64> = followed.map(|hop| hop.entry.identity).inserted();
+        identities.retain(|identity| followed.contains(identity));
+    }
     identities.sort_shared_by_key(|identity| rank(*identity));
     let more = identities.split_off(identities.len().min(TRACKS_MAX)).len();
     let track = |identity: u64| {
@@ -76,7 +84,7 @@ fn ranked(
         let (is_not_first_breach, is_not_decisive, ..) = rank(identity);
         (!bars.is_empty()).then(|| Track {
             entry: Some(identity),
-            name: journeys.label(entry).to_owned(),
+            name: journeys.spelled_entry(entry, context.language),
             item: ItemTag::of(journeys.of_entry(entry)),
             is_decisive: !is_not_first_breach || !is_not_decisive,
             bars,
@@ -163,7 +171,7 @@ fn unplaced(context: &TimelineContext<'_>, breach: &Breach, from: Option<HalfCol
     let is_missing = breach.kind == BreachKind::Missing;
     Track {
         entry: None,
-        name: breach.label.clone(),
+        name: context.journeys.spelled(&breach.label, &breach.items, context.language),
         item: ItemTag::of(&breach.items),
         is_decisive,
         bars: vec![Bar {

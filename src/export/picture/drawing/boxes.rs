@@ -4,7 +4,7 @@ use super::pen::{Anchor, Pen, TextStyle, item_token};
 use crate::base::texts::{self, Language};
 use crate::base::xml::escaped;
 use crate::export::picture::layout::{
-    BOXES_MAX, Frame, Layout, MORE, NOTE, PADDING, PlacedNode, SERVICE_PADDING, TITLE, instance_number_width,
+    Frame, Layout, MORE, NOTE, PADDING, PlacedNode, SERVICE_PADDING, TITLE, instance_number_width,
 };
 use crate::export::picture::room::{LINE_PADDING, RING, ROW, VALUE_GAP, line_width};
 use crate::export::picture::scene::{InstanceState, Line, Look, Remark, Scene};
@@ -18,13 +18,13 @@ const OUTSIDE: &str = "m1 7a6 6 0 1 0 12 0a6 6 0 1 0-12 0h12m-6-6c-4 3-4 9 0 12c
 
 pub fn draw(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, scene: &Scene, language: Language) {
     let instances = scene.instances.range(node.instances.clone());
-    if node.instances.len() == BOXES_MAX {
+    if node.places > 1 && !node.shares_box {
         // The two share their wires.
         let Frame { x, y, width, height } = placed.frame;
         pen.rect(Frame::new(x - 2, y - 4, width + 4, height + 8), 10, "line", None);
     }
     match node.party {
-        Party::Service(_) if node.instances.len() > BOXES_MAX => workers(pen, node, placed, scene, language),
+        Party::Service(_) if node.shares_box => workers(pen, node, placed, scene, language),
         Party::Service(_) => {
             (instances.zip(&placed.parts)).for_each(|((_, state), frame)| instance(pen, state, *frame, language))
         }
@@ -269,7 +269,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
                 width - bold(name) - 4,
             );
             y += TITLE;
-            if lines.is_empty() && room.rows > 0 {
+            if lines.is_empty() && more == 0 && room.rows > 0 {
                 pen.text(
                     (x, y + 14),
                     Anchor::Start,

@@ -108,7 +108,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
             pen.text((x + width, y), Anchor::End, TextStyle::Plain, "muted", &count, free);
             rest = Frame::new(part.x, part.y + TITLE, part.width, part.height - TITLE);
         }
-        if lines.is_empty() && room.rows > 0 {
+        if lines.is_empty() && more == 0 && room.rows > 0 {
             let text = match node.party {
                 Party::Outside(_) => texts::picture_no_call(language),
                 _ => texts::picture_empty(language),

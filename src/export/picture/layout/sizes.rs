@@ -1,8 +1,8 @@
 //! The size of a box, and the places of its parts.
 
-use super::{BOXES_MAX, Frame, GAP, HEAD, NOTE, PADDING, PlacedNode, ROW, SERVICE_PADDING, TITLE};
+use super::{Frame, GAP, HEAD, MORE, NOTE, PADDING, PlacedNode, ROW, SERVICE_PADDING, TITLE};
 use crate::export::picture::room::{RelationRoom, Room, ServiceRoom};
-use crate::export::picture::services::INSTANCES_MAX;
+
 use crate::export::picture::wiring::Node;
 use crate::export::text_width::{bold, heading, plain};
 use crate::model::program::{Party, Relation};
@@ -22,11 +22,13 @@ pub fn sized(node: &Node, room: &Room, rooms: &BTreeMap<Relation, RelationRoom>,
 
 fn service_boxes(node: &Node, room: ServiceRoom, width: Option<i32>) -> PlacedNode {
     let texts = room.status.max(room.memory).max(room.name);
-    let count = node.instances.len().min(INSTANCES_MAX) as i32;
-    if node.instances.len() > BOXES_MAX {
+    let count = node.places as i32;
+    if node.shares_box {
         let name = heading(&node.name) + plain(&format!(" × {}", node.instances.len()));
-        let width =
-            width.unwrap_or(name.max(texts.max(SERVICE_MIN) + instance_number_width(node)) + 2 * SERVICE_PADDING);
+        let width = width.unwrap_or(
+            name.max(texts.max(SERVICE_MIN).max(room.memory + MORE) + instance_number_width(node))
+                + 2 * SERVICE_PADDING,
+        );
         return PlacedNode {
             frame: Frame::new(0, 0, width, HEAD + PADDING + count * (ROW + 2) + 2),
             parts: (0..count)

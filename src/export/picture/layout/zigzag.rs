@@ -1,12 +1,12 @@
 //! The layout for programs whose columns are too wide: the services in one row, their stores in a row below, and the wires in a zigzag
 //! between them. It is wider than its room if the boxes cannot be narrower.
 
-use super::{BOXES_MAX, Frame, Layout, MARGIN, PlacedNode, Route};
+use super::{Frame, Layout, MARGIN, PlacedNode, Route};
 use crate::base::sorting::SharedSort;
 use crate::export::picture::room::{LINE_PADDING, ROWS_MAX, RelationRoom, Room, ServiceRoom, VALUE_GAP};
 use crate::export::picture::wiring::{Node, WireTarget, Wiring};
 use crate::export::text_width::{bold, plain};
-use crate::model::program::{Party, Relation};
+use crate::model::program::{InstanceId, Party, Relation};
 use std::collections::BTreeMap;
 
 /// Heights of the head of a store, the name of a table, a row, a value below its key, and a note.
@@ -88,10 +88,7 @@ pub(super) fn layout(wiring: &Wiring, room: &Room, width: i32, height: i32) -> L
 
 /// Number of the boxes of a service. Many instances share one.
 fn boxes(node: &Node) -> i32 {
-    match node.instances.len() {
-        count @ 1..=BOXES_MAX => count as i32,
-        _ => 1,
-    }
+    if node.shares_box { 1 } else { node.places.max(1) as i32 }
 }
 
 fn total(widths: &[i32]) -> i32 {
@@ -136,9 +133,13 @@ fn narrowed(wiring: &Wiring, room: &Room, stores: &[usize], width: i32) -> Rooms
     rooms
 }
 
-/// The name of a store; its kind if it has none.
+/// The name of a store; its kind if it has none, or is a broker product.
 pub(in crate::export::picture) fn store_name(node: &Node) -> &str {
-    if node.name.is_empty() { node.kind } else { &node.name }
+    if node.name.is_empty() || node.has_product {
+        node.kind
+    } else {
+        &node.name
+    }
 }
 
 fn store_width(node: &Node, rooms: &Rooms) -> i32 {
@@ -227,7 +228,7 @@ fn routes(wiring: &Wiring, nodes: &[PlacedNode]) -> Vec<Route> {
         let (end, y) = (within(to, middle(from)), from.bottom());
         // Shared wires begin between the instances: below one of them, they would seem to be its own.
         let start = if nodes[service].parts.len() > 1 {
-            middle(from) + aside
+            middle(from)
         } else {
             within(from, end - aside)
         };
@@ -243,4 +244,20 @@ fn routes(wiring: &Wiring, nodes: &[PlacedNode]) -> Vec<Route> {
         });
     }
     routes
+}
+
+/// Returns a route as one instance uses it: from its own box, if it has one.
+pub(in crate::export::picture) fn from_instance(route: &Route, service: &PlacedNode, instance: InstanceId) -> Route {
+    let mut route = route.clone();
+    let index = usize::from(instance - route.instances.start);
+    let Some(part) = service.parts.get(index).filter(|_| service.parts.len() > 1) else {
+        return route;
+    };
+
+    let end = route.points[route.points.len() - 1].0;
+    let start = end.clamp(part.x + 16, part.right() - 16);
+    let is_straight = route.points.len() == 3;
+    route.points[0].0 = start;
+    route.points[1].0 = if is_straight { start.midpoint(end) } else { start };
+    route
 }
