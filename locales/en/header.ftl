@@ -34,6 +34,9 @@ save-all = Save all
 stays-in-browser = Nothing leaves your browser.
 # The templates of a new scenario; `$name` is one of them.
 template-title = { $name ->
+    [orders] Orders, Kafka, payment provider
+    [jobs] Sign-up, job queue, mail
+    [ledger] Web hook, SQS, inbox, worker
     [outbox] Outbox
     [inbox] Inbox
     [workers] Queue with two workers
@@ -43,6 +46,9 @@ template-title = { $name ->
    *[other] Empty
 }
 template-about = { $name ->
+    [orders] A whole system: an outbox, three relays, and three consumers that charge each order.
+    [jobs] A whole system: two web servers queue a job for each new user, and two workers send the mail.
+    [ledger] A whole system: web hooks go through SQS into an inbox, and two workers book them.
     [outbox] An order and its event in one transaction. A relay publishes the event.
     [inbox] A consumer that detects duplicates by their message id.
     [workers] Two workers take payments from a queue and pay at a bank.

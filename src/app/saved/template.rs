@@ -17,7 +17,19 @@ enum TemplateSource {
 }
 
 /// In the sequence of the page.
-pub const TEMPLATES: [Template; 7] = [
+pub const TEMPLATES: [Template; 10] = [
+    Template {
+        name: "orders",
+        source: TemplateSource::Text(include_str!("templates/orders.crash")),
+    },
+    Template {
+        name: "jobs",
+        source: TemplateSource::Text(include_str!("templates/jobs.crash")),
+    },
+    Template {
+        name: "ledger",
+        source: TemplateSource::Text(include_str!("templates/ledger.crash")),
+    },
     Template {
         name: "outbox",
         source: TemplateSource::Preset("O3-crash"),
