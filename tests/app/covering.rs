@@ -61,6 +61,7 @@ fn assert_run_is_covered(model: &mut Model, place: &str) {
             TimelineRoom {
                 width,
                 height: 300,
+                height_max: 300,
                 is_narrow,
             },
             None,
@@ -272,6 +273,7 @@ fn a_covered_timeline_ends_with_the_committed_row() {
         let room = TimelineRoom {
             width: 1280,
             height: 300,
+            height_max: 300,
             is_narrow: false,
         };
         let sheet = Sheet::of(&view(model).timeline, room, None);

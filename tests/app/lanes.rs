@@ -183,7 +183,11 @@ fn an_outbox_row_that_comes_and_goes_within_a_fold_keeps_its_name() {
 }
 
 /// A window in which all lanes have their rows.
-const TALL: TimelineRoom = TimelineRoom { height: 900, ..LAPTOP };
+const TALL: TimelineRoom = TimelineRoom {
+    height: 900,
+    height_max: 900,
+    ..LAPTOP
+};
 
 /// The steps that are drawn on a lane, from left to right.
 fn drawn_steps(model: &Model, sheet: &Sheet, name: &str) -> Vec<Shape> {

@@ -9,11 +9,13 @@ use crashpoint::export::columns::HalfColumns;
 pub const LAPTOP: TimelineRoom = TimelineRoom {
     width: 1280,
     height: 320,
+    height_max: 320,
     is_narrow: false,
 };
 const PHONE: TimelineRoom = TimelineRoom {
     width: 390,
     height: 200,
+    height_max: 200,
     is_narrow: true,
 };
 
@@ -25,7 +27,7 @@ pub fn shapes(sheet: &Sheet) -> impl Iterator<Item = &Shape> {
     sheet.rows.iter().flat_map(|row| &row.shapes)
 }
 
-fn has_class(shape: &Shape, class: &str) -> bool {
+pub fn has_class(shape: &Shape, class: &str) -> bool {
     shape.class.split(' ').any(|own| own == class)
 }
 
@@ -60,7 +62,7 @@ fn the_basic_stories_fit_the_window_whole() {
 }
 
 /// Texts that leave their box, and steps of one lane that cover each other.
-fn flaws(sheet: &Sheet) -> Vec<String> {
+pub fn flaws(sheet: &Sheet) -> Vec<String> {
     let mut flaws = Vec::new();
     for row in &sheet.rows {
         let boxes = || row.shapes.iter().filter(|shape| shape.figure == Figure::Box);
@@ -153,7 +155,11 @@ fn no_drag_moves_a_lane_a_dot_or_an_earlier_step() {
                         Sheet::of(&timeline, room, Some(resting)),
                     );
                     assert_eq!(dots(&now), dots(&before), "{place}");
-                    assert!(room.is_narrow || now.height == resting.height, "{place}");
+                    // In an excerpt, an instance that takes over gets a lane below the others.
+                    assert!(
+                        room.is_narrow || timeline.is_excerpt || now.height == resting.height,
+                        "{place}"
+                    );
                     assert_eq!(now.names, resting.names, "{place}");
                 }
             }
@@ -229,7 +235,11 @@ fn a_band_joins_the_steps_of_one_transaction() {
 fn repeated_rounds_are_folded() {
     let shown = view(&preset("C20"));
     let sheet = Sheet::of(&shown.timeline, LAPTOP, None);
-    let rounds: Vec<&Shape> = sheet.cover.iter().filter(|shape| has_class(shape, "rounds")).collect();
+    let rounds: Vec<&Shape> = sheet.rows[0]
+        .flags
+        .iter()
+        .filter(|shape| has_class(shape, "rounds"))
+        .collect();
     assert!(
         matches!(rounds[..], [only] if only.texts[0].text.ends_with(" × the same")),
         "{rounds:?}"
@@ -272,20 +282,61 @@ fn up_and_down_move_a_marker_to_another_service() {
 }
 
 #[test]
-fn lanes_without_a_decisive_event_fold_in_a_low_window_and_open_on_request() {
+fn each_process_with_a_step_has_a_lane_in_a_low_window() {
     let mut model = preset("P10-four");
-    let low = TimelineRoom { height: 152, ..LAPTOP };
-    let folded = sheet(&model, low);
-    assert!(
-        folded.folded_lanes > 0 && folded.height <= low.height,
-        "{}",
-        folded.height
+    update(&mut model, Command::FollowItem(None));
+    let low = TimelineRoom {
+        height: 152,
+        height_max: 152,
+        ..LAPTOP
+    };
+    let rows = sheet(&model, low).rows;
+    assert_eq!(
+        rows.iter()
+            .filter(|row| row.place.lane.is_some() && row.place.tracks == 0)
+            .count(),
+        5
     );
-    update(&mut model, TimelineMessage::Unfold);
-    assert_eq!(sheet(&model, low).folded_lanes, 0);
 }
 
-const LOW: TimelineRoom = TimelineRoom { height: 210, ..LAPTOP };
+#[test]
+fn a_tablet_a_turned_phone_and_an_embed_show_each_step_with_its_table() {
+    for (width, heights) in [(820, Some((870, 200))), (844, Some((130, 200))), (720, None)] {
+        let sheet = sheet(&preset("O10"), TimelineRoom::within(width, heights, false));
+        assert_eq!((sheet.width, folds(&sheet), flaws(&sheet)), (width, 0, Vec::new()));
+        let steps = shapes(&sheet).filter(|shape| has_class(shape, "block"));
+        assert!(
+            steps.flat_map(|shape| &shape.texts).any(|text| text.text == "orders"),
+            "{width}"
+        );
+    }
+}
+
+#[test]
+fn each_fold_has_a_sign_that_opens_it() {
+    for id in ["O10", "I14", "P10"] {
+        let mut model = preset(id);
+        update(&mut model, Command::FollowItem(None));
+        let small = TimelineRoom { width: 700, ..LAPTOP };
+        let folded = sheet(&model, small);
+        let signs = folded.rows[0].flags.iter().chain(folded.cover.iter());
+        assert!(folds(&folded) > 0, "{id}");
+        assert_eq!(
+            signs.filter(|shape| has_class(shape, "fold")).count(),
+            folds(&folded),
+            "{id}"
+        );
+
+        update(&mut model, TimelineMessage::Unfold);
+        assert_eq!(folds(&sheet(&model, small)), 0, "{id}");
+    }
+}
+
+const LOW: TimelineRoom = TimelineRoom {
+    height: 210,
+    height_max: 210,
+    ..LAPTOP
+};
 
 #[test]
 fn in_a_low_window_the_stores_give_way_and_arrows_run_from_service_to_service() {

@@ -24,6 +24,7 @@ mod exercises;
 mod fault_search;
 mod following;
 mod frame;
+mod generated_systems;
 mod import;
 mod lanes;
 mod layout;
@@ -42,12 +43,15 @@ mod play_head;
 #[path = "../support/random.rs"]
 mod random;
 mod random_user;
+mod real_size;
 #[path = "../support/sample.rs"]
 mod sample;
 mod saved;
 mod step_moves;
 mod strips;
 mod switches;
+#[path = "../support/systems.rs"]
+mod systems;
 mod titles;
 mod typing;
 #[path = "../support/random_user.rs"]

@@ -115,11 +115,12 @@ fn events_are_listed_only_while_their_tab_is_open() {
 fn a_long_run_is_drawn_in_part_with_a_notice() {
     let mut orders: String = (1..=300).map(|id| format!("({id}), ")).collect();
     orders.truncate(orders.len() - 2);
-    let model = text(&format!(
+    let mut model = text(&format!(
         "scenario Long\n\ndatabase d\n  table outbox (id int primary key, sent boolean not null default false)\n  insert into outbox (id) values {orders}\nbroker b\n  queue q\n\n\
          service R on d\n  every 10s\n    rows = select id from outbox where not sent order by id limit 50\n    for row in rows\n      publish q (id = row.id)\n      \
          update outbox set sent = true where id = :row.id\n\npromise no d.outbox where not sent\n"
     ));
+    update(&mut model, Command::FollowItem(None));
     let view = view(&model);
     assert!(view.timeline.cut.is_some());
     assert!(view.timeline.columns.len() <= 605, "{}", view.timeline.columns.len());

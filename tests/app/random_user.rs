@@ -8,6 +8,8 @@ use std::collections::BTreeMap;
 use std::rc::Rc;
 
 const ACTIONS: usize = 20;
+/// Every sixth user begins with a generated system.
+const SYSTEM_DISTANCE: u64 = 6;
 
 macro_rules! ensure {
     ($holds:expr, $($what:tt)+) => {
@@ -155,6 +157,9 @@ fn check_undo(user: &RandomUser, before: &str) -> Result<(), String> {
 /// `spoil` changes what the page shows. Returns the number of actions that changed the text.
 fn use_the_page(seed: u64, links: &mut OpenedLinks, spoil: impl Fn(&mut View, &View)) -> Result<usize, String> {
     let (mut user, mut done, mut changes) = (RandomUser::new(seed), Vec::new(), 0);
+    if seed.is_multiple_of(SYSTEM_DISTANCE) {
+        user.open_text(&systems::system(seed));
+    }
     for _ in 0..ACTIONS {
         let (text, before) = (user.model.session.text.clone(), user.shown.clone());
         let action = user.act();
@@ -177,7 +182,7 @@ fn use_the_page(seed: u64, links: &mut OpenedLinks, spoil: impl Fn(&mut View, &V
     Ok(changes)
 }
 
-fn setting(name: &str, usual: u64) -> u64 {
+pub fn setting(name: &str, usual: u64) -> u64 {
     std::env::var(name).map_or(usual, |value| value.parse().expect("a number"))
 }
 

@@ -7,6 +7,7 @@ use crashpoint::app::timeline::layout::{Sheet, TimelineRoom};
 const ROOM: TimelineRoom = TimelineRoom {
     width: 1280,
     height: 400,
+    height_max: 400,
     is_narrow: false,
 };
 

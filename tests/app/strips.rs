@@ -313,6 +313,7 @@ fn many(orders: usize) -> String {
 fn missing_previews_are_pending_and_computed_in_slices() {
     let mut model = open_at("");
     update(&mut model, Command::EditText(many(120).as_str().into()));
+    update(&mut model, Command::FollowItem(None));
     assert!(model.has_more_to_do());
     let open = |model: &Model| {
         let shown = view(model);
@@ -338,6 +339,7 @@ fn missing_previews_are_pending_and_computed_in_slices() {
 fn an_edit_removes_outdated_previews() {
     let mut model = open_at("");
     update(&mut model, Command::EditText(many(120).as_str().into()));
+    update(&mut model, Command::FollowItem(None));
     update(&mut model, PageMessage::NextSlice);
     // The same steps in another order: save first, then send. Now a crash after the commit loses the order.
     let safe = many(120).replace(

@@ -13,6 +13,7 @@ use crashpoint::app::switches::view::TrayContent;
 use crashpoint::app::timeline::TimelineMessage;
 use crashpoint::app::{Model, PageMessage, View, editor, open, redraw, update, view};
 use crashpoint::base::texts::Language;
+use crashpoint::engine::simulation::FaultFilter;
 
 /// Presets beside the stories: other faults, products, several promises, a doubt.
 const OTHERS: [&str; 8] = ["O3", "O13", "O15", "P1", "P7", "P4-key", "B2", "C37-ok"];
@@ -117,6 +118,19 @@ impl RandomUser {
         self.send(Command::Kept);
         self.send(Command::Open(Opening::Preset(id.into())));
         Some(())
+    }
+
+    /// Opens a text, follows any of its items, and adds a crash.
+    #[allow(dead_code, reason = "each test program uses its own part")]
+    pub fn open_text(&mut self, text: &str) {
+        self.send(Command::Open(Opening::Design(text.into())));
+        self.wait();
+        if let Some(items) = self.shown.timeline.items.clone() {
+            let index = self.random.below(items.list.len() as u64) as usize;
+            self.send(Command::FollowItem(Some(index)));
+        }
+        self.send(TimelineMessage::AddFault(FaultFilter::CRASH));
+        self.wait();
     }
 
     fn drag(&mut self) -> Option<()> {
