@@ -6,6 +6,8 @@ link-future-format = Der Link stammt aus einer neueren Version: Er hat Format { 
 link-unknown-scenario = Das Szenario { $id } gibt es nicht.
 link-unknown-scenario-near = Das Szenario { $id } gibt es nicht. Am nächsten kommt { $near }.
 link-scenario-changed = Dieser Link wurde mit einer früheren Fassung von { $id } erstellt. Er öffnet die aktuelle Fassung.
+link-earlier-version = Dieser Link öffnet { $id } in der Fassung, mit der er erstellt wurde. Es gibt eine neuere Fassung.
+link-open-current = Aktuelle Fassung von { $id } öffnen
 link-truncated = Der Link ist unvollständig: Sein Ende fehlt. Bitte um einen neuen Link.
 link-altered = Der Link wurde unterwegs verändert: Seine Prüfsumme stimmt nicht. Bitte um einen neuen Link.
 link-bad-character = Der Link wurde unterwegs verändert: Zeichen { $position } nach dem `#` ist { $found }, erwartet wurde ein Buchstabe, eine Ziffer oder eines von - _ . ~ , = /

@@ -7,6 +7,8 @@ link-unknown-scenario = There is no scenario { $id }.
 # Arguments: $id, $near
 link-unknown-scenario-near = There is no scenario { $id }. The nearest one is { $near }.
 link-scenario-changed = This link was made with an earlier version of { $id }. It opens the current version.
+link-earlier-version = This link opens { $id } as it was when the link was made. There is a newer version.
+link-open-current = Open the current { $id }
 link-truncated = The link is incomplete: its end is missing. Ask for a new link.
 link-altered = The link was changed on its way: its checksum does not match. Ask for a new link.
 # Arguments: $found, $position

@@ -11,8 +11,9 @@
 //! ```
 //!
 //! The first number is the format; each format is a file that is frozen once released. `k3f9` is a hash of the preset's text: a
-//! link to a preset that has changed since opens the current text and says so ([`Decoded::changed`]), unless only its wording has
-//! changed. The last part is a checksum of everything before it: a truncated or altered link is refused.
+//! link to a released preset whose program has changed since opens the released text. After new wording alone it opens the current
+//! text; with an unknown hash it does so too, and says so ([`Decoded::changed`]). The last part is a checksum of everything before it:
+//! a truncated or altered link is refused.
 //!
 //! A link has only letters, digits and `- _ . ~ , = /`, and ends with a letter or digit. So it needs no percent-encoding and no
 //! quotes in a shell, programs that detect addresses in a sentence find its end, and chat programs see no markup (`*`), emoticon
@@ -24,6 +25,7 @@
 pub use crate::former_names::link::*;
 
 mod checksum;
+mod earlier;
 mod error;
 pub mod learning;
 mod page_address;
@@ -92,11 +94,11 @@ pub enum Link {
     Comparison(SharedComparison),
 }
 
-/// Content of a link, with the presets it names in their current text.
+/// Content of a link, with the texts of the presets that it names.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decoded<T> {
     pub content: T,
-    /// Ids of the presets whose text has changed since the link was made.
+    /// Ids of the presets that open in their current text, because the text of the link is not known.
     pub changed: Vec<&'static str>,
 }
 
@@ -112,6 +114,21 @@ impl<T> Decoded<T> {
 /// Tells the reader that these presets have changed since the link was made.
 pub fn changed_notice(changed: &[&str], language: Language) -> String {
     texts::link_scenario_changed(language, &changed.join(", "))
+}
+
+/// Returns the ids of the presets that a valid link opens in the text of an earlier release.
+pub(crate) fn earlier_presets(received: &str) -> Vec<&'static str> {
+    let fragment = received::fragment(received).unwrap_or_default();
+    let mut ids = Vec::new();
+    for (id, hash) in fragment.split('/').filter_map(|part| part.split_once(['.', '~'])) {
+        if let Some(preset) = scenarios::find(id)
+            && earlier::text(preset, hash).is_some()
+            && !ids.contains(&preset.id)
+        {
+            ids.push(preset.id);
+        }
+    }
+    ids
 }
 
 /// Returns the fragment, without `#`. It is short if the text differs from a preset in fault lines only.

@@ -1,4 +1,4 @@
-//! Links open the same scenario with the same verdict, and without a notice.
+//! Links open the same scenario with the same verdict.
 
 use crate::{RELEASES, rows, start_at};
 use crashpoint::{app, language, link, scenarios};
@@ -55,22 +55,70 @@ fn each_link_of_the_page_opens_its_step_or_diagram() {
     }
 }
 
-/// Presets that have gained `like` since their release, so their links have the notice. The change log lists them, too.
-const WITH_A_PRODUCT: &str = "C01 C01-ok C10 C10-ok C11 C15 C15-ok C27 C27-ok C39 C39-ok C42 C42-ok C47 C49 C49-ok C50 C50-ok C53 \
-    C58 C58-ok C58-swap C59-ok C60 C60-ok camel camel-auto-ack camel-database camel-keep camel-lazy camel-transacted connector \
-    connector-ok debezium debezium-inbox eventuate-tram eventuate-tram-noop eventuate-tram-wal video video-heartbeat video-ok";
+/// Returns the link of a preset that has this text. It holds the hash of the text.
+fn link_as_preset(preset: &scenarios::Preset, shared: &link::SharedScenario) -> String {
+    let text = shared.text.clone().leak();
+    link::encode_among(shared, &[scenarios::Preset { text, ..*preset }]).expect("a short link")
+}
 
 #[test]
-fn the_link_of_each_preset_opens_it_without_the_notice_of_a_change() {
+fn the_link_of_each_preset_opens_its_released_program() {
     let links = RELEASES.map(|release| rows::<2>(&format!("{release}/preset-links.txt")));
     assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261, 271]);
     for [id, address] in links.concat() {
         let preset = scenarios::find(&id).unwrap_or_else(|| panic!("{id} is gone"));
         let decoded = link::decode(&address).unwrap_or_else(|error| panic!("{id}: {error:?}"));
-        assert_eq!(decoded.content.text, preset.text, "{id}");
-        let has_changed = WITH_A_PRODUCT.split_whitespace().any(|changed| changed == id);
-        assert_eq!(decoded.changed.len(), usize::from(has_changed), "{id}");
+        // The current text comes without this notice only if its program is the released one.
+        assert_eq!(decoded.changed, [""; 0], "{id}");
+        if decoded.content.text != preset.text {
+            assert!(address.ends_with(&link_as_preset(preset, &decoded.content)), "{id}");
+        }
     }
+}
+
+#[test]
+fn a_link_to_an_earlier_program_keeps_its_verdict_and_offers_the_current_one() {
+    // Lost at 77e6abb. With `like kafka` the client retries for longer than this outage.
+    let address = "#1/C10~ea62/down,kafka,at,5s,for,30s/crash,after,App.insert-outbox.1,restart,5s/2rstsk5";
+    let (mut model, _) = app::open(&start_at(address));
+    let shown = app::view(&model);
+    assert_eq!(shown.verdict.verdict.name(), "lost");
+    assert!(model.session.text.contains("\nbroker kafka\n"));
+
+    let (reloaded, _) = app::open(&start_at(&format!("#{}", model.session.link)));
+    assert_eq!(reloaded.session.text, model.session.text);
+
+    let offer = &shown.notices[0].actions[0];
+    assert_eq!(offer.label, "Open the current C10");
+    app::update(&mut model, offer.message.clone());
+    assert_eq!(&*model.session.text, scenarios::find("C10").expect("a preset").text);
+    assert!(model.session.notices.is_empty());
+}
+
+#[test]
+fn a_comparison_of_earlier_programs_keeps_their_texts_and_the_places_of_its_faults() {
+    let released = [("C10", "0d6p"), ("C01", "nq6v")].map(|(id, hash)| {
+        let decoded = link::decode(&format!("1/{id}.{hash}")).expect("a released link");
+        scenarios::Preset {
+            text: decoded.content.text.leak(),
+            ..*scenarios::find(id).expect("a preset")
+        }
+    });
+    let compared = link::SharedComparison {
+        texts: vec![
+            format!("{}crash after App.insert-outbox.1\n", released[0].text),
+            released[1].text.to_owned(),
+        ],
+        open: 0,
+        head: link::PlayHead::End,
+    };
+    let fragment = link::encode_comparison_among(&compared, &released).expect("a short link");
+    assert!(fragment.starts_with("2/2/C10~0d6p/C01.nq6v/"), "{fragment}");
+
+    let decoded = link::read(&fragment).expect("a released link");
+    assert_eq!(decoded.content, link::Link::Comparison(compared));
+    let (model, _) = app::open(&start_at(&format!("#{fragment}")));
+    assert!(app::view(&model).notices[0].text.contains("C10, C01"));
 }
 
 #[test]

@@ -9,6 +9,7 @@ use crate::app::core::presets;
 use crate::app::core::session::{AddressChange, NoticeKind, Session, Tab};
 use crate::app::{Model, comparison, editor, fault_search, import, lesson};
 use crate::catalog::scenarios;
+use crate::export::link;
 use crate::export::link::learning::{self, LearningLink};
 
 pub(super) fn open_link(model: &mut Model, fragment: &str, effects: &mut Vec<Effect>) {
@@ -27,12 +28,15 @@ pub(super) fn open_link(model: &mut Model, fragment: &str, effects: &mut Vec<Eff
                 Opening::Link(shared) if is_learning => Opening::Prediction(shared),
                 other => other,
             });
-            let notice = (!changed.is_empty()).then_some(NoticeKind::PresetChanged(changed));
-            opening
-                .map(Command::Open)
-                .into_iter()
-                .chain(notice.map(Command::Notify))
-                .collect()
+            let mut commands = Vec::from_iter(opening.map(Command::Open));
+            let earlier = link::earlier_presets(fragment);
+            if !commands.is_empty() && !earlier.is_empty() {
+                commands.push(Command::Notify(NoticeKind::EarlierPresets(earlier)));
+            }
+            if !changed.is_empty() {
+                commands.push(Command::Notify(NoticeKind::PresetChanged(changed)));
+            }
+            commands
         }
     };
     execute_all(model, commands, effects);

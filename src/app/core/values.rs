@@ -43,6 +43,8 @@ pub enum NoticeKind {
     BrokenLink(LinkError),
     /// Ids of the presets that have changed since the opened link was made.
     PresetChanged(Vec<&'static str>),
+    /// Ids of the presets that the opened link shows in the text of an earlier release.
+    EarlierPresets(Vec<&'static str>),
     /// The open scenario does not fit in a link.
     NoLink(LinkError),
     UnknownPreset(Name),

@@ -25,7 +25,7 @@
 
 use super::checksum::{HASH_DIGITS, crc32, digits, hash, is_digit};
 use super::reworded::is_reworded;
-use super::{Decoded, LinkError, SharedScenario, SharedView, TEXT_LIMIT};
+use super::{Decoded, LinkError, SharedScenario, SharedView, TEXT_LIMIT, earlier};
 use crate::catalog::scenarios::Preset;
 use crate::language::fault_lines::{Split, is_fault_line, join, split};
 use base64::Engine;
@@ -195,13 +195,13 @@ fn decode_preset(body: &str, presets: &[Preset]) -> Result<Decoded<SharedScenari
         return Err(LinkError::Altered);
     }
     let linked = LinkedPreset::read(body, '.', presets)?;
-    Ok(linked.with(linked.preset.text.to_owned(), SharedView::default()))
+    Ok(linked.with(linked.text.clone(), SharedView::default()))
 }
 
 fn decode_preset_with_faults(fragment: &str, presets: &[Preset]) -> Result<Decoded<SharedScenario>, LinkError> {
     let (head, parts) = opened(fragment)?;
     let linked = LinkedPreset::read(head, '~', presets)?;
-    let preset = split(linked.preset.text);
+    let preset = split(&linked.text);
     let mut own = false;
     let mut view = SharedView::default();
     let mut faults = Faults::none(&preset);
@@ -220,7 +220,7 @@ fn decode_preset_with_faults(fragment: &str, presets: &[Preset]) -> Result<Decod
         }
     }
     let text = if own {
-        linked.preset.text.to_owned()
+        linked.text.clone()
     } else {
         faults.joined(&preset)
     };
@@ -230,7 +230,9 @@ fn decode_preset_with_faults(fragment: &str, presets: &[Preset]) -> Result<Decod
 /// Preset named in a link.
 pub(super) struct LinkedPreset<'a> {
     pub preset: &'a Preset,
-    /// Its text has changed since the link was made.
+    /// The released text if its program has changed since, otherwise the current one.
+    pub text: String,
+    /// The link was made for a text that is not known.
     pub changed: bool,
 }
 
@@ -244,9 +246,12 @@ impl<'a> LinkedPreset<'a> {
             _ => return Err(LinkError::Altered),
         }
         let preset = find(id, presets).ok_or_else(|| LinkError::UnknownPreset(id.to_owned()))?;
+        let is_current = self::hash(preset.text) == hash || is_reworded(preset, hash);
+        let earlier = if is_current { None } else { earlier::text(preset, hash) };
         Ok(LinkedPreset {
             preset,
-            changed: self::hash(preset.text) != hash && !is_reworded(preset, hash),
+            changed: !is_current && earlier.is_none(),
+            text: earlier.unwrap_or_else(|| preset.text.to_owned()),
         })
     }
 

@@ -206,7 +206,7 @@ impl Designs {
             return Ok(text);
         }
         if design.contains('.') {
-            return Ok(self.preset(design, '.', presets)?.preset.text.to_owned());
+            return Ok(self.preset(design, '.', presets)?.text);
         }
         Err(LinkError::BadDesign(design.to_owned()))
     }
@@ -231,7 +231,7 @@ impl Designs {
 
 /// Returns the preset's text with other fault lines.
 fn with_faults(linked: &LinkedPreset, parts: &[&str]) -> Result<String, LinkError> {
-    let preset = split(linked.preset.text);
+    let preset = split(&linked.text);
     let mut faults = Faults::none(&preset);
     for part in parts {
         if let Some(number) = part.strip_prefix("line,") {

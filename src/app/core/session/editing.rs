@@ -101,7 +101,7 @@ impl Session {
     }
 
     fn open_document(&mut self, text: Rc<str>) {
-        self.forget_failed_openings();
+        self.forget_notices_of_openings();
         self.begin_document();
         self.unsaved = false;
         self.put_head(None);
@@ -114,7 +114,7 @@ impl Session {
 
     /// Opens a text that came with a link, and puts the play head where it was; without one, at the opening of its run.
     pub fn open_shared(&mut self, text: &str, head: Option<PlayHead>) {
-        self.forget_failed_openings();
+        self.forget_notices_of_openings();
         if *text != *self.text {
             self.history.push(self.entry());
             self.begin_document();
@@ -132,11 +132,14 @@ impl Session {
     }
 
     /// The document has changed, so notices about the one that is "still open" are wrong.
-    fn forget_failed_openings(&mut self) {
+    fn forget_notices_of_openings(&mut self) {
         let is_over = |kind: &NoticeKind| {
             matches!(
                 kind,
-                NoticeKind::BrokenLink(_) | NoticeKind::UnknownPreset(_) | NoticeKind::Lesson(_)
+                NoticeKind::BrokenLink(_)
+                    | NoticeKind::UnknownPreset(_)
+                    | NoticeKind::Lesson(_)
+                    | NoticeKind::EarlierPresets(_)
             )
         };
         self.notices.retain(|notice| !is_over(&notice.kind));
@@ -160,6 +163,7 @@ impl Session {
             NoticeKind::Replace(opening) => Some(opening),
             NoticeKind::BrokenLink(_)
             | NoticeKind::PresetChanged(_)
+            | NoticeKind::EarlierPresets(_)
             | NoticeKind::NoLink(_)
             | NoticeKind::UnknownPreset(_)
             | NoticeKind::ErrorsFirst

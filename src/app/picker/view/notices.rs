@@ -50,6 +50,10 @@ fn notice_view(session: &Session, notice: &Notice) -> NoticeView {
             texts::link_not_opened(language, &error.text(language)),
         ),
         NoticeKind::PresetChanged(ids) => (NoticeSeverity::Information, link::changed_notice(ids, language)),
+        NoticeKind::EarlierPresets(ids) => (
+            NoticeSeverity::Information,
+            texts::link_earlier_version(language, &ids.join(", ")),
+        ),
         NoticeKind::NoLink(error) => (NoticeSeverity::Error, error.no_link_text(language)),
         NoticeKind::NotText(error) => (NoticeSeverity::Error, error.text(language)),
         NoticeKind::UnknownPreset(id) => (NoticeSeverity::Error, texts::unknown_scenario(language, id)),
@@ -103,6 +107,15 @@ fn actions(session: &Session, notice: &Notice) -> Vec<NoticeAction> {
                 ),
                 dismiss,
             ]
+        }
+        NoticeKind::EarlierPresets(ids) => {
+            let mut actions = Vec::new();
+            for &id in ids {
+                let open = Command::Open(Opening::Preset(id.into()));
+                actions.push(entry(&texts::link_open_current(language, &id), open));
+            }
+            actions.push(dismiss);
+            actions
         }
         NoticeKind::NewVersion => vec![
             entry(texts::boot_reload(language), Command::Do(Effect::Reload)),

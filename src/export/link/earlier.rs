@@ -1,0 +1,78 @@
+//! Restores the released text of a preset whose program has changed since, so that its links keep their results.
+
+#[cfg(test)]
+mod renewal;
+
+use super::checksum::hash;
+use super::reworded::is_reworded;
+use crate::catalog::scenarios::Preset;
+
+/// For each such text a line `ID HASH…`, and below it the difference from the current text: `-N` leaves out line N of the current text,
+/// and `+N TEXT` is line N of the earlier one. `UPDATE_GOLDEN=1 cargo test --lib earlier::renewal` writes it.
+///
+/// The first hash is that of the text. Further ones are those of its file, which also has `-- end` lines: a link that was computed from
+/// the file opened the same text.
+const DIFFERENCES: &str = include_str!("earlier-presets.txt");
+
+/// Returns the text for which a link with this hash was made. `None` for an unknown hash, and if the program is still the same.
+pub(super) fn text(preset: &Preset, linked: &str) -> Option<String> {
+    let mut lines = DIFFERENCES.lines();
+    let released = lines.find_map(|line| hash_of_text(line, preset.id, linked))?;
+    if hash(preset.text) == released || is_reworded(preset, released) {
+        return None;
+    }
+
+    let difference: Vec<&str> = lines.take_while(|line| line.starts_with(['-', '+'])).collect();
+    // A user of the library can pass another preset with the same id.
+    patched(preset.text, &difference).filter(|text| hash(text) == released)
+}
+
+/// Returns the first hash of a line that has this id and the hash of the link.
+fn hash_of_text<'l>(line: &'l str, id: &str, linked: &str) -> Option<&'l str> {
+    let hashes: Vec<&str> = line.strip_prefix(id)?.strip_prefix(' ')?.split(' ').collect();
+    hashes.contains(&linked).then(|| hashes[0])
+}
+
+/// Returns `None` if the difference does not fit the text.
+fn patched(current: &str, difference: &[&str]) -> Option<String> {
+    let mut lines = Vec::new();
+    for (number, line) in (1..).zip(current.lines()) {
+        if !difference.contains(&format!("-{number}").as_str()) {
+            lines.push(line);
+        }
+    }
+
+    for added in difference.iter().filter_map(|change| change.strip_prefix('+')) {
+        let (number, line) = added.split_once(' ').unwrap_or((added, ""));
+        let index = number.parse::<usize>().ok()?.checked_sub(1)?;
+        if index > lines.len() {
+            return None;
+        }
+        lines.insert(index, line);
+    }
+    Some(lines.join("\n") + "\n")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::catalog::scenarios;
+
+    #[test]
+    fn a_difference_removes_and_adds_lines() {
+        let earlier = patched("a\nb\nc\n", &["-1", "+2   x", "+3", "+5 y"]);
+        assert_eq!(earlier.as_deref(), Some("b\n  x\n\nc\ny\n"));
+        assert_eq!(patched("a\n", &["+3 x"]), None);
+    }
+
+    #[test]
+    fn a_difference_is_not_applied_to_another_text() {
+        let preset = scenarios::find("C10").expect("a preset");
+        let other = Preset {
+            text: preset.text.replace("Relay", "Poller").leak(),
+            ..*preset
+        };
+        assert!(text(preset, "0d6p").is_some());
+        assert_eq!(text(&other, "0d6p"), None);
+    }
+}
