@@ -156,3 +156,34 @@ fn initial_rows_that_break_a_key_are_an_error_at_their_database() {
     let said = errors[0].to_string();
     assert!(said.starts_with("line 2") && said.contains("duplicate key"), "{said}");
 }
+
+#[test]
+fn a_block_that_begins_with_scenario_counts_whatever_its_fence_says() {
+    for notation in ["", "text", "sql", "yaml title=\"a\"", "scenario", "mermaid"] {
+        let answer = format!("Scenario for you:\n\n```{notation}\n-- new\n{CLEAN}```\n\n```sh\ncrashpoint run\n```\n");
+        let expected = input::ScenarioPart {
+            lines_before: 3,
+            text: format!("-- new\n{CLEAN}"),
+        };
+        assert_eq!(input::scenarios_in_any_text(&answer), [expected], "{notation}");
+    }
+}
+
+#[test]
+fn other_languages_with_the_word_scenario_are_no_scenarios() {
+    for line in [
+        "Scenario Outline: pay",
+        "scenario = load()",
+        "scenario 'pay' do",
+        "scenarios",
+    ] {
+        let answer = format!("A test:\n```\n{line}\n```\n");
+        assert!(input::scenarios_in_any_text(&answer).is_empty(), "{line}");
+    }
+}
+
+#[test]
+fn a_sketch_beside_a_marked_block_is_left_out() {
+    let parts = input::scenarios_in_any_text("```text\nscenario sketch\n```\n```crashpoint\nscenario a\n```\n");
+    assert_eq!(Vec::from_iter(parts.iter().map(|part| &*part.text)), ["scenario a\n"]);
+}

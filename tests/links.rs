@@ -246,6 +246,58 @@ fn links_are_read_with_quotes_line_breaks_and_percent_encoding() {
     }
 }
 
+/// `LINK` stands for the fragment. The encoded forms are those of a browser's address bar.
+const SURROUNDINGS: [&str; 21] = [
+    "#LINK”",
+    "#LINK%E2%80%9D",
+    "#LINK%25E2%2580%259D.",
+    "#LINK\u{a0}",
+    "#LINK%C2%A0",
+    "#LINK%E2%80%8B",
+    "#LINK/",
+    "#LINK/%C2%BB",
+    "#LINK?utm_source=chat.example",
+    "#LINK/?utm_source=a&utm_term=gr%C3%B6%C3%9Fe",
+    "#LINK&amp;fbclid=1",
+    "https://mail.example/?url=https%3A%2F%2Fcrashpoint.example%2F%23LINK&data=05%7C",
+    "<https://crashpoint.example/#LINK|Größe: 100% lost?>",
+    "<https://crashpoint.example/#LINK|https://crashpoint.example/#LINK>",
+    "[issue #7](https://crashpoint.example/#LINK)",
+    "[https://crashpoint.example/#1/T…](https://crashpoint.example/#LINK)",
+    "[run](https://crashpoint.example/#LINK \"a title\")",
+    "See [this](https://other.example/) and [that](<https://crashpoint.example/#LINK>), please.",
+    "#LINK](https://crashpoint.example/#LINK)",
+    "<a href=\"https://crashpoint.example/#LINK\">run</a>",
+    "“https://crashpoint.example/#LINK” is lost",
+];
+
+#[test]
+fn links_are_read_within_markup_and_before_tracking_parameters() {
+    let mut links = vec![
+        ("T5".to_owned(), shared(RELAY.text)),
+        ("1/T5".to_owned(), shared(RELAY.text)),
+    ];
+    for sample in samples() {
+        links.push((link(&sample), sample));
+    }
+    for (link, expected) in links {
+        for surrounding in SURROUNDINGS {
+            let received = surrounding.replace("LINK", &link);
+            assert_eq!(read(&received).as_ref(), Ok(&expected), "{received}");
+        }
+    }
+}
+
+#[test]
+fn words_after_a_complete_link_are_left_out() {
+    for sample in samples() {
+        for words in ["%C2%A0is%20lost", ". What now?", "%7Cthe%20run%3E", "|run", "?ref"] {
+            let received = format!("#{}{words}", link(&sample));
+            assert_eq!(read(&received).as_ref(), Ok(&sample), "{received}");
+        }
+    }
+}
+
 #[test]
 fn the_id_of_a_preset_is_case_insensitive() {
     let link = link(&shared(RELAY.text));

@@ -166,11 +166,7 @@ pub(super) fn print_swept(
 }
 
 fn print_notes(inventory: &Inventory, examined: &[ExaminedScenario]) {
-    for found in &inventory.found {
-        if let Found::Note(file, remark) = found {
-            report::remark("note", file, remark);
-        }
-    }
+    inventory.print_notes();
     for scenario in examined {
         scenario
             .notes

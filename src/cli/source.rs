@@ -3,7 +3,7 @@
 use super::terminal::{print_note, set_doubt, set_draft};
 use super::{CliError, snippet, unknown_source, worse};
 use crate::analysis::{describe, load};
-use crate::base::texts::Language;
+use crate::base::texts::{self, Language};
 use crate::catalog::scenarios;
 use crate::export::link;
 use crate::language::input::{self, NotText, ScenarioPart, TextKind};
@@ -68,6 +68,10 @@ impl ScenarioSource {
                 let decoded = link::decode(link).map_err(|error| CliError::Input(error.to_string()))?;
                 if !decoded.changed.is_empty() {
                     print_note(&link::changed_notice(&decoded.changed, Language::En));
+                }
+                for id in link::earlier_presets(link) {
+                    let notice = texts::link_earlier_version(Language::En, &id);
+                    print_note(&format!("{notice} To use it, give `{id}` in place of the link."));
                 }
                 decoded.content.text
             }
@@ -184,14 +188,15 @@ pub(super) fn errors_of(name: &str, part: &ScenarioPart) -> String {
     snippet::errors(name, &text, &load::read(&text).err().unwrap_or_default())
 }
 
-/// Returns the scenarios of a file. Outside a `.crash` file they can stand in blocks, between prose.
+/// Returns the scenarios of a file. They can stand in blocks, between prose. A `.crash` file has at least one, even if that is invalid.
 pub(super) fn scenarios_of_file(path: &Path, text: &str) -> Vec<ScenarioPart> {
-    match path
-        .extension()
-        .is_some_and(|ending| ending.eq_ignore_ascii_case("crash"))
-    {
-        true => input::scenarios(text),
-        false => input::scenarios_in_any_text(text),
+    let ending = path.extension().unwrap_or_default();
+    if !ending.eq_ignore_ascii_case("crash") {
+        return input::scenarios_in_any_text(text);
+    }
+    match input::scenario_of_answer(text) {
+        Some(part) => vec![part],
+        None => input::scenarios(text),
     }
 }
 

@@ -6,6 +6,7 @@
 //! - A scenario that the language accepts changes only in its byte-order mark and line ends. Texts in straight quotes never change.
 //! - Anything ambiguous stays as it is, so that its reader reports it.
 
+pub(crate) mod answers;
 mod characters;
 mod encoding;
 mod fences;
@@ -14,6 +15,7 @@ mod parts;
 
 pub use encoding::{NotText, decode, first_guessed_line};
 pub use fences::{FencedBlock, fenced_blocks};
+pub(crate) use parts::scenario_of_answer;
 pub use parts::{ScenarioPart, joined, scenarios, scenarios_in_any_text};
 
 use crate::language;

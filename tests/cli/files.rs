@@ -133,3 +133,22 @@ fn a_stopped_run_does_not_blame_another_fault() {
         "{printed}"
     );
 }
+
+#[test]
+fn a_chat_answer_gives_the_result_of_its_scenario() {
+    let expected = json(&["run", &fixture("smart-quotes.crash"), "--json"]);
+    let answer = format!(
+        "Here it is:\n\n```sql\n{}```\n\nAny questions?\n",
+        read("smart-quotes.crash")
+    );
+    for name in ["answer.md", "answer.txt", "answer.crash"] {
+        let file = File::new(name, answer.as_bytes());
+        assert_eq!(json(&["run", file.path(), "--json"]), expected, "{name}");
+    }
+}
+
+#[test]
+fn a_link_to_an_earlier_program_names_the_current_one() {
+    let notes = crashpoint(&["run", "#1/C10.ea62"]).stderr;
+    assert!(String::from_utf8_lossy(&notes).contains("give `C10` in place of the link"));
+}

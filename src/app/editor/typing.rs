@@ -120,8 +120,12 @@ pub fn duplicate_lines(text: &str, selection: Range<usize>) -> TextChange {
     }
 }
 
-/// Returns the text of the editor after a paste. It is cleaned only if that makes it valid: a changed text moves the caret.
+/// Returns the text of the editor after a paste. Of a chat answer, its scenario remains. Another text is cleaned only if that makes it
+/// valid: a changed text moves the caret.
 pub fn pasted(text: String) -> String {
+    if let Some(part) = crate::language::input::scenario_of_answer(&text) {
+        return part.text;
+    }
     let clean = crate::language::input::clean(&text, crate::language::input::TextKind::Scenario);
     match clean != text && crate::language::is_valid(&clean) {
         true => clean.trim_start_matches('\n').to_owned(),

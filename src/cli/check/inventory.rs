@@ -6,12 +6,16 @@ use super::diagrams;
 use super::documents::{Found, LeftOut, SourceFile};
 use super::files::{FileKind, FileListing, FoundFile, file_name};
 use super::paths::normalised;
+use super::report;
 use crate::cli::CliError;
 use crate::cli::source::{GUESSED_ENCODING, name_of, read_bytes};
 use crate::import;
 use crate::language::input::{self, FencedBlock, TextKind};
 use std::collections::BTreeSet;
 use std::path::PathBuf;
+
+const UNMARKED_BLOCK: &str =
+    "This block begins with `scenario`, and is skipped. To check it, write `crashpoint` after its opening fence.";
 
 /// Everything in the paths of a check, in their order.
 #[derive(Default)]
@@ -43,6 +47,7 @@ impl Inventory {
                 }
             }
             if is_empty {
+                inventory.print_notes();
                 let ignored = match listing.ignored {
                     0 => "",
                     _ => ". Hidden folders and the files of `.gitignore` are left out",
@@ -55,6 +60,14 @@ impl Inventory {
             inventory.ignored += listing.ignored;
         }
         Ok(inventory)
+    }
+
+    pub fn print_notes(&self) {
+        for found in &self.found {
+            if let Found::Note(file, remark) = found {
+                report::remark("note", file, remark);
+            }
+        }
     }
 }
 
@@ -90,7 +103,20 @@ fn read_file(found: &FoundFile, only_annotated: bool) -> Vec<Found> {
     let mut found = of_text(&file, &text, kind, only_annotated);
     let guessed = input::first_guessed_line(&bytes).filter(|_| !found.is_empty());
     found.extend(guessed.map(|line| file.note(line, GUESSED_ENCODING.to_owned())));
+    for block in skipped_blocks(&text, kind) {
+        found.push(file.note(block.line, UNMARKED_BLOCK.to_owned()));
+    }
     found
+}
+
+/// Returns the blocks that `run` would take for scenarios. A check leaves them out, because documents also have sketches and excerpts.
+fn skipped_blocks(text: &str, kind: FileKind) -> Vec<FencedBlock> {
+    match kind {
+        FileKind::Prose => input::answers::unmarked_blocks(text),
+        // Here a text that is nothing but one block is checked. Cleaning removes that fence.
+        FileKind::StandardInput => input::answers::unmarked_blocks(&input::clean(text, TextKind::Scenario)),
+        FileKind::Scenario | FileKind::Diagram => Vec::new(),
+    }
 }
 
 fn of_text(file: &SourceFile, text: &str, kind: FileKind, only_annotated: bool) -> Vec<Found> {

@@ -53,6 +53,7 @@ fn of_link(received: &str) -> Result<String, CliError> {
 /// Returns the preset whose plain page has this address: `https://…/q/save-then-publish/`.
 fn preset_of_page(address: &str) -> Option<&'static str> {
     let path = Some(address).filter(|own| own.contains("://") && !own.contains('#'))?;
+    let path = path.split_once('?').map_or(path, |(path, _parameters)| path);
     let path = format!("{}/", path.trim_end_matches("index.html").trim_end_matches('/'));
     let has_page = |text: &str| {
         let titles = language::parse(text).map(|scenario| scenario.title).unwrap_or_default();

@@ -1,7 +1,9 @@
 //! Extracts the fragment from pasted text.
 //!
-//! Removes quotes and brackets around the link, punctuation after it, line breaks that mail programs insert, and percent-encoding
-//! (even twice). An intact link stays unchanged.
+//! Removes quotes, brackets and markup around the link, punctuation and tracking parameters after it, line breaks that mail programs
+//! insert, and percent-encoding (even twice). An intact link stays unchanged.
+
+mod end;
 
 use super::{FRAGMENT_LIMIT, LinkError};
 
@@ -10,19 +12,21 @@ const ENCODINGS: usize = 3;
 
 /// Returns the fragment without `#`. It has only ASCII letters, digits and `- _ . ~ , = /`.
 pub fn fragment(received: &str) -> Result<String, LinkError> {
-    let raw = after_hash(received.trim_matches(is_surrounding))?;
+    let address = markdown_target(received).unwrap_or(received);
+    let raw = after_hash(address.trim_matches(is_surrounding))?;
+    let raw = end::before_markup(raw, received);
     let characters = raw.chars().count();
     if characters > FRAGMENT_LIMIT {
         return Err(LinkError::TooLong { characters });
     }
-    let mut fragment: String = raw.chars().filter(|c| !is_invisible(*c)).collect();
+
+    // A browser encodes what was copied with the link, so its end is looked for again.
+    let mut decoded = raw.to_owned();
     for _ in 0..ENCODINGS {
-        if fragment.contains('%') {
-            fragment = percent_decoded(&fragment)?;
-        }
+        decoded = percent_decoded(&decoded);
     }
-    // Browsers encode a space in an address.
-    let fragment = fragment.trim_matches(is_surrounding);
+    let joined = joined_pieces(end::before_markup(decoded.trim_start_matches(is_surrounding), received));
+    let fragment = without_final_punctuation(&joined);
     if fragment.is_empty() {
         return Err(LinkError::Empty);
     }
@@ -33,6 +37,33 @@ pub fn fragment(received: &str) -> Result<String, LinkError> {
         }),
         None => Ok(fragment.to_owned()),
     }
+}
+
+/// Returns the text from the target of `[label](target)` on. The label can have a `#`, too.
+fn markdown_target(received: &str) -> Option<&str> {
+    let mut targets = received.split("](").skip(1);
+    targets.find(|rest| rest.split(')').next().is_some_and(|target| target.contains('#')))
+}
+
+/// Joins the pieces of a link that was broken into lines. Words after a complete link are no such pieces.
+fn joined_pieces(text: &str) -> String {
+    let mut joined = String::new();
+    for piece in text.split(is_invisible).filter(|piece| !piece.is_empty()) {
+        if end::is_complete(without_final_punctuation(&joined)) {
+            break;
+        }
+        joined.push_str(piece);
+    }
+    joined
+}
+
+fn without_final_punctuation(text: &str) -> &str {
+    let bare = text.trim_end_matches(|c| c == '/' || is_surrounding(c));
+    // `1/` is a truncated link, and `1` would be the id of a preset.
+    if bare.bytes().all(|byte| byte.is_ascii_digit()) {
+        return text.trim_end_matches(is_surrounding);
+    }
+    bare
 }
 
 /// Returns the text after the first `#`, encoded or not. Without a `#`, the text is the fragment unless it is an address.
@@ -60,26 +91,41 @@ fn is_link_character(c: char) -> bool {
     c.is_ascii_alphanumeric() || matches!(c, '-' | '_' | '.' | '~' | ',' | '=' | '/')
 }
 
-/// Decodes one layer of `%xx`. The characters of a link are ASCII, so other bytes are an error.
-fn percent_decoded(text: &str) -> Result<String, LinkError> {
+/// Decodes one layer of `%xx`. What cannot be decoded stays, and is reported if it is part of the link.
+fn percent_decoded(text: &str) -> String {
     let mut decoded = String::with_capacity(text.len());
-    let mut characters = text.chars().enumerate();
-    while let Some((index, c)) = characters.next() {
-        if c != '%' {
-            decoded.push(c);
-            continue;
+    let mut rest = text;
+    while let Some((before, after)) = rest.split_once('%') {
+        let (character, remainder) = encoded_character(after).unwrap_or(('%', after));
+        decoded.push_str(before);
+        decoded.push(character);
+        rest = remainder;
+    }
+    decoded + rest
+}
+
+/// Reads one character of UTF-8 from the text after a `%`, and returns it with the rest. Beyond ASCII it takes only spaces and
+/// punctuation: no link has other letters.
+fn encoded_character(text: &str) -> Option<(char, &str)> {
+    const BYTES_MAX: usize = 4;
+    let mut characters = text.chars();
+    let mut bytes = Vec::new();
+    while bytes.len() < BYTES_MAX {
+        let high = next_visible(&mut characters)?.to_digit(16)?;
+        let low = next_visible(&mut characters)?.to_digit(16)?;
+        bytes.push((high * 16 + low) as u8);
+        if let Ok(decoded) = std::str::from_utf8(&bytes) {
+            let character = decoded.chars().find(|c| c.is_ascii() || !c.is_alphanumeric())?;
+            return Some((character, characters.as_str()));
         }
-        let mut digit = || characters.next().and_then(|(_, c)| c.to_digit(16));
-        match (digit(), digit()) {
-            // Below 0x80: an ASCII character.
-            (Some(high @ 0..8), Some(low)) => decoded.push((high as u8 * 16 + low as u8) as char),
-            _ => {
-                return Err(LinkError::BadCharacter {
-                    position: index + 1,
-                    found: '%',
-                });
-            }
+        if next_visible(&mut characters)? != '%' {
+            break;
         }
     }
-    Ok(decoded)
+    None
+}
+
+/// A line can be broken within `%xx`.
+fn next_visible(characters: &mut std::str::Chars<'_>) -> Option<char> {
+    characters.find(|c| !is_invisible(*c))
 }

@@ -1,7 +1,7 @@
 //! Texts with several scenarios: the file of *Save all*, and Markdown.
 
 use super::indentation::is_code;
-use super::{FencedBlock, TextKind, clean, fenced_blocks};
+use super::{FencedBlock, TextKind, answers, clean, fenced_blocks};
 use crate::language;
 
 /// A comment of the scenario language, so that each part can be read alone.
@@ -78,12 +78,13 @@ pub fn scenarios(text: &str) -> Vec<ScenarioPart> {
     parts
 }
 
-/// Returns the scenarios of a text whose kind is not known, or of its `crashpoint` blocks. Empty for a diagram, a log or prose.
+/// Returns the scenarios of a text whose kind is not known, or of its `crashpoint` blocks. Without such a block, all blocks that begin
+/// with `scenario` count. Empty for a diagram, a log or prose.
 pub fn scenarios_in_any_text(text: &str) -> Vec<ScenarioPart> {
     let parts = scenarios(text);
     let begins = |line: &str| line.get(..9).is_some_and(|word| word.eq_ignore_ascii_case("scenario "));
     let first = &parts[0].text;
-    let blocks = fenced_blocks(&clean(text, TextKind::Document));
+    let mut blocks = fenced_blocks(&clean(text, TextKind::Document));
     // A document with a diagram can have a sentence that begins with this word.
     let is_scenario = match blocks.is_empty() {
         true => parts.len() > 1 || first.lines().any(begins),
@@ -92,8 +93,23 @@ pub fn scenarios_in_any_text(text: &str) -> Vec<ScenarioPart> {
     if is_scenario || language::is_valid(first) {
         return parts;
     }
-    let blocks = blocks.iter().filter(|block| block.is_scenario());
-    blocks.flat_map(FencedBlock::scenarios).collect()
+
+    blocks.retain(FencedBlock::is_scenario);
+    if blocks.is_empty() {
+        blocks = answers::unmarked_blocks(text);
+    }
+    blocks.iter().flat_map(FencedBlock::scenarios).collect()
+}
+
+/// Returns the only scenario of a text, if it stands in a block. To take it drops nothing but prose and other languages.
+pub(crate) fn scenario_of_answer(text: &str) -> Option<ScenarioPart> {
+    let has_fence = text.contains("```") || text.contains("~~~");
+    // An answer can be pasted before or after another scenario.
+    if !has_fence || answers::headings(text) > 1 {
+        return None;
+    }
+    let [part] = <[_; 1]>::try_from(scenarios_in_any_text(text)).ok()?;
+    (part.lines_before > 0).then_some(part)
 }
 
 impl FencedBlock {
