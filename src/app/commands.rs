@@ -67,6 +67,11 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
         Command::Adjust(text) => session.adjust(text),
         Command::Revise(offer) => session.revise(offer),
         Command::Type(text) | Command::EditText(text) => session.edit_typed(text),
+        Command::Paste(text) => {
+            model.saved.note_paste(text.clone());
+            session.history.end_typing();
+            session.edit_typed(text);
+        }
         Command::EditDone => session.history.end_typing(),
         Command::Undo => session.undo(),
         Command::Redo => session.redo(),
@@ -88,6 +93,7 @@ fn execute(model: &mut Model, command: Command, effects: &mut Vec<Effect>) {
         }
         Command::MovePlayHead(head) | Command::Play(head) => session.move_head(head, is_playing),
         Command::ShowStep { line } => session.show_step(line),
+        Command::FollowItem(index) => session.follow_item(index),
         Command::SetSpeed(speed) => session.speed = speed,
         Command::Scrub(value) => {
             let command = playback::scrub(value, session);

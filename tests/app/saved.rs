@@ -369,7 +369,7 @@ fn every_template_is_valid_in_every_language() {
         update(&mut model, Command::SetLanguage(language));
         update(&mut model, Command::Show(Some(Overlay::New)));
         let templates = view(&model).saved.templates.clone();
-        assert_eq!(templates.len(), 7);
+        assert_eq!(templates.len(), 10);
         for (index, template) in templates.iter().enumerate() {
             update(&mut model, SavedMessage::New(index));
             let view = view(&model);
@@ -383,7 +383,7 @@ fn every_template_is_valid_in_every_language() {
 #[test]
 fn the_payment_template_loses_the_event_of_a_payment() {
     let mut model = open_at("");
-    update(&mut model, SavedMessage::New(3));
+    update(&mut model, SavedMessage::New(6));
     assert_eq!(verdict(&model), LOST);
 }
 
@@ -392,7 +392,7 @@ fn the_sender_of_the_web_hook_template_retries_until_it_is_answered() {
     for (language, title) in [(Language::En, "Web hook"), (Language::De, "Webhook")] {
         let mut model = open_at("");
         update(&mut model, Command::SetLanguage(language));
-        update(&mut model, SavedMessage::New(4));
+        update(&mut model, SavedMessage::New(7));
         assert_eq!(view(&model).header.title, title);
         assert_eq!(
             verdict(&model),
@@ -413,7 +413,7 @@ fn saved_files_are_opened_again() {
     let browser = browser(9);
     let mut tab = Tab::open(&browser, "");
     tab.replace("120", "99");
-    tab.send(SavedMessage::New(0));
+    tab.send(SavedMessage::New(3));
     tab.replace("120", "99");
     let saved = |effects: Vec<Effect>| {
         let mut files = effects.into_iter().filter_map(|effect| match effect {
@@ -480,4 +480,83 @@ fn an_own_scenario_can_be_added_to_a_comparison_once() {
     assert_eq!(matrix.rows.last().map(|row| &*row.title), Some("My flow"));
     assert_eq!(&*view(&tab.model).header.id, "O1", "the open design stays");
     assert!(entry(&mut tab.model).open);
+}
+
+const MINE: &str = "scenario mine\n  title en \"My flow\"\nservice Shop\n  at 0s sleep 1s\n";
+const THEIRS: &str = "scenario theirs\nservice Mail\n  at 0s sleep 2s\n";
+
+fn tab_with_mine(browser: &RefCell<Browser>) -> Tab<'_> {
+    let mut tab = Tab::open(browser, "");
+    tab.send(SavedMessage::OpenFiles(vec![MINE.to_owned()]));
+    tab
+}
+
+#[test]
+fn a_scenario_of_another_name_that_is_pasted_over_a_kept_one_is_kept_beside_it() {
+    for pasted in [
+        THEIRS.to_owned(),
+        THEIRS.replace("service", "servise"),
+        MINE.replace("mine", "second"),
+        MINE.replace("My flow", "Second flow"),
+    ] {
+        let browser = browser(9);
+        let mut tab = tab_with_mine(&browser);
+        tab.send(Command::Paste(pasted.as_str().into()));
+        assert_eq!(texts(&browser), [MINE, &pasted]);
+
+        for command in [Command::Undo, Command::Redo, Command::Undo] {
+            tab.send(command);
+            assert_eq!(texts(&browser), [MINE, &pasted]);
+        }
+        tab.replace("1s", "3s");
+        assert_eq!(texts(&browser), [MINE.replace("1s", "3s"), pasted]);
+    }
+}
+
+#[test]
+fn a_scenario_that_is_typed_over_a_kept_one_is_kept_beside_it() {
+    let browser = browser(9);
+    let mut tab = tab_with_mine(&browser);
+    for length in 0..=THEIRS.len() {
+        tab.send(Command::EditText(THEIRS[..length].into()));
+    }
+    assert_eq!(texts(&browser), [MINE, THEIRS]);
+}
+
+#[test]
+fn a_paste_of_the_unchanged_preset_does_not_remove_the_scenario_that_replaced_it() {
+    let browser = browser(9);
+    let mut tab = Tab::open(&browser, "");
+    let preset = tab.model.session.text.clone();
+    tab.send(Command::Paste(MINE.into()));
+    tab.send(Command::Paste(preset));
+    assert_eq!(texts(&browser), [MINE]);
+}
+
+#[test]
+fn a_typed_name_and_a_pasted_version_of_the_same_name_make_no_copy() {
+    let browser = browser(9);
+    let mut tab = tab_with_mine(&browser);
+    tab.send(Command::Paste(MINE.replace("Shop", "Store").replace("1s", "2s").into()));
+    tab.replace("mine", "");
+    tab.replace("scenario ", "scenario ours");
+    tab.replace("My flow", "Our flow");
+    assert_eq!(texts(&browser), [&*tab.model.session.text]);
+}
+
+#[test]
+fn a_pasted_chat_answer_gives_its_scenario() {
+    use crashpoint::app::editor::typing::pasted;
+    for notation in ["", "sql", "mermaid", "crashpoint"] {
+        let answer = format!("Here it is:\n\n```{notation}\n{THEIRS}```\n\nAny questions?\n");
+        assert_eq!(pasted(answer.clone()), THEIRS);
+        for beside_mine in [format!("{MINE}{answer}"), format!("{answer}{MINE}")] {
+            assert_eq!(pasted(beside_mine.clone()), beside_mine, "no program is dropped");
+        }
+
+        let browser = browser(9);
+        let mut tab = Tab::open(&browser, "");
+        tab.send(SavedMessage::OpenFiles(vec![answer]));
+        assert_eq!(&*tab.model.session.text, THEIRS, "{notation}");
+    }
 }

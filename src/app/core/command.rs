@@ -46,6 +46,8 @@ pub enum Command {
     Type(Rc<str>),
     /// The whole text of the editor. Edits in one line are one undo entry.
     EditText(Rc<str>),
+    /// The whole text of the editor, after a paste that may have replaced all of it. One undo entry.
+    Paste(Rc<str>),
     /// The editor lost focus: the next edit is an undo entry of its own.
     EditDone,
     Undo,
@@ -81,6 +83,8 @@ pub enum Command {
     /// The play head's range input: steps, or common instants while designs are compared.
     Scrub(i32),
     SetSpeed(Speed),
+    /// Follows the item with this index in the list of a large run or, with `None`, shows all.
+    FollowItem(Option<usize>),
     /// The instants that the play head goes through while designs are compared, and its place among them.
     Compare {
         lockstep: Option<Lockstep>,
@@ -117,10 +121,17 @@ pub enum Command {
 impl Command {
     /// True if the command changes the open document, or begins a preview of a change.
     pub fn is_edit(&self) -> bool {
-        use Command::{Adjust, Edit, EditText, Gutter, Revise, Show, Type};
+        use Command::{Adjust, Edit, EditText, Gutter, Paste, Revise, Show, Type};
         matches!(
             self,
-            Edit(_) | Adjust(_) | Revise(_) | Type(_) | EditText(_) | Gutter { .. } | Show(Some(Overlay::Menu(_)))
+            Edit(_)
+                | Adjust(_)
+                | Revise(_)
+                | Type(_)
+                | EditText(_)
+                | Paste(_)
+                | Gutter { .. }
+                | Show(Some(Overlay::Menu(_)))
         )
     }
 }

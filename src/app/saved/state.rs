@@ -1,5 +1,6 @@
 //! Tracks the saved scenarios, and the changes that are not written yet.
 
+use super::replacement::{is_emptied, is_other_scenario};
 use crate::app::core::command::{Command, Effect};
 use crate::app::core::design_text::same_design;
 use crate::app::core::kept::{DocumentId, InvalidEdit, KeptKey, KeptScenario, StorageAnswer, StorageRequest};
@@ -24,6 +25,8 @@ pub struct SavedState {
     is_refused: bool,
     /// As an earlier version of the page has stored it.
     invalid_edit: Option<InvalidEdit>,
+    /// The last text that was pasted over the whole editor, until it is written.
+    pasted: Option<Rc<str>>,
 }
 
 #[derive(Clone, Debug)]
@@ -76,6 +79,21 @@ struct SavedDocument {
     is_new: bool,
     /// The answer to a write is due. A second write before it would take the first one for that of another tab.
     is_writing: bool,
+    /// The texts that another scenario has replaced in the editor. Undo returns to them.
+    replaced: Vec<Rc<str>>,
+}
+
+impl SavedDocument {
+    /// Makes a text the last one. If it is another scenario, what is kept of the one before stays as it is.
+    fn advance(&mut self, text: &Rc<str>, is_pasted: bool, scenarios: &[SavedScenario]) {
+        let before = std::mem::replace(&mut self.last, text.clone());
+        if is_other_scenario(&before, text, is_pasted || self.replaced.contains(text)) {
+            self.replaced.retain(|replaced| replaced != text);
+            self.replaced.push(before);
+            self.kept = kept_as(text, scenarios, None);
+            self.is_new = false;
+        }
+    }
 }
 
 /// Returns the kept scenario that has this text, or that this text is a stored edit of.
@@ -114,6 +132,11 @@ impl SavedState {
         self.documents.remove(&document);
     }
 
+    /// This text is pasted over the whole editor.
+    pub(crate) fn note_paste(&mut self, text: Rc<str>) {
+        self.pasted = Some(text);
+    }
+
     fn sync_document(&mut self, session: &Session) -> Option<StorageRequest> {
         let text = &session.text;
         let document = self.documents.entry(session.document).or_insert_with(|| SavedDocument {
@@ -122,12 +145,15 @@ impl SavedState {
             kept: kept_as(text, &self.scenarios, self.invalid_edit.as_ref()),
             is_new: false,
             is_writing: false,
+            replaced: Vec::new(),
         });
         // An emptied editor must not wipe what is kept.
-        if text.trim().is_empty() || document.is_writing || document.last == *text {
+        if is_emptied(text) || document.is_writing || document.last == *text {
             return None;
         }
-        document.last = text.clone();
+        let is_pasted = self.pasted.take().is_some_and(|pasted| pasted == *text);
+        document.advance(text, is_pasted, &self.scenarios);
+
         let is_edited = !same_design(&document.opened, text);
         if document.is_new && !is_edited {
             document.is_new = false;

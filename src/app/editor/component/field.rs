@@ -69,6 +69,7 @@ impl Field {
         let Some((text, selection)) = browser::field_text(&self.area) else {
             return;
         };
+        let is_pasted_to_end = browser::is_pasted(&event) && selection.end >= text.trim_end().len();
         let (aligned, is_redrawn) = {
             let mut state = self.state.borrow_mut();
             let was_open = state.list.is_some();
@@ -95,6 +96,7 @@ impl Field {
         self.state.borrow_mut().cleaned(&text);
         self.ask.emit(match browser::is_keystroke(&event) {
             true => Command::Type(text.into()),
+            false if is_pasted_to_end => Command::Paste(text.into()),
             false => Command::EditText(text.into()),
         });
     }
