@@ -71,3 +71,12 @@ export async function drag(tab, choose, restMs = REST_MS) {
   await mouse(tab, 'mouseReleased', stops.at(-1), 0);
   await rest(tab);
 }
+
+/** Holds the first marker with a finger, and moves that a little. */
+export async function touchMarker(tab) {
+  const { x, y } = await reach(tab, '.marker-handle');
+  await tab.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x, y }] });
+  await tab.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: x - 40, y }] });
+  await tab.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await rest(tab);
+}

@@ -3,7 +3,7 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { withChromium } from './chromium.mjs';
-import { centres, click, drag, mouse, open, press, rest } from './gestures.mjs';
+import { centres, click, drag, mouse, open, press, rest, touchMarker } from './gestures.mjs';
 import { calledFunctions, writeParts } from './two-parts.mjs';
 
 const folder = process.argv[2];
@@ -42,6 +42,8 @@ async function visitFront(tab, language, width) {
     links.push(await address(tab));
   }
   for (const link of [...links, ...OTHER_STARTS]) await open(tab, link);
+  await open(tab, '');
+  await touchMarker(tab);
 }
 
 /** Each width opens a third of the presets by their links and drags there, and looks at all the others. */

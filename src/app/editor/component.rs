@@ -75,7 +75,7 @@ pub fn Editor(props: &EditorProps) -> Html {
                         <textarea ref={area} class="program-field" aria-label={texts::program_text(*language)} value={editor.text.to_string()}
                             aria-describedby="program-hint" aria-autocomplete="list" aria-controls={suggestions::LIST}
                             aria-activedescendant={active}
-                            spellcheck="false" autocomplete="off" autocapitalize="off"
+                            spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off"
                             oninput={field.callback(Field::on_input)} onblur={field.callback(Field::on_blur)}
                             onfocus={field.callback(Field::on_focus)} onclick={field.callback(Field::on_click)}
                             onkeyup={field.callback(Field::on_key_up)} onkeydown={field.callback(Field::on_key_down)} />

@@ -36,7 +36,7 @@ pub fn ImportField(ImportFieldProps { language, form, send }: &ImportFieldProps)
             <h3>{ texts::from_diagram(language) }</h3>
             <p class="import-note">{ with_code(texts::from_diagram_about(language)) }{ " " }{ texts::stays_in_browser(language) }</p>
             <textarea class="import-field" rows="8" aria-label={texts::from_diagram(language)} placeholder={PLACEHOLDER} value={form.draft.to_string()}
-                wrap="off" spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
+                wrap="off" spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off" {oninput} />
             <p class="import-message" role="status">{ form.message }</p>
             <ul class="import-choices">
                 { for form.choices.iter().enumerate().map(|(index, choice)| html! {

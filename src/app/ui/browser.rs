@@ -11,6 +11,7 @@ use yew::prelude::*;
 
 mod address;
 mod band;
+mod bounds;
 mod clipboard;
 mod field;
 mod files;
@@ -48,7 +49,9 @@ pub use frame::{
 };
 pub use keys::{is_in, key_name, on_find, on_presenter_key, on_shortcut};
 pub use picture::{asks_for_rows, light_pointed_items, likely_picture_width, picture_room};
-pub use pointer::{capture, carry, closest_attribute, closest_number, hit_itself, track_pointer, within};
+pub use pointer::{
+    capture, carry, closest_attribute, closest_number, hit_itself, prevent_touch_scrolling, track_pointer, within,
+};
 pub use scrolling::{reveal_first_within, reveal_line, reveal_rightwards, reveal_within, scroll_to};
 pub use sheet::SheetEntry;
 pub use storage::{all_stored, store, stored, stored_keys};
@@ -152,7 +155,7 @@ pub fn place_beside(panel: &NodeRef, id: &str) {
     let (Some(panel), Some(element)) = (panel.cast::<HtmlElement>(), document().get_element_by_id(id)) else {
         return;
     };
-    let element = element.get_bounding_client_rect();
+    let element = bounds::in_window(&element);
     let page = document_element();
     let room = f64::from(page.client_width() - panel.offset_width() - 12);
     let left = (element.left() + element.width() / 2.0 + 20.0).min(room).max(12.0);
@@ -166,5 +169,14 @@ pub fn place_beside(panel: &NodeRef, id: &str) {
 pub fn open_dialog(dialog: &NodeRef) {
     if let Some(dialog) = dialog.cast::<HtmlDialogElement>().filter(|dialog| !dialog.open()) {
         let _ = dialog.show_modal();
+    }
+}
+
+/// Closes the dialog in which an event has happened.
+pub fn close_dialog_around(event: &Event) {
+    let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
+    let dialog = target.and_then(|target| target.closest("dialog").ok()?);
+    if let Some(dialog) = dialog.and_then(|dialog| dialog.dyn_into::<HtmlDialogElement>().ok()) {
+        dialog.close();
     }
 }

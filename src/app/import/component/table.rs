@@ -201,7 +201,7 @@ fn OtherMeaning(props: &OtherProps) -> Html {
         <form class="reading-other" {onsubmit}>
             <label>
                 { texts::reading_other(props.language) }
-                <input type="text" value={text} maxlength="300" spellcheck="false" autocomplete="off" autocapitalize="off" {oninput} />
+                <input type="text" value={text} maxlength="300" spellcheck="false" autocomplete="off" autocapitalize="off" autocorrect="off" {oninput} />
             </label>
             <button type="submit" class="button">{ texts::take_change(props.language) }</button>
         </form>

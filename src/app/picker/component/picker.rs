@@ -58,6 +58,11 @@ pub fn Picker(
         let (language, adds) = (*language, *adds);
         let (groups, index, filter, chosen) = (groups.clone(), index.clone(), filter.clone(), chosen.clone());
         Callback::from(move |event: KeyboardEvent| {
+            // A search field takes this key to empty itself, in WebKit even if it is empty.
+            if event.key() == "Escape" && !event.is_composing() && browser::is_in(&event, ".picker-search") {
+                event.prevent_default();
+                return browser::close_dialog_around(&event);
+            }
             if event.key() != "Enter" || !browser::is_in(&event, ".picker-search") {
                 return browser::move_in_grid(
                     &event,

@@ -52,6 +52,7 @@ struct ActiveDrag {
     has_dots: bool,
     surface: Surface,
     _followed: [EventListener; 3],
+    _no_scrolling: EventListener,
 }
 
 impl Drop for ActiveDrag {
@@ -167,6 +168,7 @@ fn on_down(
             has_dots,
             surface: surface.clone(),
             _followed: followed,
+            _no_scrolling: browser::prevent_touch_scrolling(),
         });
         send.emit(TimelineMessage::DragStart(id));
     })

@@ -1,6 +1,6 @@
 //! Follows a pointer, and finds what is under it.
 
-use gloo::events::EventListener;
+use gloo::events::{EventListener, EventListenerOptions};
 use gloo::utils::window;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
@@ -35,6 +35,17 @@ pub fn track_pointer(
         listen("pointerup", on_up),
         listen("pointercancel", on_cancel),
     ]
+}
+
+/// Keeps a finger from scrolling until the returned listener is dropped. Safari on iOS ignores `touch-action` within an SVG drawing,
+/// and cancels the pointer when it begins to scroll.
+pub fn prevent_touch_scrolling() -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(&window(), "touchmove", options, |event| {
+        if event.cancelable() {
+            event.prevent_default();
+        }
+    })
 }
 
 /// An attribute of the element that an event hit, or of the nearest one around it that has the attribute.

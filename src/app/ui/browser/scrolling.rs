@@ -1,5 +1,6 @@
 //! Scrolls an element into view within its panel, without moving the page.
 
+use super::bounds;
 use gloo::utils::document;
 use web_sys::Element;
 use yew::NodeRef;
@@ -37,7 +38,7 @@ pub fn reveal_first_within(panel: &NodeRef, selectors: &[&str]) {
     else {
         return;
     };
-    let (outer, inner) = (panel.get_bounding_client_rect(), row.get_bounding_client_rect());
+    let (outer, inner) = (panel.get_bounding_client_rect(), bounds::in_window(&row));
     let above = inner.top() - outer.top();
     let below = inner.bottom() - outer.bottom();
     if above < 0.0 || below > 0.0 {

@@ -5,7 +5,7 @@
 //!
 //! On a large window the timeline is drawn enlarged. All lengths here are those of the drawing, before that.
 
-use super::{OVERLAY, PLAYER, RUN, SCROLLER, page_attribute, set_page_attribute};
+use super::{OVERLAY, PLAYER, RUN, SCROLLER, bounds, page_attribute, set_page_attribute};
 use gloo::events::EventListener;
 use gloo::utils::{document, document_element, window};
 use std::cell::{Cell, RefCell};
@@ -61,7 +61,7 @@ impl Viewport {
     fn measured() -> Option<Viewport> {
         let scroller = document().get_element_by_id(SCROLLER)?;
         let overlay = document().get_element_by_id(OVERLAY)?;
-        let (outer, inner) = (scroller.get_bounding_client_rect(), overlay.get_bounding_client_rect());
+        let (outer, inner) = (scroller.get_bounding_client_rect(), bounds::in_window(&overlay));
         let width: Option<f64> = overlay.get_attribute("width").and_then(|width| width.parse().ok());
         let enlarged = width.map_or(1.0, |width| inner.width() / width).max(0.1);
         let scrolled = scroller.scroll_left();
