@@ -133,8 +133,10 @@
     if (state === notice.dataset.state) return;
     notice.dataset.state = state;
     const texts = TEXTS[page.lang] || TEXTS.en;
-    const retry = state === 'failed' ? [button(texts['boot-retry'], () => dispatchEvent(new Event('crashpoint-retry')))] : [];
-    notice.replaceChildren(...(state ? [element('p', texts[`boot-waiting-${state}`], ...retry)] : []));
+    const buttons = [];
+    if (state === 'failed') buttons.push(button(texts['boot-retry'], () => dispatchEvent(new Event('crashpoint-retry'))));
+    if (state === 'gone') buttons.push(button(texts['boot-reload'], () => location.reload()));
+    notice.replaceChildren(...(state ? [element('p', texts[`boot-waiting-${state}`], ...buttons)] : []));
   });
 
   let failed = false;

@@ -12,4 +12,5 @@ boot-details = Details
 
 boot-waiting-late = Der Rest von Crashpoint wird noch geladen. Die Aktion wird danach ausgeführt.
 boot-waiting-failed = Der Rest von Crashpoint konnte nicht geladen werden, die Aktion wartet. Eingaben bleiben erhalten, die Seite versucht es weiter.
+boot-waiting-gone = Der Rest dieser Version von Crashpoint liegt nicht mehr auf dem Server. Lade die Seite neu, um die neue Version zu erhalten, und wiederhole dann die Aktion.
 boot-retry = Jetzt erneut versuchen

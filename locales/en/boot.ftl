@@ -12,4 +12,5 @@ boot-details = Details
 
 boot-waiting-late = The rest of Crashpoint is still loading. Your action follows as soon as it is here.
 boot-waiting-failed = The rest of Crashpoint did not load, so your action is waiting. Your input is kept, and the page keeps trying.
+boot-waiting-gone = The server no longer has the rest of this version of Crashpoint. Reload the page to get the new version, then repeat your action.
 boot-retry = Try again now

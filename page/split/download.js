@@ -6,6 +6,19 @@ const SILENCE_MS_MAX = 15_000;
 const [PAUSE_MS_MIN, PAUSE_MS_MAX] = [500, 8_000];
 /** Events that end a pause. `page/boot.js` sends the second one for its button. */
 const RETRY_EVENTS = ['online', 'crashpoint-retry'];
+/** Answers for a file that does not exist. S3 gives 403. */
+const GONE_STATUSES = [403, 404, 410];
+
+/** A deployment has replaced the files of the open version. */
+class GoneError extends Error {}
+
+/** @param {Response} response */
+async function isGone(response) {
+  if (GONE_STATUSES.includes(response.status)) return true;
+  // Some hosts answer every unknown address with the front page.
+  const isPage = response.headers.get('Content-Type')?.startsWith('text/html');
+  return isPage && (await response.clone().text()).includes('name="second-part"');
+}
 
 /**
  * @param {URL} url
@@ -22,6 +35,7 @@ async function compile(url, cache) {
   try {
     awaitBytes();
     const response = await fetch(url, { cache, signal: request.signal });
+    if (await isGone(response)) throw new GoneError();
     if (!response.ok) throw new Error(`${url}: ${response.status}`);
     response.clone().body.pipeTo(new WritableStream({ write: awaitBytes })).catch(() => {});
     const canStream = response.headers.get('Content-Type') === 'application/wasm';
@@ -43,7 +57,7 @@ function pauseBeforeRetry(milliseconds) {
 /**
  * Returns the compiled module. It never fails.
  * @param {URL} url
- * @param {(state: 'failed') => void} report Called after each failure.
+ * @param {(state: 'failed' | 'gone') => void} report Called after each failure.
  * @returns {Promise<WebAssembly.Module>}
  */
 async function download(url, report) {
@@ -51,8 +65,8 @@ async function download(url, report) {
     try {
       // The browser may have cached the wrong answer, such as the login page of a hotel's network.
       return await compile(url, failures ? 'reload' : 'default');
-    } catch {
-      report('failed');
+    } catch (error) {
+      report(error instanceof GoneError ? 'gone' : 'failed');
       await pauseBeforeRetry(Math.min(PAUSE_MS_MIN * 2 ** failures, PAUSE_MS_MAX));
     }
   }

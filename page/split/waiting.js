@@ -1,11 +1,11 @@
 // The calls that wait for the second part of the Wasm module, each with its event as it was. Part of `page/split.js`.
 //
-// Tells `page/boot.js` what to show, by the event `crashpoint-waiting` with the detail ['late'], ['failed'] or [], and sends
+// Tells `page/boot.js` what to show, by the event `crashpoint-waiting` with the detail ['late'], ['failed'], ['gone'] or [], and sends
 // `crashpoint-whole` when the part has arrived.
 
 /** @type {Array<{ call: () => void, entry?: Function, event?: Event }>} */
 let waiting = [];
-/** @type {'late' | 'failed'} */
+/** @type {'late' | 'failed' | 'gone'} */
 let progress = 'late';
 
 /** Events with the reader's text: each one counts, and so does their order. Of other events only the latest on an element does. */
@@ -18,7 +18,7 @@ const isPointing = (event) => event?.type === 'dragover' || (/^(pointer|mouse)(o
 const hasWaitingInput = (field, property) =>
   ['value', 'checked'].includes(property) && waiting.some(({ event }) => event?.target === field && ['input', 'change'].includes(event.type));
 
-/** @param {'late' | 'failed'} [state] */
+/** @param {'late' | 'failed' | 'gone'} [state] */
 function showProgress(state = progress) {
   progress = state;
   dispatchEvent(new CustomEvent('crashpoint-waiting', { detail: waiting.length ? [progress] : [] }));

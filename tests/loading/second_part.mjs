@@ -74,6 +74,20 @@ for (const network of ['offline', 'answering 503', 'answering with a login page'
   }));
 }
 
+for (const network of ['answering 404', 'answering with the front page']) {
+  test(`a reload is offered if the second part is gone, and the host is ${network}`, () => withSite(async (tab, server) => {
+    server.second = NETWORKS[network];
+    await open(tab, '');
+    await click(tab, '.tab-search');
+    await waits(tab, 'gone');
+    await click(tab, '.boot-waiting button');
+    await tab.until(() => performance.getEntriesByType('navigation')[0].toJSON().type === 'reload');
+    server.deliver();
+    await tab.started();
+    await showsScenario(tab, 'O1');
+  }));
+}
+
 test('text that is pasted and typed into the program stays there while it waits', () => withSite(async (tab, server) => {
   const text = () => tab.run(() => /** @type {HTMLTextAreaElement} */ (document.querySelector('.program-field')).value);
   await open(tab, '');

@@ -14,6 +14,8 @@ export const NETWORKS = {
   stalled: () => {},
   'stalled in the body': (response) => response.writeHead(200, { 'content-type': 'text/html' }).write('<!doctype html>'.padEnd(2000)),
   'answering 503': (response) => response.writeHead(503).end('Service unavailable'),
+  'answering 404': (response) => response.writeHead(404).end('Not found'),
+  'answering with the front page': (response) => response.writeHead(200, { 'content-type': 'text/html' }).end(readFileSync(join(folder, 'index.html'))),
   'answering with a login page': (response) => response.writeHead(200, { 'cache-control': 'max-age=600' }).end('Please log in'),
 };
 
