@@ -93,13 +93,13 @@ build-java-applications: tools-libraries
 
 # ---- Stages of `make test-all`
 
-RELEASE_STAGES := build-optimised-page wasm-optimised loading shipped browser-optimised
+RELEASE_STAGES := build-optimised-page wasm-optimised loading shipped safari browser-optimised
 
 format: tools-cargo
 	cargo fmt --all --check
 
 # With the tests that `make test` ignores. Among the examples of the documentation, `ignore` means that they do not compile.
-# TESTED=1 leaves only the ignored ones, after a `make test` on all presets.
+# TESTED=1 leaves only the ignored ones, after a `make test` with CRASHPOINT_ALL=1.
 native: tools-cargo
 	cargo test -q --locked --tests -- $(if $(TESTED),--ignored,--include-ignored) --skip $(ACTION_TEST)
 	$(if $(TESTED),,cargo test -q --locked --doc)
@@ -130,7 +130,7 @@ scripts: tools-lint
 	$(WITH) tools/lint
 
 # The scripts of `tools`, with a mock of each source.
-test-tools: tools-lint
+test-tools: tools-lint tools-rust
 	$(WITH) node --test tests/tools/*.mjs
 
 # Mermaid's own parser reads the diagrams that the program writes.
@@ -159,17 +159,21 @@ loading: tools-release build-optimised-page
 shipped: tools-shipped build-shipped-page
 	CRASHPOINT_SHIPPED=$(SHIPPED_PAGE) $(WITH) node --test tests/shipped.mjs
 
+# The page in WebKit, and what iOS needs.
+safari: tools-safari build-optimised-page
+	CRASHPOINT_DIST=$(OPTIMISED_PAGE) $(WITH) xvfb-run -a -s '-screen 0 1920x1200x24' node --test tests/safari/*.mjs
+
 # ---- Tools
 
 # The jobs of tools/setup that `make test-all` needs, besides `page`.
-TEST_JOBS := wasm diagrams lint conformance release shipped java
+TEST_JOBS := wasm diagrams lint conformance release shipped safari java
 
 # Before the lanes that use them: two installations at once would collide. A stage whose tools are still missing reports that itself.
 install-tools:
 	@for job in $(TEST_JOBS); do tools/setup $$job || true; done
 
 # tools/stages knows a missing program by a failed target `tools-…`.
-tools-cargo tools-rust tools-page tools-browser tools-wasm tools-diagrams tools-lint tools-binaryen tools-release tools-shipped tools-servers tools-java tools-libraries:
+tools-cargo tools-rust tools-page tools-browser tools-wasm tools-diagrams tools-lint tools-binaryen tools-release tools-shipped tools-safari tools-servers tools-java tools-libraries:
 	@tools/setup $(@:tools-%=%)
 
 # A failed installation is ignored here: the tests report a missing server.

@@ -1,4 +1,4 @@
-# Publishes the page on GitHub Pages if the tests pass.
+# Publishes the page on GitHub Pages if its tests pass.
 # Choose "GitHub Actions" as the source in the repository's settings, under "Pages".
 name: Pages
 on:
@@ -10,10 +10,19 @@ concurrency:
   group: pages
   cancel-in-progress: false
 jobs:
-  test:
+  page-tests:
     permissions:
       contents: read
     uses: ./.github/workflows/test.yml
+    with:
+      jobs: '["native", "browser", "release"]'
+  # The deployment does not wait for these.
+  other-tests:
+    permissions:
+      contents: read
+    uses: ./.github/workflows/test.yml
+    with:
+      jobs: '["linters", "servers"]'
   build:
     runs-on: ubuntu-latest
     permissions:
@@ -30,7 +39,7 @@ jobs:
         with:
           path: dist
   deploy:
-    needs: [test, build]
+    needs: [page-tests, build]
     runs-on: ubuntu-latest
     permissions:
       pages: write

@@ -18,16 +18,7 @@ jobs:
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7
-      - name: Compare the tag with the version in Cargo.toml
-        if: github.ref_type == 'tag'
-        run: test "$GITHUB_REF_NAME" = "v$(cargo pkgid | sed 's/.*[#@]//')"
-      - run: make test-install
-      - run: make dist
-      - run: |
-          mkdir release
-          cp target/package/*.crate release
-          tar -czf release/crashpoint-page.tar.gz --transform 's/^dist/crashpoint-page/' dist
-          tar -czf release/crashpoint-editors.tar.gz -C editors crashpoint
+      - run: tools/workflow/package
       - uses: actions/upload-artifact@v6
         with:
           name: package
@@ -45,31 +36,13 @@ jobs:
           - { runner: macos-15-intel, target: x86_64-apple-darwin }
           - { runner: windows-latest, target: x86_64-pc-windows-msvc }
     runs-on: ${{ matrix.runner }}
-    env:
-      NAME: crashpoint-${{ matrix.target }}
     steps:
-      # For rust-toolchain.toml and the licences.
       - uses: actions/checkout@v7
       - uses: actions/download-artifact@v7
         with:
           name: package
           path: download
-      - name: Build
-        run: |
-          mkdir unpacked release "$NAME"
-          tar -xzf download/*.crate -C unpacked --strip-components 1
-          cargo install --locked --path unpacked --root installed
-          cp installed/bin/crashpoint* README.md LICENSE-* "$NAME"
-      - name: Check that it serves the page
-        run: |
-          "$NAME/crashpoint" open --no-browser --port 8427 &
-          curl --silent --fail --retry 10 --retry-connrefused --output page.html http://127.0.0.1:8427/
-          kill $!
-          grep -q '_bg.wasm' page.html
-      - if: runner.os != 'Windows'
-        run: tar -czf "release/$NAME.tar.gz" "$NAME"
-      - if: runner.os == 'Windows'
-        run: 7z a "release/$NAME.zip" "$NAME"
+      - run: tools/workflow/program download/*.crate ${{ matrix.target }}
       - uses: actions/upload-artifact@v6
         with:
           name: ${{ matrix.target }}
@@ -82,12 +55,12 @@ jobs:
     permissions:
       contents: write
     steps:
+      - uses: actions/checkout@v7
       - uses: actions/download-artifact@v7
         with:
           pattern: '{package,x86_64-*,aarch64-*}'
           merge-multiple: true
-      - run: |
-          sha256sum crashpoint-* > SHA256SUMS
-          gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --verify-tag --notes 'See CHANGELOG.md.' crashpoint-* SHA256SUMS
+          path: release
+      - run: tools/workflow/draft "$GITHUB_REPOSITORY" "$GITHUB_REF_NAME"
         env:
           GH_TOKEN: ${{ github.token }}

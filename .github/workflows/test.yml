@@ -5,6 +5,10 @@ on:
     branches-ignore: [main]
   pull_request:
   workflow_call:
+    inputs:
+      jobs:
+        description: Jobs of tools/workflow/test, as a JSON list; all by default
+        type: string
 permissions:
   contents: read
 jobs:
@@ -16,20 +20,13 @@ jobs:
     timeout-minutes: 60
     strategy:
       fail-fast: false
-      # tests/tools/stages.mjs fails if a stage is missing here.
       matrix:
-        include:
-          - { name: native, stages: native oracle diagrams }
-          - { name: linters, stages: check-native check-wasm library scripts test-tools parts action }
-          - { name: browser, stages: wasm test-browser }
-          - { name: release, stages: wasm-optimised loading shipped browser-optimised }
-          - { name: servers, stages: conformance conformance-java }
+        name: ${{ fromJSON(inputs.jobs || '["native", "linters", "browser", "release", "servers"]') }}
     # The conformance tests are written for the servers of Debian 12. As root, tools/setup installs them.
     container:
       image: rust:1.95-bookworm
       options: --init --shm-size=2g
     env:
-      CRASHPOINT_ALL: 1
       CRASHPOINT_TOOLS: /opt/crashpoint
     steps:
       - uses: actions/checkout@v7
@@ -44,8 +41,9 @@ jobs:
           path: ${{ env.CRASHPOINT_TOOLS }}
           key: tools-${{ matrix.name }}-${{ hashFiles('tools/env.sh', 'Trunk.toml', 'Cargo.toml', 'tests/external/conformance/java/pom.xml') }}
           restore-keys: tools-${{ matrix.name }}-
-      - run: tools/stages ${{ matrix.stages }}
+      - run: tools/workflow/test ${{ matrix.name }}
   deny:
+    if: ${{ !inputs.jobs || contains(inputs.jobs, 'linters') }}
     runs-on: ubuntu-latest
     steps:
       - uses: actions/checkout@v7

@@ -1,7 +1,7 @@
 // tools/stages, with a mock of make: `make test-tools`. If it missed a failure, every other test would be in vain.
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { test } from 'node:test';
@@ -92,14 +92,4 @@ test('a stage of the real Makefile is skipped on a machine without its program',
   rmSync(bin, { recursive: true });
   assert.deepEqual([status, rows], [0, ['browser skipped']], stdout);
   assert.match(stdout, /\nSKIPPED: browser \(not found: chromium\. .*\)\n$/);
-});
-
-test("GitHub's jobs have every check of `make test-all`", () => {
-  const recipe = spawnSync('make', ['--no-print-directory', '-n', 'test-all'], { encoding: 'utf8' }).stdout.split('tools/stages')[1];
-  // The stages that check depend on the formatter, and on their builds and tools.
-  const checks = recipe.match(/[a-z-]+/g).filter((stage) => !/^(format$|build-|install-)/.test(stage));
-  // `make test-all` builds only the optimised page. GitHub has a job to spare for that of `make serve`.
-  const onServedPage = ['wasm', 'test-browser'];
-  const jobs = [...readFileSync('.github/workflows/test.yml', 'utf8').matchAll(/ stages: (.*) }/g)];
-  assert.deepEqual(jobs.flatMap(([, stages]) => stages.split(' ')).sort(), [...checks, ...onServedPage].sort());
 });

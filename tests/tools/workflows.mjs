@@ -1,0 +1,69 @@
+// The jobs of GitHub that test and deploy, with a mock of make: `make test-tools`.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+
+const folder = mkdtempSync(join(tmpdir(), 'crashpoint-'));
+after(() => rmSync(folder, { recursive: true }));
+
+/** Like Firefox, it refuses the HOME of another user. */
+const MAKE = '#!/bin/sh\n[ -O "$HOME" ] && echo "ran $2 with $CARGO_HOME"\n';
+writeFileSync(join(folder, 'make'), MAKE, { mode: 0o755 });
+
+/**
+ * Returns the output of a job. Throws if it fails.
+ * @param {string} job
+ * @param {string} home
+ */
+function run(job, home = folder) {
+  const env = { PATH: process.env.PATH, HOME: home, RUNNER_TEMP: folder, MAKE: join(folder, 'make'), STAGE_LOGS: join(folder, 'logs') };
+  return execFileSync('tools/workflow/test', [job], { env, encoding: 'utf8' });
+}
+
+/** @param {string} name */
+const workflow = (name) => readFileSync(`.github/workflows/${name}.yml`, 'utf8');
+
+/**
+ * Returns the stages of the jobs that a part of a workflow names in JSON lists.
+ * @param {string} text
+ * @returns {string[]}
+ */
+function stagesOf(text) {
+  const jobs = [...text.matchAll(/'(\[".*"\])'/g)].flatMap(([, list]) => JSON.parse(list));
+  return jobs.flatMap((job) => run(job).match(/(?<=^ran )\S+/gm)).sort();
+}
+
+test("GitHub's jobs have every check of `make test-all`, also on the main branch", () => {
+  const recipe = execFileSync('make', ['--no-print-directory', '-n', 'test-all'], { encoding: 'utf8' }).split('tools/stages')[1];
+  // The stages that check depend on the formatter, and on their builds and tools.
+  const checks = recipe.match(/[a-z-]+/g).filter((stage) => !/^(format$|build-|install-)/.test(stage));
+  // `make test-all` builds only the optimised page. GitHub has a job to spare for that of `make serve`.
+  const expected = [...checks, 'wasm', 'test-browser'].sort();
+  assert.deepEqual(stagesOf(workflow('test')), expected);
+  assert.deepEqual(stagesOf(workflow('pages')), expected);
+});
+
+test('the deployment waits for the tests of the page, and not for real servers', () => {
+  /** @param {string} name */
+  const job = (name) => workflow('pages').split(/^ {2}(?=\S)/m).find((text) => text.startsWith(`${name}:`));
+  const needs = job('deploy').match(/needs: \[(.*)\]/)[1].split(', ');
+  const awaited = needs.flatMap((name) => stagesOf(job(name)));
+  for (const stage of ['native', 'loading', 'shipped', 'safari', 'browser-optimised']) assert.ok(awaited.includes(stage), stage);
+  assert.deepEqual(awaited.filter((stage) => stage.startsWith('conformance')), []);
+});
+
+function homeOfAnotherUser() {
+  if (process.getuid() !== 0) return '/usr';
+  const home = join(folder, 'runner');
+  mkdirSync(home);
+  chownSync(home, 1001, 1001);
+  return home;
+}
+
+test('a job leaves the HOME of another user, and still finds Rust there', () => {
+  const home = homeOfAnotherUser();
+  assert.ok(run('release', home).includes(`ran shipped with ${home}/.cargo\n`));
+});
