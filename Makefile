@@ -20,12 +20,12 @@ serve: build-module ## serve the page on 127.0.0.1, and build it again after eac
 	@$(WITH) trunk --offline=true serve --port $(PORT)
 
 test: format ## formatter and native tests, on a sample of the presets; needs only Rust; ONLY=search::
-	cargo test -q --locked -- $(ONLY)
+	cargo test --locked -- --quiet $(ONLY)
 
 # The lanes of a phase run side by side. The first has the stages that wait for browsers and servers or use one core; the second fills
 # the idle time. The Java clients run in real time, and so alone. The page is built once, optimised, as users get it.
 test-all: export CRASHPOINT_ALL := 1
-test-all: ## all tests and linters, on all presets; first names the browsers, servers and tools that it will install
+test-all: ## all tests and linters, on all presets (slow loops: every fifth); first names the browsers, servers and tools that it will install
 	@tools/setup --announce page $(TEST_JOBS)
 	@tools/stages format 'install-tools build-optimised-page | build-tests oracle action library check-native' \
 		'$(RELEASE_STAGES) conformance | native scripts test-tools diagrams parts check-wasm' \
@@ -33,6 +33,9 @@ test-all: ## all tests and linters, on all presets; first names the browsers, se
 
 test-browser: tools-browser build-program $(PAGE)/index.html ## the page in Chromium; ONLY=dragging::, RELEASE=1 for the optimised module
 	CRASHPOINT_DIST=$(PAGE) $(EXTERNAL_TEST) browser -- $(ONLY)
+
+test-reports: tools-cargo ## compare verdict, offers and cause of all public reports with their golden file
+	ALL_REPORTS=1 cargo test --locked --test main public_reports:: -- --ignored --nocapture
 
 test-install: package tools-browser ## install the package and the last commit outside the checkout, and drag a crash in each
 	tools/installs package

@@ -156,6 +156,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 1000 / support::sample::slow_distance() as u32, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow: make test-all"]
     fn partial_order_reduction_loses_no_outcome(
         services in proptest::collection::vec(random_service(), 1..=2),
         receivers in 0..=2usize,

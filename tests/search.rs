@@ -80,6 +80,7 @@ fn agrees_with_separate_runs(id: &str, kinds: &[FaultFilter], faults: usize) {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn single_faults_agree_with_separate_runs() {
     for known in sample::slow_presets() {
         agrees_with_separate_runs(known.id, &FaultFilter::all(), 1);
@@ -142,6 +143,7 @@ fn states_visited_with_fewer_faults_save_runs_with_more() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn skipping_visited_states_does_not_change_pairs_of_crashes() {
     for known in sample::slow_presets() {
         let scenario = preset(known.id);
@@ -358,6 +360,7 @@ promise at most 1 b.notes
 ";
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn partial_order_reduction_does_not_change_the_findings() {
     let scenario = support::read(RACE);
     for faults in 0..=1 {

@@ -39,5 +39,11 @@ export CRASHPOINT_CLASSPATH="$PWD/target/java:$JARS_ROOT/*"
 PATH=$TRUNK_ROOT/bin:$BINDGEN_ROOT/bin:$CRASHPOINT_BINARYEN/node_modules/.bin:$SHELLCHECK_ROOT/bin:$TOOLS/nodejs/bin:$TOOLS/firefox/bin:$PATH
 export PATH
 
+# On a Mac, a browser is not on the PATH.
+# An empty CHROME turns this search off.
+for application in {"${HOME:-}",}/Applications/{'Google Chrome.app/Contents/MacOS/Google Chrome',Chromium.app/Contents/MacOS/Chromium}; do
+    if [ -z "${CHROME+set}" ] && [ -x "$application" ]; then export CHROME=$application; fi
+done
+
 # Trunk 0.21 reads NO_COLOR as the value of a yes/no option and stops at `NO_COLOR=1`.
 unset NO_COLOR

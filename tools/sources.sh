@@ -10,6 +10,7 @@
 #   checksum       suffix of the file with the archive's SHA-256
 #   duration       time of a build on two cores
 #   option         a further option of that build, if any
+#   optimised      if set, the only crates that this build optimises
 # shellcheck disable=SC2154
 
 # A mirror has the paths of GitHub: OWNER/REPOSITORY/releases/download/….
@@ -115,9 +116,15 @@ from_conda() {
 # Writes to the terminal, which is descriptor 3. With little optimisation the build takes a third of the time.
 from_source() {
     say "building $name $version from source: about $duration on two cores, once" 2>&3
-    env -u CARGO_TARGET_DIR -u CARGO_BUILD_TARGET -u RUSTFLAGS \
-        CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_OPT_LEVEL=1 CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 \
-        cargo install -q "$crate" --version "$version" --locked --root "$root" ${option:+"$option"} 2>&3 ||
+    local level=1 library arguments=("$crate" --version "$version" --locked --root "$root")
+    for library in ${optimised:-}; do
+        level=0
+        arguments+=(--config "profile.release.package.$library.opt-level=1")
+    done
+    # The build of the page has the progress bar.
+    env -u CARGO_TARGET_DIR -u CARGO_BUILD_TARGET -u RUSTFLAGS CARGO_TERM_PROGRESS_WHEN=never \
+        CARGO_PROFILE_RELEASE_LTO=off CARGO_PROFILE_RELEASE_OPT_LEVEL=$level CARGO_PROFILE_RELEASE_CODEGEN_UNITS=16 \
+        cargo install "${arguments[@]}" ${option:+"$option"} 2>&3 ||
         { echo 'the build failed; its messages are above' && return 1; }
 }
 

@@ -152,6 +152,7 @@ fn meaning(scenario: &Scenario) -> String {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_cure_gives_back_the_scenario_that_was_respelled() {
     let (mut cures, mut wrong) = (0, Vec::new());
     for (lines, at) in lines_of(&sample::slow_presets()) {

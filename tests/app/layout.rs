@@ -126,6 +126,7 @@ fn every_preset_opens_with_cause_and_breach_in_sight_and_no_text_cut() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn no_drag_moves_a_lane_a_dot_or_an_earlier_step() {
     let dots = |sheet: &Sheet| -> Vec<(i32, i32)> {
         let rows = sheet
@@ -313,6 +314,7 @@ fn a_tablet_a_turned_phone_and_an_embed_show_each_step_with_its_table() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn each_fold_has_a_sign_that_opens_it() {
     for id in ["O10", "I14", "P10"] {
         let mut model = preset(id);

@@ -247,6 +247,7 @@ proptest! {
     #![proptest_config(ProptestConfig { cases: 48, failure_persistence: None, ..ProptestConfig::default() })]
 
     #[test]
+    #[ignore = "slow: make test-all"]
     fn random_messages_never_panic(messages in prop::collection::vec(message(), 1..40)) {
         let mut model = open_at("");
         for message in messages {

@@ -122,6 +122,7 @@ fn dies_there(faults: &[String], of: usize) -> bool {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn every_preview_has_the_result_of_a_run_with_its_fault() {
     for id in ["O1", "O3"] {
         for value in view(&preset(id))

@@ -158,6 +158,7 @@ fn a_shared_comparison_keeps_before_and_after() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_new_fault_breaks_a_promise_if_any_of_its_places_does() {
     for id in ["O1", "O3", "O3-crash", "I2", "P3", "P6"] {
         for choice in view(&preset(id)).timeline.fault_filter.choices.clone() {

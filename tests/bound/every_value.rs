@@ -71,6 +71,7 @@ fn inbox(period: i64) -> String {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_retention_agrees_with_every_phase_of_a_slow_clean_up() {
     // The clean-up has more phases than the search tries.
     let text = inbox(33);

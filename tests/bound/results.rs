@@ -55,6 +55,7 @@ fn a_clean_up_every_second_gives_the_same_bound() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_timer_of_a_service_with_other_work_is_shifted_against_the_inputs() {
     let text = changed(
         preset("I8"),
@@ -174,6 +175,7 @@ fn a_text_without_promises_gets_no_bound() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn slices_give_an_early_part_and_the_same_end() {
     let mut sliced = search(preset("I8"), "retention:inbox");
     let mut first_border = None;

@@ -73,6 +73,7 @@ fn equal_passes_share_a_strip() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn the_output_is_the_same_for_any_number_of_threads() {
     let many = File::new("threads-many.crash", orders(24).as_bytes());
     let late = File::new("threads-late.crash", LATE_PAIR.as_bytes());

@@ -16,6 +16,7 @@ fn with_edit(text: &str, edit: &str) -> Option<Offer> {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_change_that_does_harm_is_not_offered() {
     for (name, edit) in [
         // A write would still run and never change a row, or a state would never be committed.
@@ -359,6 +360,7 @@ fn a_sweeper_leaves_finished_rows_alone() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn an_offer_names_its_costs_and_no_fault_that_plays_no_part() {
     let said = |name| offers(&text(name))[0].caveats(Language::En).join(" ");
     for (name, cost) in [

@@ -262,6 +262,7 @@ fn changing_crash(text: &str) -> Option<Fault> {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_design_whose_end_a_crash_changes_is_never_green() {
     let first = std::env::var("GENERATED_SEED").map_or(1, |seed| seed.parse().expect("a number"));
     let (mut edits, mut faulted, mut changed, mut only_doubted) = (BTreeMap::new(), 0, 0, 0);

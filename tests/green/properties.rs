@@ -46,6 +46,7 @@ fn the_generated_texts_have_batches_parallel_handlers_and_client_settings() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_sweep_equals_one_plain_run_for_each_crash_point() {
     let mut compared = 0;
     for text in texts(5, 60) {

@@ -11,6 +11,7 @@ fn text(name: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_run_is_told_as_it_happened() {
     let cases = [
         (
@@ -210,6 +211,7 @@ fn a_run_is_told_as_it_happened() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_sentence_claims_no_more_than_the_run_shows() {
     assert_told(
         "run",
@@ -219,6 +221,7 @@ fn a_sentence_claims_no_more_than_the_run_shows() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn a_patch_is_sound_or_withheld_or_names_its_cost() {
     assert_told(
         "repair",

@@ -110,6 +110,7 @@ proptest! {
     }
 
     #[test]
+    #[ignore = "slow: make test-all"]
     fn any_order_of_lines_gives_a_valid_scenario(
         whole in 0..WHOLE.len(),
         order in proptest::collection::vec(any::<prop::sample::Index>(), 1..60),

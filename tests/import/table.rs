@@ -41,6 +41,7 @@ fn error_lines(text: &str) -> Vec<&str> {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn comments_keep_every_row_and_leave_all_other_lines() {
     for (name, text) in examples() {
         let rows = |text: &str| {

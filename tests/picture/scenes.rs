@@ -213,6 +213,7 @@ fn beside_the_panel_an_outbox_and_an_inbox_take_less_than_half_of_the_window() {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn every_imported_diagram_gets_a_picture_and_one_that_holds_opens_with_its_work_done() {
     let mut holding = 0;
     for file in std::fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/tests/import/diagrams")).expect("the diagrams")

@@ -1,4 +1,10 @@
-//! The presets of a test that goes over many: a sample, or all of them if `CRASHPOINT_ALL` is set, as it is by `make test-all`.
+//! The presets of a test that goes over many: a sample, or more of them.
+//!
+//! | setting | most tests | tests that are slow for each preset |
+//! |---|---|---|
+//! | none: `make test` | the sample | the sample |
+//! | `CRASHPOINT_ALL=1`: `make test-all`, CI | all | the stories and every fifth |
+//! | `CRASHPOINT_EXHAUSTIVE=1` | all | all |
 //!
 //! Golden files and the rules for a preset's own file do not use it: a new preset must meet them at once.
 #![allow(dead_code, reason = "each test program uses its own part")]
@@ -10,8 +16,16 @@ use crashpoint::catalog::scenarios::{self, Preset};
 const DISTANCE: usize = 16;
 const SLOW_DISTANCE: usize = 5;
 
+fn is_set(variable: &str) -> bool {
+    std::env::var_os(variable).is_some_and(|value| !value.is_empty() && value != "0")
+}
+
+fn is_exhaustive() -> bool {
+    is_set("CRASHPOINT_EXHAUSTIVE")
+}
+
 pub fn is_whole() -> bool {
-    std::env::var_os("CRASHPOINT_ALL").is_some_and(|value| !value.is_empty() && value != "0")
+    is_set("CRASHPOINT_ALL") || is_exhaustive()
 }
 
 /// Returns 1, or the distance of the sample. A test divides its number of cases by it.
@@ -26,6 +40,9 @@ pub fn presets() -> Vec<&'static Preset> {
 
 /// As [`distance`], for a test that is slow for each preset. On all of them, such tests would exceed the time of CI.
 pub fn slow_distance() -> usize {
+    if is_exhaustive() {
+        return 1;
+    }
     if is_whole() { SLOW_DISTANCE } else { DISTANCE }
 }
 

@@ -26,7 +26,7 @@ const CONDA = '[[ ${!#} = trunk=* ]] && provide "$(after --prefix "$@")/bin" tru
 const MOCKS = {
   cargo: `case $1 in
     binstall) exec cargo-binstall "$@" ;;
-    install) provide "$(after --root "$@")/bin" "$3" ;;
+    install) provide "$(after --root "$@")/bin" "$2" ;;
   esac`,
   cc: '',
   rustc: 'mkdir -p "$HOME/lib/rustlib/wasm32-unknown-unknown/lib"; echo "$HOME"',
@@ -88,7 +88,7 @@ async function machine(context, programs, host) {
     rmSync(home, { recursive: true });
   });
   const address = `http://127.0.0.1:${/** @type {import('node:net').AddressInfo} */ (server.address()).port}`;
-  const env = { HOME: home, PATH: bin, CRASHPOINT_TOOLS: tools, CRASHPOINT_RELEASES: address, CONDA_CHANNEL_ALIAS: address };
+  const env = { HOME: home, PATH: bin, CHROME: '', CRASHPOINT_TOOLS: tools, CRASHPOINT_RELEASES: address, CONDA_CHANNEL_ALIAS: address };
   env.CRASHPOINT_DOWNLOAD_SECONDS = '2';
   /** @type {(words?: string[]) => Promise<{ failed: boolean, log: string, sources: string[] }>} */
   const setUp = (words = ['page']) => new Promise((resolve) => execFile('tools/setup', words, { env }, (error, _, log) => {
@@ -139,6 +139,16 @@ test('the job of `make test` installs nothing, even as root', async (context) =>
   const installs = 'mkdir -p "$CRASHPOINT_TOOLS"';
   const { setUp, tools } = await machine(context, { id: 'echo 0', 'apt-get': installs, cargo: installs, rustup: installs, rustc: '' }, releaseHost());
   assert.deepEqual([await setUp(['cargo']), existsSync(tools)], [{ failed: false, log: '', sources: [] }, false]);
+});
+
+test("a Mac's Chrome is found, unless CHROME names another browser", (context) => {
+  const home = mkdtempSync(join(tmpdir(), 'crashpoint-'));
+  context.after(() => rmSync(home, { recursive: true }));
+  const folder = join(home, 'Applications/Google Chrome.app/Contents/MacOS');
+  mkdirSync(folder, { recursive: true });
+  writeFileSync(join(folder, 'Google Chrome'), '', { mode: 0o755 });
+  assert.equal(shell(`unset CHROME; HOME='${home}' tools/with printenv CHROME`), join(folder, 'Google Chrome'));
+  assert.equal(shell(`HOME='${home}' CHROME=other tools/with printenv CHROME`), 'other');
 });
 
 test('an archive without its checksum is refused, and the build says how long it takes', async (context) => {

@@ -86,6 +86,7 @@ fn explain(cause: &Cause) -> Result<Explained, String> {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn explanations_name_the_cause() {
     let causes = causes();
     let first_targeted = causes

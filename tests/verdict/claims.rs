@@ -291,6 +291,7 @@ fn parsed(text: &str) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn no_explanation_of_a_single_fault_says_more_than_the_runs() {
     let runs_of = |_, text: &str| {
         let scenario = parsed(text);

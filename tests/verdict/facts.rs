@@ -290,6 +290,7 @@ fn every_test_can_fail() {
 
 /// Texts as users write them, with their own faults.
 #[test]
+#[ignore = "slow: make test-all"]
 fn no_cause_of_a_fixture_states_a_false_fact() {
     let fixtures = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures");
     let folders = ["causes", "offers", "public-reports", "reports", "sentences"]

@@ -57,6 +57,7 @@ fn blames_statement(said: &str) -> bool {
 }
 
 #[test]
+#[ignore = "slow: make test-all"]
 fn no_cause_blames_a_statement_that_decides_nothing() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/fixtures/public-reports");
     let (mut count, mut blaming) = (0, Vec::new());
