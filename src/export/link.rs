@@ -25,7 +25,7 @@
 pub use crate::former_names::link::*;
 
 mod checksum;
-mod earlier;
+pub(super) mod earlier;
 mod error;
 pub mod learning;
 mod page_address;

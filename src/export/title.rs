@@ -5,6 +5,7 @@
 
 mod changes;
 
+use super::link::earlier;
 use crate::analysis::describe;
 use crate::analysis::translated::capitalised;
 use crate::base::texts::{self, Language};
@@ -56,7 +57,10 @@ impl Title {
     ) -> Title {
         let own = written(scenario, language);
         let preset = scenarios::find(&scenario.id).filter(|preset| preset.text != text);
-        let preset = preset.and_then(|preset| Some((preset.text, parse_if_valid(preset.text)?)));
+        // A released link can open an earlier text, which its reader has not changed.
+        let earlier = preset.and_then(|preset| earlier::original_of(preset, text));
+        let original = earlier.as_deref().or(preset.map(|preset| preset.text));
+        let preset = original.and_then(|original| Some((original, parse_if_valid(original)?)));
         let Some((original, released)) = preset.filter(|(_, released)| written(released, language) == own) else {
             return Title::plain(own);
         };

@@ -153,3 +153,10 @@ fn the_title_of_a_changed_preset_names_the_change() {
         assert!(title.contains(word), "{title}");
     }
 }
+
+#[test]
+fn the_title_of_an_earlier_text_names_only_its_added_crash() {
+    let link = "#1/C10~ea62/down,kafka,at,5s,for,30s/crash,after,App.insert-outbox.1,restart,5s/2rstsk5";
+    let title = app::view(&app::open(&start_at(link)).0).header.title.clone();
+    assert!(title.contains("crash") && !title.contains("generic"), "{title}");
+}

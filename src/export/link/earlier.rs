@@ -6,6 +6,7 @@ mod renewal;
 use super::checksum::hash;
 use super::reworded::is_reworded;
 use crate::catalog::scenarios::Preset;
+use crate::language::fault_lines::split;
 
 /// For each such text a line `ID HASH…`, and below it the difference from the current text: `-N` leaves out line N of the current text,
 /// and `+N TEXT` is line N of the earlier one. `UPDATE_GOLDEN=1 cargo test --lib earlier::renewal` writes it.
@@ -25,6 +26,15 @@ pub(super) fn text(preset: &Preset, linked: &str) -> Option<String> {
     let difference: Vec<&str> = lines.take_while(|line| line.starts_with(['-', '+'])).collect();
     // A user of the library can pass another preset with the same id.
     patched(preset.text, &difference).filter(|text| hash(text) == released)
+}
+
+/// Returns the earlier text of a preset from which `shown` differs only in its faults.
+pub(in crate::export) fn original_of(preset: &Preset, shown: &str) -> Option<String> {
+    let hashes = DIFFERENCES
+        .lines()
+        .filter_map(|line| line.strip_prefix(preset.id)?.strip_prefix(' ')?.split(' ').next());
+    let mut texts = hashes.filter_map(|linked| text(preset, linked));
+    texts.find(|earlier| split(earlier).others == split(shown).others)
 }
 
 /// Returns the first hash of a line that has this id and the hash of the link.
