@@ -78,6 +78,8 @@ fn summary_of_timeline(id: &str) -> Option<String> {
     };
     let (mut model, _) = app::open(&start);
     app::update(&mut model, Command::Open(Opening::Preset(id.into())));
+    // An excerpt counts only the points of its item.
+    app::update(&mut model, Command::FollowItem(None));
     // The dots open with the kind of the preset's own fault.
     app::update(
         &mut model,

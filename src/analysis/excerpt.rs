@@ -10,17 +10,12 @@ use crate::analysis::journey::{ItemId, ItemIdentity, Journeys};
 use crate::base::fact::EventId;
 use crate::engine::simulation::trace::{Ended, Event, EventKind};
 use crate::engine::simulation::{Pass, Trace};
-use crate::model::program::{Program, Scenario, StepId, StepName};
+use crate::model::program::{Scenario, StepId, StepName};
 
 pub(crate) use choice::Highlights;
 
-/// Steps and lanes that a laptop has room for, beside those that a crash adds.
-const STEPS_MAX: usize = 24;
-const PROCESSES_MAX: u16 = 4;
-
-pub(crate) fn has_many_processes(program: &Program) -> bool {
-    program.instance_count() > PROCESSES_MAX
-}
+/// Steps that a laptop has room for, beside those that a crash adds.
+const STEPS_MAX: usize = 20;
 
 /// A run with its items.
 #[derive(Clone, Copy)]
@@ -48,7 +43,7 @@ impl LargeRun {
     /// `None` if the run fits, or has no item that can be followed to its end.
     pub fn of(scenario: &Scenario, undisturbed: &Trace) -> Option<LargeRun> {
         let steps = undisturbed.events.iter().filter_map(step_of).count();
-        let is_high = has_many_processes(&scenario.program);
+        let is_high = scenario.program.has_many_processes();
         if steps <= STEPS_MAX && !is_high || undisturbed.ended == Ended::Bound {
             return None;
         }

@@ -176,7 +176,8 @@ impl Journeys {
     /// Returns the only item of a promise whose cause is the row with this key.
     pub(crate) fn caused_by(&self, relation: Relation, key: &Value) -> Option<ItemId> {
         let mut found = self.items.iter().enumerate().filter(|(_, item)| {
-            item.relation == relation && verdict::shown_key(&self.program, relation, &item.row) == *key
+            let may_have_key = matches!(key, Value::Row(_)) || item.row.values().contains(key);
+            item.relation == relation && may_have_key && verdict::shown_key(&self.program, relation, &item.row) == *key
         });
         let (index, item) = found.next()?;
         let is_promised = item_key(&self.program, &self.promises, relation, &item.row).is_some();

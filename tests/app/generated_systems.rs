@@ -208,3 +208,11 @@ fn a_system_shows_its_bolt_and_a_failing_point_and_names_each_item_once() {
     let found = Vec::from_iter((first..first + count).flat_map(flaws_of_system));
     assert!(found.is_empty(), "{} flaws:\n{}", found.len(), found.join("\n"));
 }
+
+/// Dots beside a call that spans two lines, beside folded steps, and far from their step.
+#[test]
+#[ignore = "slow: make test-all"]
+fn a_dot_has_a_place_wherever_a_line_breaks() {
+    let found = Vec::from_iter([42, 21, 251].into_iter().flat_map(flaws_of_system));
+    assert_eq!(found, [""; 0]);
+}

@@ -345,7 +345,7 @@ fn only_a_broker_with_the_rules_of_a_product_has_its_name() {
         ("sqs", "broker"),
         ("rabbit", "broker"),
         ("bus", "broker bus"),
-        ("kafka like kafka", "Kafka kafka"),
+        ("kafka like kafka", "Kafka"),
     ] {
         let text = format!("scenario x\nbroker {declared}\n  queue work\nservice A\n  at 0s publish work (id = 1)\n");
         assert_says(&Run::of(&text), Moment::Start, &[&format!("{head}, work: empty")]);

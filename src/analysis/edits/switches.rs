@@ -21,7 +21,7 @@ mod version;
 
 use super::table::Editable;
 use super::{fault_places, stated_results};
-use crate::analysis::excerpt::has_many_processes;
+
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
 use crate::model::program::{Scenario, product};
@@ -90,7 +90,7 @@ pub fn switches(text: &str, scenario: &Scenario) -> Vec<Switch> {
         bytes += text.len() * site.choices.len();
         found.extend(Switch::at(site, &version));
     }
-    if has_many_processes(&scenario.program) {
+    if scenario.program.has_many_processes() {
         return found;
     }
 

@@ -66,8 +66,9 @@ fn takes_name_of(item: &Item, program: &Program, relation: Relation, row: &Row) 
     let key = verdict::shown_key(program, relation, row);
     let text = key.to_string();
     let is_message_id = item.message_ids.contains(&text);
-    let is_number = matches!(key, Value::Int(_));
-    matches!(key, Value::Row(_)) || is_uuid(&text) || is_message_id && (item.is_numbered || is_number)
+    // A small story can be about the ids of its messages. In a large system they only distract.
+    let is_foreign = matches!(key, Value::Int(_)) || program.has_many_processes() && !mentions(&key, item);
+    matches!(key, Value::Row(_)) || is_uuid(&text) || is_message_id && (item.is_numbered || is_foreign)
 }
 
 /// Returns the value that identifies a row: its own key, else what the promise knows it by, else its first value.

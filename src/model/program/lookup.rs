@@ -100,6 +100,12 @@ impl Program {
         })
     }
 
+    /// True for a system with more processes than a laptop has lanes for.
+    pub(crate) fn has_many_processes(&self) -> bool {
+        const FEW: InstanceId = 4;
+        self.instance_count() > FEW
+    }
+
     pub fn step_name(&self, id: StepId) -> Option<StepName> {
         let (_, service, instance) = self.process(id.instance)?;
         Some(StepName {

@@ -73,6 +73,7 @@ pub(super) fn Lane(
     html! {
         <div {class} data-lane={name.clone()}>
             <svg class="lane-name" width={names.to_string()} height={height.clone()} role="img" aria-label={title.clone()}>
+                { for row.names.first().filter(|shown| shown.text.contains('…')).map(|_| html! { <title>{ title }</title> }) }
                 { icon.unwrap_or_default() }
                 { for row.names.iter().map(shape::text) }
             </svg>

@@ -59,13 +59,7 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
         .filter(|strip| strip.is_shown && timeline.curtain.is_none())?;
     let mut list: Vec<Dot> = Vec::new();
     for (is_current, cell) in seen(strip, grid) {
-        let position = match grid.plan.folds.iter().find(|fold| fold.hides(cell.place)) {
-            // The dot of a fold stands in its middle, whichever of its cells it shows. Columns are bounded.
-            Some(fold) => 2 * fold.from as i32 + 1,
-            None if cell.is_between => cell.place & !1,
-            None => cell.place,
-        };
-        let spot = grid.spot_on(lane, position);
+        let spot = grid.spot_on(lane, grid.plan.dot_position(cell));
         if spot.line == place.line {
             let breaks = cell.verdict.is_some_and(|verdict| !verdict.is_healthy());
             list.push(Dot {

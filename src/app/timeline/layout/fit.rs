@@ -3,9 +3,9 @@
 use super::TimelineRoom;
 use super::slots::{Cell, Flow, Placer, Spacing, TimeSlot, cells};
 use crate::app::run_view::blocks::BlockClass;
-use crate::app::timeline::view::{BlockForm, ColumnShape, Timeline, Weight};
+use crate::app::timeline::view::{BlockForm, ColumnShape, PreviewCell, Timeline, Weight};
 use crate::base::sorting::SharedSort;
-use crate::export::columns::Fold;
+use crate::export::columns::{Fold, HalfColumns};
 
 /// Room right of the last column.
 pub const MARGIN: i32 = 16;
@@ -69,6 +69,15 @@ pub struct Plan {
 }
 
 impl Plan {
+    pub fn dot_position(&self, cell: &PreviewCell) -> HalfColumns {
+        match self.folds.iter().find(|fold| fold.hides(cell.place)) {
+            // The dot of a fold stands in its middle, whichever of its cells it shows. Columns are bounded.
+            Some(fold) => 2 * fold.from as i32 + 1,
+            None if cell.is_between => cell.place & !1,
+            None => cell.place,
+        }
+    }
+
     /// Width of the sheet that has all columns.
     pub fn width(&self) -> i32 {
         let rights = self

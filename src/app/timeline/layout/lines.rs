@@ -98,6 +98,7 @@ impl Lines<'_> {
             (kind, ..) => kind.is_breach() && line == self.at(bar.from),
         };
         lane.blocks.iter().any(has_block)
+            || self.has_lone_dot(line, index)
             || lane.tracks.iter().flat_map(|track| &track.bars).any(has_breach)
             || lane.moments.iter().any(|moment| self.at(moment.position) == line)
             || lane.notes.iter().any(|note| self.of(note.column as usize) == line)
@@ -116,14 +117,38 @@ impl Lines<'_> {
 
     /// A dot beside a step can have a position in another line.
     fn has_dots(&self, line: usize, lane: usize) -> bool {
-        let own = self.timeline.lanes[lane]
-            .blocks
-            .iter()
-            .filter(|block| self.of(block.column as usize) == line);
+        let is_in_line = |block: &&StepBlock| {
+            let start = self.plan.slots.get(block.column as usize).and_then(|slot| slot.start);
+            self.of(block.column as usize) == line || start.is_some_and(|(_, start)| start.line == line)
+        };
+        let steps = self.timeline.lanes[lane].blocks.iter().filter(is_in_line);
         let is_beside = |place: HalfColumns| {
-            own.clone()
+            steps
+                .clone()
                 .any(|block| (block.from - 2..=block.to + 2).contains(&place))
         };
-        cells(self.timeline, lane).any(|cell| self.at(cell.place) == line || is_beside(cell.place))
+        cells(self.timeline, lane).any(|cell| self.at(self.plan.dot_position(cell)) == line || is_beside(cell.place))
+    }
+
+    /// True if a crash point of this line has no step of its process to stand beside, because those are folded or far away.
+    fn has_lone_dot(&self, line: usize, lane: usize) -> bool {
+        let blocks = &self.timeline.lanes[lane].blocks;
+        let is_folded = |block: &StepBlock| {
+            self.plan
+                .slots
+                .get(block.column as usize)
+                .is_none_or(|slot| slot.is_folded)
+        };
+        let is_beside_step = |place: HalfColumns| {
+            blocks
+                .iter()
+                .any(|block| (block.from - 2..=block.to + 2).contains(&place))
+        };
+
+        let mut here = cells(self.timeline, lane).filter(|cell| self.at(self.plan.dot_position(cell)) == line);
+        match self.timeline.is_excerpt {
+            true => here.any(|cell| !is_beside_step(cell.place)),
+            false => here.next().is_some() && blocks.iter().all(is_folded),
+        }
     }
 }

@@ -11,6 +11,8 @@ const LOW_AXIS: i32 = 22;
 const ROOM_FOR_STORES: i32 = 290;
 /// Tracks of one lane at most.
 const TRACKS_MAX: usize = 4;
+/// The steps of more processes cannot be told apart without their second lines, unless the stores have lanes.
+const LOW_PROCESSES_MAX: usize = 3;
 /// Height of a strip with the handle of a marker.
 const MARKED_STRIP: i32 = 2 * HANDLE + 2;
 
@@ -150,9 +152,15 @@ impl Heights {
             if room.height >= ROOM_FOR_STORES {
                 choices.extend([LOW, LOW.with(Stores::Main), LEAST.with(Stores::Main)]);
             }
-            choices.extend([AIRY, USUAL, SNUG, LOW, THIN].map(|heights| heights.with(Stores::None)));
+            choices.extend([AIRY, USUAL, SNUG].map(|heights| heights.with(Stores::None)));
+            let processes = timeline.lanes.iter().filter(|lane| lane.kind == LaneKind::Instance);
+            let is_small = processes.count() <= LOW_PROCESSES_MAX;
+            if is_small {
+                choices.extend([LOW, THIN].map(|heights| heights.with(Stores::None)));
+            }
+            let lowest = if is_small { LEAST } else { DENSE };
             let found = choices.into_iter().find(|heights| fits(heights, room.height));
-            return found.unwrap_or(LEAST.with(Stores::None));
+            return found.unwrap_or(lowest.with(Stores::None));
         }
 
         // The steps of a large system differ only in their second lines. These stay, also at the cost of the picture's height.
