@@ -39,7 +39,7 @@ design-fails-without-crash = scheitert auch ohne Absturz
 design-fails = ein Absturz schadet { $places }
 harm-at-points = an { $failing } von { $points } Stellen
 harm-after-steps = nach { $steps ->
-    [one] 1 Schritt
+    [one] einem der Schritte
    *[other] { $steps } Schritten
 }
 harm-at-steps = bei { $steps ->

@@ -53,8 +53,8 @@ fold-steps = { $steps ->
 follow = Verfolgen
 follow-all = alle
 follow-folded = { $others ->
-    [one] 1 weiterer Vorgang ist ausgeblendet
-   *[other] { $others } weitere sind ausgeblendet
+    [one] 1 weiterer verborgen
+   *[other] { $others } weitere verborgen
 }
 follow-idle-folded = Untätige Instanzen und leere Abfragen sind ausgeblendet
 fold-prevented = verhinderte Schritte

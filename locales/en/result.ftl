@@ -44,7 +44,7 @@ design-fails = a crash does harm { $places }
 # Arguments: $failing, $points
 harm-at-points = at { $failing } of { $points } points
 harm-after-steps = after { $steps ->
-    [one] 1 step
+    [one] one of the steps
    *[other] { $steps } steps
 }
 harm-at-steps = at { $steps ->

@@ -163,6 +163,14 @@ fn the_bolt_stays_in_sight_beside_another_item_and_can_be_dragged_there() {
     let mut model = opened(&crashed(SPRING, "order-service.commit.5"));
     update(&mut model, Command::FollowItem(Some(0)));
     assert!(sheet(&model, LAPTOP).markers[0].is_some());
+    let shown = view(&model);
+    let inserts = lane(&shown, "order-service")
+        .1
+        .blocks
+        .iter()
+        .filter(|block| block.label == "insert");
+    let details = Vec::from_iter(inserts.map(|block| block.detail.as_str()));
+    assert_eq!(details, ["orders", "outbox_events", "order 5", "order 5"]);
 
     let target = drag_to(&model, "after the call to stripe");
     for message in [TimelineMessage::DragStart(0), target, TimelineMessage::DragEnd] {
@@ -281,4 +289,38 @@ fn a_switched_broker_is_drawn_under_the_name_of_its_product() {
         );
         assert!(drawn.contains("SQS") && !drawn.contains("rabbitmq"), "{width}");
     }
+}
+
+#[test]
+fn a_race_shows_both_items_and_their_chips_lead_back_to_it() {
+    let mut model = opened(include_str!("../fixtures/size/stock-race.crash"));
+    let both = "message …0006, message …0007";
+    assert_eq!(followed(&model), both);
+    let mut lanes = view(&model).timeline.lanes.clone();
+    lanes.retain(|lane| lane.blocks.iter().any(|block| block.is_breach));
+    assert_eq!(
+        Vec::from_iter(lanes.iter().map(|lane| lane.name.as_str())),
+        ["inventory#1", "inventory#3"]
+    );
+
+    update(&mut model, Command::FollowItem(Some(1)));
+    let chips = view(&model).timeline.items.clone().expect("a large run");
+    let marked = Vec::from_iter((0..chips.list.len()).filter(|index| chips.list[*index].finding.is_some()));
+    assert_eq!(marked, [5, 6]);
+    update(&mut model, Command::FollowItem(Some(6)));
+    assert_eq!(followed(&model), both);
+}
+
+#[test]
+fn the_step_for_the_next_item_is_not_drawn_as_prevented() {
+    let shown = view(&opened(SERIAL));
+    let calls = lane(&shown, "Shop")
+        .1
+        .blocks
+        .iter()
+        .filter(|block| block.label == "call");
+    assert_eq!(
+        Vec::from_iter(calls.map(|block| block.class.slug())),
+        ["prevented", "effect"]
+    );
 }

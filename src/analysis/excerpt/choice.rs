@@ -82,13 +82,14 @@ impl<'a> Highlights<'a> {
     /// The excerpt of an item that the reader has chosen. It has the cause only if that is about this item.
     pub fn excerpt_of(&self, item: &ItemIdentity) -> Excerpt {
         let derived = self.excerpt(Some(item));
-        if derived.items.first() == Some(item) {
+        if derived.items.contains(item) {
             return derived;
         }
         self.anchored(vec![item.clone()], &[])
     }
 
-    fn items_of_finding(&self) -> Vec<ItemIdentity> {
+    /// The item of the worst finding; both of a race or a wrong order.
+    pub fn items_of_finding(&self) -> Vec<ItemIdentity> {
         let Some(finding) = self.finding else {
             return Vec::new();
         };

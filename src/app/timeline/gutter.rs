@@ -3,19 +3,18 @@
 use super::previews::SnapPoints;
 use super::snap_points::SnapPoint;
 use super::state::TimelineState;
-use super::update::{add, move_to, remove};
+use super::update::{add, change, remove};
 use crate::app::core::command::Command;
 use crate::app::core::session::{MarkerId, Session};
-use crate::model::program::{Fault, FaultKind, FaultLocation, Instruction, Point, RESTART_DEFAULT, Side, StepName};
+use crate::model::program::{
+    Fault, FaultKind, FaultLocation, InstanceId, Instruction, Point, RESTART_DEFAULT, Side, StepName,
+};
 
 /// A crash after the first visit that happened on a line; then after the next; after the last none.
 pub fn click_gutter(state: &TimelineState, session: &Session, line: u32) -> Vec<Command> {
     if let Some((marker, own)) = crash_on_line(state, session, line) {
-        let later = own.now.map_or(0, |now| now + 1);
-        let mut points = own.points.iter().enumerate().skip(later);
-        let next = points.find(|(_, point)| is_after_line(point, line));
-        return match next.map(|(index, _)| index) {
-            Some(point) => move_to(state, session, marker, point),
+        return match next_visit(own, session.loaded.instance_of(marker), line) {
+            Some(location) => change(session, marker, |fault| Some(fault.moved(&location))),
             None => remove(state, session, marker),
         };
     }
@@ -27,6 +26,20 @@ pub fn click_gutter(state: &TimelineState, session: &Session, line: u32) -> Vec<
     point.map_or_else(Vec::new, |point| {
         add(session, Fault::Crash(point, Some(RESTART_DEFAULT)))
     })
+}
+
+/// The next crash point of an instance after a line. It can belong to an item outside the excerpt, which has no snap point.
+fn next_visit(marker: &SnapPoints, instance: Option<InstanceId>, line: u32) -> Option<FaultLocation> {
+    let all = &marker.run.trace.crash_points;
+    let now = marker.now.and_then(|now| marker.points.get(now)?.location.point());
+    let passed = all
+        .iter()
+        .position(|found| Some(&found.point) == now.as_ref())
+        .map_or(0, |index| index + 1);
+
+    let mut later = all[passed..].iter().filter(|found| Some(found.instance) == instance);
+    let next = later.find(|found| found.line == line && found.point.side == Side::After)?;
+    Some(FaultLocation::Point(next.point.clone()))
 }
 
 fn is_after_line(point: &SnapPoint, line: u32) -> bool {

@@ -150,7 +150,7 @@ pub(super) fn add(session: &Session, fault: Fault) -> Vec<Command> {
     })
 }
 
-pub(super) fn move_to(state: &TimelineState, session: &Session, marker: MarkerId, point: usize) -> Vec<Command> {
+fn move_to(state: &TimelineState, session: &Session, marker: MarkerId, point: usize) -> Vec<Command> {
     let own = state.previews.snap_points.get(marker);
     match own.and_then(|own| own.points.get(point)).cloned() {
         Some(point) => change(session, marker, |fault| Some(fault.moved(&point.location))),
@@ -216,7 +216,11 @@ fn beside(state: &TimelineState, session: &Session, marker: MarkerId, is_below: 
     (count > 1).then(|| point.location.clone())
 }
 
-fn change(session: &Session, marker: MarkerId, change: impl FnOnce(&Fault) -> Option<Fault>) -> Vec<Command> {
+pub(super) fn change(
+    session: &Session,
+    marker: MarkerId,
+    change: impl FnOnce(&Fault) -> Option<Fault>,
+) -> Vec<Command> {
     let line = session.loaded.faults.get(marker);
     let Some((fault, line)) = line.and_then(|line| Some((change(&line.fault)?, line.line))) else {
         return Vec::new();

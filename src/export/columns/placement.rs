@@ -188,9 +188,12 @@ impl<'a> Placement<'a> {
 
 /// True for the same step or the same message, whatever came of it.
 fn is_same(one: &Event, other: &Event) -> bool {
+    let (mine, theirs) = (identity(&one.kind), identity(&other.kind));
+    // After a prevented step, the same step for the next item has a lower number.
+    let is_on_time = matches!(one.kind, EventKind::Step { .. }) && (mine.0, one.at) == (theirs.0, other.at);
     one.instance == other.instance
         && discriminant(&one.kind) == discriminant(&other.kind)
-        && identity(&one.kind) == identity(&other.kind)
+        && (mine == theirs || is_on_time)
 }
 
 fn identity(kind: &EventKind) -> (u16, u32) {

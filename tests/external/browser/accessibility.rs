@@ -128,6 +128,9 @@ fn comparison_has_accessible_names() {
     with_page(async |page| {
         page.open("").await;
         page.click(".tab-designs").await;
+        // A design that has not been swept yet has no cells, and so none that is pending.
+        page.wait_until("document.querySelector('.matrix-button[aria-label^=\"O3.\"]')")
+            .await;
         page.becomes("document.querySelectorAll('.matrix-cell.tone-pending').length", 0)
             .await;
         let all = focusable(page).await;

@@ -73,6 +73,23 @@ impl Session {
                 item.finding.get_or_insert(finding.kind);
             }
         }
+
+        // Only its cause names the items of a race.
+        if let Some(worst) = self
+            .loaded
+            .run
+            .findings()
+            .first()
+            .filter(|worst| run.items_of_finding(worst).is_empty())
+        {
+            let why = self.loaded.run.why(&self.loaded.scenario);
+            let racing = Highlights::new(run, large.run(), &[])
+                .with_result(&self.loaded.run.assessment, why)
+                .items_of_finding();
+            for item in listed.iter_mut().filter(|item| racing.contains(&item.identity)) {
+                item.finding = Some(worst.kind);
+            }
+        }
         listed
     }
 

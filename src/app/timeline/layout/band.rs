@@ -95,7 +95,12 @@ impl Band {
 
         let mut sheet = within(room.height, room.height_max);
         let needed = sheet.height + sheet.grid.heights.spare(timeline, sheet.grid.plan.flow) + around;
-        let wanted = (needed + SLACK).min(room.height).max(needed).min(room.height_max);
+        let limit = if needed > room.height {
+            room.height_max
+        } else {
+            room.height
+        };
+        let wanted = (needed + SLACK).min(limit);
         let height = kept.map_or(wanted, |kept| kept.height);
         if sheet.height + around > height && height < room.height_max && !room.is_narrow {
             sheet = within(height, height);

@@ -1,10 +1,12 @@
 //! Blocks: one for each event that has a column, with its words.
 
+use crate::analysis::story::BreachKind;
+
 use super::{BlockForm, StepBlock, TimelineContext, TransactionStep, transactions};
 use crate::analysis::describe;
 use crate::analysis::describe::event_table::{EventPlace, event_row};
 use crate::analysis::excerpt::step_of;
-use crate::analysis::journey::{Entry, HopKind};
+use crate::analysis::journey::{Entry, HopKind, Journeys};
 use crate::app::core::lanes::LaneOwner;
 use crate::app::core::play_head::step_line;
 use crate::app::run_view::blocks::{BlockClass, StepKind, block_class, step_name, step_words};
@@ -45,10 +47,41 @@ pub(super) fn blocks(context: &TimelineContext<'_>) -> Vec<Vec<StepBlock>> {
         if block.form == BlockForm::Long && column.event.is_some() {
             make_way(own, &mut block);
         }
+        let journeys = match (column.event, &context.loaded.large) {
+            (None, Some(large)) => large.run().journeys,
+            _ => context.journeys,
+        };
+        if let Some(name) =
+            other_item(context, journeys, id).filter(|_| block.form != BlockForm::Plain && !block.has_outcome)
+        {
+            block.detail = name;
+        }
         (block.label, block.detail) = (abridged(&block.label, LINE_MAX), abridged(&block.detail, LINE_MAX));
         own.push(block);
     }
     lanes
+}
+
+/// The name of the item of a step that an excerpt shows although it follows another item.
+fn other_item(context: &TimelineContext<'_>, journeys: &Journeys, event: EventId) -> Option<String> {
+    let followed = &context.loaded.excerpt()?.items;
+    let [item] = *journeys.of_event(event) else { return None };
+    (!followed.contains(&journeys.identity(item))).then(|| journeys.spelled_key(item, context.language))
+}
+
+/// No single step makes a total wrong, so there the steps of the cause are marked.
+fn is_breach(context: &TimelineContext<'_>, event: EventId) -> bool {
+    let is_named = || {
+        context
+            .run
+            .why(&context.loaded.scenario)
+            .is_some_and(|why| why.named.contains(&event))
+    };
+    let is_total = context
+        .breaches
+        .first()
+        .is_some_and(|worst| worst.kind == BreachKind::Total);
+    context.breaches.iter().any(|breach| breach.event == Some(event)) || is_total && is_named()
 }
 
 /// The step that a crash after the event `last` has prevented, if an earlier fault had led the process away from the `usual` one.
@@ -170,7 +203,7 @@ fn happened(context: &TimelineContext<'_>, id: EventId, event: &Event, column: u
         transaction: transactions::step(&context.steps, event),
         handler: calls_service(context, event).then(|| handler(context, id)).flatten(),
         item: ItemTag::of(context.journeys.of_event(id)),
-        is_breach: context.followed.is_some() && context.breaches.iter().any(|breach| breach.event == Some(id)),
+        is_breach: context.followed.is_some() && is_breach(context, id),
         ..bare(context, &context.run.columns, (id, event), column)
     };
     let is_taken = context

@@ -25,7 +25,7 @@ pub fn draw(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout
                 .into_iter()
                 .for_each(|state| instance(pen, state, *frame, language));
             if node.instances.len() > 1 {
-                edge_note(pen, &format!("× {}", node.instances.len()), *frame);
+                edge_note(pen, &format!("× {}", node.instances.len()), below_rows(*frame));
             }
         }
         (Party::Service(_), frames) => {
@@ -98,7 +98,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
         pen.open("", &[], &format!(" data-relation=\"{}\"", escaped(name)));
         if matches!(node.party, Party::Outside(_)) {
             if more > 0 {
-                edge_note(pen, &count, frame);
+                edge_note(pen, &count, below_rows(frame));
             }
         } else {
             pen.rect(*part, 6, "surface", None);
@@ -146,4 +146,9 @@ fn rows(pen: &mut Pen, (lines, contents): (&[&Line], &Contents), room: RelationR
     for (own, row) in notes.iter().zip(0..) {
         remark(pen, own, (x, y.max(frame.y + ROW) + row * NOTE + 11), width);
     }
+}
+
+/// The rows of a small box reach its lower edge, so a note on that edge stands a little lower.
+fn below_rows(frame: Frame) -> Frame {
+    Frame::new(frame.x, frame.y, frame.width, frame.height + INSET)
 }
