@@ -21,7 +21,7 @@ fn text_in_sight(element: &str, part: &str) -> String {
 }
 
 async fn expect_second_call(page: &Page) {
-    page.becomes(WORD, "Duplicate").await;
+    page.becomes(WORD, "Duplicate.").await;
     page.becomes(FOLLOWED, "order 2").await;
     page.becomes(&text_in_sight(".block.breach", ".timeline-scroller"), "call stripe")
         .await;
@@ -37,7 +37,7 @@ fn a_drag_from_the_commit_to_the_call_shows_the_second_call() {
             "{SPRING}crash after order-service.commit.2 restart 5s\n"
         )))
         .await;
-        page.becomes(WORD, "Healthy").await;
+        page.becomes(WORD, "Healthy.").await;
         page.wait_for_text(".verdict", "after 2 steps in payment-service").await;
         page.settle().await;
 
