@@ -1,4 +1,4 @@
-//! What the page must show of any system of real size, in five windows. `SYSTEMS=300` tries more, `SYSTEM_SEED` names the first.
+//! Checks lanes, dots and names of generated systems in five windows. `SYSTEMS=300` tries more, `SYSTEM_SEED` names the first.
 
 use super::layout::{flaws, has_class, shapes};
 use super::random::Random;

@@ -84,7 +84,7 @@ struct SavedDocument {
 }
 
 impl SavedDocument {
-    /// Makes a text the last one. If it is another scenario, what is kept of the one before stays as it is.
+    /// Makes a text the last one. A different scenario does not overwrite the stored one.
     fn advance(&mut self, text: &Rc<str>, is_pasted: bool, scenarios: &[SavedScenario]) {
         let before = std::mem::replace(&mut self.last, text.clone());
         if is_other_scenario(&before, text, is_pasted || self.replaced.contains(text)) {
