@@ -314,3 +314,12 @@ fn a_scenario_is_opened_as_it_is() {
     update(&mut model, Command::Open(Opening::Preset("O3".into())));
     assert!(view(&model).diagram.is_none());
 }
+
+#[test]
+fn a_chat_answer_that_is_pasted_into_the_dialog_opens_its_scenario() {
+    let scenario = "scenario answer\nservice Shop\n  at 0s sleep 1s\n";
+    let mut model = open_at("");
+    let text = format!("Sure!\n\n```sql\n{scenario}```\nHope that helps.\n").into();
+    update(&mut model, ImportMessage::SetDraft { text, is_pasted: true });
+    assert_eq!(model.session.text.trim(), scenario.trim());
+}

@@ -371,10 +371,23 @@ fn a_skipped_block_that_begins_with_scenario_is_named() {
     let beside_a_design = folder.write("docs/order.crash", REPAIRED).check("docs");
 
     assert_eq!((alone.0, beside_a_design.0), (2, 0));
+    assert!(beside_a_design.2.contains("Left out: 2 blocks without the mark"));
     for notes in [alone.2, beside_a_design.2] {
         for place in ["answer.md:3:1", "bare.md:1:1"] {
             let note = format!("{place}: note: This block begins with `scenario`, and is skipped");
             assert!(notes.contains(&note), "{notes}");
         }
     }
+}
+
+#[test]
+fn a_chat_answer_in_a_crash_file_is_checked() {
+    let folder = Folder::new("answer");
+    let (status, _, notes) = folder
+        .write(
+            "answer.crash",
+            format!("Sure!\n\n```sql\n{REPAIRED}```\nHope that helps.\n"),
+        )
+        .check("answer.crash");
+    assert!(status == 0 && notes.contains("Checked 1 scenario"), "{notes}");
 }

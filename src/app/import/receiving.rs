@@ -4,6 +4,7 @@ use super::source::ImportedText;
 use super::state::ImportState;
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::session::{NoticeKind, Overlay, Session};
+use crate::language::input;
 use std::rc::Rc;
 
 pub(super) fn receive(state: &mut ImportState, text: Rc<str>, session: &Session) -> Vec<Command> {
@@ -32,4 +33,16 @@ pub(super) fn import(state: &mut ImportState, diagram: usize) -> Vec<Command> {
     }
     // A question about replacing the open text would be behind the dialog.
     vec![Command::Show(None), Command::Open(Opening::Design(text))]
+}
+
+/// Opens the field's text if it has one scenario, alone or in a chat answer.
+pub(super) fn open_scenario(state: &mut ImportState) -> Vec<Command> {
+    let Ok([scenario]) = <[_; 1]>::try_from(input::scenarios_in_any_text(&state.draft)) else {
+        return Vec::new();
+    };
+    state.set_draft("".into());
+    vec![
+        Command::Show(None),
+        Command::Open(Opening::Design(scenario.text.into())),
+    ]
 }

@@ -64,6 +64,7 @@ pub fn update(state: &mut ImportState, message: ImportMessage, session: &Session
             state.set_draft(text);
             match state.choices.len() {
                 1 if is_pasted => import(state, 0),
+                0 if is_pasted => super::receiving::open_scenario(state),
                 _ => Vec::new(),
             }
         }

@@ -70,6 +70,13 @@ fn left_out(inventory: &Inventory) -> String {
             ["diagram of another kind", "diagrams of other kinds"],
         ),
         (
+            count(LeftOut::UnmarkedBlock),
+            [
+                "block without the mark `crashpoint`",
+                "blocks without the mark `crashpoint`",
+            ],
+        ),
+        (
             inventory.ignored,
             ["ignored file or folder", "ignored files or folders"],
         ),

@@ -29,13 +29,14 @@ pub struct LineRemark {
     pub text: String,
 }
 
-/// Reason why a diagram is not checked.
+/// Reason why a diagram or block is not checked.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LeftOut {
     Skipped,
     NotAnnotated,
     StoresNothing,
     OtherKind,
+    UnmarkedBlock,
 }
 
 /// A part of a file.

@@ -39,7 +39,12 @@ impl Inventory {
             for file in &listing.files {
                 let found = read_file(file, only_annotated);
                 inventory.has_closed_path |= matches!(found[..], [Found::Unread(..)]) && file.is_closed();
-                let counts = |found: &Found| !matches!(found, Found::Note(..) | Found::LeftOut(LeftOut::OtherKind));
+                let counts = |found: &Found| {
+                    !matches!(
+                        found,
+                        Found::Note(..) | Found::LeftOut(LeftOut::OtherKind | LeftOut::UnmarkedBlock)
+                    )
+                };
                 is_empty &= !found.iter().any(counts);
                 // A file may be named twice, or with its folder.
                 if seen.insert(normalised(&file_name(&file.path))) {
@@ -100,11 +105,15 @@ fn read_file(found: &FoundFile, only_annotated: bool) -> Vec<Found> {
         );
     }
     let file = SourceFile::new(name, &text);
-    let mut found = of_text(&file, &text, kind, only_annotated);
+    let mut found = match kind {
+        FileKind::Scenario if let Some(part) = input::scenario_of_answer(&text) => file.scenarios(vec![part]),
+        _ => of_text(&file, &text, kind, only_annotated),
+    };
     let guessed = input::first_guessed_line(&bytes).filter(|_| !found.is_empty());
     found.extend(guessed.map(|line| file.note(line, GUESSED_ENCODING.to_owned())));
     for block in skipped_blocks(&text, kind) {
         found.push(file.note(block.line, UNMARKED_BLOCK.to_owned()));
+        found.push(Found::LeftOut(LeftOut::UnmarkedBlock));
     }
     found
 }
