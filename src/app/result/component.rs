@@ -67,6 +67,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         verdict.has_doubt.then_some("verdict-doubted"),
         (!verdict.draft.is_empty()).then_some("verdict-draft"),
         (!has_cause(props)).then_some("verdict-plain"),
+        verdict.ended.is_some().then_some("verdict-stopped"),
     );
     let flag = match verdict.draft.is_empty() {
         true => String::new(),
