@@ -2,6 +2,7 @@
 
 use crate::base::texts::Language;
 use crate::model::program::{Program, Relation};
+use std::sync::LazyLock;
 
 const NOUNS: &str = include_str!("nouns.txt");
 
@@ -14,15 +15,32 @@ pub(super) struct Noun {
     pub several: &'static str,
 }
 
-/// Returns the lines of a language: the names of relations, and their noun.
-fn lines(language: Language) -> impl Iterator<Item = (&'static str, Noun)> {
-    NOUNS.lines().filter_map(move |line| {
+struct NounLine {
+    language: &'static str,
+    names: Vec<&'static str>,
+    noun: Noun,
+}
+
+impl NounLine {
+    fn read(line: &'static str) -> Option<NounLine> {
         let mut columns = line.split(" | ");
-        columns.next().filter(|code| *code == language.code())?;
-        let (names, forms, several) = (columns.next()?, columns.next()?, columns.next()?);
+        let (language, names, forms, several) = (columns.next()?, columns.next()?, columns.next()?, columns.next()?);
         let (object, one) = (forms.split(',').next()?, forms.rsplit(' ').next()?);
-        Some((names, Noun { one, object, several }))
-    })
+        Some(NounLine {
+            language,
+            names: names.split(", ").collect(),
+            noun: Noun { one, object, several },
+        })
+    }
+}
+
+/// Returns the lines of a language: the names of relations, and their noun.
+fn lines(language: Language) -> impl Iterator<Item = (&'static [&'static str], Noun)> {
+    // Each step of a drag names hundreds of entries.
+    static ALL: LazyLock<Vec<NounLine>> = LazyLock::new(|| NOUNS.lines().filter_map(NounLine::read).collect());
+    ALL.iter()
+        .filter(move |line| line.language == language.code())
+        .map(|line| (&line.names[..], line.noun))
 }
 
 /// True if the language has nouns of its own. English takes them from the names in the program.
@@ -42,7 +60,7 @@ pub(super) fn kind(relation: Relation) -> &'static str {
 /// Returns the noun for the entries of a relation, if the language has one for its name, or if the name is such a noun.
 pub(super) fn noun(program: &Program, relation: Relation, language: Language) -> Option<Noun> {
     let short_name = program.short_relation_name(relation);
-    let listed = |name: String| lines(language).find(|(names, _)| names.split(", ").any(|known| known == name));
+    let listed = |name: String| lines(language).find(|(names, _)| names.iter().any(|known| *known == name));
     let is_own = |noun: &Noun| {
         [noun.one, noun.several]
             .iter()
@@ -58,7 +76,7 @@ pub(super) fn noun(program: &Program, relation: Relation, language: Language) ->
 pub(super) fn of_model(table: &str, language: Language) -> Option<&str> {
     let model = table.rsplit('_').next()?;
     let plural = format!("table {model}s");
-    let listed = |language| lines(language).find(|(names, _)| names.split(", ").any(|name| name == plural));
+    let listed = |language| lines(language).find(|(names, _)| names.iter().any(|name| *name == plural));
     if is_translated(language) {
         return listed(language).map(|(_, noun)| noun.one);
     }
@@ -74,7 +92,7 @@ mod tests {
         let read = Language::ALL.into_iter().flat_map(lines).count();
         assert_eq!(read, NOUNS.lines().filter(|line| !line.starts_with('#')).count());
         for language in Language::ALL {
-            let mut names: Vec<&str> = lines(language).flat_map(|(names, _)| names.split(", ")).collect();
+            let mut names: Vec<&str> = lines(language).flat_map(|(names, _)| names).copied().collect();
             names.sort_unstable();
             assert_eq!(names.windows(2).find(|pair| pair[0] == pair[1]), None);
         }
