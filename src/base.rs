@@ -7,6 +7,7 @@
 //! | `texts` | the sentences of `locales`, as functions |
 //! | `sentences` | splits a text into its sentences, and joins them |
 //! | `limits` | every limit of size, nesting and work |
+//! | `meter` | the count of work behind all budgets and slices |
 //! | `fingerprint` | the hash by which a search recognises a state |
 //! | `copy_on_write` | a value that clones share until one changes it |
 //! | `sorting` | one sort for all lists, which keeps the download small |
@@ -17,6 +18,7 @@ pub mod copy_on_write;
 pub mod fact;
 pub mod fingerprint;
 pub mod limits;
+pub(crate) mod meter;
 pub(crate) mod printable;
 pub(crate) mod sentences;
 pub(crate) mod short_names;

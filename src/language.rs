@@ -42,9 +42,12 @@ pub use keywords::is_reserved;
 pub(crate) use lexer::{TokenKind, first_token};
 pub use outline::{TextBlock, blocks};
 
-use crate::base::limits;
 use crate::base::sorting::SharedSort;
+use crate::base::{limits, meter};
 use crate::model::program::Scenario;
+
+/// Bytes that are read in about the time of one unit of work.
+const BYTES_PER_WORK: usize = 4;
 
 /// Bytes of a text.
 pub const TEXT_MAX: usize = limits::TEXT_BYTES;
@@ -79,6 +82,12 @@ pub(crate) fn parse_if_valid(text: &str) -> Option<Scenario> {
     checked.scenario.filter(|_| checked.diagnostics.is_empty())
 }
 
+/// The longest time that the program of a text names.
+#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+pub(crate) fn longest_time(text: &str) -> crate::base::value::Millis {
+    read(text).0.timers.longest().unwrap_or(0)
+}
+
 /// A text after parsing and compiling.
 struct CheckedText {
     scenario: Option<Scenario>,
@@ -102,6 +111,7 @@ fn check(text: &str) -> CheckedText {
             syntax_errors: 1,
         };
     }
+    meter::spend((text.len() / BYTES_PER_WORK) as u64);
     let (file, mut diagnostics, unread) = read(text);
     let syntax_errors = diagnostics.len();
     let mut found = Vec::new();

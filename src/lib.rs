@@ -96,6 +96,7 @@
 //!    more time. *Healthy* has five conditions, and one `DesignCheck` decides them for every caller (`analysis/search/design_check.rs`).
 //! 4. The program shown is the program run; the picture is a function of trace and play head.
 //! 5. Every run and search ends within a stated bound on work and memory, and reports if it reached the bound.
+//!    All budgets and slices use one count of work (`base/meter.rs`).
 //! 6. The meaning of a text never changes; words are only added. Released links open for ever.
 //! 7. If the real PostgreSQL or the real broker behaves differently, the engine is wrong.
 //! 8. Nothing that users write leaves their browser, and opening a link loses nothing of theirs.
@@ -130,6 +131,7 @@
 //! 5. If no promise is broken, each end is compared with that of the run without a crash (`analysis/search/comparison.rs`).
 //! 6. The check sweeps its variants in the same way: shifted timers (`analysis/search/timing.rs`), and the table of
 //!    `analysis/search/design_check/trials.rs`. A difference, and a variant that fails, is a doubt.
+//!    If the budget runs out, a small copy is checked too (`analysis/search/small_copy.rs`).
 //! 7. Every surface words the one `DesignResult` (`analysis/search/design_check/summary.rs`).
 //!
 //! ## Tour: a drag

@@ -58,6 +58,9 @@ spelling-uuid = Zeile { $line } ordnet nach `{ $name }`, aber ein echtes `gen_ra
 
 design-owes-nothing = Mit den Störungen des Textes haben die Versprechen in keinem Lauf etwas zu prüfen.
 design-variants-untried = Der Entwurf ist groß, deshalb wurde die Suche nach Zweifeln nicht beendet.
+design-points-untried = Der Entwurf ist groß, deshalb hat diese Prüfung nicht alle Absturzstellen ausprobiert.
+design-doubts-of-copy = Zweifel wurden auch in einer Kopie mit höchstens zwei Eingaben und zwei Instanzen je Art gesucht.
+design-seeking-doubts = Die Suche nach Zweifeln läuft …
 design-doubts = { $count ->
     [one] mit einem Zweifel
    *[other] mit { $count } Zweifeln

@@ -235,6 +235,6 @@ offer-repeats-in-queue = { $points ->
 offer-nothing = Die Suche fand keine Änderung, die alle ihre Prüfungen besteht. Eine andere Abhilfe kann es trotzdem geben. Versucht: { $tried }.
 offer-nothing-fits = Keine bekannte Änderung passt auf diesen Entwurf, daher wurde keine versucht.
 offer-no-repair = Die Suche fand keine Änderung, die den Fehler vollständig behebt.
-offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen. Ein früheres `until` kann helfen.
+offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen. Eine Zeile wie `until 2min` oder ein früheres `until` kann helfen.
 offer-never-once = „Genau einmal“ ist bei { $party } ohne Idempotenzschlüssel unmöglich, und Nachrichten an Menschen haben meist keinen. Es bleibt die Wahl: vielleicht doppelt oder vielleicht nie.
 offer-once-needs-key = „Genau einmal“ geht nur, wenn { $party } Wiederholungen am Schlüssel erkennt. Sonst bleibt die Wahl: vielleicht doppelt oder vielleicht nie.

@@ -120,6 +120,7 @@ repeats-failure = { $service } scheitert { $how }.
 repeats-step = { $service } durchläuft Zeile { $line } { $how }.
 repeats-error = Jeder Versuch scheitert in Zeile { $line } ({ $error }).
 repeats-unacknowledged = Die Nachricht bleibt unbestätigt.
+repeats-add-until = Ist das gewollt, gehört `until { $time }` eingerückt unter die Zeile `scenario`.
 note-not-hit = `{ $fault }` ist nicht geschehen. { $reason }
 note-never-there = Der Lauf kommt nie dorthin.
 note-never-there-with-polls = Entweder kommt der Lauf dort nie an, oder die Stelle liegt in einer Abfrage, bevor sie eine Zeile gefunden hat; dort tritt keine Störung ein.

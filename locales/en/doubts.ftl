@@ -79,6 +79,9 @@ spelling-uuid = Line { $line } orders by `{ $name }`, but a real `gen_random_uui
 
 design-owes-nothing = With the faults of the text, no run gives the promises anything to check.
 design-variants-untried = The design is large, so the search for doubts was not completed.
+design-points-untried = The design is large, so this check did not try all crash points.
+design-doubts-of-copy = Doubts were also sought in a copy with at most two inputs and two instances of each kind.
+design-seeking-doubts = Looking for doubts …
 design-doubts = { $count ->
     [one] with a doubt
    *[other] with { $count } doubts

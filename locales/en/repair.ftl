@@ -260,6 +260,6 @@ offer-repeats-in-queue = { $points ->
 offer-nothing = The search found no change that passes all its checks. Another repair may still exist. Tried: { $tried }.
 offer-nothing-fits = No known change fits this design, so none was tried.
 offer-no-repair = The search found no change that repairs this design completely.
-offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes. An earlier `until` can help.
+offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes. A line such as `until 2min`, or an earlier `until`, can help.
 offer-never-once = Nothing can give exactly once at { $party } if it takes no idempotency key, as is usual for messages to people. The choice is: perhaps twice, or perhaps never.
 offer-once-needs-key = Nothing can give exactly once unless { $party } drops repeats by key. Without that, the choice is: perhaps twice, or perhaps never.

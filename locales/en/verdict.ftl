@@ -180,6 +180,7 @@ repeats-step = { $service } runs line { $line } again { $how }.
 # Arguments: $error, $line
 repeats-error = Each attempt fails in line { $line } ({ $error }).
 repeats-unacknowledged = The message stays unacknowledged.
+repeats-add-until = If that is intended, add `until { $time }`, indented, below the `scenario` line.
 # Arguments: $fault, $reason
 note-not-hit = `{ $fault }` did not happen. { $reason }
 note-never-there = The run never gets there.

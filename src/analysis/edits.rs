@@ -4,12 +4,15 @@
 //! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
 //! `harm` and `hazards` drop the edits that change what the design is for, and `judgement` has the rules for each [`OfferKind`].
 //! `regressions` then runs each offer beside the original.
+//! A large design is searched in small `copies`, and each offer gets its `confirmation` in the user's text.
 //!
 //! [`switches`] and [`moves`] let the user make such edits directly, whether they help or not.
 //!
 //! A repair must not edit a promise, and no offer may remove the causes of a promise: the promise would then hold trivially.
 
 mod candidate;
+mod confirmation;
+mod copies;
 mod exploration;
 mod fault_places;
 mod finalists;
@@ -20,6 +23,7 @@ mod judgement;
 pub mod moves;
 mod offer;
 mod own_faults;
+mod rank;
 mod reading;
 mod regressions;
 mod search;

@@ -6,6 +6,7 @@
 pub use crate::former_names::search::*;
 
 use crate::analysis::verdict::{Breach, Finding, OtherRuns, Tolerance, Verdict, conclude};
+use crate::base::meter::WorkMeter;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{ExplorationControl, ExplorationPlan, ExploredSet, Explorer, World};
 use crate::model::program::{Fault, FaultLocation, FindingKind, Point, Promise, PromiseScope, Relation, Scenario};
@@ -20,20 +21,24 @@ mod doubt;
 mod event_limit;
 mod kinds;
 mod sample;
+mod small_copy;
 mod spellings;
 mod timing;
 
 pub(crate) use comparison::{Change, Comparison, Difference};
 pub(crate) use crash_sweep::{CheckOptions, EventLimit, RunFaults};
 pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use design_check::Unfinished;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
-pub(crate) use design_check::{DesignResult, WORK_OF_EVENT, causes};
+pub(crate) use design_check::{DesignResult, causes};
 pub(crate) use doubt::Doubt;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use event_limit::SweepObstacle;
 pub(crate) use event_limit::events_in_sweep;
 pub(crate) use kinds::FaultKinds;
 pub use kinds::UnknownFaultKind;
+pub(crate) use small_copy::SmallCopy;
 pub(crate) use spellings::{misleading_spellings, spelling_notes};
 pub(crate) use timing::{Horizon, Timer, Timing, TimingPlan, timers};
 
@@ -190,7 +195,7 @@ pub struct Search {
     progress: SearchProgress,
     /// Progress at the end of the previous size.
     previous: SearchProgress,
-    /// Work of the smaller combinations.
+
     work: u64,
     smallest: Option<TriedSet>,
     worst: Verdict,
@@ -267,7 +272,7 @@ impl Search {
 
     /// Work done so far, in the units of [`Search::advance`].
     pub fn work_done(&self) -> u64 {
-        self.work + self.explorer.counts().work
+        self.work
     }
 
     /// Continues for about this amount of work (an event is about ten units) and calls `each` for every combination tried, the empty
@@ -278,9 +283,10 @@ impl Search {
         }
         let mut remaining = work;
         loop {
-            let before = self.explorer.counts().work;
+            let meter = WorkMeter::start();
             let all_tried = self.explore(remaining, each);
-            remaining = remaining.saturating_sub(self.explorer.counts().work - before);
+            self.work += meter.spent();
+            remaining = remaining.saturating_sub(meter.spent());
             if let Some(answer) = self.early_answer() {
                 return Some(answer);
             }
@@ -381,7 +387,6 @@ impl Search {
     }
 
     fn add_fault(&mut self) {
-        self.work += self.explorer.counts().work;
         // Each combination of the previous size is extended by one fault.
         self.progress.of = self.progress.sets - self.previous.sets;
         self.progress.done = 0;

@@ -23,7 +23,7 @@ use crate::base::limits::UNDISTURBED_EVENTS;
 use crate::engine::simulation::{World, end_of};
 use crate::model::expression::{Expr, Operator};
 use crate::model::program::{EFFECT, EffectCount, OWN, Program, Promise, PromiseKind, Relation, RowSet, Scenario};
-pub(crate) use catching::catching;
+pub(crate) use catching::CatchingSearch;
 pub use correction::{BrokenPromise, broken_without_fault};
 use flow::Flow;
 use key::PairingKey;

@@ -1,6 +1,6 @@
 //! The list of all computations that run in slices between frames.
 
-use super::{Model, lesson};
+use super::{Model, lesson, result};
 use crate::app::core::command::Command;
 
 #[derive(Clone, Copy)]
@@ -36,6 +36,11 @@ const JOBS: &[Job] = &[
         is_pending: |model| model.lesson.is_grading(&model.session),
         advance: |model, commands| commands.extend(lesson::advance(&mut model.lesson, &model.session)),
     },
+    // The search for repairs, while its dialog covers the page.
+    Job {
+        is_pending: |model| model.session.overlay == Some(result::DIALOG) && needs_changes(model),
+        advance: |model, _| model.result.changes.advance(&model.session),
+    },
     // The result card: the design's crash points, advice, other designs.
     Job {
         is_pending: |model| model.result.is_pending(&model.session),
@@ -51,10 +56,15 @@ const JOBS: &[Job] = &[
         is_pending: |model| model.timeline.preview_queue.is_some(),
         advance: |model, _| model.timeline.advance(),
     },
-    // The search for repairs. A page without panels offers no changes of the design.
+    // The search for repairs, for the panel *Why*.
     Job {
-        is_pending: |model| model.lesson.has_panels(&model.session) && model.result.needs_changes(&model.session),
+        is_pending: needs_changes,
         advance: |model, _| model.result.changes.advance(&model.session),
+    },
+    // The assumptions and doubts of a large design.
+    Job {
+        is_pending: |model| model.result.design.seeks_doubts(),
+        advance: |model, _| model.result.design.advance(),
     },
     // The switch that helps most.
     Job {
@@ -73,6 +83,11 @@ const COMPARISON: Job = Job {
     is_pending: |model| model.comparison.is_pending(&model.session),
     advance: |model, _| model.comparison.advance(&model.session),
 };
+
+/// A page without panels offers no changes of the design.
+fn needs_changes(model: &Model) -> bool {
+    model.lesson.has_panels(&model.session) && model.result.needs_changes(&model.session)
+}
 
 /// Returns the most urgent job. Jobs pause during a drag, so that the page stays still under the pointer.
 fn next(model: &Model) -> Option<Job> {

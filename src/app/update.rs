@@ -82,13 +82,14 @@ fn handle(model: &mut Model, message: PageMessage) -> UpdateResult {
         _ => Redraw::Everything,
     };
     let text = model.session.text.clone();
+    let answers = model.result.answers(&model.session);
     send(model, message, &mut effects);
     if model.lesson.is_guiding(&model.session) && model.session.text != text {
         // The changes that a lesson asks for are no scenarios of the reader's own.
         model.saved.restart(model.session.document);
     }
     sync::sync(model, before, &mut effects);
-    let has_result = !effects.is_empty() || finds_row;
+    let has_result = !effects.is_empty() || finds_row || model.result.answers(&model.session) != answers;
     let has_more = model.has_more_to_do();
     if has_more && (!had_more || is_slice) || jobs::is_comparing(model) {
         effects.push(Effect::NextSliceSoon);

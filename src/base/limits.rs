@@ -1,6 +1,6 @@
 //! The limits of size, nesting and work. `docs/limits.md` states those that users meet; a test compares it with [`ALL`].
 //!
-//! Work counts instructions, polls, values and the rows that SQL reads; in the check of a design an event costs about 10. The steps of a
+//! Work is the count of `meter`: instructions, polls, values and the rows that SQL reads; an event costs about 10. The steps of a
 //! statement count its rows, its expressions and the bytes of their texts; 32 steps are one unit of work.
 //!
 //! Numbers that only decide how much is shown, or how hard a hint is looked for, stay with their code.
@@ -91,7 +91,7 @@ limits! {
     /// Events of its run without an added fault. Past it: the run is taken as endless.
     PAGE_SEARCH_EVENTS: u32 = 20_000;
     /// Events of all crashes for the number of a design in the page. Past it: the number is left out.
-    PAGE_DESIGN_EVENTS: usize = 200_000;
+    PAGE_DESIGN_EVENTS: usize = 1_000_000;
     /// Events of all crashes that look for the weak place of a healthy run. Past it: no place is named.
     ADVICE_EVENTS: usize = 20_000;
     /// Events of all crashes of one design in *Compare*.

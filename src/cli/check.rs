@@ -71,9 +71,9 @@ pub(super) struct CheckCommand {
     /// Fail on a doubt: a design that keeps its promises and may still be wrong
     #[arg(long)]
     strict: bool,
-    /// Stop a run after N events
-    #[arg(long, value_name = "N", default_value_t = crate::base::limits::CHECK_EVENTS, value_parser = events_parser())]
-    events: u32,
+    /// Stop a run after N events [default: 100000]
+    #[arg(long, value_name = "N", value_parser = events_parser())]
+    events: Option<u32>,
     #[command(flatten)]
     threads: Threads,
 }

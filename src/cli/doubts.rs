@@ -3,7 +3,7 @@
 use super::address::{PageAddress, fragment};
 use super::faults;
 use super::terminal::{WARNING, painted};
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, Doubt};
+use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, Doubt, Unfinished};
 use crate::base::texts::Language;
 use crate::model::program::Scenario;
 use serde::Serialize;
@@ -23,12 +23,32 @@ pub struct DoubtReport {
     pub link: Option<String>,
 }
 
-/// The result that a command adds to its own, within about a second.
+/// The result that a command adds to its own, within a fixed budget of work.
 pub(super) fn quick_result(text: &str, scenario: &Rc<Scenario>) -> DesignResult {
-    let options = CheckOptions::crashes(&faults(scenario));
-    DesignCheck::of(text, scenario, options, CheckLimits::QUICK)
-        .finish()
-        .result()
+    quick_check(text, scenario).finish().result()
+}
+
+pub(super) fn quick_check(text: &str, scenario: &Rc<Scenario>) -> DesignCheck {
+    DesignCheck::of(
+        text,
+        scenario,
+        CheckOptions::crashes(&faults(scenario)),
+        CheckLimits::QUICK,
+    )
+}
+
+/// Names of the searches in the key `unfinished` of the reports.
+pub(super) const CRASH_POINTS: &str = "crash-points";
+pub(super) const DOUBTS: &str = "doubts";
+pub(super) const REPAIRS: &str = "repairs";
+
+/// The searches of a check that a limit has ended.
+pub(super) fn unfinished(result: &DesignResult) -> Vec<&'static str> {
+    match result.unfinished {
+        None => Vec::new(),
+        Some(Unfinished::CrashPoints) => vec![CRASH_POINTS],
+        Some(Unfinished::Doubts) => vec![DOUBTS],
+    }
 }
 
 impl DoubtReport {

@@ -1,6 +1,9 @@
 //! Options that several commands have. The comments of their fields are the help.
 
+use super::event_limit::default_limit;
+use crate::base::limits::RUN_EVENTS;
 use crate::base::texts::Language;
+use crate::model::program::{Fault, Scenario};
 use clap::builder::{PossibleValue, RangedI64ValueParser, TypedValueParser};
 use clap::{Arg, Args};
 use std::ffi::OsStr;
@@ -13,8 +16,10 @@ pub(super) struct EventsOption {
 }
 
 impl EventsOption {
-    pub fn or_default(self) -> u32 {
-        self.events.unwrap_or(crate::engine::simulation::EVENTS_MAX)
+    /// The limit of events for the run of a scenario with these faults.
+    pub fn of_run(self, text: &str, scenario: &Scenario, faults: &[Fault]) -> u32 {
+        self.events
+            .unwrap_or_else(|| default_limit(text, scenario, faults, RUN_EVENTS))
     }
 }
 

@@ -60,6 +60,7 @@ pub(super) struct WithDoubts<'a, R> {
     #[serde(flatten)]
     pub report: &'a R,
     pub doubts: &'a [DoubtReport],
+    pub unfinished: &'a [&'static str],
 }
 
 /// A report with the features of other systems that its design relies on, and with its doubts.
@@ -69,6 +70,7 @@ pub(super) struct WithAssumptions<'a, R> {
     pub report: &'a R,
     pub assumptions: &'a [String],
     pub doubts: &'a [DoubtReport],
+    pub unfinished: &'a [&'static str],
     pub assumed_settings: Vec<crate::export::json::AssumedSettingReport>,
 }
 
@@ -95,8 +97,6 @@ pub(super) fn run(
     scenario: &Scenario,
     trace: &Trace,
     assessment: &Assessment,
-    broken: &[suggest::BrokenPromise],
-    suggestions: &[String],
 ) -> io::Result<()> {
     let language = Language::En;
     let faults = super::faults(scenario);
@@ -116,6 +116,8 @@ pub(super) fn run(
         Draft::of(text).map_or("", |_| " (draft)"),
         painted(style_of(assessment.verdict), &headline)
     )?;
+    // The causes take further runs.
+    out.flush()?;
     if let Some(unmet) = verdict::unmet_expectation(scenario, assessment, language) {
         writeln!(out, "  {unmet}")?;
     }
@@ -136,8 +138,21 @@ pub(super) fn run(
             "  note: `crashpoint trace --events=200` shows how the run goes on. `until 10m` in the text ends it, and `--events` sets another limit."
         )?;
     }
+    Ok(())
+}
+
+/// Prints the promises that are broken without a fault, and those to add.
+pub(super) fn advice(
+    out: &mut impl Write,
+    broken: &[suggest::BrokenPromise],
+    suggestions: &[String],
+) -> io::Result<()> {
     for broken in broken {
-        writeln!(out, "  note: {}", texts::broken_without_fault(language, &broken.line))?;
+        writeln!(
+            out,
+            "  note: {}",
+            texts::broken_without_fault(Language::En, &broken.line)
+        )?;
     }
     for promise in suggestions {
         writeln!(out, "  suggested promise:")?;

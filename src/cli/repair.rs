@@ -215,12 +215,15 @@ fn report(scenario: &Scenario, check: &DesignCheck, search: &OfferSearch) -> Val
             "text": offer.text,
         })
     };
+    let mut unfinished = doubts::unfinished(&check.result());
+    unfinished.extend(search.is_cut().then_some(doubts::REPAIRS));
     json!({
         "scenario": &*scenario.id,
         "verdict": check.verdict().name(),
         "assumptions": check.result().conditions(LANGUAGE),
         "doubts": DoubtReport::all(&check.doubts(), LANGUAGE),
         "remark": search.remark(LANGUAGE),
+        "unfinished": unfinished,
         "offers": search.offers().iter().map(offer).collect::<Vec<_>>(),
     })
 }

@@ -1,6 +1,6 @@
 //! The `run` command: one run of a scenario, with its own faults.
 
-use super::doubts::{self, DoubtReport, quick_result};
+use super::doubts::{self, DoubtReport, quick_check};
 use super::options::EventsOption;
 use super::output::WithAssumptions;
 use super::repair::print_summary;
@@ -8,7 +8,7 @@ use super::source::ScenarioArgument;
 use super::terminal::set_doubt;
 use super::{CliError, faults, output, progress, status};
 use crate::analysis::edits::OfferSearch;
-use crate::analysis::search::spelling_notes;
+use crate::analysis::search::{DesignCheck, spelling_notes};
 use crate::analysis::suggest;
 use crate::analysis::suggest::Suggestion;
 use crate::analysis::verdict::{self, Assessment, Verdict};
@@ -20,6 +20,9 @@ use crate::model::program::Scenario;
 use clap::Args;
 use std::io::{self, Write};
 use std::rc::Rc;
+
+/// Some hundredths of a second: enough for the whole check of most small designs.
+const WORK_BEFORE_VERDICT: u64 = 50_000;
 
 /// Run a scenario with its own faults and check its promises
 #[derive(Debug, Args)]
@@ -41,77 +44,136 @@ pub(super) struct RunCommand {
 impl RunCommand {
     pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
         self.scenario.for_each(out, |part, scenario, out| {
-            // The explanations take time, too.
-            let mut printed = Vec::new();
-            let scenario = Rc::new(scenario);
-            let (status, verdict, trace) =
-                progress::during("Running", |_| self.report(&part.text, &scenario, &mut printed))?;
-            out.write_all(&printed)?;
-            if !self.json {
-                // The result does not wait for the search.
-                out.flush()?;
-                if let Verdict::Broken(_) = verdict {
-                    print_best_offer(out, &part.text, &scenario)?;
-                }
-                output::run_length(out, &trace)?;
-            }
-            Ok(status)
+            Ok(self.report(&part.text, &Rc::new(scenario), out)?)
         })
     }
 
-    /// Returns the exit status, the verdict and the run.
-    fn report(&self, text: &str, scenario: &Rc<Scenario>, out: &mut impl Write) -> io::Result<(u8, Verdict, Trace)> {
+    /// Returns the exit status.
+    fn report(&self, text: &str, scenario: &Rc<Scenario>, out: &mut impl Write) -> io::Result<u8> {
         let faults = faults(scenario);
-        let trace = run(&scenario.program, &faults, self.limit.or_default());
-        let assessment = verdict::assess(scenario, &faults, &trace.last, trace.ended);
-        let mut report = RunReport::new(scenario, &trace, &assessment, Language::En);
-        let broken = suggest::broken_without_fault(text);
-        report.suggestions = suggestions(text, scenario, &assessment, &broken);
-        let may_pass = matches!(assessment.verdict, Verdict::Healthy | Verdict::NothingPromised);
-        let design = may_pass.then(|| quick_result(text, scenario));
-        let healthy = design.iter().filter(|_| assessment.verdict.is_healthy());
-        let assumptions = &Vec::from_iter(healthy.flat_map(|design| design.conditions(Language::En)));
-        let doubts = &design
-            .as_ref()
-            .map_or_else(Vec::new, |own| DoubtReport::all(&own.doubts, Language::En));
-        let worst = design.map_or(assessment.verdict, |design| design.verdict);
-        let spellings = spelling_notes(&scenario.program, worst, Language::En);
-        report.notes.extend_from_slice(&spellings);
-        set_doubt(!doubts.is_empty());
-        if self.json {
-            output::flagged_json(
-                out,
-                text,
-                &WithAssumptions {
-                    report: &report,
-                    assumptions,
-                    doubts,
-                    assumed_settings: AssumedSettingReport::all(scenario, trace.ended_at),
-                },
-            )?;
-        } else {
-            output::draft(out, text)?;
-            output::run(out, text, scenario, &trace, &assessment, &broken, &report.suggestions)?;
-            doubts::print(out, doubts)?;
-            output::notes(out, &spellings)?;
-            output::notes(out, assumptions)?;
-            output::assumed_settings(out, scenario, trace.ended_at)?;
-        }
-        // Without an answer the expectation is neither met nor unmet.
-        let status = match (status(assessment.verdict), report.expectation) {
-            (0, Some(_)) => 1,
-            (status, _) => status,
+        let (trace, assessment) = progress::during("Running", |_| {
+            let trace = run(&scenario.program, &faults, self.limit.of_run(text, scenario, &faults));
+            let assessment = verdict::assess(scenario, &faults, &trace.last, trace.ended);
+            (trace, assessment)
+        });
+        let result = RunResult {
+            text,
+            scenario,
+            trace,
+            assessment,
         };
-        Ok((status, assessment.verdict, trace))
+        match self.json {
+            true => result.print_json(out)?,
+            false => result.print(out)?,
+        }
+
+        // Without an answer the expectation is neither met nor unmet.
+        let is_unmet = verdict::unmet_expectation(scenario, &result.assessment, Language::En).is_some();
+        Ok(match status(result.assessment.verdict) {
+            0 if is_unmet => 1,
+            status => status,
+        })
+    }
+}
+
+struct RunResult<'a> {
+    text: &'a str,
+    scenario: &'a Rc<Scenario>,
+    trace: Trace,
+    assessment: Assessment,
+}
+
+/// The remarks on a run that need further runs.
+#[derive(Default)]
+struct RunRemarks {
+    broken: Vec<suggest::BrokenPromise>,
+    suggestions: Vec<String>,
+    doubts: Vec<DoubtReport>,
+    spellings: Vec<String>,
+    assumptions: Vec<String>,
+    unfinished: Vec<&'static str>,
+}
+
+impl RunResult<'_> {
+    fn print(&self, out: &mut impl Write) -> io::Result<()> {
+        // The verdict waits for the search for doubts only a moment. It is green only if that has found none.
+        let mut check = self.begin_check();
+        set_doubt(
+            check
+                .as_mut()
+                .is_some_and(|check| !check.advance(WORK_BEFORE_VERDICT) || !check.doubts().is_empty()),
+        );
+        output::draft(out, self.text)?;
+        output::run(out, self.text, self.scenario, &self.trace, &self.assessment)?;
+        out.flush()?;
+
+        let remarks = progress::during("Checking the design", |_| self.remarks(check));
+        output::advice(out, &remarks.broken, &remarks.suggestions)?;
+        doubts::print(out, &remarks.doubts)?;
+        output::notes(out, &remarks.spellings)?;
+        output::notes(out, &remarks.assumptions)?;
+        output::assumed_settings(out, self.scenario, self.trace.ended_at)?;
+        out.flush()?;
+
+        if let Verdict::Broken(_) = self.assessment.verdict {
+            print_best_offer(out, self.text, self.scenario)?;
+        }
+        output::run_length(out, &self.trace)
+    }
+
+    fn print_json(&self, out: &mut impl Write) -> io::Result<()> {
+        let remarks = progress::during("Checking the design", |_| self.remarks(self.begin_check()));
+        let mut report = RunReport::new(self.scenario, &self.trace, &self.assessment, Language::En);
+        report.suggestions = remarks.suggestions;
+        report.notes.extend(remarks.spellings);
+        let report = WithAssumptions {
+            report: &report,
+            assumptions: &remarks.assumptions,
+            doubts: &remarks.doubts,
+            unfinished: &remarks.unfinished,
+            assumed_settings: AssumedSettingReport::all(self.scenario, self.trace.ended_at),
+        };
+        output::flagged_json(out, self.text, &report)
+    }
+
+    /// Only a run that may pass needs the check of its design.
+    fn begin_check(&self) -> Option<DesignCheck> {
+        let may_pass = matches!(self.assessment.verdict, Verdict::Healthy | Verdict::NothingPromised);
+        may_pass.then(|| quick_check(self.text, self.scenario))
+    }
+
+    fn remarks(&self, check: Option<DesignCheck>) -> RunRemarks {
+        let design = check.map(|check| check.finish().result());
+        let worst = design.as_ref().map_or(self.assessment.verdict, |design| design.verdict);
+        let broken = suggest::broken_without_fault(self.text);
+        let mut remarks = RunRemarks {
+            suggestions: suggestions(self.text, self.scenario, &self.assessment, &broken),
+            spellings: spelling_notes(&self.scenario.program, worst, Language::En),
+            broken,
+            ..RunRemarks::default()
+        };
+        if !self.trace.can_be_swept() {
+            remarks.unfinished = vec![doubts::CRASH_POINTS];
+        }
+        if let Some(design) = design {
+            remarks.doubts = DoubtReport::all(&design.doubts, Language::En);
+            remarks.unfinished = doubts::unfinished(&design);
+            remarks.assumptions = match self.assessment.verdict {
+                Verdict::Healthy => design.conditions(Language::En),
+                _ => design.limits(Language::En),
+            };
+        }
+        remarks
     }
 }
 
 fn print_best_offer(out: &mut impl Write, text: &str, scenario: &Scenario) -> io::Result<()> {
     let mut search = OfferSearch::new(text, scenario);
-    if !progress::during("Searching for repairs", |_| search.advance(RUN_REPAIR_WORK)) {
+    let is_over = progress::during("Searching for repairs", |_| search.advance(RUN_REPAIR_WORK));
+    if !is_over && search.settled_offers().is_empty() {
         return writeln!(
             out,
-            "  `crashpoint repair` searches for changes that make this design hold."
+            "  The short search for a repair did not finish. `crashpoint repair` searches for changes that make this design hold."
         );
     }
     if let Some(remark) = search.remark(Language::En) {
@@ -139,7 +201,7 @@ fn suggestions(
     let catching = assessment
         .findings
         .is_empty()
-        .then(|| suggest::catching(text, scenario, guesses));
+        .then(|| suggest::CatchingSearch::new(text, scenario)?.promises(guesses));
     let missing = catching
         .flatten()
         .unwrap_or_else(|| guesses().into_iter().filter(is_unmentioned).collect());

@@ -1,7 +1,7 @@
 //! The `share` command: the answer as a comment, a picture or JSON.
 
 use super::address::{PageAddress, fragment, note_missing_address};
-use super::doubts::DoubtReport;
+use super::doubts::{DoubtReport, unfinished};
 use super::options::{EventsOption, LanguageParser};
 use super::source::{ScenarioArgument, ScenarioSource};
 use super::terminal::{print_warning, warn_no_effect};
@@ -88,6 +88,7 @@ struct ShareReport {
     /// Features of other systems without which the design does not hold, a sentence each.
     assumptions: Vec<String>,
     doubts: Vec<DoubtReport>,
+    unfinished: Vec<&'static str>,
     /// The first other design that holds at every crash point.
     holds: Option<String>,
     /// Part of the address from `#` on; null if the text is too long for a link.
@@ -157,11 +158,16 @@ impl ShareCommand {
     }
 
     fn answer(&self, text: &str, scenario: Scenario) -> Answer {
-        Answer::of(text, scenario, self.limit.or_default())
+        let events_max = self.events_max(text, &scenario);
+        Answer::of(text, scenario, events_max)
+    }
+
+    fn events_max(&self, text: &str, scenario: &Scenario) -> u32 {
+        self.limit.of_run(text, scenario, &super::faults(scenario))
     }
 
     /// The answer with its assumptions, another design that holds, and the best offer.
-    fn task(&self, text: &str, scenario: Scenario) -> Result<AnswerTask, CliError> {
+    fn task(&self, text: &str, scenario: Scenario, events_max: u32) -> Result<AnswerTask, CliError> {
         let mut designs = AnswerTask::variants(&scenario);
         let mut unread = None;
         for source in &self.others {
@@ -173,7 +179,7 @@ impl ShareCommand {
             }
         }
         let task = progress::during("Checking", |_| {
-            AnswerTask::finished_among(text, scenario, designs, self.limit.or_default(), self.language())
+            AnswerTask::finished_among(text, scenario, designs, events_max, self.language())
         });
         let swept = task.answer.sweep.as_ref().map(|sweep| sweep.verdict());
         let holds = task.answer.assessment.verdict.is_healthy() && swept == Some(Verdict::Healthy);
@@ -184,8 +190,8 @@ impl ShareCommand {
     }
 
     fn comment(&self, text: &str, scenario: Scenario) -> Result<String, CliError> {
-        let (events_max, language) = (self.limit.or_default(), self.language());
-        let task = self.task(text, scenario)?;
+        let (events_max, language) = (self.events_max(text, &scenario), self.language());
+        let task = self.task(text, scenario, events_max)?;
         let notes = task.notes().clone();
         // A link is a run that somebody chose; a file is a design.
         let answer = match self.scenario.source {
@@ -224,8 +230,13 @@ impl ShareCommand {
     }
 
     fn report(&self, text: &str, scenario: Scenario) -> Result<ShareReport, CliError> {
-        let task = self.task(text, scenario)?;
-        let assumptions = task.conditions.clone();
+        let events_max = self.events_max(text, &scenario);
+        let task = self.task(text, scenario, events_max)?;
+        let unfinished = task.result.as_ref().map_or_else(Vec::new, unfinished);
+        let assumptions = task
+            .result
+            .as_ref()
+            .map_or_else(Vec::new, |result| result.conditions(self.language()));
         let (answer, holding) = (task.answer, task.holding);
         let fragment = self.fragment(&answer.text).ok();
         let sweep = answer.sweep.as_ref().map(|sweep| {
@@ -241,6 +252,7 @@ impl ShareCommand {
             crash_points: answer.crash_points(self.language()),
             assumptions,
             doubts: DoubtReport::all(answer.doubts(), self.language()),
+            unfinished,
             holds: holding.map(|design| design.title),
             link: fragment.as_ref().map(|fragment| format!("#{fragment}")),
             url: fragment.and_then(|fragment| self.address.link(&fragment)),

@@ -5,7 +5,7 @@ mod strip;
 
 use super::check::{Crashes, print_swept};
 use super::crash_points::{SharedSweep, why_unknown};
-use super::doubts::{self, DoubtReport, quick_result};
+use super::doubts::{self, DoubtReport, quick_result, unfinished};
 use super::options::EventsOption;
 use super::output::{WithAssumptions, WithDoubts};
 use super::source::ScenarioArgument;
@@ -92,9 +92,10 @@ impl SweepCommand {
         out: &mut impl Write,
     ) -> Result<Verdict, CliError> {
         let text = &*part.text;
-        let events_max = match events_in_sweep(scenario, &faults(scenario), self.limit.or_default()) {
+        let limit = self.limit.of_run(text, scenario, &kept_in_sweeps(&faults(scenario)));
+        let events_max = match events_in_sweep(scenario, &faults(scenario), limit) {
             Ok(events_max) => events_max,
-            Err(obstacle) => return self.report_obstacle(part, scenario, &obstacle, out),
+            Err(obstacle) => return self.report_obstacle(part, scenario, &obstacle, limit, out),
         };
         let without = run(&scenario.program, &kept_in_sweeps(&faults(scenario)), events_max);
         let points = &without.crash_points;
@@ -143,10 +144,19 @@ impl SweepCommand {
         print: impl Fn(&mut W) -> io::Result<()>,
     ) -> io::Result<()> {
         let result = verdict.kind().is_none().then(|| quick_result(text, scenario));
+        let unfinished = &result.as_ref().map_or_else(Vec::new, unfinished);
         let doubts = &result.map_or_else(Vec::new, |result| DoubtReport::all(&result.doubts, Language::En));
         set_doubt(!doubts.is_empty());
         match self.json {
-            true => output::flagged_json(out, text, &WithDoubts { report, doubts }),
+            true => output::flagged_json(
+                out,
+                text,
+                &WithDoubts {
+                    report,
+                    doubts,
+                    unfinished,
+                },
+            ),
             false => print(out).and_then(|()| doubts::print(out, doubts)),
         }
     }
@@ -158,6 +168,7 @@ impl SweepCommand {
         part: &ScenarioPart,
         scenario: &Scenario,
         obstacle: &SweepObstacle,
+        limit: u32,
         out: &mut impl Write,
     ) -> Result<Verdict, CliError> {
         let (reason, verdict) = (
@@ -170,6 +181,7 @@ impl SweepCommand {
         if self.json {
             let report = serde_json::json!({
                 "scenario": &*scenario.id, "points": [], "counts": {}, "verdict": verdict.name(), "reason": reason, "doubts": [],
+                "unfinished": [doubts::CRASH_POINTS],
             });
             output::flagged_json(out, &part.text, &report)?;
             return Ok(verdict);
@@ -182,7 +194,7 @@ impl SweepCommand {
             capitalised(&reason)
         )?;
         output::notes(out, &spelling_notes(&scenario.program, verdict, Language::En))?;
-        let events_max = self.limit.or_default().min(CHECK_EVENTS);
+        let events_max = limit.min(CHECK_EVENTS);
         let without = run(&scenario.program, &kept_in_sweeps(&faults(scenario)), events_max);
         print_swept(
             out,
@@ -216,6 +228,7 @@ impl SweepCommand {
                     report: &report,
                     assumptions,
                     doubts: &DoubtReport::all(&result.doubts, Language::En),
+                    unfinished: &unfinished(result),
                     assumed_settings: crate::export::json::AssumedSettingReport::all(scenario, length),
                 },
             );

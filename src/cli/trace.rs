@@ -24,7 +24,7 @@ impl TraceCommand {
     pub fn execute(&self, out: &mut impl Write) -> Result<u8, CliError> {
         let (text, scenario) = self.scenario.load()?;
         output::draft(out, &text)?;
-        let events_max = self.limit.or_default();
+        let events_max = self.limit.of_run(&text, &scenario, &faults(&scenario));
         let trace = progress::during("Running", |_| run(&scenario.program, &faults(&scenario), events_max));
         output::trace(out, &scenario, &trace)?;
         Ok(0)

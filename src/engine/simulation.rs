@@ -22,6 +22,7 @@ mod disorder;
 mod explore;
 mod fault;
 mod fingerprint;
+mod fresh_ids;
 mod group_member;
 mod history;
 mod idle_counters;

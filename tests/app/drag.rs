@@ -130,6 +130,9 @@ fn each_snap_point_has_the_result_of_its_preview_and_the_same_events_left_of_it(
         if view(&model).timeline.markers.is_empty() {
             continue;
         }
+        while model.timeline.preview_queue.is_some() {
+            model.timeline.advance();
+        }
         let id = marker(&view(&model)).id;
         update(&mut model, TimelineMessage::DragStart(id));
         let held = view(&model);

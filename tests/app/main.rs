@@ -56,6 +56,7 @@ mod titles;
 mod typing;
 #[path = "../support/random_user.rs"]
 mod user;
+mod waits;
 
 fn update(model: &mut Model, message: impl Into<PageMessage>) -> Vec<Effect> {
     crashpoint::app::update(model, message).effects

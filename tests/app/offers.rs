@@ -93,7 +93,13 @@ fn a_repair_is_shown_with_its_lines_before_it_is_taken_and_can_be_undone() {
         &mut model,
         result::ResultMessage::Accept(result::AdviceAction::ShowChanges),
     );
-    assert!(view(&model).changes.remark.starts_with("Trying the known changes"));
+    assert!(
+        view(&model)
+            .changes
+            .progress
+            .as_ref()
+            .is_some_and(|progress| progress.starts_with("Trying the known changes"))
+    );
     let first = changes(&mut model).remove(0);
     assert_eq!(button(&model).as_deref(), Some("Fix it"));
     assert_eq!(*model.session.text, *own, "the button only shows the offers");

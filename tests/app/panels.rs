@@ -147,9 +147,9 @@ fn an_endless_run_is_stopped_at_its_limit() {
     let mut model = text(&FOREVER.replace("lease 1s", "lease 1s attempts 999999"));
     let cut = |model: &Model| view(model).verdict.ended.clone().expect("the run was cut");
     assert!(cut(&model).contains("running: 5,0"), "{}", cut(&model));
+    finish(&mut model);
     let before_and_after = [Some(Verdict::Healthy), Some(Verdict::Unknown)];
     assert_eq!(verdicts(strip(&view(&model), "S")), before_and_after);
-    finish(&mut model);
     assert!(cut(&model).contains("100,000 events"), "{}", cut(&model));
 }
 

@@ -8,6 +8,7 @@ mod files;
 mod lesson;
 mod repairs;
 mod sweeps;
+mod waits;
 
 use serde_json::Value;
 use std::process::{Command, Output};

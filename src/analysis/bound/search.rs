@@ -13,6 +13,7 @@ use super::{Bound, Number, NumberKind, Outcome, Witness};
 use crate::analysis::edits::{Offer, OfferKind, OfferSearch};
 use crate::analysis::search::{DesignCheck, Horizon, Timing, TimingPlan};
 use crate::base::limits::BOUND_REASONS_WORK;
+use crate::base::meter::WorkMeter;
 use crate::base::value::Millis;
 use crate::language;
 use crate::model::program::{RESTART_DEFAULT, Scenario};
@@ -20,9 +21,6 @@ use std::collections::{BTreeMap, BTreeSet};
 
 /// Work after which no further value is tried, in the units of [`crate::analysis::search::Search::advance`].
 const VALUES_WORK_MAX: u64 = crate::base::limits::BOUND_WORK;
-
-/// Work charged for each slice of the repair search, which does not report its work.
-const REPAIR_SLICE: u64 = 20_000;
 
 /// Durations of a text from which values and phases are made.
 const DURATIONS_MAX: usize = 8;
@@ -110,16 +108,20 @@ impl BoundSearch {
 
     /// Continues for about this much work, in the units of [`crate::analysis::search::Search::advance`]. Returns true at the end.
     pub fn advance(&mut self, work: u64) -> bool {
-        let until = self.work.saturating_add(work.max(1));
-        while self.stage != BoundStage::Over && self.work < until {
+        let slice = WorkMeter::start();
+        while self.stage != BoundStage::Over
+            && let Some(work) = slice.left_of(work.max(1))
+        {
+            let meter = WorkMeter::start();
             match self.trial.take() {
-                Some((question, trial)) => self.continue_trial(question, trial, until - self.work),
+                Some((question, trial)) => self.continue_trial(question, trial, work),
                 None => {
-                    if let Err(question) = self.step() {
+                    if let Err(question) = self.step(work) {
                         self.start_trial(question);
                     }
                 }
             }
+            self.work += meter.spent();
         }
         self.stage == BoundStage::Over
     }
@@ -136,7 +138,7 @@ impl BoundSearch {
     }
 
     /// Does the next piece of the current stage, or asks for a trial.
-    fn step(&mut self) -> Result<(), TrialKey> {
+    fn step(&mut self, work: u64) -> Result<(), TrialKey> {
         match self.stage {
             BoundStage::Values => match self.borders().find(|key| !self.witnesses.contains_key(key)) {
                 Some(key) => self.show_border(key),
@@ -153,8 +155,7 @@ impl BoundSearch {
                 self.start_repairs();
             }
             BoundStage::Repairs => {
-                self.work += REPAIR_SLICE;
-                if self.repairs.as_mut().is_none_or(|search| search.advance(REPAIR_SLICE)) {
+                if self.repairs.as_mut().is_none_or(|search| search.advance(work)) {
                     self.stage = BoundStage::Help;
                 }
             }
@@ -221,20 +222,14 @@ impl BoundSearch {
                 QUICK_WORK
             })
         };
-        let check = trial::check(&text, question.with_crash, plan);
-        // Reading a text costs about one unit for each byte.
-        self.work += text.len() as u64 + check.as_ref().map_or(0, DesignCheck::work_done);
-        match check {
+        match trial::check(&text, question.with_crash, plan) {
             Some(check) => self.trial = Some((question, check)),
             None => self.record(question, Sample::of(None, question.is_thorough)),
         }
     }
 
     fn continue_trial(&mut self, question: TrialKey, mut check: DesignCheck, work: u64) {
-        let before = check.work_done();
-        let is_over = check.advance(work);
-        self.work += check.work_done() - before;
-        if !is_over {
+        if !check.advance(work) {
             self.trial = Some((question, check));
             return;
         }

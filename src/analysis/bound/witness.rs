@@ -20,8 +20,6 @@ pub struct Witness {
     pub text: String,
     conditions: Translated,
     why: Translated,
-    /// In events.
-    pub(super) cost: usize,
 }
 
 impl Witness {
@@ -55,7 +53,6 @@ impl Witness {
             text: shown,
             conditions: Translated::new(conditions),
             why: Translated::new(|language| conclusion(language).unwrap_or_default()),
-            cost: trace.cost(),
         })
     }
 

@@ -5,7 +5,7 @@ use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock};
 use super::table::{ALL_EDITS, EditRole};
 use super::{faults, harm, read};
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, PointCount, causes};
+use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, PointCount, SmallCopy, causes};
 use crate::analysis::verdict::{self, Note, Verdict};
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
 use crate::base::sorting::Inserting;
@@ -21,6 +21,13 @@ pub(super) const LIMITS: CheckLimits = CheckLimits {
     events_max: REPAIR_EVENTS,
     sweep_events_max: REPAIR_SWEEP_EVENTS,
     work_max: REPAIR_CHECK_WORK,
+};
+
+/// For the user's text, if a small copy does the searching. It is swept only once for each offer.
+const WHOLE_LIMITS: CheckLimits = CheckLimits {
+    sweep_events_max: 5 * REPAIR_SWEEP_EVENTS,
+    work_max: 5 * REPAIR_CHECK_WORK,
+    ..LIMITS
 };
 
 /// An edit after which the run has more events than these limits allow has started a loop. Its sweep would take long, and fail.
@@ -45,7 +52,10 @@ pub(super) struct Proposal {
 
 /// A valid proposal whose faults strike.
 pub(super) struct Candidate {
+    /// Always at the size of the user's text.
     pub proposal: Proposal,
+    /// If set, all runs are those of this copy of the proposal.
+    copy: Option<Rc<SmallCopy>>,
     pub run: OwnRun,
     /// The verdict without any fault.
     pub undisturbed: Verdict,
@@ -75,6 +85,8 @@ pub(super) struct Swept {
     pub without_crash: Verdict,
     /// The verdict of each crash point that does not hold.
     pub failing: Vec<Verdict>,
+    /// The kinds of these verdicts, each with the line of its crash point.
+    pub weak_lines: BTreeSet<(u32, Verdict)>,
     /// The services that have such a crash point.
     pub weak_services: BTreeSet<Name>,
     /// The promises of the worst findings.
@@ -146,6 +158,20 @@ impl Candidate {
         Candidate::new(proposal, OwnRun::of(text.to_owned(), scenario), &trace)
     }
 
+    /// The original in a small copy. `None` if that is no smaller, or has another result with its own faults or without any.
+    pub fn in_copy(&self, copy: &SmallCopy) -> Option<Candidate> {
+        let text = Some(copy.of(&self.proposal.text)).filter(|text| *text != self.proposal.text)?;
+        let scenario = read(&text)?;
+        let run = OwnRun::of(text, scenario);
+        if run.assessment.verdict != self.run.assessment.verdict || run.missed() != self.run.missed() {
+            return None;
+        }
+        let trace = simulation::run(&run.scenario.program, &[], REPAIR_EVENTS);
+        let mut candidate = Candidate::new(self.proposal.clone(), run, &trace);
+        candidate.copy = Some(Rc::new(copy.clone()));
+        (candidate.undisturbed == self.undisturbed).then_some(candidate)
+    }
+
     /// `None` if the text is invalid or endless, has a word that its product ignores, has less evidence than the original, or
     /// drops changes that the original kept: then it might hold for that reason, and not for the one that its offer gives.
     /// Also if it does `harm`.
@@ -153,8 +179,11 @@ impl Candidate {
         if harm::misplaces_statement(&original.proposal.text, &proposal.text) {
             return None;
         }
-        let scenario =
-            read(&proposal.text).filter(|changed| changed.notes.len() <= original.run.scenario.notes.len())?;
+        let text = original
+            .copy
+            .as_ref()
+            .map_or_else(|| proposal.text.clone(), |copy| copy.of(&proposal.text));
+        let scenario = read(&text).filter(|changed| changed.notes.len() <= original.run.scenario.notes.len())?;
         let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
         let changes_outcome = || !harm::keeps_outcome((&original.run.scenario.program, &original.end), &trace);
         // Where something was missing, a further entry can be the cure, even if it looks like an earlier one.
@@ -170,7 +199,7 @@ impl Candidate {
         {
             return None;
         }
-        let run = OwnRun::of(proposal.text.clone(), scenario).with_faults_placed(&trace)?;
+        let run = OwnRun::of(text, scenario).with_faults_placed(&trace)?;
         // No edit follows a number, so one that leaves the failure as it is needs no sweep.
         let failure = original.run.assessment.verdict.kind();
         let is_in_vain = proposal.setting.is_some() && failure.is_some() && run.assessment.verdict.kind() == failure;
@@ -178,6 +207,7 @@ impl Candidate {
             return None;
         }
         let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace);
+        candidate.copy.clone_from(&original.copy);
         if is_diverted(&original.struck_blocks, &candidate.struck_blocks) || candidate.drops_calls_of(original) {
             return None;
         }
@@ -227,6 +257,7 @@ impl Candidate {
             called: disturbed.as_ref().map_or_else(Vec::new, harm::called_parties),
             parties_in_transaction: BTreeSet::new(),
             slow_lock: None,
+            copy: None,
             evidence: evidence.collect(),
             undisturbed: assessment.verdict,
             proposal,
@@ -257,6 +288,11 @@ impl Candidate {
         DesignCheck::with_options(&self.run.scenario, self.options(), LIMITS).with_sampled_variants()
     }
 
+    /// The same for a text that is too large to search in.
+    pub fn whole_check(&self) -> DesignCheck {
+        DesignCheck::with_options(&self.run.scenario, self.options(), WHOLE_LIMITS)
+    }
+
     /// The same for a sample of them, if the run is long.
     pub fn estimate(&self) -> DesignCheck {
         let options = CheckOptions {
@@ -280,7 +316,13 @@ impl Candidate {
             .filter(|swept| swept.verdict.is_some_and(|own| !own.is_healthy()));
         let findings = sweep.points.iter().filter_map(|swept| swept.worst.as_deref());
         let findings = findings.chain(&self.run.assessment.findings);
+        let by_line = sweep
+            .lines
+            .iter()
+            .zip(&sweep.points)
+            .filter_map(|(line, swept)| Some((*line, swept.verdict?)));
         Some(Swept {
+            weak_lines: by_line.filter(|(_, verdict)| !verdict.is_healthy()).inserted(),
             count: check.count().unwrap_or_default(),
             is_estimate: !sweep.estimated.is_empty(),
             without_crash: sweep.without,
@@ -299,6 +341,12 @@ impl Swept {
 
     pub fn scenario(&self) -> &Rc<Scenario> {
         &self.candidate.run.scenario
+    }
+
+    /// The scenario of the proposal's text, for further edits. Moving a fault changes no line number.
+    pub fn written(&self) -> Rc<Scenario> {
+        let whole = self.candidate.copy.as_ref().and_then(|_| read(&self.proposal().text));
+        whole.unwrap_or_else(|| Rc::clone(self.scenario()))
     }
 
     /// The verdicts other than *healthy* of its own run and of its sweep, worst first.

@@ -41,7 +41,7 @@ impl Exploration {
         }
         let seen = &self.seen;
         let settings = self.settings.get_or_insert_with(|| {
-            let all = settings::all(&original.proposal().text, original.scenario()).into_iter();
+            let all = settings::all(&original.proposal().text, &original.written()).into_iter();
             let new = all.filter(|(_, text)| !seen.contains(text)).enumerate();
             let mut proposals = Vec::from_iter(new.map(|(rank, (setting, text))| Proposal {
                 text,
@@ -77,8 +77,8 @@ impl Exploration {
         }
         let (proposal, original) = (design.proposal(), &original.proposal().text);
         self.seen.insert(proposal.text.clone());
-        // Moving a fault changes no line number, so the scenario fits the text.
-        let editable = Editable::new(&proposal.text, design.scenario());
+        let scenario = design.written();
+        let editable = Editable::new(&proposal.text, &scenario);
         for (index, edit) in ALL_EDITS.iter().enumerate() {
             let has_room = proposal.names().len() < RULES_MAX || proposal.edits.contains(&index);
             let cures = proposal.edits.is_empty() || edit.cures.iter().any(|kind| kinds.contains(kind));

@@ -52,6 +52,16 @@ pub(super) enum OfferSlot {
 }
 
 impl OfferSlot {
+    /// The proposal as it is offered: a choice has weaker promises.
+    pub fn offered(self, design: &Swept) -> Proposal {
+        let mut proposal = design.proposal().clone();
+        if let OfferSlot::Choice(weaker) = self {
+            let promises: Vec<usize> = design.broken.iter().copied().collect();
+            proposal.text = weakened(&Editable::new(&proposal.text, &design.written()), &promises, weaker);
+        }
+        proposal
+    }
+
     /// True if the crash points of a design qualify it for this slot.
     pub fn takes(self, original: &Swept, design: &Swept) -> bool {
         match self {
@@ -87,15 +97,10 @@ impl Finalist {
                 return Some((sibling, check));
             }
         };
-        let mut proposal: Proposal = design.proposal().clone();
-        if let OfferSlot::Choice(weaker) = place {
-            let promises: Vec<usize> = design.broken.iter().copied().collect();
-            proposal.text = weakened(&Editable::new(&proposal.text, design.scenario()), &promises, *weaker);
-        }
-        let candidate = Candidate::of(proposal, &original.candidate)?;
+        let candidate = Candidate::of(place.offered(design), &original.candidate)?;
         let check = candidate
             .check()
-            .with_variations_of(&candidate.run.text, &original.proposal().text);
+            .with_variations_of(&candidate.run.text, &original.candidate.run.text);
         let check = match design.is_no_known_cure(original) {
             true => check.with_moved_faults(),
             false => check,

@@ -5,8 +5,9 @@ use super::exploration::{Exploration, is_promising};
 use super::finalists::{self, Finalist, OfferSlot};
 use super::judgement::Baseline;
 use super::offer::{Caveat, Offer, OfferKind};
+use super::rank::{OfferRank, rank};
 use super::table::inbox::{is_message_id, stored_field};
-use super::table::{ALL_EDITS, EditRole, REPEATING, Weaker, takes_no_key};
+use super::table::{EditRole, REPEATING, Weaker, takes_no_key};
 use super::{LineChange, difference, hazards, judgement};
 use crate::analysis::search::{Assumption, DesignCheck};
 use crate::base::sorting::SharedSort;
@@ -27,22 +28,25 @@ pub(super) struct Findings {
     /// Designs that wait for the thorough check, in order.
     pub finalists: Vec<Finalist>,
     pub offers: Vec<Offer>,
+    /// The first offers, which keep their places whatever the search still finds.
+    pub settled: usize,
     pub party_of_choice: Option<Name>,
 }
 
 impl Findings {
-    pub fn new(original: Swept) -> Findings {
+    pub fn new(original: Rc<Swept>) -> Findings {
         let kinds = original.kinds_to_cure();
         let mut exploration = Exploration::default();
         exploration.extend(&original, &original, &kinds);
         Findings {
-            original: Rc::new(original),
+            original,
             baseline: None,
             exploration: (!kinds.is_empty()).then_some(exploration),
             tried: Vec::new(),
             tried_edits: Vec::new(),
             finalists: Vec::new(),
             offers: Vec::new(),
+            settled: 0,
             party_of_choice: None,
         }
     }
@@ -107,16 +111,37 @@ impl Findings {
         let is_extension = |known: &Offer| known.edits.iter().all(|edit| offer.edits.contains(edit));
         let is_needless =
             |known: &Offer| known.kind == OfferKind::Step && known.holds() && (is_doubtful || is_extension(known));
-        if offer.kind != OfferKind::Step || !self.offers.iter().any(is_needless) {
+        // A smaller copy may have given it already.
+        let is_known = self.offers.iter().any(|known| known.text == offer.text);
+        if !is_known && (offer.kind != OfferKind::Step || !self.offers.iter().any(is_needless)) {
             self.offers.push(offer);
         }
         let is_choice_first = self.party_of_choice.as_deref().is_some_and(takes_no_key);
         let program = &self.original.scenario().program;
-        self.offers
-            .sort_shared_by_key(|offer| rank(offer, program, is_choice_first));
+        self.offers[self.settled..].sort_shared_by_key(|offer| rank(offer, program, is_choice_first));
         self.finalists.retain(|other| other.place() != place);
         if place == OfferSlot::OwnRepair && !is_doubtful {
             self.end_exploration();
+        }
+    }
+
+    /// Settles the offers that no waiting finalist can outrank. None may be under examination.
+    pub fn settle(&mut self) {
+        if self.exploration.is_some() {
+            return;
+        }
+        let is_choice_first = self.party_of_choice.as_deref().map(takes_no_key);
+        let waiting = self
+            .finalists
+            .iter()
+            .map(|finalist| OfferRank::best_of(finalist.place(), is_choice_first));
+        let best_to_come = waiting.min();
+        for offer in &self.offers[self.settled..] {
+            let rank = rank(offer, &self.original.scenario().program, is_choice_first == Some(true));
+            if best_to_come.is_some_and(|best| best < rank) {
+                break;
+            }
+            self.settled += 1;
         }
     }
 
@@ -295,41 +320,4 @@ fn called_by_new_service(original: &Program, edited: &Program) -> Option<Name> {
 
 fn holds(offered: &Candidate, check: &DesignCheck) -> bool {
     check.holds() && offered.run.assessment.verdict.is_healthy()
-}
-
-/// Sort key of an offer: complete cures come before partial ones, and changes to the user's system before those that rely on another.
-fn rank(offer: &Offer, program: &Program, is_choice_first: bool) -> usize {
-    let is_own = |name: &&str| {
-        ALL_EDITS
-            .iter()
-            .any(|edit| edit.name == *name && edit.role == EditRole::Own)
-    };
-    let spans_call = |caveat: &Caveat| matches!(caveat, Caveat::CallInTransaction(_));
-    let holds_locks = offer.slow_lock.is_some() || offer.remaining.iter().any(spans_call);
-    // Few brokers drop copies, so a cure that asks this of a broker without a product is not known to be complete.
-    let is_guess = |assumption: &Assumption| match assumption {
-        Assumption::Deduplication { broker, .. } => program
-            .brokers
-            .iter()
-            .any(|own| own.name == *broker && own.product.is_none()),
-        _ => false,
-    };
-    let relies_on_guess = offer.edits.contains(&"deduplication") && offer.assumptions.iter().any(is_guess);
-    match offer.kind {
-        OfferKind::Repair | OfferKind::Step if relies_on_guess => 8,
-        // The transaction holds locks and a connection during the work, so an idempotency key ranks higher.
-        OfferKind::Repair if holds_locks => 2,
-        OfferKind::Repair if offer.edits.iter().all(is_own) => 0,
-        OfferKind::Repair => 1,
-        // The lock ends a race, which a weaker promise would only accept.
-        OfferKind::Step if offer.edits == ["lock-rows"] && offer.remaining.contains(&Caveat::HoldsWithoutCrash) => 4,
-        OfferKind::Step if holds_locks || offer.setting.is_some() => 9,
-        OfferKind::Step if offer.holds() => 3,
-        OfferKind::Step => 4,
-        // The party accepts no idempotency key, so nothing better exists.
-        OfferKind::Choice if is_choice_first => 5,
-        OfferKind::Sibling if offer.assumptions.is_empty() => 6,
-        OfferKind::Choice => 10,
-        OfferKind::Sibling => 11,
-    }
 }

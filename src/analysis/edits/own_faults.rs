@@ -63,7 +63,7 @@ impl OwnRun {
         later.find(|point| is_idle && point.step.service == crashed.step.service && &*point.step.step == "commit")
     }
 
-    fn missed(&self) -> Option<usize> {
+    pub fn missed(&self) -> Option<usize> {
         self.assessment.notes.iter().find_map(|note| match note {
             Note::NotHit { fault, .. } => Some(*fault),
             _ => None,

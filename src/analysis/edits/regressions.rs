@@ -7,7 +7,7 @@ use super::candidate::Candidate;
 use super::switches::{SwitchKind, set_to};
 use super::table::Editable;
 use super::{faults, read};
-use crate::analysis::search::WORK_OF_EVENT;
+
 use crate::analysis::verdict::{self, Finding, OtherRuns, Tolerance};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::texts::{self, Language};
@@ -155,17 +155,19 @@ impl SideBySide {
         }
     }
 
-    /// Compares the runs of the next situation, and returns the work done. `None` if no situation is left.
-    pub fn advance(&mut self) -> Option<u64> {
-        let (situation, [original, offered], faults) = self.open.pop_front()?;
+    /// Compares the runs of the next situation. Returns true if none was left.
+    pub fn advance(&mut self) -> bool {
+        let Some((situation, [original, offered], faults)) = self.open.pop_front() else {
+            return true;
+        };
         let after = ComparedEnd::of(&offered, &faults);
         let findings = after.certain_findings(&offered, &faults);
-        let mut events = after.world.event_count();
+
         let mut parties = (0..).zip(&self.usual_calls);
         let has_other_calls = parties.any(|(party, (_, usual))| calls(&after.world, party) != usual[1]);
         if after.is_struck() && (has_other_calls || !findings.is_empty()) {
             let before = ComparedEnd::of(&original, &faults);
-            events += before.world.event_count();
+
             let harms = self
                 .new_breaches(&before.possible, &findings)
                 .chain(self.changed_calls(&before, &after));
@@ -176,7 +178,7 @@ impl SideBySide {
                 });
             }
         }
-        Some(u64::from(events.max(1)) * WORK_OF_EVENT)
+        false
     }
 
     /// True if a lost or invented item disqualifies the offer.

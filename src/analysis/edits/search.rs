@@ -1,6 +1,8 @@
 //! The search for offers, in slices: checks the original, then the edited texts, then the best of them thoroughly.
 
-use super::candidate::{Candidate, LIMITS};
+use super::candidate::{Candidate, LIMITS, Swept};
+use super::confirmation::Confirmation;
+use super::copies::Copies;
 use super::exploration::Exploration;
 use super::finalists::{Finalist, OfferSlot};
 use super::findings::Findings;
@@ -10,6 +12,7 @@ use super::regressions::SideBySide;
 use super::table::{EditRole, takes_no_key};
 use crate::analysis::search::{CheckOptions, CheckState, DesignCheck};
 use crate::base::limits::REPAIR_EXPLORATION_WORK;
+use crate::base::meter::WorkMeter;
 use crate::base::texts::Language;
 use crate::model::program::Scenario;
 use std::rc::Rc;
@@ -22,19 +25,34 @@ const SETTINGS_WORK_MAX: u64 = REPAIR_EXPLORATION_WORK + (WORK_MAX - REPAIR_EXPL
 
 /// A search that can be continued step by step.
 pub struct OfferSearch {
-    running: Option<(CheckSubject, DesignCheck)>,
-    /// An offer that has passed its check, and now runs beside the original.
-    comparing: Option<(Finalist, Offer, SideBySide)>,
+    stage: Option<SearchStep>,
     /// `None` until the original has been checked.
+    copies: Option<Copies>,
+    /// `None` until the design to search in has been chosen.
     findings: Option<Findings>,
+    /// Work in that design, without confirmations.
     work: u64,
+    /// The edits of the text under examination.
+    examined: Vec<&'static str>,
+    /// That text has held in all timings, so the search for its doubts need not repeat them.
+    has_held_in_timings: bool,
     /// True if a limit prevented the check of some text.
     is_cut: bool,
+}
+
+/// A part of the search that takes several slices.
+#[allow(clippy::large_enum_variant, reason = "a search has one")]
+enum SearchStep {
+    Check(CheckSubject, DesignCheck),
+    /// An offer that has passed its check, and now runs beside the original.
+    Comparison(Finalist, Offer, SideBySide),
+    Confirmation(Finalist, Offer, Confirmation),
 }
 
 /// The subject of the running check.
 enum CheckSubject {
     Original(Candidate),
+    Copy(Candidate),
     /// The original under each other kind of fault. Only finalists are compared with that.
     Baseline,
     Proposal(Candidate),
@@ -49,11 +67,13 @@ impl OfferSearch {
     /// The text must be valid.
     pub fn new(text: &str, scenario: &Scenario) -> OfferSearch {
         let original = Candidate::original(text, Rc::new(scenario.clone()));
-        let check = original.check();
+        let check = original.whole_check();
         OfferSearch {
-            running: Some((CheckSubject::Original(original), check)),
-            comparing: None,
+            stage: Some(SearchStep::Check(CheckSubject::Original(original), check)),
+            copies: None,
             findings: None,
+            examined: Vec::new(),
+            has_held_in_timings: false,
             work: 0,
             is_cut: false,
         }
@@ -61,23 +81,71 @@ impl OfferSearch {
 
     /// Continues for about this much work. Returns true at the end, whether there is an offer or not.
     pub fn advance(&mut self, work: u64) -> bool {
-        let until = self.work.saturating_add(work);
-        while !self.is_over() && self.work < until {
-            match self.running.take() {
-                Some((trial, mut check)) => {
-                    let before = check.work_done();
-                    let is_over = check.advance(until - self.work);
-                    self.work += check.work_done() - before;
-                    match is_over {
-                        true => self.conclude(trial, &check),
-                        false => self.running = Some((trial, check)),
-                    }
-                }
-                None if self.comparing.is_some() => self.compare(),
-                None => self.start_next(),
+        let slice = WorkMeter::start();
+        while !self.is_over()
+            && let Some(work) = slice.left_of(work)
+        {
+            let meter = WorkMeter::start();
+            // The budget is for the search, whatever the size of the user's text.
+            let is_budgeted = !matches!(
+                self.stage,
+                Some(
+                    SearchStep::Confirmation(..)
+                        | SearchStep::Check(CheckSubject::Original(_) | CheckSubject::Copy(_), _)
+                )
+            );
+            self.step(work);
+            if is_budgeted {
+                self.work += meter.spent();
+            }
+            if let (None, Some(findings)) = (&self.stage, &mut self.findings) {
+                findings.settle();
             }
         }
         self.is_over()
+    }
+
+    fn step(&mut self, work: u64) {
+        let is_over = match &mut self.stage {
+            None => return self.start_next(),
+            Some(SearchStep::Check(_, check)) => check.advance(work),
+            Some(SearchStep::Comparison(.., comparison)) => comparison.advance(),
+            Some(SearchStep::Confirmation(.., confirmation)) => confirmation.advance(work),
+        };
+        match self.stage.take_if(|_| is_over) {
+            None => {}
+            Some(SearchStep::Check(subject, check)) => self.conclude(subject, &check),
+            Some(SearchStep::Comparison(finalist, offer, comparison)) => {
+                self.conclude_comparison(finalist, offer, comparison)
+            }
+            Some(SearchStep::Confirmation(finalist, offer, confirmation)) => {
+                match (confirmation.confirmed(offer), &mut self.findings) {
+                    (Some(offer), Some(findings)) => findings.accept(&finalist, offer),
+                    _ => self.try_larger_copy(),
+                }
+            }
+        }
+    }
+
+    /// The first of [`OfferSearch::offers`], which no later one will pass.
+    pub(crate) fn settled_offers(&self) -> &[Offer] {
+        self.findings
+            .as_ref()
+            .map_or(&[], |findings| &findings.offers[..findings.settled])
+    }
+
+    /// "outbox + inbox", if an edited text is under examination.
+    #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+    pub(crate) fn examined(&self, language: Language) -> Option<String> {
+        self.examined
+            .first()
+            .map(|_| super::table::joined_names(&self.examined, language))
+    }
+
+    /// True if a limit has left texts unchecked.
+    #[cfg(not(target_arch = "wasm32"))]
+    pub(crate) fn is_cut(&self) -> bool {
+        self.is_cut
     }
 
     /// The offers so far, the best first. A design that holds has none.
@@ -118,21 +186,25 @@ impl OfferSearch {
 
     fn is_over(&self) -> bool {
         let is_open = |findings: &Findings| findings.exploration.is_some() || !findings.finalists.is_empty();
-        self.running.is_none() && self.comparing.is_none() && !self.findings.as_ref().is_some_and(is_open)
+        self.stage.is_none() && !self.findings.as_ref().is_some_and(is_open)
     }
 
     fn start_next(&mut self) {
         let Some(findings) = &mut self.findings else { return };
-        // Reading a text costs about one unit for each byte.
-        self.work += findings.original.proposal().text.len() as u64;
+
         self.is_cut |= findings.exploration.as_ref().is_some_and(Exploration::is_full);
         if !findings.finalists.is_empty() && findings.baseline.is_none() {
             let check = findings.original.candidate.estimate().with_other_faults();
-            self.running = Some((CheckSubject::Baseline, check));
+            self.stage = Some(SearchStep::Check(CheckSubject::Baseline, check));
         } else if !findings.finalists.is_empty() {
             let finalist = findings.finalists.remove(0);
             self.is_cut |= self.work > WORK_MAX;
-            self.running = match finalist {
+            self.examined = match &finalist {
+                Finalist::Edited(OfferSlot::Choice(weaker), _) => vec![weaker.name()],
+                Finalist::Edited(_, design) => design.proposal().names(),
+                Finalist::Sibling(_) => Vec::new(),
+            };
+            self.stage = match finalist {
                 _ if self.work > WORK_MAX => None,
                 Finalist::Edited(slot, design)
                     if design.is_estimate && (!design.holds() || slot == OfferSlot::PartialFix) =>
@@ -140,12 +212,12 @@ impl OfferSearch {
                     let candidate = Candidate::of(design.proposal().clone(), &findings.original.candidate);
                     candidate.map(|own| {
                         let check = own.check();
-                        (CheckSubject::Recount(slot, own), check)
+                        SearchStep::Check(CheckSubject::Recount(slot, own), check)
                     })
                 }
                 _ => finalist
                     .start(&findings.original)
-                    .map(|(candidate, check)| (CheckSubject::Finalist(finalist, candidate), check)),
+                    .map(|(candidate, check)| SearchStep::Check(CheckSubject::Finalist(finalist, candidate), check)),
             };
         } else if let Some(exploration) = &mut findings.exploration {
             let with_edits = self.work <= REPAIR_EXPLORATION_WORK;
@@ -162,49 +234,95 @@ impl OfferSearch {
             let Some(candidate) = Candidate::of(proposal, &findings.original.candidate) else {
                 return;
             };
-            self.work += u64::from(candidate.run.events) * 20;
+            self.examined = candidate.proposal.names();
             let check = candidate.estimate();
-            self.running = Some((CheckSubject::Proposal(candidate), check));
+            self.stage = Some(SearchStep::Check(CheckSubject::Proposal(candidate), check));
         }
-        self.work += self.running.as_ref().map_or(0, |(_, check)| check.work_done());
     }
 
-    /// Continues the comparison of an offer with the original. A loss that the offer does not declare as its price drops it.
-    fn compare(&mut self) {
-        if let Some(work) = self
-            .comparing
-            .as_mut()
-            .and_then(|(.., comparison)| comparison.advance())
-        {
-            self.work += work;
-        } else if let Some((finalist, offer, comparison)) = self.comparing.take() {
-            let may_lose = self.findings.as_ref().is_some_and(|own| own.may_lose(&finalist));
-            if may_lose || !comparison.has_severe_loss() {
-                let regressions = comparison.regressions;
-                self.complete(finalist, Offer { regressions, ..offer });
+    /// Checks the next copy. After the last one the search goes on in the user's text.
+    fn try_larger_copy(&mut self) {
+        let Some(copies) = &mut self.copies else { return };
+        if let Some(copy) = copies.next_copy() {
+            let check = copy.check();
+            self.stage = Some(SearchStep::Check(CheckSubject::Copy(copy), check));
+        } else if let Some(whole) = copies.last_resort() {
+            self.search_in(whole);
+        } else {
+            self.is_cut = true;
+        }
+    }
+
+    /// Begins the search anew. The offers of a smaller copy stay, since they are confirmed.
+    fn search_in(&mut self, original: Rc<Swept>) {
+        let mut findings = Findings::new(original);
+        if let Some(earlier) = self.findings.take() {
+            findings.offers = earlier.offers;
+            findings.settled = earlier.settled;
+            findings.party_of_choice = earlier.party_of_choice;
+        }
+        (self.findings, self.work) = (Some(findings), 0);
+    }
+
+    /// A loss that the offer does not declare as its price drops it.
+    fn conclude_comparison(&mut self, finalist: Finalist, offer: Offer, comparison: SideBySide) {
+        let may_lose = self
+            .findings
+            .as_ref()
+            .is_some_and(|findings| findings.may_lose(&finalist));
+        if may_lose || !comparison.has_severe_loss() {
+            let regressions = comparison.regressions;
+            self.complete(finalist, Offer { regressions, ..offer });
+        }
+    }
+
+    /// Accepts an offer, after its confirmation if it is from a copy.
+    fn confirm(&mut self, finalist: Finalist, mut offer: Offer) {
+        let (Some(Copies { whole, .. }), Some(findings)) = (&self.copies, &mut self.findings) else {
+            return;
+        };
+        offer.before = whole.count;
+        match &finalist {
+            Finalist::Edited(slot, design) if !Rc::ptr_eq(whole, &findings.original) => {
+                match Confirmation::new(*slot, design, whole) {
+                    Some(confirmation) => self.stage = Some(SearchStep::Confirmation(finalist, offer, confirmation)),
+                    None => self.try_larger_copy(),
+                }
             }
+            _ => findings.accept(&finalist, offer),
         }
     }
 
-    /// Accepts an offer, after a whole check of its text if that can add a doubt or a rule of a client.
+    /// Goes on with an offer, after a whole check of its text if that can add a doubt or a rule of a client.
     fn complete(&mut self, finalist: Finalist, offer: Offer) {
         let scenario = super::read(&offer.text);
         if let Some(scenario) = scenario.filter(|own| offer.may_have_doubts() || DesignCheck::may_assume_client(own)) {
             let options = CheckOptions::crashes(&super::faults(&scenario));
-            let whole = DesignCheck::of(&offer.text, &scenario, options, LIMITS);
-            self.running = Some((CheckSubject::Offer(finalist, Box::new(offer)), whole));
-        } else if let Some(findings) = &mut self.findings {
-            findings.accept(&finalist, offer);
+            let mut check = DesignCheck::of(&offer.text, &scenario, options, LIMITS);
+            if self.has_held_in_timings {
+                check = check.without_timings();
+            }
+            self.stage = Some(SearchStep::Check(CheckSubject::Offer(finalist, Box::new(offer)), check));
+        } else {
+            self.confirm(finalist, offer);
         }
     }
 
     fn conclude(&mut self, trial: CheckSubject, check: &DesignCheck) {
         match (trial, &mut self.findings) {
             (CheckSubject::Original(original), _) => {
-                self.findings = original.swept(check).map(Findings::new);
-                self.is_cut = self.findings.is_none();
+                self.copies = original.swept(check).map(|whole| Copies::new(whole, check));
+                self.is_cut = self.copies.is_none();
+                self.try_larger_copy();
             }
-            (CheckSubject::Baseline, _) if check.state() == CheckState::TooLarge => self.findings = None,
+            (CheckSubject::Copy(copy), _) => match (copy.swept(check), &self.copies) {
+                (Some(copy), Some(copies)) if copies.stands_in(&copy) => self.search_in(Rc::new(copy)),
+                _ => self.try_larger_copy(),
+            },
+            (CheckSubject::Baseline, Some(findings)) if check.state() == CheckState::TooLarge => {
+                findings.exploration = None;
+                findings.finalists.clear();
+            }
             (CheckSubject::Baseline, Some(findings)) => {
                 findings.baseline = Some(Baseline::of(&findings.original, check))
             }
@@ -216,6 +334,7 @@ impl OfferSearch {
                 }
             }
             (CheckSubject::Finalist(finalist, candidate), Some(findings)) => {
+                self.has_held_in_timings = check.has_held_in_all_timings();
                 match findings.judge(&finalist, &candidate, check) {
                     // A sibling has other steps and promises, and so has the text with a new receiver.
                     Some(offer)
@@ -225,14 +344,14 @@ impl OfferSearch {
                     }
                     Some(offer) => {
                         let comparison = SideBySide::new([&findings.original.candidate, &candidate]);
-                        self.comparing = Some((finalist, offer, comparison));
+                        self.stage = Some(SearchStep::Comparison(finalist, offer, comparison));
                     }
                     None => {}
                 }
             }
-            (CheckSubject::Offer(finalist, offer), Some(findings)) => {
-                return findings.accept(
-                    &finalist,
+            (CheckSubject::Offer(finalist, offer), _) => {
+                return self.confirm(
+                    finalist,
                     Offer {
                         doubts: if offer.may_have_doubts() {
                             check.doubts()

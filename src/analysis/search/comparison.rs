@@ -13,7 +13,7 @@ use crate::engine::simulation::{Trace, World, beyond_until, end_of, end_without}
 use crate::model::program::{Fault, Relation, Scenario};
 use inputs::{Inputs, Reference};
 use outcome::{Outcome, OutcomeRules};
-use std::cell::{Cell, OnceCell, RefCell};
+use std::cell::{OnceCell, RefCell};
 use std::rc::Rc;
 
 /// References that are kept for the next crash points. A sweep goes through the inputs in their order.
@@ -28,8 +28,6 @@ pub(crate) struct Comparison {
     rules: OutcomeRules,
     inputs: OnceCell<Inputs>,
     references: RefCell<Vec<(Reference, Rc<RunEnd>)>>,
-    /// Events of all runs so far.
-    events: Cell<u64>,
 }
 
 struct RunEnd {
@@ -52,7 +50,6 @@ impl Comparison {
             rules,
             inputs: OnceCell::new(),
             references: RefCell::default(),
-            events: Cell::new(0),
         }
     }
 
@@ -95,11 +92,6 @@ impl Comparison {
         differences
     }
 
-    /// Events of the runs since the last call.
-    pub fn take_events(&self) -> u64 {
-        self.events.take()
-    }
-
     fn kept_end(&self, reference: Reference) -> Rc<RunEnd> {
         let mut known = self.references.borrow_mut();
         if let Some((_, end)) = known.iter().find(|(own, _)| *own == reference) {
@@ -120,7 +112,7 @@ impl Comparison {
                 end_of(program, &faults, self.events_max)
             }
         };
-        self.events.update(|events| events + self.trace.cost() as u64);
+
         RunEnd::new(&self.rules, end)
     }
 
@@ -147,7 +139,7 @@ impl Comparison {
     fn later<'e>(&self, end: &'e RunEnd) -> &'e (World, Outcome) {
         end.later.get_or_init(|| {
             let (world, _) = beyond_until(&self.scenario.program, &end.world);
-            self.events.update(|events| events + self.trace.cost() as u64);
+
             let outcome = self.rules.outcome(&world);
             (world, outcome)
         })

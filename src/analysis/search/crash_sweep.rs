@@ -9,6 +9,7 @@ use super::sample::Sample;
 use super::{Search, SearchAnswer, SearchQuery, TriedSet, events_with_fault};
 use crate::analysis::verdict::{Breach, Finding, OtherRuns, Tolerance, Verdict, conclude};
 use crate::base::limits::HISTORY_EVENTS;
+use crate::base::meter::WorkMeter;
 use crate::base::value::Millis;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{FaultFilter, World, end_of, run};
@@ -19,9 +20,6 @@ use std::rc::Rc;
 
 /// Crashes with differences that are reported for one sweep.
 const DIFFERENCES_MAX: usize = 5;
-
-/// Work of one event, as in [`super::Search::advance`].
-pub(crate) const WORK_OF_EVENT: u64 = 10;
 
 /// Returns the faults that a sweep keeps: all but crashes and pauses.
 pub fn kept_in_sweeps(faults: &[Fault]) -> Vec<Fault> {
@@ -125,7 +123,7 @@ pub struct CrashSweep {
     pub(crate) estimated: Vec<(usize, usize)>,
     pub(super) tally: RunTally,
     /// The line of each point.
-    pub(super) lines: Vec<u32>,
+    pub(crate) lines: Vec<u32>,
     /// Of each point that breaks a promise, if the runs are compared.
     pub(crate) breaches: BTreeMap<Point, Rc<[Breach]>>,
     /// Those of its check, for callers that keep only the sweep.
@@ -138,8 +136,8 @@ pub struct CrashSweep {
     suspects: VecDeque<Fault>,
     /// `None` when it is over.
     search: Option<Search>,
-    /// Work of the search and of the comparisons.
-    work: u64,
+    /// See [`crate::engine::simulation::Trace::can_be_swept`].
+    pub(super) is_endless: bool,
 }
 
 /// The results of all runs of a sweep.
@@ -254,9 +252,9 @@ impl CrashSweep {
             among: places.map(Rc::new).or_else(|| options.among.clone()),
             ..SearchQuery::singles(options.filters.clone(), events_max)
         };
-        let (ended, cost) = (trace.ended, trace.cost());
+        let (ended, cost, is_endless) = (trace.ended, trace.cost(), !trace.can_be_swept());
         let lines = trace.crash_points.iter().map(|crash_point| crash_point.line).collect();
-        let compares = options.compares && ended != Ended::Bound && events <= HISTORY_EVENTS;
+        let compares = options.compares && !is_endless && events <= HISTORY_EVENTS;
         let comparison = compares.then(|| Rc::new(Comparison::new(scenario, trace, events_max)));
         let search = || Search::new(Rc::clone(scenario), query).with_options(options, comparison.clone());
         CrashSweep {
@@ -273,7 +271,7 @@ impl CrashSweep {
             suspects: VecDeque::new(),
             search: (options.faults_max > 0).then(search),
             comparison,
-            work: 0,
+            is_endless,
         }
     }
 
@@ -309,7 +307,7 @@ impl CrashSweep {
             tally.add(tried.verdict, RunFaults::Added(tried.faults.clone()));
         };
         let answer = search.advance(work, &mut each);
-        self.work = search.work_done();
+
         self.suspects.extend(search.suspects.drain(..));
         self.breaches
             .extend(search.breaches.iter_mut().flat_map(|kept| kept.drain(..)));
@@ -331,8 +329,8 @@ impl CrashSweep {
     }
 
     fn compare_suspects(&mut self, work: u64) -> bool {
-        let until = self.work.saturating_add(work);
-        while self.work < until
+        let slice = WorkMeter::start();
+        while slice.spent() < work
             && let Some(crash) = self.suspects.pop_front()
         {
             self.compare(crash);
@@ -350,16 +348,11 @@ impl CrashSweep {
             return;
         };
         let mut differences = comparison.differences(&crash);
-        self.work += comparison.take_events() * WORK_OF_EVENT;
+
         differences.retain(|difference| !tally.has_shown(difference));
         if !differences.is_empty() {
             tally.differences.push((crash, differences));
         }
-    }
-
-    /// Work of the added faults so far.
-    pub(super) fn work_done(&self) -> u64 {
-        self.work
     }
 
     /// Returns the result of a crash at a point, by either of its names.

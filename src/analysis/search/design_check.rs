@@ -14,6 +14,7 @@
 
 mod assumption;
 mod client_rules;
+mod copy_doubts;
 mod doubting;
 mod parts;
 mod results;
@@ -25,18 +26,20 @@ mod variant;
 pub use assumption::Assumption;
 pub(crate) use second_item::causes;
 pub(crate) use summary::DesignResult;
+#[cfg(not(target_arch = "wasm32"))]
+pub(crate) use summary::Unfinished;
 pub use variant::{Circumstance, DesignFailure};
 
 use super::crash_sweep::RunTally;
-pub(crate) use super::crash_sweep::WORK_OF_EVENT;
 use super::timing::{self, Timing, TimingPlan};
 use super::{CheckOptions, CrashSweep, EventLimit, FaultFilter};
 use crate::analysis::verdict::Verdict;
 use crate::base::limits;
-use crate::engine::simulation::trace::Ended;
+use crate::base::meter::WorkMeter;
 use crate::language::outline::Outline;
 use crate::model::program::{Fault, FaultLocation, Scenario};
 use client_rules::{ClientRule, RuleTest};
+use copy_doubts::CopyCheck;
 use doubting::Doubting;
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -53,7 +56,7 @@ pub struct CheckLimits {
 }
 
 impl CheckLimits {
-    /// Limits of the check that a run and a repair add to their result: about a second.
+    /// Limits of the check that a run and a repair add to their result.
     pub(crate) const QUICK: CheckLimits = CheckLimits {
         events_max: limits::QUICK_CHECK_EVENTS,
         sweep_events_max: usize::MAX,
@@ -109,7 +112,10 @@ pub struct DesignCheck {
     doubting: Option<Doubting>,
     /// Names of the rules of clients that the result rests on.
     client_rules: Vec<&'static str>,
+    copy: Option<Box<CopyCheck>>,
     work: u64,
+    /// The part of the work that the crash points took.
+    sweep_work: u64,
 }
 
 impl DesignCheck {
@@ -138,10 +144,11 @@ impl DesignCheck {
     }
 
     pub(crate) fn with_options(scenario: &Rc<Scenario>, options: CheckOptions, limits: CheckLimits) -> DesignCheck {
+        let meter = WorkMeter::start();
         let sweep = CrashSweep::start(scenario, &options, limits.events_max);
-        let state = match sweep.ended {
-            _ if matches!(options.events_max, EventLimit::Fixed(_)) => CheckState::Running,
-            Ended::Bound => CheckState::Endless,
+        let state = match options.events_max {
+            EventLimit::Fixed(_) => CheckState::Running,
+            _ if sweep.is_endless => CheckState::Endless,
             _ if !sweep.is_within(limits.sweep_events_max) => CheckState::TooLarge,
             _ => CheckState::Running,
         };
@@ -149,7 +156,9 @@ impl DesignCheck {
             subject: CheckedDesign::new(scenario, options, limits.events_max),
             limits,
             state,
-            work: sweep.cost as u64 * WORK_OF_EVENT,
+            work: meter.spent(),
+            sweep_work: 0,
+            copy: None,
             sweep,
             is_swept: false,
             variants: VecDeque::new(),
@@ -175,6 +184,12 @@ impl DesignCheck {
     pub(crate) fn confirmed_by(mut self, text: &str, plan: TimingPlan) -> DesignCheck {
         self.ends_at_breach = true;
         self.with_timings(text, plan)
+    }
+
+    /// For a design that has held in all of them in an earlier check.
+    pub(crate) fn without_timings(mut self) -> DesignCheck {
+        self.variants.retain(|variant| !matches!(variant, Variant::Timings));
+        self
     }
 
     fn with_timings(mut self, text: &str, plan: TimingPlan) -> DesignCheck {
@@ -253,21 +268,44 @@ impl DesignCheck {
 
     /// Continues for about this much work, in the units of [`super::Search::advance`]. Returns true when the check is over.
     pub fn advance(&mut self, work: u64) -> bool {
-        let until = self.work.saturating_add(work).min(self.limits.work_max);
-        while self.state == CheckState::Running && self.work < until {
-            self.work += self.step((until - self.work).min(limits::QUICK_CHECK_WORK)).max(1);
-            self.drop_costly_trials();
-            if self.is_swept && self.probe.is_none() {
-                self.drop_needless_timings();
-                if self.variants.is_empty() {
-                    self.state = CheckState::Done;
-                }
+        let slice = WorkMeter::start();
+        while self.state == CheckState::Running
+            && let Some(work) = slice.left_of(work)
+        {
+            let (meter, was_swept) = (WorkMeter::start(), self.is_swept);
+            let is_on_copy = self.copy.is_some();
+            match is_on_copy {
+                true => self.advance_copy(work),
+                false => self.step(work.min(self.work_left())),
+            }
+            self.work += meter.spent();
+            if !was_swept {
+                self.sweep_work += meter.spent();
+            }
+            if !is_on_copy {
+                self.end_if_over();
             }
         }
-        if self.state == CheckState::Running && self.work >= self.limits.work_max {
-            self.state = CheckState::TooLarge;
-        }
         self.state != CheckState::Running
+    }
+
+    /// The trials of a large design get no more work than a quick check has, whatever the caller would allow.
+    fn work_left(&self) -> u64 {
+        let began = self.doubting.as_ref().and_then(|doubting| doubting.began);
+        let of_trials = began.map_or(u64::MAX, |began| began + limits::QUICK_CHECK_WORK);
+        self.limits.work_max.min(of_trials).saturating_sub(self.work)
+    }
+
+    fn end_if_over(&mut self) {
+        if self.is_swept && self.probe.is_none() {
+            self.drop_needless_timings();
+            if self.variants.is_empty() {
+                return self.end_as(CheckState::Done);
+            }
+        }
+        if self.work_left() == 0 {
+            self.end_as(CheckState::TooLarge);
+        }
     }
 
     /// Returns the check when it is over.
@@ -276,33 +314,31 @@ impl DesignCheck {
         self
     }
 
-    /// Continues the sweep or that of a variant, or starts the next variant. Returns the work done.
-    fn step(&mut self, work: u64) -> u64 {
+    /// Continues the sweep or that of a variant, or starts the next variant.
+    fn step(&mut self, work: u64) {
         let sweep = match &mut self.probe {
             Some((_, sweep)) => sweep,
             None if !self.is_swept => &mut self.sweep,
             None => return self.start_variant(),
         };
-        let before = sweep.work_done();
+
         let is_over = sweep.advance(work);
-        let done = sweep.work_done() - before;
+
         self.is_swept |= is_over;
         if let Some((variant, sweep)) = self.probe.take_if(|_| is_over) {
             self.record(variant, Some(sweep.tally));
         }
-        done
     }
 
-    fn start_variant(&mut self) -> u64 {
+    fn start_variant(&mut self) {
         let Some(variant) = self.variants.pop_front() else {
-            return 0;
+            return;
         };
-        let work = self.sweep.cost as u64 * WORK_OF_EVENT;
+
         match variant {
             Variant::Timings => {
                 let timings = self.subject.planned_timings().into_iter().rev();
                 timings.for_each(|timing| self.variants.push_front(timing));
-                return 2 * work;
             }
             Variant::Client(ClientRule {
                 name,
@@ -317,19 +353,14 @@ impl DesignCheck {
                 let trace = crate::engine::simulation::run(&scenario.program, faults, self.limits.events_max);
                 self.client_rules
                     .extend(was_used(scenario, &Outline::new(text), &trace).then_some(*name));
-                return work;
             }
-            Variant::Doubts => return self.plan_doubts(),
-            Variant::Usage(point) => return self.note_usage(point),
-            _ => {}
+            Variant::Doubts => self.plan_doubts(),
+            Variant::Usage(point) => self.note_usage(point),
+            _ => match self.subject.sweep_of(&variant, self.sweep.points.len()) {
+                Some(sweep) => self.probe = Some((variant, sweep)),
+                None => self.record(variant, None),
+            },
         }
-        // Reading a text costs about one unit for each byte.
-        let read = variant.text().len() as u64;
-        match self.subject.sweep_of(&variant) {
-            Some(sweep) => self.probe = Some((variant, sweep)),
-            None => self.record(variant, None),
-        }
-        work + read
     }
 
     fn record(&mut self, variant: Variant, tally: Option<RunTally>) {
@@ -344,16 +375,6 @@ impl DesignCheck {
         self.tried.push((variant, tally));
     }
 
-    /// Gives the variants of a large design no more work than a quick check has, whatever the caller would allow.
-    fn drop_costly_trials(&mut self) {
-        let began = self.doubting.as_ref().and_then(|own| own.began);
-        let is_open = self.probe.is_some() || !self.variants.is_empty();
-        if is_open && began.is_some_and(|began| self.work > began + limits::QUICK_CHECK_WORK) {
-            self.probe = None;
-            self.state = CheckState::TooLarge;
-        }
-    }
-
     fn drop_needless_timings(&mut self) {
         let Some((_, plan)) = &self.subject.timings else { return };
         let is_decided = |verdict: Verdict| verdict < Verdict::Unknown;
@@ -361,7 +382,7 @@ impl DesignCheck {
         if self.ends_at_breach && (is_decided(self.verdict()) || self.failures.iter().any(is_broken)) {
             self.variants
                 .retain(|variant| !matches!(variant, Variant::Timings | Variant::Timing(..)));
-        } else if self.work >= plan.work_max + self.sweep.work_done() {
+        } else if self.work >= plan.work_max + self.sweep_work {
             let (count, may_skip) = (self.variants.len(), |timing: &Timing| plan.may_skip(*timing));
             self.variants
                 .retain(|variant| !matches!(variant, Variant::Timing(timing, _) if may_skip(timing)));

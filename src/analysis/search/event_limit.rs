@@ -48,7 +48,7 @@ pub(crate) fn events_in_sweep(scenario: &Scenario, faults: &[Fault], events_max:
         return Err(obstacle(Endlessness::StatementStopped { line }));
     }
     // Work that only a far expiry ends, as after the four days of SQS, is as impossible to sweep as work without an end.
-    let is_endless = world.is_endless() || ended != Ended::Bound && world.repeats_until_expiry();
+    let is_endless = world.is_endless() || world.is_stalled() && !world.has_outage();
     if is_endless
         && events_max > ENDLESS_SWEEP_EVENTS
         && let Some(note) = stop_notes(&world).into_iter().next()

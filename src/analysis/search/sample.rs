@@ -6,7 +6,7 @@
 use crate::base::limits::SAMPLED_POINTS;
 use crate::engine::simulation::trace::CrashPoint;
 use crate::model::program::{FaultLocation, Point, Side};
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The second round can meet what the first one left behind.
 const FIRST_ROUNDS: usize = 2;
@@ -25,17 +25,23 @@ impl Sample {
         if points.len() <= SAMPLED_POINTS {
             return None;
         }
+        let mut rounds: BTreeMap<_, Vec<usize>> = BTreeMap::new();
+        for (index, point) in points.iter().enumerate() {
+            rounds.entry(place(point)).or_default().push(index);
+        }
+
         let mut sample = Sample::default();
-        for (index, own) in points.iter().enumerate() {
-            let is_round = |other: &usize| is_alike(own, &points[*other]);
-            let is_last = !(index + 1..points.len()).any(|later| is_round(&later));
-            match (0..index).filter(is_round).nth(FIRST_ROUNDS - 1) {
-                Some(earlier) if !is_last => sample.left_out.push((index, earlier)),
-                _ => own
+        for (index, point) in points.iter().enumerate() {
+            let rounds = &rounds[&place(point)];
+            match rounds.get(FIRST_ROUNDS - 1) {
+                Some(&earlier) if earlier < index && rounds.last() != Some(&index) => {
+                    sample.left_out.push((index, earlier))
+                }
+                _ => point
                     .also()
                     .iter()
-                    .chain([&own.point])
-                    .for_each(|point| sample.add(point)),
+                    .chain([&point.point])
+                    .for_each(|name| sample.add(name)),
             }
         }
         (!sample.left_out.is_empty()).then_some(sample)
@@ -51,11 +57,14 @@ impl Sample {
     }
 }
 
-/// True for two rounds of one place: between the same steps of the same process.
-fn is_alike(one: &CrashPoint, other: &CrashPoint) -> bool {
-    let [one, other] = [one, other].map(|own| {
-        let next = own.next.as_ref().map(|(step, _)| step);
-        (own.instance, own.line, own.point.side, &own.point.step.step, next)
-    });
-    one == other
+/// Equal for the rounds of one place: between the same steps of the same process.
+fn place(point: &CrashPoint) -> impl Ord {
+    let next = point.next.as_ref().map(|(step, _)| step);
+    (
+        point.instance,
+        point.line,
+        point.point.side,
+        &point.point.step.step,
+        next,
+    )
 }

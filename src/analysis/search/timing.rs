@@ -233,7 +233,7 @@ fn until<'o, 't>(outline: &'o Outline<'t>) -> Option<(&'o Word<'t>, Millis)> {
 }
 
 /// The count of `at … times`.
-fn rounds<'o, 't>(trigger: &'o Block<'t>) -> Option<(&'o Word<'t>, i64)> {
+pub(super) fn rounds<'o, 't>(trigger: &'o Block<'t>) -> Option<(&'o Word<'t>, i64)> {
     match &*trigger.words {
         [at, _, times, count, ..] if at.is("at") && times.is("times") => match count.kind {
             WordKind::Int(rounds) => Some((count, rounds)),

@@ -8,9 +8,10 @@ use crate::analysis::search::{Change, Comparison, Difference, events_with_fault,
 use crate::analysis::verdict::judge;
 use crate::analysis::verdict::label::quoted;
 use crate::base::limits::{ADVICE_EVENTS, UNDISTURBED_EVENTS};
+use crate::base::meter::WorkMeter;
 use crate::base::texts::{self, Language};
 use crate::base::value::{Row, Value};
-use crate::engine::simulation::trace::Ended;
+use crate::engine::simulation::trace::{CrashPoint, Ended};
 use crate::engine::simulation::{World, end_of, run};
 use crate::language::{edit, parse_if_valid};
 use crate::model::expression::Expr;
@@ -22,20 +23,80 @@ use std::rc::Rc;
 const RELATIONS_MAX: usize = 3;
 
 /// The ends of a design: without a crash, then with one at each crash point.
-struct Ends<'a> {
-    text: &'a str,
+struct Ends {
+    text: String,
     ends: Vec<(World, Vec<Difference>)>,
     /// The end without the text's other faults, if it has some.
     undisturbed: Option<World>,
 }
 
-/// Prefers the `guesses`. Returns `None` if no crash changes anything that the promises miss, or if that would take long to find out.
-pub(crate) fn catching(
-    text: &str,
-    scenario: &Rc<Scenario>,
-    guesses: impl FnOnce() -> Vec<Suggestion>,
-) -> Option<Vec<Suggestion>> {
-    let ends = Ends::of(text, scenario)?;
+/// The runs with each crash, in slices.
+pub(crate) struct CatchingSearch {
+    scenario: Rc<Scenario>,
+    standing: Vec<Fault>,
+    comparison: Comparison,
+    events_max: u32,
+    untried: std::vec::IntoIter<CrashPoint>,
+    /// `None` once a crash has broken a promise: that comes first.
+    ends: Option<Ends>,
+}
+
+impl CatchingSearch {
+    /// `None` if it would take long.
+    pub fn new(text: &str, scenario: &Rc<Scenario>) -> Option<CatchingSearch> {
+        let standing = kept_in_sweeps(&Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone())));
+        let trace = run(&scenario.program, &standing, UNDISTURBED_EVENTS);
+        if trace.ended == Ended::Bound || trace.crash_points.len().saturating_mul(trace.cost()) > ADVICE_EVENTS {
+            return None;
+        }
+
+        let events_max = events_with_fault(trace.last.event_count());
+        let ends = Ends {
+            text: text.to_owned(),
+            ends: vec![(trace.last.clone(), Vec::new())],
+            undisturbed: (!standing.is_empty()).then(|| end_of(&scenario.program, &[], events_max).0),
+        };
+        Some(CatchingSearch {
+            scenario: Rc::clone(scenario),
+            standing,
+            untried: trace.crash_points.clone().into_iter(),
+            comparison: Comparison::new(scenario, trace, events_max),
+            events_max,
+            ends: Some(ends),
+        })
+    }
+
+    /// Continues for about this much work. Returns true at the end.
+    pub fn advance(&mut self, work: u64) -> bool {
+        let slice = WorkMeter::start();
+        while slice.spent() < work {
+            let (Some(ends), Some(crash_point)) = (&mut self.ends, self.untried.next()) else {
+                return true;
+            };
+            let crash = Fault::Crash(crash_point.point, Some(RESTART_DEFAULT));
+            let faults = [&self.standing[..], std::slice::from_ref(&crash)].concat();
+            let (world, ended) = end_of(&self.scenario.program, &faults, self.events_max);
+            if ended == Ended::Bound || fails(&self.scenario, &world) {
+                self.ends = None;
+                return true;
+            }
+            let differences = self
+                .comparison
+                .may_differ(&world)
+                .then(|| self.comparison.differences(&crash));
+            ends.ends.push((world, differences.unwrap_or_default()));
+        }
+        false
+    }
+
+    /// Ends the search. Prefers the `guesses`. Returns `None` if no crash changes anything that the promises miss.
+    pub fn promises(&mut self, guesses: impl FnOnce() -> Vec<Suggestion>) -> Option<Vec<Suggestion>> {
+        self.advance(u64::MAX);
+        catching(self.ends.as_ref()?, &self.scenario, guesses)
+    }
+}
+
+fn catching(ends: &Ends, scenario: &Scenario, guesses: impl FnOnce() -> Vec<Suggestion>) -> Option<Vec<Suggestion>> {
     let mut open = Vec::from_iter(ends.ends.iter().filter(|(_, differences)| !differences.is_empty()));
     open.first()?;
     let mut found = Vec::new();
@@ -79,37 +140,7 @@ fn fails(scenario: &Scenario, world: &World) -> bool {
     !judge(scenario, world).is_empty()
 }
 
-impl<'a> Ends<'a> {
-    /// `None` also for a design that breaks a promise: that comes first.
-    fn of(text: &'a str, scenario: &Rc<Scenario>) -> Option<Ends<'a>> {
-        let standing = kept_in_sweeps(&Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone())));
-        let trace = run(&scenario.program, &standing, UNDISTURBED_EVENTS);
-        if trace.ended == Ended::Bound || trace.crash_points.len().saturating_mul(trace.cost()) > ADVICE_EVENTS {
-            return None;
-        }
-        let (points, events_max) = (trace.crash_points.clone(), events_with_fault(trace.last.event_count()));
-        let mut ends = vec![(trace.last.clone(), Vec::new())];
-        let comparison = Comparison::new(scenario, trace, events_max);
-        for crash in points
-            .into_iter()
-            .map(|own| Fault::Crash(own.point, Some(RESTART_DEFAULT)))
-        {
-            let faults = [&standing[..], std::slice::from_ref(&crash)].concat();
-            let (world, ended) = end_of(&scenario.program, &faults, events_max);
-            if ended == Ended::Bound || fails(scenario, &world) {
-                return None;
-            }
-            let differences = comparison.may_differ(&world).then(|| comparison.differences(&crash));
-            ends.push((world, differences.unwrap_or_default()));
-        }
-        let undisturbed = (!standing.is_empty()).then(|| end_of(&scenario.program, &[], events_max).0);
-        Some(Ends {
-            text,
-            ends,
-            undisturbed,
-        })
-    }
-
+impl Ends {
     /// True if all ends without a difference keep the promises of a scenario.
     fn keep(&self, promised: &Scenario) -> bool {
         let sound = self.ends.iter().filter(|(_, differences)| differences.is_empty());
@@ -121,7 +152,7 @@ impl<'a> Ends<'a> {
 
     /// The scenario with one more promise, if that can be read.
     fn with(&self, promise: &str) -> Option<Scenario> {
-        parse_if_valid(&edit::insert_promise(self.text, promise))
+        parse_if_valid(&edit::insert_promise(&self.text, promise))
     }
 }
 

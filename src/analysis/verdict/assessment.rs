@@ -17,9 +17,13 @@ use super::coverage::{gaps, outdated};
 use super::later::{failures_at_rest, is_final, later_failures, outlasts, separate_work_in_progress};
 use super::strikes::OtherRuns;
 use super::{CheckContext, Evidence, Finding, Note, Tolerance, Verdict};
+use crate::base::meter;
 use crate::engine::simulation::World;
 use crate::engine::simulation::trace::Ended;
 use crate::model::program::{Fault, FindingKind, MissingSite, Scenario};
+
+/// Events that are judged in about the time of one unit of work.
+const EVENTS_PER_WORK: u32 = 2;
 
 /// A run with its verdict and everything that explains it.
 #[derive(Clone, Debug, PartialEq)]
@@ -106,6 +110,7 @@ pub(crate) fn conclude(
     runs: &OtherRuns,
     tolerance: &Tolerance,
 ) -> Conclusion {
+    meter::spend(u64::from(world.event_count() / EVENTS_PER_WORK));
     let repeats_since = world.repeats_since().filter(|_| ended == Ended::Bound);
     let context = CheckContext {
         is_endless: repeats_since.is_some(),

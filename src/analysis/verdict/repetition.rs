@@ -3,9 +3,9 @@
 use super::label::entry_name;
 use crate::analysis::describe::{LeaseWord, key_or_first_value, message_key};
 use crate::base::texts::{self, Language};
-use crate::base::value::{Millis, Row};
+use crate::base::value::{Duration, Millis, Row};
 use crate::engine::simulation::{RepeatedWork, Repetition};
-use crate::model::program::{Relation, Request, Scenario, Service};
+use crate::model::program::{Program, RESTART_DEFAULT, Relation, Request, Scenario, Service, TriggerKind};
 
 /// "Relay sends event 7 again every 10 s, for ever."
 pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: Language) -> String {
@@ -66,7 +66,32 @@ pub(super) fn sentence(repetition: &Repetition, scenario: &Scenario, language: L
                 }),
         );
     }
+    if !repetition.is_harmful() && program.until.is_none() {
+        let until = Duration(sufficient_length(program, repetition.every.unwrap_or(0)));
+        sentences.push(texts::repeats_add_until(language, &until));
+    }
     sentences.join(" ")
+}
+
+/// Whole minutes for all inputs, and after them for a restart and two rounds of the slowest timer or lease.
+fn sufficient_length(program: &Program, period: Millis) -> Millis {
+    const MINUTE: Millis = 60_000;
+    let (mut last_input, mut slowest) = (0, period);
+    for (trigger, _) in program.blocks() {
+        match *trigger {
+            TriggerKind::At { at, times, every } => {
+                last_input = last_input.max(at.saturating_add(every.saturating_mul(Millis::from(times) - 1)));
+            }
+            TriggerKind::Every(every) => slowest = slowest.max(every),
+            _ => {}
+        }
+    }
+    let leases = program
+        .queues
+        .iter()
+        .filter_map(|queue| queue.rules.session.or(queue.rules.lease));
+    let length = last_input.saturating_add(RESTART_DEFAULT + 2 * leases.fold(slowest, Millis::max));
+    (length / MINUTE + 1).saturating_mul(MINUTE)
 }
 
 /// Drops the few milliseconds that the requests of a round take.

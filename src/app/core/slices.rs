@@ -1,11 +1,12 @@
 //! Long computations in slices, between which the page answers.
 
+pub use crate::base::meter::WorkMeter;
 use std::cell::{RefCell, RefMut};
 use std::fmt;
 use std::rc::Rc;
 
-/// Work of one slice: about 1,000 events, 5 to 50 ms in Wasm.
-pub const SLICE: u64 = 10_000;
+/// Work of one slice, by the [`WorkMeter`]: about 25 ms in Wasm.
+pub const SLICE: u64 = 8_000;
 
 /// A computation in progress. Cloning shares it, so that the state around it stays cheap to clone.
 pub struct Sliced<T>(Rc<RefCell<T>>);

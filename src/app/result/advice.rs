@@ -1,17 +1,18 @@
 //! Advice on the open scenario: missing promises, promises that were probably meant otherwise, and the weak place of a design
-//! that the fault did not hit. Computed in a slice after the page has shown the verdict.
+//! that the fault did not hit. Computed in slices after the page has shown the verdict.
 
 use crate::analysis::search::{CheckLimits, DesignCheck, Doubt, misleading_spellings};
 use crate::analysis::suggest;
-use crate::analysis::suggest::{BrokenPromise, Suggestion};
+use crate::analysis::suggest::{BrokenPromise, CatchingSearch, Suggestion};
 use crate::analysis::verdict::{Note, Verdict};
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::Session;
+use crate::app::core::slices::{SLICE, Sliced};
 use crate::language::edit;
 use crate::model::program::{Fault, FaultKind, FaultLocation, Point, Scenario};
 use std::rc::Rc;
 
-/// Limit of events of all crashes that are tried to find the weak place: some 100 ms in Wasm.
+/// Limit of events of all crashes that are tried to find the weak place.
 const SWEEP_EVENTS_MAX: usize = crate::base::limits::ADVICE_EVENTS;
 
 #[derive(Clone, Debug, Default)]
@@ -52,19 +53,36 @@ pub enum AdviceAction {
 
 /// Advice, and the scenario, verdict and text that it was made for.
 #[derive(Clone, Debug, Default)]
-pub struct AdviceState(Option<(Subject, Rc<Advice>)>);
+pub struct AdviceState(Option<(Subject, AdviceStage)>);
+
+#[derive(Clone, Debug)]
+enum AdviceStage {
+    Promises(Sliced<CatchingSearch>),
+    WeakPlace(Sliced<DesignCheck>),
+    Done(Rc<Advice>),
+}
 
 type Subject = (Rc<Scenario>, Verdict, Rc<str>);
 
 impl AdviceState {
     /// The advice on the open scenario, once it is computed.
     pub fn current(&self, session: &Session) -> Option<&Rc<Advice>> {
+        match self.stage(session)? {
+            AdviceStage::Done(advice) => Some(advice),
+            AdviceStage::Promises(_) | AdviceStage::WeakPlace(_) => None,
+        }
+    }
+
+    pub fn has_begun(&self, session: &Session) -> bool {
+        self.stage(session).is_some()
+    }
+
+    fn stage(&self, session: &Session) -> Option<&AdviceStage> {
         let loaded = &session.loaded;
-        let ((scenario, verdict, text), advice) = self.0.as_ref()?;
+        let ((scenario, verdict, text), stage) = self.0.as_ref()?;
         // The weak place depends on the other faults, which are in the text.
         let has_same_faults = *verdict != Verdict::NotHit || *text == loaded.text;
-        (Rc::ptr_eq(scenario, &loaded.scenario) && *verdict == loaded.run.verdict() && has_same_faults)
-            .then_some(advice)
+        (Rc::ptr_eq(scenario, &loaded.scenario) && *verdict == loaded.run.verdict() && has_same_faults).then_some(stage)
     }
 
     /// True if the advice can be computed now. During a drag the markers move, and a long run has no verdict yet.
@@ -73,13 +91,16 @@ impl AdviceState {
         is_settled && self.current(session).is_none()
     }
 
+    /// Computes one slice.
     pub fn compute(&mut self, session: &Session) {
         let loaded = &session.loaded;
-        let advice = Rc::new(Advice::of(loaded));
-        self.0 = Some((
-            (loaded.scenario.clone(), loaded.run.verdict(), loaded.text.clone()),
-            advice,
-        ));
+        let stage = self
+            .stage(session)
+            .cloned()
+            .unwrap_or_else(|| AdviceStage::first(loaded));
+        let done = stage.advance(loaded).map(Rc::new).map(AdviceStage::Done);
+        let subject = (loaded.scenario.clone(), loaded.run.verdict(), loaded.text.clone());
+        self.0 = Some((subject, done.unwrap_or(stage)));
     }
 
     /// The text with an offered change.
@@ -105,8 +126,41 @@ impl AdviceState {
     }
 }
 
+impl AdviceStage {
+    fn first(loaded: &LoadedScenario) -> AdviceStage {
+        let search = match loaded.run.verdict() {
+            Verdict::Healthy | Verdict::NothingPromised => CatchingSearch::new(&loaded.text, &loaded.scenario)
+                .map(Sliced::new)
+                .map(AdviceStage::Promises),
+            Verdict::NotHit => check_without_missed(loaded)
+                .map(Sliced::new)
+                .map(AdviceStage::WeakPlace),
+            Verdict::Broken(_) | Verdict::Unknown => None,
+        };
+        search.unwrap_or_else(|| AdviceStage::Done(Rc::new(Advice::of(loaded, None))))
+    }
+
+    /// Returns the advice if this slice has ended its search.
+    fn advance(&self, loaded: &LoadedScenario) -> Option<Advice> {
+        match self {
+            AdviceStage::Promises(search) => {
+                let mut search = search.borrow_mut();
+                search.advance(SLICE).then(|| Advice::of(loaded, Some(&mut search)))
+            }
+            AdviceStage::WeakPlace(check) => {
+                let mut check = check.borrow_mut();
+                check.advance(SLICE).then(|| Advice {
+                    weak_place: weak_place(&check),
+                    ..Advice::of(loaded, None)
+                })
+            }
+            AdviceStage::Done(_) => None,
+        }
+    }
+}
+
 impl Advice {
-    fn of(loaded: &LoadedScenario) -> Advice {
+    fn of(loaded: &LoadedScenario, catching: Option<&mut CatchingSearch>) -> Advice {
         let (scenario, assessment) = (&loaded.scenario, &loaded.run.assessment);
         let is_uncovered = |note: &Note| {
             matches!(
@@ -115,10 +169,9 @@ impl Advice {
             )
         };
         let guesses = || suggest::suggestions(scenario, &assessment.notes);
-        let may_pass = matches!(assessment.verdict, Verdict::Healthy | Verdict::NothingPromised);
-        let catching = may_pass.then(|| suggest::catching(&loaded.text, scenario, guesses));
+
         Advice {
-            promises: match catching.flatten() {
+            promises: match catching.and_then(|search| search.promises(guesses)) {
                 Some(promises) => promises,
                 None if assessment.notes.iter().any(is_uncovered) => guesses(),
                 None => Vec::new(),
@@ -129,10 +182,7 @@ impl Advice {
                 Verdict::Broken(_) | Verdict::Healthy => suggest::broken_without_fault(&loaded.text),
                 _ => Vec::new(),
             },
-            weak_place: match assessment.verdict {
-                Verdict::NotHit => weak_place(loaded),
-                _ => None,
-            },
+            weak_place: None,
         }
     }
 }
@@ -145,14 +195,17 @@ pub fn missed(loaded: &LoadedScenario) -> Option<usize> {
     })
 }
 
-/// `None` if it would take too long, or if another of the text's faults does not hit either.
-fn weak_place(loaded: &LoadedScenario) -> Option<WeakPlace> {
+fn check_without_missed(loaded: &LoadedScenario) -> Option<DesignCheck> {
     let faults: Vec<Fault> = loaded.faults_with(missed(loaded)?, None);
     let limits = CheckLimits {
         sweep_events_max: SWEEP_EVENTS_MAX,
         ..CheckLimits::events(EVENTS_AT_ONCE)
     };
-    let check = DesignCheck::new(&loaded.scenario, &faults, limits).finish();
+    Some(DesignCheck::new(&loaded.scenario, &faults, limits))
+}
+
+/// `None` if it would take too long, or if another of the text's faults does not hit either.
+fn weak_place(check: &DesignCheck) -> Option<WeakPlace> {
     let points = check.count().filter(|count| count.points > 0)?.points;
     match check.worst_point() {
         Some(worst) => Some(WeakPlace::At(worst.point.clone(), worst.verdict?)),

@@ -16,6 +16,8 @@ pub const DIALOG: Overlay = Overlay::Dialog("changes");
 pub struct ChangesState {
     text: Option<Rc<str>>,
     search: Option<Sliced<OfferSearch>>,
+    /// The offers so far. Later ones are only appended.
+    settled: Vec<Rc<Offer>>,
     found: Option<Rc<FoundChanges>>,
 }
 
@@ -46,6 +48,8 @@ impl FoundChanges {
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChangesView {
     pub remark: String,
+    /// The change that is being checked; `None` once the search is over.
+    pub progress: Option<String>,
     pub list: Vec<ChangeView>,
 }
 
@@ -73,6 +77,15 @@ impl ChangesState {
             .filter(|_| self.is_of(session) && !session.is_outdated())
     }
 
+    /// The offers for the open text, also while the search goes on.
+    pub fn offers(&self, session: &Session) -> &[Rc<Offer>] {
+        if self.is_of(session) && !session.is_outdated() {
+            &self.settled
+        } else {
+            &[]
+        }
+    }
+
     fn is_of(&self, session: &Session) -> bool {
         let text = self.text.as_ref();
         text.is_some_and(|text| Rc::ptr_eq(text, &session.loaded.text))
@@ -96,12 +109,16 @@ impl ChangesState {
             *self = ChangesState {
                 text: Some(loaded.text.clone()),
                 search: Some(Sliced::new(OfferSearch::new(&loaded.text, &loaded.scenario))),
+                settled: Vec::new(),
                 found: None,
             };
             return;
         };
         let mut search = search.borrow_mut();
-        if search.advance(SLICE) {
+        let is_over = search.advance(SLICE);
+        let new = search.settled_offers().iter().skip(self.settled.len());
+        self.settled.extend(new.cloned().map(Rc::new));
+        if is_over {
             (self.search, self.found) = (None, Some(Rc::new(FoundChanges::of(&search))));
         }
     }
@@ -111,14 +128,24 @@ impl ChangesState {
         if session.overlay != Some(DIALOG) {
             return ChangesView::default();
         }
-        let pending = || ChangesView {
-            remark: texts::changes_pending(language).to_owned(),
-            list: Vec::new(),
-        };
-        self.current(session).map_or_else(pending, |found| ChangesView {
-            remark: found.remark(language).to_owned(),
-            list: found.offers.iter().map(|offer| change(offer, language)).collect(),
-        })
+        let found = self.current(session);
+        ChangesView {
+            remark: found.map_or("", |found| found.remark(language)).to_owned(),
+            progress: found.is_none().then(|| self.progress(session)),
+            list: self
+                .offers(session)
+                .iter()
+                .map(|offer| change(offer, language))
+                .collect(),
+        }
+    }
+
+    fn progress(&self, session: &Session) -> String {
+        let (search, language) = (self.search.as_ref().filter(|_| self.is_of(session)), session.language);
+        match search.and_then(|search| search.borrow_mut().examined(language)) {
+            Some(change) => texts::changes_checking(language, &change),
+            None => texts::changes_pending(language).to_owned(),
+        }
     }
 }
 

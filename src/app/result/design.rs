@@ -1,26 +1,33 @@
 //! The design behind the run: the result of one crash at each of its crash points. A healthy run says nothing about these.
 
-use crate::analysis::search::{CheckOptions, DesignCheck, DesignResult, Doubt, kept_in_sweeps};
+use crate::analysis::search::{CheckOptions, CheckState, DesignCheck, DesignResult, Doubt, kept_in_sweeps};
 use crate::analysis::verdict::Verdict;
 use crate::app::core::design_text::same_design;
 use crate::app::core::scenario::{DESIGN_LIMITS, EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crate::app::core::session::Session;
-use crate::app::core::slices::{SLICE, Sliced};
+use crate::app::core::slices::{SLICE, Sliced, WorkMeter};
 use crate::export::columns::UndisturbedRun;
 use crate::export::share::with_only_crash;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
+use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// The sweep of a run with at most this number of events begins at once, so that the result opens in its final colour.
 const AT_ONCE_EVENTS_MAX: usize = 200;
 
+/// Work of that beginning.
+const AT_ONCE_WORK: u64 = 3 * SLICE;
+/// Work after which the count is shown without waiting for the doubts.
+const COUNT_FIRST_WORK: u64 = 10 * SLICE;
 /// Events of the runs that are kept for the size of the result card, in all.
 const SAMPLE_EVENTS_MAX: usize = 1_500;
+/// The same for a run that follows one item. It gets one sample for each step of the program.
+const LARGE_SAMPLE_EVENTS_MAX: usize = 600;
 
 #[derive(Clone, Debug, Default)]
 pub struct DesignState {
     of: Option<SweptDesign>,
-    check: Option<Sliced<DesignCheck>>,
+    check: Option<Sliced<DesignJob>>,
     outcome: DesignOutcome,
 }
 
@@ -31,24 +38,96 @@ struct SweptDesign {
     text: Rc<str>,
     kept: Vec<Fault>,
     undisturbed: Rc<UndisturbedRun>,
+    is_large: bool,
 }
 
-impl SweptDesign {
-    /// The runs of the first crash points, the failing ones first: their results are the longest.
-    fn samples(&self, swept: &[(&Point, Verdict)]) -> Vec<JudgedRun> {
-        let of = |fails: bool| swept.iter().filter(move |(_, verdict)| is_broken(*verdict) == fails);
-        let (mut runs, mut events) = (Vec::new(), 0);
-        for (point, _) in of(true).chain(of(false)) {
-            let crash = Fault::Crash((*point).clone(), Some(RESTART_DEFAULT));
-            let faults = [&self.kept[..], &[crash]].concat();
-            let run = JudgedRun::of(&self.scenario, &faults, EVENTS_AT_ONCE, &self.undisturbed);
-            events += run.trace.events.len();
-            if events > SAMPLE_EVENTS_MAX {
-                break;
-            }
-            runs.push(run);
+/// The check, and after its sweep the runs for [`ShownDesign::samples`].
+struct DesignJob {
+    check: DesignCheck,
+    /// The failing points come first: their results are the longest. `None` until the sweep has ended.
+    unsampled: Option<VecDeque<Point>>,
+    samples: Vec<Rc<JudgedRun>>,
+}
+
+impl DesignJob {
+    fn new(design: &SweptDesign) -> DesignJob {
+        let options = CheckOptions::crashes(&design.kept);
+        DesignJob {
+            check: DesignCheck::of(&design.text, &design.scenario, options, DESIGN_LIMITS),
+            unsampled: None,
+            samples: Vec::new(),
         }
-        runs
+    }
+
+    /// Continues for about this much work. Returns true at the end.
+    fn advance(&mut self, design: &SweptDesign, work: u64) -> bool {
+        let slice = WorkMeter::start();
+        while let Some(work) = slice.left_of(work) {
+            if let Some(point) = self.next_to_sample() {
+                self.sample(design, point);
+            } else if self.check.state() == CheckState::Running {
+                self.check.advance(work);
+            } else {
+                return true;
+            }
+        }
+        false
+    }
+
+    fn next_to_sample(&mut self) -> Option<Point> {
+        let sweep = self.check.sweep()?;
+        let points = self.unsampled.get_or_insert_with(|| {
+            let (failing, others): (Vec<_>, Vec<_>) = sweep
+                .points
+                .iter()
+                .partition(|swept| swept.verdict.is_some_and(is_broken));
+            failing
+                .into_iter()
+                .chain(others)
+                .map(|swept| swept.point.clone())
+                .collect()
+        });
+        points.pop_front()
+    }
+
+    fn sample(&mut self, design: &SweptDesign, point: Point) {
+        if let Some(others) = self.unsampled.as_mut().filter(|_| design.is_large) {
+            others.retain(|other| {
+                (other.side, &other.step.service, &other.step.step)
+                    != (point.side, &point.step.service, &point.step.step)
+            });
+        }
+
+        let faults = [&design.kept[..], &[Fault::Crash(point, Some(RESTART_DEFAULT))]].concat();
+        let run = JudgedRun::of(&design.scenario, &faults, EVENTS_AT_ONCE, &design.undisturbed);
+        let events: usize = self.samples.iter().map(|sample| sample.trace.cost()).sum();
+        let events_max = if design.is_large && events > 0 {
+            LARGE_SAMPLE_EVENTS_MAX
+        } else {
+            SAMPLE_EVENTS_MAX
+        };
+        if events + run.trace.cost() > events_max {
+            self.unsampled = Some(VecDeque::new());
+            return;
+        }
+        // Otherwise the first view would explain all samples at once.
+        run.why(&design.scenario);
+        self.samples.push(Rc::new(run));
+    }
+
+    fn has_count(&self) -> bool {
+        self.unsampled.as_ref().is_some_and(VecDeque::is_empty)
+    }
+
+    fn outcome(&self) -> DesignOutcome {
+        if self.check.decided_sweep().is_none() {
+            return DesignOutcome::TooLarge;
+        }
+        DesignOutcome::Swept(Rc::new(ShownDesign {
+            result: self.check.result(),
+            samples: self.samples.clone(),
+            is_final: self.check.state() != CheckState::Running,
+        }))
     }
 }
 
@@ -64,24 +143,9 @@ pub enum DesignOutcome {
 pub struct ShownDesign {
     pub(crate) result: DesignResult,
     /// Some of the runs, for the room that the result card leaves.
-    pub samples: Vec<JudgedRun>,
-}
-
-impl DesignOutcome {
-    fn of(check: &DesignCheck, design: &SweptDesign) -> DesignOutcome {
-        let Some(sweep) = check.decided_sweep() else {
-            return DesignOutcome::TooLarge;
-        };
-        let swept = sweep
-            .points
-            .iter()
-            .filter_map(|swept| Some((&swept.point, swept.verdict?)));
-        let swept: Vec<(&Point, Verdict)> = swept.collect();
-        DesignOutcome::Swept(Rc::new(ShownDesign {
-            result: check.result(),
-            samples: design.samples(&swept),
-        }))
-    }
+    pub samples: Vec<Rc<JudgedRun>>,
+    /// False while assumptions and doubts are still sought.
+    pub is_final: bool,
 }
 
 impl DesignState {
@@ -104,6 +168,11 @@ impl DesignState {
         !session.is_dragging() && session.long_run.is_none() && matches!(self.outcome, DesignOutcome::Pending)
     }
 
+    /// True if the count is shown, and the rest of the check is left.
+    pub fn seeks_doubts(&self) -> bool {
+        matches!(&self.outcome, DesignOutcome::Swept(shown) if !shown.is_final)
+    }
+
     /// Starts again for another design.
     pub fn sync(&mut self, session: &Session) {
         let loaded = &session.loaded;
@@ -115,31 +184,33 @@ impl DesignState {
             scenario: loaded.scenario.clone(),
             text: loaded.text.clone(),
             undisturbed: loaded.undisturbed.clone(),
+            is_large: loaded.large.is_some(),
             kept: kept_in_sweeps(&loaded.bare_faults()),
         });
         if !is_same {
             (self.check, self.outcome) = Default::default();
-            if loaded.run.trace.events.len() <= AT_ONCE_EVENTS_MAX {
-                self.advance();
+            if loaded.run.trace.events.len() <= AT_ONCE_EVENTS_MAX && loaded.large.is_none() {
+                self.advance_by(AT_ONCE_WORK);
             }
         }
     }
 
     /// Computes one slice.
     pub fn advance(&mut self) {
-        let Some(of) = &self.of else { return };
-        let begin = || {
-            Sliced::new(DesignCheck::of(
-                &of.text,
-                &of.scenario,
-                CheckOptions::crashes(&of.kept),
-                DESIGN_LIMITS,
-            ))
-        };
-        let job = self.check.get_or_insert_with(begin).clone();
-        let mut check = job.borrow_mut();
-        if check.advance(SLICE) {
-            (self.check, self.outcome) = (None, DesignOutcome::of(&check, of));
+        self.advance_by(SLICE);
+    }
+
+    fn advance_by(&mut self, work: u64) {
+        let Some(design) = &self.of else { return };
+        let job = self
+            .check
+            .get_or_insert_with(|| Sliced::new(DesignJob::new(design)))
+            .clone();
+        let mut job = job.borrow_mut();
+        if job.advance(design, work) {
+            (self.check, self.outcome) = (None, job.outcome());
+        } else if !self.seeks_doubts() && job.has_count() && job.check.work_done() > COUNT_FIRST_WORK {
+            self.outcome = job.outcome();
         }
     }
 

@@ -54,12 +54,21 @@ impl ResultState {
         self.advice.is_pending(session) || self.design.is_pending(session) || self.alternatives.is_pending(session)
     }
 
+    /// Computes one slice. Advice that takes several waits for the count of crash points.
     pub fn compute(&mut self, session: &Session) {
-        match self.advice.is_pending(session) {
-            true => self.advice.compute(session),
-            false if self.design.is_pending(session) => self.design.advance(),
-            false => self.alternatives.compute(session),
+        let needs_count = self.design.is_pending(session);
+        if self.advice.is_pending(session) && !(needs_count && self.advice.has_begun(session)) {
+            self.advice.compute(session);
+        } else if needs_count {
+            self.design.advance();
+        } else {
+            self.alternatives.compute(session);
         }
+    }
+
+    /// The number of results that the reader waits for and has got: the count of crash points, and each offer.
+    pub fn answers(&self, session: &Session) -> usize {
+        usize::from(!self.design.is_pending(session)) + self.changes.offers(session).len()
     }
 
     /// True while changes are to be searched: the reader has asked for them or for *Why*, and the run is broken, or is healthy and its
@@ -145,8 +154,7 @@ pub fn update(state: &mut ResultState, message: ResultMessage, session: &Session
 }
 
 fn take_change(state: &mut ResultState, index: usize, session: &Session) -> Vec<Command> {
-    let found = state.changes.current(session);
-    let Some(offer) = found.and_then(|found| found.offers.get(index)).cloned() else {
+    let Some(offer) = state.changes.offers(session).get(index).cloned() else {
         return Vec::new();
     };
     if let Some(preset) = offer.sibling {

@@ -7,21 +7,17 @@ use super::previews::{FaultPreviews, Preview};
 use crate::analysis::search::{Search, SearchAnswer, SearchQuery, TriedSet};
 use crate::app::core::scenario::{JudgedRun, LoadedScenario, events_max};
 use crate::app::core::session::MarkerId;
-use crate::app::core::slices::{Sliced, WorkBudget};
+use crate::app::core::slices::{SLICE, Sliced, WorkBudget, WorkMeter};
 use crate::engine::simulation::{FaultFilter, RunInProgress};
 use crate::export::columns::UndisturbedRun;
 use crate::model::program::{Fault, FaultLocation, Scenario, Side};
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
-/// Events of all previews that are computed at once: about 100 ms in Wasm. A scenario of usual size needs a few thousand.
-const AT_ONCE: usize = 20_000;
-
-/// The same where the run itself was cut: one slice.
-const AT_ONCE_CUT: usize = 1_000;
-
-/// Work of one event, as runs count it.
-const WORK_PER_EVENT: u64 = 10;
+/// Events of all runs without one of the markers, which are made at once.
+const SNAP_EVENTS: usize = 20_000;
+/// Work of the previews that are computed at once. It is enough for a story; a large or cut run leaves them to the slices.
+const AT_ONCE_WORK: u64 = 2 * SLICE;
 
 /// Work of all slices: a few seconds. What is missing then is left open.
 const WORK_MAX: u64 = crate::base::limits::PREVIEW_WORK;
@@ -29,20 +25,19 @@ const WORK_MAX: u64 = crate::base::limits::PREVIEW_WORK;
 /// The same where the run itself was cut: hardly any run with a fault will end.
 const WORK_CUT: u64 = 200_000;
 
-/// Computes the previews that can be done at once, and returns the rest as a queue.
+/// Computes the previews that can be done at once, and returns the rest as a queue. Keeps the results of the `earlier` ones that still hold.
 pub fn compute(
     loaded: &LoadedScenario,
     selected: Option<MarkerId>,
     filter: &FaultFilter,
+    earlier: &FaultPreviews,
 ) -> (FaultPreviews, Option<PreviewQueue>) {
-    let mut events = AT_ONCE;
+    let mut events = SNAP_EVENTS;
     let mut previews = FaultPreviews::of(loaded, selected, filter, &mut events);
+    previews.keep_results(earlier);
     let queue = PreviewQueue::of(loaded, &previews, filter);
-    if loaded.run.is_cut() {
-        events = events.min(AT_ONCE_CUT);
-    }
-    // The number of events of a run fits into 64 bits.
-    let done = queue.advance(events as u64 * WORK_PER_EVENT, &mut previews);
+    let is_long = loaded.run.is_cut() || loaded.large.is_some();
+    let done = queue.advance(if is_long { 0 } else { AT_ONCE_WORK }, &mut previews);
     (previews, (!done).then_some(queue))
 }
 
@@ -125,14 +120,14 @@ impl PreviewQueue {
 
 impl PreviewWork {
     fn advance(&mut self, work: u64, found: &mut Vec<FoundPreview>) -> bool {
-        let mut work = self.budget.take(work);
+        let (slice, allowed) = (WorkMeter::start(), self.budget.take(work));
         while let Some(job) = self.jobs.front_mut() {
-            if work == 0 {
+            let Some(work) = slice.left_of(allowed) else {
                 return self.budget.is_used_up();
-            }
+            };
             let done = match job {
-                PreviewJob::Move(one) => one.advance(&self.scenario, &self.undisturbed, &mut work, found),
-                PreviewJob::Add(all) => all.advance(&mut work, found),
+                PreviewJob::Move(one) => one.advance(&self.scenario, &self.undisturbed, work, found),
+                PreviewJob::Add(all) => all.advance(work, found),
             };
             if done {
                 self.jobs.pop_front();
@@ -167,16 +162,13 @@ impl MoveJob {
         &mut self,
         scenario: &Scenario,
         undisturbed: &UndisturbedRun,
-        work: &mut u64,
+        work: u64,
         found: &mut Vec<FoundPreview>,
     ) -> bool {
         let running = self
             .running
             .get_or_insert_with(|| Box::new(RunInProgress::start(&scenario.program, &self.faults, self.events_max)));
-        let before = running.work_done();
-        let done = running.advance(*work);
-        *work = work.saturating_sub(running.work_done() - before);
-        if !done {
+        if !running.advance(work) {
             return false;
         }
         if let Some(trace) = self.running.take().map(|running| running.into_trace()) {
@@ -192,7 +184,11 @@ impl AddJob {
         let mut points = BTreeMap::new();
         let strips = previews.strips.iter().enumerate();
         for (index, strip) in strips.filter(|(_, strip)| !strip.has_marker) {
-            let named = strip.points.iter().enumerate();
+            let named = strip
+                .points
+                .iter()
+                .enumerate()
+                .filter(|(point, _)| strip.previews[*point].is_none());
             points.extend(named.map(|(point, there)| (there.location.clone(), (index, point))));
         }
         if points.is_empty() {
@@ -214,8 +210,7 @@ impl AddJob {
         })
     }
 
-    fn advance(&mut self, work: &mut u64, found: &mut Vec<FoundPreview>) -> bool {
-        let before = self.search.work_done();
+    fn advance(&mut self, work: u64, found: &mut Vec<FoundPreview>) -> bool {
         let points = &mut self.points;
         let mut each = |set: &TriedSet| {
             let point = set.faults.first().and_then(|fault| points.remove(&fault.location()));
@@ -224,8 +219,7 @@ impl AddJob {
                 found.push((strip, point, preview));
             }
         };
-        let answer = self.search.advance(*work, &mut each);
-        *work = work.saturating_sub((self.search.work_done() - before).max(1));
+        let answer = self.search.advance(work, &mut each);
         if matches!(answer, Some(SearchAnswer::None { .. } | SearchAnswer::Tried { .. })) {
             // At the locations that are left, another fault strikes first.
             let unreached = std::mem::take(points).into_values();

@@ -4,14 +4,18 @@
 //! computed in slices by the [`PreviewQueue`](super::preview_queue::PreviewQueue).
 
 use super::snap_points::{self, SnapPoint};
+use crate::analysis::excerpt::Excerpt;
 use crate::analysis::verdict::Finding;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::lanes;
 use crate::app::core::scenario::{JudgedRun, LoadedScenario};
 use crate::app::core::session::MarkerId;
+use crate::base::sorting::Inserting;
 use crate::engine::simulation::FaultFilter;
 use crate::engine::simulation::trace::InstanceId;
-use crate::model::program::FaultLine;
+use crate::language::edit;
+use crate::model::program::{Fault, FaultLine};
+use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// Events of the run without a marker when no work is left: a text may have very many markers.
@@ -32,6 +36,16 @@ pub struct FaultPreviews {
     pub breaks_anyway: bool,
     /// One for each instance; empty for those without a lane.
     pub strips: Vec<PreviewStrip>,
+    subject: Option<PreviewSubject>,
+}
+
+/// Everything that the results of a moved marker depend on.
+#[derive(Clone, Debug)]
+struct PreviewSubject {
+    /// The text without the marker, and the number of its line.
+    rest: (String, u32),
+    fault: Fault,
+    excerpt: Option<Excerpt>,
 }
 
 #[derive(Clone, Debug)]
@@ -84,12 +98,47 @@ impl FaultPreviews {
             _ => PreviewStrip::default(),
         };
         let strips = (0..loaded.program().instance_count()).map(strip).collect();
+        let subject = marker.map(|marker| &loaded.faults[marker]).map(|line| PreviewSubject {
+            rest: (edit::remove(&loaded.text, line.line), line.line),
+            fault: line.fault.clone(),
+            excerpt: loaded.excerpt().cloned(),
+        });
         FaultPreviews {
+            subject,
             breaks_anyway: !run.findings().is_empty(),
             snap_points,
             marker,
             replaced,
             strips,
+        }
+    }
+
+    /// Takes over the results of earlier previews if only the marker has moved, so that no dot blinks after a drag.
+    pub fn keep_results(&mut self, earlier: &FaultPreviews) {
+        let (Some(now), Some(before)) = (&self.subject, &earlier.subject) else {
+            return;
+        };
+        if now.rest != before.rest || before.fault.moved(&now.fault.location()) != now.fault {
+            return;
+        }
+
+        let results = earlier
+            .strips
+            .iter()
+            .flat_map(|strip| strip.points.iter().zip(&strip.previews));
+        let known: BTreeMap<_, _> = results
+            .filter_map(|(point, preview)| Some((&point.location, preview.as_ref()?)))
+            .inserted();
+        for strip in &mut self.strips {
+            for (point, preview) in strip.points.iter().zip(&mut strip.previews) {
+                if preview.is_none()
+                    && let Some(&known) = known.get(&point.location)
+                {
+                    // A run has the columns of its excerpt.
+                    let run = known.run.clone().filter(|_| now.excerpt == before.excerpt);
+                    *preview = Some(Preview { run, ..known.clone() });
+                }
+            }
         }
     }
 

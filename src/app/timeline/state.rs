@@ -94,7 +94,7 @@ impl TimelineState {
         let changes_strips = || self.previews.changes(loaded, session.selected, filter);
         let is_other_excerpt = self.excerpt.as_ref() != loaded.excerpt();
         if is_other_text || is_other_excerpt || self.computed.1 != *filter || follows && changes_strips() {
-            let (previews, queue) = compute(loaded, session.selected, filter);
+            let (previews, queue) = compute(loaded, session.selected, filter, &self.previews);
             self.computed = (loaded.text.clone(), filter.clone());
             self.previews = Rc::new(previews);
             self.preview_queue = queue;

@@ -12,15 +12,15 @@ use crate::analysis::search::{
 };
 use crate::analysis::verdict::{self, Assessment, Finding, Note, Verdict};
 use crate::analysis::why::{Explainer, Explanation};
-use crate::base::limits::{CHECK_WORK, QUICK_CHECK_WORK};
+use crate::base::limits::{CHECK_EVENTS, CHECK_WORK, QUICK_CHECK_WORK};
 use crate::base::texts::{self, Language};
 use crate::base::value::Millis;
 use crate::cli::crash_points::{SharedSweep, crash_at, endless};
-use crate::cli::doubts::DoubtReport;
+use crate::cli::doubts::{self, DoubtReport};
+use crate::cli::event_limit::default_limit;
 use crate::cli::snippet;
 use crate::cli::terminal::output_has_colours;
 use crate::cli::workers::Workers;
-use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Trace, run};
 use crate::export::json::AssumedSettingReport;
 use crate::language::outline::Outline;
@@ -34,7 +34,7 @@ const LANGUAGE: Language = Language::En;
 /// Findings of one run that get a cause. A crash early in a chain breaks every later promise for the same reason.
 const EXPLAINED_MAX: usize = 5;
 
-pub fn examine(document: &CheckedDocument, events_max: u32, workers: &Workers) -> ExaminedScenario {
+pub fn examine(document: &CheckedDocument, chosen_limit: Option<u32>, workers: &Workers) -> ExaminedScenario {
     let read = load::read(&document.text);
     let mut examination = Examination::new(document);
     let (mut id, mut notes, mut assumed) = (String::new(), Vec::new(), Vec::new());
@@ -45,7 +45,7 @@ pub fn examine(document: &CheckedDocument, events_max: u32, workers: &Workers) -
                 line: document.place(note.line, 1).0,
                 text: describe::note(note, LANGUAGE),
             }));
-            let length = examination.examine(&scenario, events_max, workers);
+            let length = examination.examine(&scenario, chosen_limit, workers);
             notes.extend(at_parties(
                 document,
                 "outside",
@@ -89,6 +89,7 @@ pub fn examine(document: &CheckedDocument, events_max: u32, workers: &Workers) -
             .flat_map(|origin| origin.guesses.clone())
             .collect(),
         tried: examination.tried,
+        unfinished: examination.unfinished,
         problems: examination.problems,
         doubts: Vec::new(),
     }
@@ -152,6 +153,7 @@ struct Examination<'a> {
     seen: BTreeSet<BrokenPromiseKind>,
     /// Only of a design without other problems, or without any promise.
     result: Option<DesignResult>,
+    unfinished: Vec<&'static str>,
 }
 
 impl<'a> Examination<'a> {
@@ -162,6 +164,7 @@ impl<'a> Examination<'a> {
             problems: Vec::new(),
             seen: BTreeSet::new(),
             result: None,
+            unfinished: Vec::new(),
         }
     }
 
@@ -177,11 +180,8 @@ impl<'a> Examination<'a> {
                     .filter(timing)
                     .map(|own| (1, own.sentence(LANGUAGE))),
             );
-            remarks.extend(
-                result
-                    .is_incomplete
-                    .then(|| (1, texts::design_variants_untried(LANGUAGE).to_owned())),
-            );
+            remarks.extend(result.limits(LANGUAGE).into_iter().map(|sentence| (1, sentence)));
+            self.unfinished.extend(doubts::unfinished(result));
             if result.owes_nothing {
                 let message = format!("nothing promised: {}", texts::design_owes_nothing(LANGUAGE));
                 let line = scenario.faults.first().map_or(1, |fault| fault.line);
@@ -219,15 +219,24 @@ impl<'a> Examination<'a> {
     }
 
     /// Returns the length of the run as written.
-    fn examine(&mut self, scenario: &Scenario, events_max: u32, workers: &Workers) -> Millis {
+    fn examine(&mut self, scenario: &Scenario, chosen_limit: Option<u32>, workers: &Workers) -> Millis {
         let own: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
         let standing = kept_in_sweeps(&own);
-        let written = run(&scenario.program, &own, events_max);
+        let text = &self.document.text;
+        let run_with = |faults: &[Fault]| {
+            let events_max = chosen_limit.unwrap_or_else(|| default_limit(text, scenario, faults, CHECK_EVENTS));
+            (run(&scenario.program, faults, events_max), events_max)
+        };
+        let (without, events_max) = run_with(&standing);
+        let with_crashes = (own != standing).then(|| run_with(&own).0);
+        let written = with_crashes.as_ref().unwrap_or(&without);
         let assessment = verdict::assess(scenario, &own, &written.last, written.ended);
-        let without = run(&scenario.program, &standing, events_max);
+
         self.broken(scenario, &standing, &without, None);
         let mut swept = Vec::new();
-        if without.ended != Ended::Bound {
+        self.unfinished
+            .extend((!without.can_be_swept()).then_some(doubts::CRASH_POINTS));
+        if without.can_be_swept() {
             let sweep = SharedSweep {
                 text: &self.document.text,
                 points: &without.crash_points,
@@ -245,13 +254,15 @@ impl<'a> Examination<'a> {
             self.unknown_points(&crashes, assessment.verdict);
             let may_pass = self.problems.is_empty() && swept.is_empty();
             self.result = may_pass.then(|| crashes.check(&self.document.text, QUICK_CHECK_WORK).result());
-        } else if assessment.verdict != Verdict::Unknown && (self.problems.is_empty() || !without.last.is_endless()) {
+        } else if assessment.verdict != Verdict::Unknown
+            && (self.problems.is_empty() || repeated_work(scenario, &without).is_empty())
+        {
             let stopped = || format!("The run without crashes was stopped at {events_max} events: add `until`.");
             let message = format!("unknown: {}", endless(scenario).unwrap_or_else(stopped));
             self.add(1, CheckProblem::new("unknown", message));
         }
         let line = scenario.faults.first().map(|line| line.line);
-        self.broken(scenario, &own, &written, line);
+        self.broken(scenario, &own, written, line);
         self.verdict(scenario, &own, &assessment, &swept);
         written.ended_at
     }
@@ -434,12 +445,13 @@ impl<'a> Examination<'a> {
 
 /// The sentence on what an endless run repeats, after a space. Empty for any other run.
 fn repeated_work(scenario: &Scenario, trace: &Trace) -> String {
-    let notes = trace.last.is_endless().then(|| verdict::stop_notes(&trace.last));
-    let sentences = notes
-        .into_iter()
-        .flatten()
-        .map(|note| note.sentence(scenario, trace.faults(), LANGUAGE));
-    sentences.map(|sentence| format!(" {sentence}")).collect()
+    if !trace.last.is_endless() && !trace.last.is_stalled() {
+        return String::new();
+    }
+    let notes = verdict::stop_notes(&trace.last);
+    notes.first().map_or_else(String::new, |note| {
+        format!(" {}", note.sentence(scenario, trace.faults(), LANGUAGE))
+    })
 }
 
 /// `crash after Shop.commit.1`, as the name of a test; the usual restart is left out.

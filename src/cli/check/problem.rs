@@ -85,6 +85,8 @@ pub struct ExaminedScenario {
     pub diagram: Option<DiagramIdentity>,
     /// The faults that were tried, as fault lines: one for each crash point.
     pub tried: Vec<String>,
+    /// The searches that a limit has ended.
+    pub unfinished: Vec<&'static str>,
     pub problems: Vec<CheckProblem>,
     /// The doubts that the report does not list beside the findings.
     pub doubts: Vec<CheckProblem>,
@@ -132,6 +134,7 @@ impl ExaminedScenario {
             id: String::new(),
             diagram: None,
             tried: Vec::new(),
+            unfinished: Vec::new(),
             problems: Vec::new(),
             doubts: Vec::new(),
             notes: Vec::new(),

@@ -147,6 +147,14 @@ json!({ "line": other.line, "fault": other.fault, "promise": other.promise_text(
     if !assumed.is_empty() {
         report["assumed_settings"] = Value::from(assumed);
     }
+    let unfinished: Vec<Value> = examined
+        .iter()
+        .filter(|scenario| !scenario.unfinished.is_empty())
+        .map(|scenario| json!({ "file": scenario.file.name, "scenario": scenario.id, "searches": scenario.unfinished }))
+        .collect();
+    if !unfinished.is_empty() {
+        report["unfinished"] = Value::from(unfinished);
+    }
     // Indented, so that the difference of two baselines can be read.
     serde_json::to_writer_pretty(&mut *out, &report)?;
     writeln!(out)

@@ -272,6 +272,11 @@ impl Agenda {
         self.entries.iter().map(|(key, (entry, _))| (*key, entry))
     }
 
+    /// True if the run cannot come to rest before this entry.
+    pub fn is_work(&self, key: AgendaKey) -> bool {
+        matches!(self.entries.get(&key), Some((_, EntryKind::Work)))
+    }
+
     /// Makes an entry the first of its instant.
     pub fn bring_forward(&mut self, key: AgendaKey) {
         let Some(entry) = self.entries.get(&key).cloned() else {

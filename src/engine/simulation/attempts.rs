@@ -96,7 +96,7 @@ impl World {
         while world.events < events && world.work_done() < work {
             let Some((at, entry)) = world.agenda.pop() else { break };
             world.now = world.now.max(at);
-            world.work += 1;
+
             let outage_ends = world.outages_end();
             let mut kernel = Kernel {
                 program,

@@ -24,6 +24,7 @@ use super::recorder::NullRecorder;
 use super::start::begin;
 use super::trace::Ended;
 use super::world::World;
+use crate::base::meter::{self, WorkMeter};
 use crate::base::value::Millis;
 use crate::model::program::{Fault, FaultLocation, Program, Relation};
 use branch::BranchFrame;
@@ -182,9 +183,9 @@ impl<V: Clone> Explorer<V> {
         judge: &mut dyn FnMut(&World, Ended) -> V,
         each: &mut dyn FnMut(&ExploredSet<V>) -> ExplorationControl,
     ) -> bool {
-        let until = self.counts.work.saturating_add(work);
+        let slice = WorkMeter::start();
         while let Some(frame) = self.stack.last_mut() {
-            if self.counts.work >= until || self.visited.is_full() {
+            if slice.spent() >= work || self.visited.is_full() {
                 return false;
             }
             if let Some((index, fault)) = frame.candidates.next() {
@@ -226,6 +227,7 @@ impl<V: Clone> Explorer<V> {
             let comparison_cost = frame.comparison_cost();
             self.comparison.spent += comparison_cost;
             self.counts.work += comparison_cost;
+            meter::spend(comparison_cost);
             Rc::make_mut(&mut frame.facts).advance(&frame.world);
             let query = frame.state_query(self.plan.orders, self.counts.work);
             match self.visited.lookup(&self.program, query) {

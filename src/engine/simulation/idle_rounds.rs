@@ -2,17 +2,18 @@
 //!
 //! A pass that found nothing, and read neither the clock nor anything that has changed since, would only repeat itself. Its rounds are
 //! counted up to the next entry that can change something. The last ones before it are executed, so the run stays exactly the same.
+//! A skipped round also draws its `fresh` ids, if their values cannot matter (`fresh_ids`).
 
 use super::agenda::AgendaEntry;
 use super::kernel::Kernel;
 use super::trace::InstanceId;
 use super::world::{PollRound, World};
-use crate::base::value::Millis;
+use crate::base::value::{Millis, Name};
 use crate::model::program::{Program, TriggerKind};
 use std::rc::Rc;
 
-/// Rounds that are executed before the next change.
-const LAST_ROUNDS: Millis = 2;
+/// Whole rounds that are executed before the next change. They restore the order among simultaneous rounds.
+const LAST_ROUNDS: Millis = 1;
 
 impl Kernel<'_> {
     /// Begins the round of a poller, or puts it off. Returns true if it was put off.
@@ -25,7 +26,7 @@ impl Kernel<'_> {
             round: 1,
         };
         let skipped = self.world.idle_period(self.program, &entry).and_then(|period| {
-            let rounds = (self.next_change()? - now) / period - LAST_ROUNDS;
+            let rounds = (self.next_change()? - self.world.longest_drawing_round() - now) / period - LAST_ROUNDS;
             (rounds > 0).then_some((rounds, period))
         });
         let Some((rounds, period)) = skipped else {
@@ -33,6 +34,7 @@ impl Kernel<'_> {
                 changes: self.world.changes(),
                 began: now,
                 idle_for: None,
+                drawn: Vec::new(),
             };
             self.world.poll_rounds.insert_mut(poller, round);
             return false;
@@ -40,15 +42,28 @@ impl Kernel<'_> {
         if let Some((_, polls)) = &mut Rc::make_mut(&mut self.world.instance_mut(instance).idle)[usize::from(trigger)] {
             *polls = polls.saturating_add(u32::try_from(rounds).unwrap_or(u32::MAX));
         }
+        self.world.draw_skipped_ids(poller, rounds);
         self.world.agenda.add_poll(now + rounds * period, entry);
         true
     }
 
     /// Notes that a round has ended without work and without an error.
     pub(super) fn note_idle_round(&mut self, instance: InstanceId, trigger: u16) {
-        let now = self.world.now;
-        if let Some(round) = self.world.poll_rounds.get_mut(&(instance, trigger)) {
+        let (now, poller) = (self.world.now, (instance, trigger));
+        let Some(round) = self.world.poll_rounds.get(&poller) else {
+            return;
+        };
+        if !round.drawn.is_empty() && self.may_find_work_by_id(poller, &round.drawn) {
+            return;
+        }
+        if let Some(round) = self.world.poll_rounds.get_mut(&poller) {
             round.idle_for = Some(now - round.began);
+        }
+    }
+
+    pub(super) fn note_drawn_ids(&mut self, instance: InstanceId, trigger: u16, prefixes: Vec<Name>) {
+        if let Some(round) = self.world.poll_rounds.get_mut(&(instance, trigger)) {
+            round.drawn.extend(prefixes);
         }
     }
 
@@ -62,17 +77,51 @@ impl Kernel<'_> {
             .program
             .until
             .and_then(|until| until.checked_mul(self.budget.times_until));
-        let mut entries = world.agenda.entries();
-        let next = entries.find(|(_, entry)| world.idle_period(self.program, entry).is_none());
-        next.map(|((at, _), _)| at).into_iter().chain(until).min()
+        world.end_of_idling(self.program).into_iter().chain(until).min()
     }
 }
 
 impl World {
+    /// The time of the first entry that can change something, or after which the run may come to rest.
+    fn end_of_idling(&self, program: &Program) -> Option<Millis> {
+        let mut last_void = None;
+        for (key @ (at, _), entry) in self.agenda.entries() {
+            if self.idle_period(program, entry).is_some() {
+                continue;
+            }
+            if !self.agenda.is_work(key) {
+                return last_void.or(Some(at));
+            }
+            // Each acknowledged delivery leaves one of these behind.
+            if !(matches!(entry, AgendaEntry::LeaseEnds { .. }) && self.is_void(entry)) {
+                return Some(at);
+            }
+            last_void = Some(at);
+        }
+        last_void
+    }
+
+    /// A round that meets the next change may keep its id, so all skipped ids must lie before its beginning.
+    fn longest_drawing_round(&self) -> Millis {
+        if self.fresh.is_empty() {
+            return 0;
+        }
+        let drawing = self.poll_rounds.values().filter(|round| !round.drawn.is_empty());
+        drawing.filter_map(|round| round.idle_for).max().unwrap_or(0)
+    }
+
+    fn draw_skipped_ids(&mut self, poller: (InstanceId, u16), rounds: i64) {
+        for prefix in self.poll_rounds.get(&poller).into_iter().flat_map(|round| &round.drawn) {
+            if let Some(counter) = self.fresh.get_mut(prefix) {
+                *counter = counter.saturating_add(rounds);
+            }
+        }
+    }
+
     /// Grows with everything that can give the next round of a poller another result.
     fn changes(&self) -> u64 {
         let in_sql: u64 = self.databases.iter().map(|database| database.volatile_reads()).sum();
-        u64::from(self.events) + self.silent_changes + in_sql
+        u64::from(self.events - self.idle_events) + self.silent_changes + in_sql
     }
 
     /// The time from round to round, if this entry begins one that repeats the last.
@@ -106,3 +155,6 @@ impl World {
             .all(|(_, entry)| self.idle_period(program, entry).is_some())
     }
 }
+
+#[cfg(test)]
+mod tests;

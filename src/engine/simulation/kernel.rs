@@ -4,6 +4,7 @@ use super::agenda::{AgendaEntry, LeaseRenewal};
 use super::recorder::Recorder;
 use super::trace::{Ended, InstanceId};
 use super::world::{TaskId, TaskState, World};
+use crate::base::meter;
 use crate::engine::invariant::{Asserted, IS_CHECKED};
 use crate::model::program::{Program, TriggerKind};
 
@@ -61,7 +62,7 @@ impl Kernel<'_> {
         }
         let (at, entry) = self.world.agenda.pop()?;
         self.world.now = at;
-        self.world.work += 1;
+
         self.execute_due(entry);
         if IS_CHECKED {
             self.world.assert_invariants(self.program);
@@ -69,12 +70,15 @@ impl Kernel<'_> {
         None
     }
 
-    /// Executes an entry that is due, unless its process is frozen.
+    /// Executes an entry that is due, unless its process is frozen. Every run passes here, so this is where its work is metered.
     pub(super) fn execute_due(&mut self, entry: AgendaEntry) {
+        let before = self.world.work_done();
+        self.world.work += 1;
         if !self.defer_while_frozen(&entry) {
             self.execute_entry(entry);
             self.settle_logs();
         }
+        meter::spend(self.world.work_done() - before);
     }
 
     /// Postpones what a frozen process would do: replies wait in the socket, timers are late.

@@ -77,6 +77,7 @@ impl Kernel<'_> {
         Rc::make_mut(&mut state.idle)[usize::from(trigger)] = Some((event, polls));
         let cause = state.last_event;
         if polls == 1 {
+            self.world.idle_events += 1;
             self.record_read(Event {
                 at: now,
                 sent_at: now,

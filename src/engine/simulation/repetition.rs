@@ -196,6 +196,8 @@ impl World {
         let (now, events) = (self.now, self.events);
         let Some(watch) = &mut self.watch else { return };
         let known = watch.actions.get(&action);
+        // A message can expire on its way to its last delivery.
+        let work = work.or_else(|| known?.work.clone());
         let tally = Tally {
             rounds: known.map_or(1, |known| known.rounds.saturating_add(1)),
             every: known.map_or(0, |known| now - known.at),
@@ -321,14 +323,22 @@ impl World {
         self.watch.as_ref().is_some_and(|watch| watch.is_endless)
     }
 
-    /// True if a run ended with the deliveries of one message, and they were too many to try a crash at each.
-    pub(crate) fn repeats_until_expiry(&self) -> bool {
-        let is_long = |tally: &Tally| {
-            tally.rounds > SWEPT_DELIVERIES_MAX && matches!(tally.work, Some(RepeatedWork::Delivered(..)))
-        };
-        self.watch
-            .as_ref()
-            .is_some_and(|watch| self.repeated(watch).any(is_long))
+    /// True if the run has ended with the deliveries of one message, and they were too many to try a crash at each. Only a far limit
+    /// ends them, if anything does: the four days of SQS, say.
+    pub(crate) fn is_stalled(&self) -> bool {
+        let Some(watch) = &self.watch else { return false };
+        let mut long = self.repeated(watch).filter(|tally| tally.rounds > SWEPT_DELIVERIES_MAX);
+        long.any(|tally| matches!(tally.work, Some(RepeatedWork::Delivered(..))))
+    }
+
+    /// True if an input, a fault, the end of an outage or an expiry may still end the work that the run repeats.
+    #[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
+    pub(crate) fn awaits_change(&self, program: &Program) -> bool {
+        self.has_outage()
+            || self
+                .watch
+                .as_ref()
+                .is_none_or(|watch| self.waits_for_change(program, watch.first_sequence))
     }
 
     /// The event from which an endless run has only repeated itself.

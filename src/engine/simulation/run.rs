@@ -71,7 +71,7 @@ pub struct RunInProgress {
     faults: Rc<[Fault]>,
     events_max: u32,
     recorder: TraceRecorder,
-    world: World,
+    pub(super) world: World,
     checkpoints: Vec<World>,
     checkpoint_at: u32,
     ended: Option<Ended>,
@@ -182,6 +182,11 @@ impl Trace {
             }
         }
         world
+    }
+
+    /// False if the run has no end, or one so far that no sweep could try its crash points.
+    pub(crate) fn can_be_swept(&self) -> bool {
+        self.ended != Ended::Bound && !self.last.is_stalled()
     }
 
     /// The faults that it was run with.

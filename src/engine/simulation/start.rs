@@ -43,6 +43,7 @@ pub(super) fn begin(program: &Program, faults: &[Fault]) -> World {
         idle_pollers: IdlePollers::default(),
         poll_rounds: RedBlackTreeMap::new(),
         silent_changes: 0,
+        idle_events: 0,
         work: 0,
         stopped_statement: None,
         watch: None,

@@ -65,8 +65,10 @@ pub struct World {
     pub(super) idle_pollers: IdlePollers,
     /// The last round of each poller.
     pub(super) poll_rounds: RedBlackTreeMap<(InstanceId, u16), PollRound>,
-    /// Changes of a memory, and uses of `now()` and `fresh` in a program. No event records them.
+    /// Changes of a memory, and uses of `now()` in a program. No event records them.
     pub(super) silent_changes: u64,
+    /// Events that only mark idle polls.
+    pub(super) idle_events: EventId,
     /// Work so far (instructions, agenda entries, requests, values), limited by the budget.
     pub(super) work: u64,
     /// Line of the statement that reached the limit of steps. The run ends there: the limit caused the failure, not the design.
@@ -87,13 +89,15 @@ pub(super) struct IdlePollers {
 }
 
 /// A round of a poller; see `idle_rounds`.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct PollRound {
     /// The count of changes when it began.
     pub changes: u64,
     pub began: Millis,
     /// Its duration, if it has ended without work.
     pub idle_for: Option<Millis>,
+    /// The prefix of each id that it has drawn while it had no work.
+    pub drawn: Vec<Name>,
 }
 
 /// A party that is down.

@@ -5,7 +5,7 @@ use super::allowed::AllowedSearch;
 use super::answer::{check, whole_check};
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
 use crate::analysis::edits::{Offer, OfferKind, OfferSearch, Repair};
-use crate::analysis::search::DesignCheck;
+use crate::analysis::search::{DesignCheck, DesignResult};
 use crate::base::texts::Language;
 use crate::catalog::scenarios::{self, Preset};
 use crate::language::parse_if_valid;
@@ -20,8 +20,8 @@ pub struct AnswerTask {
     /// `None`: done.
     stage: Option<AnswerStage>,
     notes: DesignNotes,
-    /// The assumptions of the design, with the luck of timing that the notes leave to its doubt.
-    pub(crate) conditions: Vec<String>,
+    /// Of the design itself, once it is checked.
+    pub(crate) result: Option<DesignResult>,
     repair: Option<Repair>,
     events_max: u32,
     language: Language,
@@ -68,7 +68,7 @@ impl AnswerTask {
             holding: None,
             others,
             notes: DesignNotes::default(),
-            conditions: Vec::new(),
+            result: None,
             repair: None,
             events_max,
             language,
@@ -138,7 +138,7 @@ impl AnswerTask {
         }
         let result = check.result();
         self.notes.assumptions = result.conditions_beside_doubts(self.language);
-        self.conditions = result.conditions(self.language);
+        self.result = Some(result);
         self.answer.sweep = check.into_sweep();
         self.stage = Some(AnswerStage::Allowed(AllowedSearch::new(
             &self.answer.scenario,

@@ -149,12 +149,17 @@ impl Statement {
 
     /// True if an expression at any depth calls a function that `wanted` accepts.
     pub fn calls(&self, wanted: &dyn Fn(Function) -> bool) -> bool {
+        self.nested_exprs().into_iter().any(|expr| expr.calls(wanted))
+    }
+
+    /// Its expressions, and those of its selects at any depth.
+    pub(crate) fn nested_exprs(&self) -> Vec<&Expr> {
         let (mut selects, mut exprs) = (self.selects(), self.exprs());
         while let Some(select) = selects.pop() {
             exprs.extend(select.exprs());
             selects.extend(select.selects());
         }
-        exprs.into_iter().any(|expr| expr.calls(wanted))
+        exprs
     }
 
     /// True for an insert with `on conflict`, which no unique key can make fail.

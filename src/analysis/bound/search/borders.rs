@@ -4,17 +4,13 @@ use super::{BorderKey, BoundSearch};
 use crate::analysis::bound::Witness;
 use crate::analysis::bound::samples::TrialKey;
 use crate::analysis::bound::trial::{RunConditions, Sample, TrialCrashes};
-use crate::analysis::search::{Timing, WORK_OF_EVENT};
+use crate::analysis::search::Timing;
 use crate::model::program::FindingKind;
 
 impl BoundSearch {
-    pub(super) fn witness(&mut self, value: i64, case: &RunConditions) -> Option<Witness> {
+    pub(super) fn witness(&self, value: i64, case: &RunConditions) -> Option<Witness> {
         let text = self.number.with_value(&self.text, value);
-        let witness = Witness::new(&text, value, case, &self.horizon(value));
-        // An explanation replays the run several times.
-        let events = witness.as_ref().map_or(0, |witness| 4 * witness.cost as u64);
-        self.work += 4 * text.len() as u64 + events * WORK_OF_EVENT;
-        witness
+        Witness::new(&text, value, case, &self.horizon(value))
     }
 
     pub(super) fn show_border(&mut self, key: BorderKey) {

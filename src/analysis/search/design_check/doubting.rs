@@ -1,8 +1,8 @@
 //! The part of a check that looks for doubts, once the design has kept its promises at every crash point.
 
+use super::DesignCheck;
 use super::trials::{Trial, TrialSource};
 use super::variant::Variant;
-use super::{DesignCheck, WORK_OF_EVENT};
 use crate::analysis::search::crash_sweep::RunTally;
 use crate::analysis::search::doubt::{Case, Doubt, Harm};
 use crate::analysis::search::{RunFaults, events_with_fault, kept_in_sweeps, misleading_spellings};
@@ -12,6 +12,8 @@ use crate::engine::simulation::{end_of, run};
 use crate::language::{outline::Outline, parse_if_valid};
 use crate::model::program::{Fault, FindingKind, RESTART_DEFAULT, Scenario};
 use std::rc::Rc;
+
+pub(super) const UNUSED_PROMISE: &str = "unused-promise";
 
 /// The search for doubts, so far.
 pub(super) struct Doubting {
@@ -26,6 +28,8 @@ pub(super) struct Doubting {
     pub began: Option<u64>,
     /// A limit has left variants untried.
     pub is_cut: bool,
+    /// The doubts of a small copy, once they were sought there.
+    pub of_copy: Option<Vec<Doubt>>,
 }
 
 impl Doubting {
@@ -37,16 +41,17 @@ impl Doubting {
             is_owing: true,
             began: None,
             is_cut: false,
+            of_copy: None,
         }
     }
 }
 
 impl DesignCheck {
-    /// Plans the trials, and the runs that show whether each promise is used. Returns the work done.
-    pub(super) fn plan_doubts(&mut self) -> u64 {
+    /// Plans the trials, and the runs that show whether each promise is used.
+    pub(super) fn plan_doubts(&mut self) {
         let holds = self.verdict().is_healthy();
         let Some(doubting) = self.doubting.as_mut().filter(|_| holds) else {
-            return 0;
+            return;
         };
         let (scenario, events_max) = (&self.subject.scenario, self.limits.events_max);
         let trace = run(&scenario.program, &self.subject.options.standing, events_max);
@@ -73,17 +78,16 @@ impl DesignCheck {
         }
         self.variants
             .extend(trials.into_iter().map(Box::new).map(Variant::Trial));
-        4 * self.sweep.cost as u64 * WORK_OF_EVENT
     }
 
-    /// Finds out which promises have something to check after the crash at a point. Returns the work done.
-    pub(super) fn note_usage(&mut self, point: usize) -> u64 {
+    /// Finds out which promises have something to check after the crash at a point.
+    pub(super) fn note_usage(&mut self, point: usize) {
         let Some(doubting) = self
             .doubting
             .as_mut()
             .filter(|own| !own.is_owing || !own.unused.is_empty())
         else {
-            return 0;
+            return;
         };
         let scenario = &self.subject.scenario;
         let mut faults = self.subject.options.standing.clone();
@@ -95,7 +99,6 @@ impl DesignCheck {
         let unused = verdict::unused_promises(scenario, &world);
         doubting.unused.retain(|line| unused.contains(line));
         doubting.is_owing |= verdict::is_owing(scenario, &world);
-        self.sweep.cost as u64 * WORK_OF_EVENT
     }
 
     /// Keeps the doubt of a variant: its worst breach, work without end, or else the differences that the design itself does not show.
@@ -175,31 +178,34 @@ impl DesignCheck {
     /// The doubts so far: spellings, which may explain the others, then variants, differences and unused promises.
     /// A design that breaks a promise, or has no result, has none.
     pub(crate) fn doubts(&self) -> Vec<Doubt> {
-        let may_pass = matches!(self.verdict(), Verdict::Healthy | Verdict::NothingPromised);
+        let has_asked_copy = self
+            .doubting
+            .as_ref()
+            .is_some_and(|doubting| doubting.of_copy.is_some());
+        let may_pass = has_asked_copy || matches!(self.verdict(), Verdict::Healthy | Verdict::NothingPromised);
         let Some(doubting) = self.doubting.as_ref().filter(|_| may_pass) else {
             return Vec::new();
         };
         let scenario = &*self.subject.scenario;
         let mut doubts = misleading_spellings(&scenario.program);
-        for doubt in &doubting.found {
-            if doubts
-                .iter()
-                .all(|known| (known.kind, &known.subject) != (doubt.kind, &doubt.subject))
-            {
-                doubts.push(doubt.clone());
-            }
-        }
+        add_new(&mut doubts, &doubting.found);
         doubts.extend(self.tally().differences.iter().map(|(crash, differences)| {
             let (written, harm) = (
                 (&Case::AsWritten, &*doubting.text, scenario),
                 Harm::Differences(differences),
             );
             let line = self.line_of(crash).unwrap_or(1);
-            Doubt::of_run(written, Some(crash), &harm, (line, self.verdict().is_healthy()))
+            Doubt::of_run(
+                written,
+                Some(crash),
+                &harm,
+                (line, self.tally().failing.is_empty() && !self.owes_nothing()),
+            )
         }));
+        add_new(&mut doubts, doubting.of_copy.as_deref().unwrap_or_default());
         doubts.extend(doubting.unused.iter().filter(|_| self.has_tried_usage()).map(|line| {
             let promise = doubting.text.lines().nth(*line as usize - 1).unwrap_or_default();
-            Doubt::at_line("unused-promise", *line, promise.trim(), |language| {
+            Doubt::at_line(UNUSED_PROMISE, *line, promise.trim(), |language| {
                 texts::doubt_unused_promise(language, line)
             })
         }));
@@ -208,5 +214,16 @@ impl DesignCheck {
 
     pub(super) fn has_tried_usage(&self) -> bool {
         !self.variants.iter().any(|variant| matches!(variant, Variant::Usage(_)))
+    }
+}
+
+fn add_new(doubts: &mut Vec<Doubt>, others: &[Doubt]) {
+    for doubt in others {
+        if doubts
+            .iter()
+            .all(|known| (known.kind, &known.subject) != (doubt.kind, &doubt.subject))
+        {
+            doubts.push(doubt.clone());
+        }
     }
 }

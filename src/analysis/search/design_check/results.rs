@@ -5,6 +5,7 @@ use super::{Assumption, CheckState, DesignCheck, DesignFailure, PointCount};
 use crate::analysis::search::crash_sweep::RunTally;
 use crate::analysis::search::{CrashSweep, RunFaults, SweptPoint, Timer, Timing};
 use crate::analysis::verdict::Verdict;
+use crate::base::limits::SAMPLED_POINTS;
 use crate::base::value::Name;
 use crate::language::outline::Outline;
 use crate::model::program::Fault;
@@ -32,7 +33,7 @@ impl DesignCheck {
 
     pub fn into_sweep(mut self) -> Option<CrashSweep> {
         let result = self.result();
-        self.sweep.proves_little = result.owes_nothing || result.is_incomplete;
+        self.sweep.proves_little = result.owes_nothing || result.unfinished.is_some();
         self.sweep.doubts = result.doubts;
         self.is_swept.then_some(self.sweep)
     }
@@ -128,6 +129,16 @@ impl DesignCheck {
     pub(crate) fn has_struck(&self, fault: &Fault) -> bool {
         let mut tallies = self.timings().filter_map(|(_, tally)| tally);
         tallies.any(|tally| tally.struck.contains(fault))
+    }
+
+    /// True if every planned timing was swept at all of its crash points, and no run has failed.
+    pub(crate) fn has_held_in_all_timings(&self) -> bool {
+        let is_complete = self.subject.timings.is_some() && self.state == CheckState::Done && !self.lacks_phases;
+        is_complete
+            && self.sweep.points.len() <= SAMPLED_POINTS
+            && self
+                .timings()
+                .all(|(_, tally)| tally.is_some_and(|tally| tally.failing.is_empty()))
     }
 
     /// True if the limit of work left phases untried.

@@ -23,8 +23,17 @@ pub(crate) struct DesignResult {
     pub doubts: Vec<Doubt>,
     /// The faults of the text leave no run anything to promise.
     pub owes_nothing: bool,
-    /// It holds so far, and a limit has left variants untried.
-    pub is_incomplete: bool,
+    pub unfinished: Option<Unfinished>,
+    /// A small copy has stood in for the search for doubts, or has added one.
+    pub rests_on_copy: bool,
+}
+
+/// The part of a check that a limit has ended.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Unfinished {
+    CrashPoints,
+    /// All crash points hold, and variants are left.
+    Doubts,
 }
 
 impl DesignCheck {
@@ -42,6 +51,14 @@ impl DesignCheck {
             .points
             .iter()
             .filter(|swept| matches!(swept.verdict, Some(Verdict::Broken(_))));
+        let unfinished = match self.is_swept {
+            true => (verdict.is_healthy() && is_cut).then_some(Unfinished::Doubts),
+            false => Some(Unfinished::CrashPoints),
+        };
+        let doubts = self.doubts();
+        let of_copy = self.doubting.as_ref().and_then(|doubting| doubting.of_copy.as_ref());
+        let rests_on_copy = of_copy
+            .is_some_and(|found| is_cut || found.iter().any(|doubt| doubt.text.is_some() && doubts.contains(doubt)));
         DesignResult {
             verdict,
             harmful: harmful.map(|swept| swept.point.clone()).collect(),
@@ -50,9 +67,10 @@ impl DesignCheck {
             worst: self.worst_point().map(|swept| swept.point.clone()),
             assumptions: self.assumptions(),
             client_rules: self.client_rules.clone(),
-            doubts: self.doubts(),
+            doubts,
             owes_nothing: self.owes_nothing(),
-            is_incomplete: verdict.is_healthy() && is_cut,
+            unfinished,
+            rests_on_copy,
         }
     }
 }
@@ -82,11 +100,21 @@ impl DesignResult {
         self.sentences(others, language)
     }
 
+    /// Says which search a limit has ended, and whether a small copy has stood in.
+    pub fn limits(&self, language: Language) -> Vec<String> {
+        let unfinished = match self.unfinished {
+            Some(Unfinished::Doubts) => Some(texts::design_variants_untried(language)),
+            // The verdict of a run without an end says so itself.
+            Some(Unfinished::CrashPoints) if matches!(self.without, Verdict::Healthy | Verdict::NothingPromised) => {
+                Some(texts::design_points_untried(language))
+            }
+            Some(Unfinished::CrashPoints) | None => None,
+        };
+        let copy = self.rests_on_copy.then(|| texts::design_doubts_of_copy(language));
+        unfinished.into_iter().chain(copy).map(str::to_owned).collect()
+    }
+
     fn sentences<'a>(&self, assumptions: impl Iterator<Item = &'a Assumption>, language: Language) -> Vec<String> {
-        let remarks = [
-            self.owes_nothing.then(|| texts::design_owes_nothing(language)),
-            self.is_incomplete.then(|| texts::design_variants_untried(language)),
-        ];
         let assumptions = assumptions.map(|own| own.sentence(language));
         assumptions
             .chain(
@@ -94,7 +122,11 @@ impl DesignResult {
                     .iter()
                     .map(|rule| texts::assumes_client(language, rule).to_string()),
             )
-            .chain(remarks.into_iter().flatten().map(str::to_owned))
+            .chain(
+                self.owes_nothing
+                    .then(|| texts::design_owes_nothing(language).to_owned()),
+            )
+            .chain(self.limits(language))
             .collect()
     }
 }

@@ -9,10 +9,13 @@ use crate::analysis::search::{CheckOptions, CrashSweep, EventLimit, FaultFilter,
 use crate::analysis::verdict::Verdict;
 use crate::base::value::Millis;
 use crate::engine::simulation::run;
-use crate::engine::simulation::trace::Ended;
+
 use crate::language::{self, outline::Outline};
 use crate::model::program::{Exhausted, Fault, FindingKind, Promise, PromiseKind, Relation, RowSet, Scenario};
 use std::rc::Rc;
+
+/// The rule of a client is tried at a sample of the places if it multiplies them by more than this.
+const GROWTH_MAX: usize = 4;
 
 /// The conditions under which a design fails.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -216,8 +219,8 @@ impl CheckedDesign {
         Some((scenario, options))
     }
 
-    /// `None` if the variant cannot be made, or its run has no end.
-    pub fn sweep_of(&self, variant: &Variant) -> Option<CrashSweep> {
+    /// `None` if the variant cannot be made, or its run has no end. `points` is the number of crash points of the design.
+    pub fn sweep_of(&self, variant: &Variant, points: usize) -> Option<CrashSweep> {
         let short = || CheckOptions {
             extra_run: None,
             events_max: EventLimit::Short,
@@ -261,8 +264,14 @@ impl CheckedDesign {
                 Variant::Timing(..) | Variant::SecondItem(..) | Variant::Fault { .. }
             );
         // A second item may double the run.
-        let sweep = CrashSweep::start(&Rc::new(scenario), &options, self.events_max.saturating_mul(2));
-        (sweep.ended != Ended::Bound).then_some(sweep)
+        let (scenario, events_max) = (Rc::new(scenario), self.events_max.saturating_mul(2));
+        let mut sweep = CrashSweep::start(&scenario, &options, events_max);
+        // A client that does not wait repeats a failure thousands of times.
+        if matches!(variant, Variant::Client(_)) && !sweep.is_endless && sweep.points.len() > points * GROWTH_MAX {
+            options.samples = true;
+            sweep = CrashSweep::start(&scenario, &options, events_max);
+        }
+        (!sweep.is_endless).then_some(sweep)
     }
 }
 

@@ -116,6 +116,10 @@ impl<'o, 't> Timer<'o, 't> {
         self.service.name()
     }
 
+    pub fn line(&self) -> u32 {
+        self.trigger.line
+    }
+
     fn name(&self) -> ProcessName {
         ProcessName {
             service: self.service().into(),

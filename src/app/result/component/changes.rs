@@ -12,8 +12,12 @@ use yew::prelude::*;
 pub fn changes(language: Language, changes: &ChangesView, send: &Callback<ResultMessage>) -> Html {
     html! {
         <div class="changes">
-            <p class="changes-remark" role="status" hidden={changes.remark.is_empty()}>{ with_code(&changes.remark) }</p>
             <ul>{ for changes.list.iter().enumerate().map(|(index, one)| change(language, index, one, send)) }</ul>
+            // These stand below the offers, which must not move when the search ends.
+            <p class="changes-remark" role="status" hidden={changes.remark.is_empty()}>{ with_code(&changes.remark) }</p>
+            if let Some(progress) = &changes.progress {
+                <label class="changes-progress"><progress />{ progress }</label>
+            }
         </div>
     }
 }

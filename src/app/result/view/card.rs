@@ -165,7 +165,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         None => CardAction::Explain,
     };
     let is_open = match &outcome {
-        DesignOutcome::Swept(shown) => shown.result.is_incomplete || !shown.result.verdict.is_healthy(),
+        DesignOutcome::Swept(shown) => shown.result.unfinished.is_some() || !shown.result.verdict.is_healthy(),
         DesignOutcome::Pending | DesignOutcome::TooLarge => true,
     };
     let is_unproven = is_open || is_covered || !design.warning.is_empty();
@@ -307,10 +307,10 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
         count: count.to_owned(),
         ..DesignView::default()
     };
-    let result = match outcome {
+    let (result, is_final) = match outcome {
         DesignOutcome::Pending => return only(texts::design_pending(language)),
         DesignOutcome::TooLarge => return only(texts::design_too_large(language)),
-        DesignOutcome::Swept(shown) => &shown.result,
+        DesignOutcome::Swept(shown) => (&shown.result, shown.is_final),
     };
     let verdicts = || result.points.iter().copied();
     let (all, without) = (result.points.len(), result.without);
@@ -339,6 +339,10 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
     DesignView {
         count,
         warning,
-        assumptions: result.conditions_beside_doubts(language).join(" "),
+        assumptions: match is_final {
+            true => result.conditions_beside_doubts(language).join(" "),
+            false if result.verdict.is_healthy() => texts::design_seeking_doubts(language).to_owned(),
+            false => String::new(),
+        },
     }
 }

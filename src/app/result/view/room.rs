@@ -56,7 +56,11 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
         }
     };
     let is_told = |run: &&JudgedRun| matches!(run.verdict(), Verdict::Healthy | Verdict::Broken(_));
-    let runs = shown.samples.iter().filter(|_| !session.cover.hides_design());
+    let runs = shown
+        .samples
+        .iter()
+        .map(|run| &**run)
+        .filter(|_| !session.cover.hides_design());
     for run in runs.filter(is_told) {
         keep_longer(&mut room.word, run.verdict().word(language));
         keep_longer(&mut room.sentence, &run.assessment.sentence(scenario, &[], language));

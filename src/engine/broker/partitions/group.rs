@@ -5,13 +5,13 @@ use crate::base::fact::EventId;
 use crate::base::fingerprint::Fingerprint;
 use crate::base::value::Millis;
 use crate::engine::broker::{BrokerEvent, Receiver};
-use rpds::{RedBlackTreeMap, Vector};
+use rpds::RedBlackTreeMap;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct ConsumerGroup {
     pub generation: u32,
     /// In the order of joining.
-    pub members: Vector<GroupMember>,
+    pub members: Vec<GroupMember>,
     /// A member has joined or left. Deliveries stop until the rebalance.
     pub needs_rebalance: bool,
     /// By partition: committed offset, which is that of the first message not acknowledged.
@@ -90,7 +90,7 @@ impl ConsumerGroup {
     pub fn new(partitions: usize) -> ConsumerGroup {
         ConsumerGroup {
             generation: 0,
-            members: Vector::new(),
+            members: Vec::new(),
             needs_rebalance: false,
             committed: vec![0; partitions],
             has_offset: vec![true; partitions],
@@ -170,8 +170,7 @@ impl ConsumerGroup {
     }
 
     pub fn member_mut(&mut self, receiver: Receiver) -> Option<&mut GroupMember> {
-        let position = self.members.iter().position(|member| member.receiver == receiver)?;
-        self.members.get_mut(position)
+        self.members.iter_mut().find(|member| member.receiver == receiver)
     }
 
     pub fn is_member(&self, receiver: Receiver) -> bool {
@@ -194,7 +193,7 @@ impl ConsumerGroup {
         match self.member_mut(receiver) {
             Some(member) => (member.silent_since, member.unreachable) = (None, false),
             None => {
-                self.members.push_back_mut(GroupMember {
+                self.members.push(GroupMember {
                     receiver,
                     silent_since: None,
                     unreachable: false,
@@ -213,8 +212,7 @@ impl ConsumerGroup {
     }
 
     pub fn leave(&mut self, receiver: Receiver) {
-        let others = self.members.iter().filter(|member| member.receiver != receiver);
-        self.members = others.copied().collect();
+        self.members.retain(|member| member.receiver != receiver);
         self.needs_rebalance = true;
     }
 

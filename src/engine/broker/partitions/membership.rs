@@ -7,7 +7,6 @@ use crate::engine::broker::context::Context;
 use crate::engine::broker::{Broker, BrokerEvent, Queue, Receiver};
 use crate::engine::invariant::Asserted;
 use crate::model::program::QueueSchema;
-use rpds::Vector;
 
 /// State of a consumer group.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -223,7 +222,7 @@ impl Broker {
             for number in 0..partitions.groups.len() {
                 end_deliveries(state, partitions, number);
                 let group = &mut partitions.groups[number];
-                group.members = Vector::new();
+                group.members.clear();
                 group.start_generation(stamp.event);
             }
         });

@@ -8,6 +8,13 @@ use crate::engine::broker::{Broker, BrokerEvent, Receiver};
 use crate::model::program::QueueSchema;
 
 impl Partitions {
+    /// A quick test before the search for each receiver's next message, which follows every turn.
+    fn has_unread(&self) -> bool {
+        let reading = self.groups.iter().filter(|group| !group.needs_rebalance);
+        let mut positions = reading.flat_map(|group| group.next.iter().zip(&self.logs));
+        positions.any(|(next, log)| (*next as usize) < log.len())
+    }
+
     /// True if one of these deliveries is from this partition, and of an earlier generation of the group.
     pub(super) fn awaits_offset(&self, group: usize, partition: usize, pending: &[u32]) -> bool {
         let mut handles = pending.iter().filter_map(|delivery| self.handle(*delivery));
@@ -44,6 +51,14 @@ impl Broker {
     /// Serves the readers that have waited for a transaction that has ended.
     pub(crate) fn resume_readers(&mut self, schemas: &[QueueSchema], stamp: Stamp, events: &mut Vec<BrokerEvent>) {
         for (queue, schema) in (0..).zip(schemas) {
+            if !self
+                .queue(queue)
+                .partitions
+                .as_ref()
+                .is_some_and(|partitions| partitions.has_unread())
+            {
+                continue;
+            }
             let mut waiting = self.queue(queue).receivers.iter();
             if self.settings.broker(schema.broker).transactions_in_log
                 && waiting.any(|receiver| self.next_for(schemas, queue, *receiver).is_some())

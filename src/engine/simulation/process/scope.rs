@@ -17,7 +17,9 @@ pub(in crate::engine::simulation) struct TaskScope<'a> {
     pub(super) world: &'a World,
     pub(super) program: &'a Program,
     pub(super) fresh: RefCell<RedBlackTreeMap<Rc<str>, i64>>,
-    /// `now()` or `fresh` was used.
+    /// The prefix of each id that was drawn.
+    drawn: RefCell<Vec<Rc<str>>>,
+    /// `now()` was used.
     is_volatile: Cell<bool>,
 }
 
@@ -44,6 +46,7 @@ impl<'a> TaskScope<'a> {
             world,
             program,
             fresh: RefCell::new(world.fresh.clone()),
+            drawn: RefCell::default(),
             is_volatile: Cell::new(false),
         }
     }
@@ -69,7 +72,7 @@ impl Scope for TaskScope<'_> {
         self.world.now
     }
     fn fresh(&self, prefix: &str) -> i64 {
-        self.is_volatile.set(true);
+        self.drawn.borrow_mut().push(prefix.into());
         next_fresh(&self.fresh, prefix)
     }
 }
@@ -113,6 +116,10 @@ impl Kernel<'_> {
         let scope = TaskScope::of(self.program, self.world, task);
         let answer = ask(&scope);
         let (fresh, is_volatile) = (scope.fresh.into_inner(), scope.is_volatile.get());
+        let drawn = scope.drawn.into_inner();
+        if !drawn.is_empty() && !task.live {
+            self.note_drawn_ids(task.instance, task.trigger, drawn);
+        }
         self.world.silent_changes += u64::from(is_volatile);
         self.world.fresh = fresh;
         answer

@@ -46,6 +46,10 @@ impl Timers {
 
     /// The slowest timer, if the run does not wait for it.
     pub fn too_slow(&self) -> Option<Millis> {
-        self.times.iter().copied().max().filter(|time| !self.is_awaited(*time))
+        self.longest().filter(|time| !self.is_awaited(*time))
+    }
+
+    pub fn longest(&self) -> Option<Millis> {
+        self.times.iter().copied().max()
     }
 }

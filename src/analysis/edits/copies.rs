@@ -1,0 +1,55 @@
+//! Chooses the design in which offers are sought: the smallest copy that fails as the user's text does, or else that text.
+
+use super::candidate::{Candidate, LIMITS, Swept};
+use crate::analysis::search::{DesignCheck, SmallCopy};
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+/// A design with no more crash points is its own copy.
+const SMALL_POINTS_MAX: usize = 30;
+
+pub(super) struct Copies {
+    /// The user's text.
+    pub whole: Rc<Swept>,
+    /// It is small enough to search in.
+    is_searchable: bool,
+    /// As in [`SmallCopy::by_size`].
+    untried: VecDeque<Vec<SmallCopy>>,
+}
+
+impl Copies {
+    /// `check` is that of the user's text.
+    pub fn new(whole: Swept, check: &DesignCheck) -> Copies {
+        let is_large = whole.count.points > SMALL_POINTS_MAX && !whole.kinds_to_cure().is_empty();
+        Copies {
+            untried: if is_large {
+                SmallCopy::by_size(whole.scenario()).into()
+            } else {
+                VecDeque::new()
+            },
+            is_searchable: !is_large || check.partial_sweep().is_within(LIMITS.sweep_events_max),
+            whole: Rc::new(whole),
+        }
+    }
+
+    /// The next larger copy whose own run fits. It still needs its sweep.
+    pub fn next_copy(&mut self) -> Option<Candidate> {
+        let mut sizes = std::iter::from_fn(|| self.untried.pop_front());
+        sizes.find_map(|copies| copies.iter().find_map(|copy| self.whole.candidate.in_copy(copy)))
+    }
+
+    /// True if a copy has fewer crash points, and the same kinds of findings at the same lines.
+    pub fn stands_in(&self, copy: &Swept) -> bool {
+        let whole = &self.whole;
+        copy.count.points < whole.count.points
+            && copy.without_crash == whole.without_crash
+            && copy.weak_lines == whole.weak_lines
+            && copy.broken == whole.broken
+    }
+
+    /// The design to search in when no copy is left.
+    pub fn last_resort(&self) -> Option<Rc<Swept>> {
+        self.is_searchable.then(|| Rc::clone(&self.whole))
+    }
+}

@@ -1,0 +1,25 @@
+//! The limit of events for users who choose none. It is lower for a run that only repeats its failure.
+
+use crate::analysis::verdict::assess;
+use crate::engine::simulation::end_of;
+use crate::engine::simulation::trace::Ended;
+use crate::language::longest_time;
+use crate::model::program::{Fault, Scenario};
+
+/// Enough for the four days in which SQS delivers an unacknowledged message every 30 s.
+const REPEATING_EVENTS: u32 = 40_000;
+/// A program may wait for a multiple of a time that it names.
+const TIME_MARGIN: i64 = 10;
+
+/// Returns `usual`, unless the run repeats harmful work, and has broken a promise for good or has nothing left to wait for.
+pub(super) fn default_limit(text: &str, scenario: &Scenario, faults: &[Fault], usual: u32) -> u32 {
+    let (world, ended) = end_of(&scenario.program, faults, REPEATING_EVENTS);
+    let repeats = world.repetition().is_some_and(|repetition| repetition.is_harmful());
+    if ended != Ended::Bound || !repeats || world.is_endless() {
+        return usual;
+    }
+
+    let is_broken = assess(scenario, faults, &world, ended).verdict.kind().is_some();
+    let may_end = world.awaits_change(&scenario.program) || world.now() / TIME_MARGIN < longest_time(text);
+    if is_broken || !may_end { REPEATING_EVENTS } else { usual }
+}
