@@ -73,7 +73,7 @@ screenshot: tools-release page ## draw the pictures of the manual from the page
 
 # The page is measured beside a minimal Yew page; both are built like `make dist`. The browser driver is a debug build.
 BENCH := target/bench
-bench: tools-wasm tools-release ## measure the engine, Wasm, download size and drag steps
+bench: tools-wasm tools-release ## measure the engine, Wasm, download size, drag steps and waits; EARLIER=FOLDER compares with a clone that has run it
 	$(WITH) cargo bench -q --locked --bench engine
 	$(WITH) cargo bench -q --locked --bench cores
 	$(WITH) cargo bench -q --locked $(EXTERNAL) --bench search
@@ -86,4 +86,6 @@ bench: tools-wasm tools-release ## measure the engine, Wasm, download size and d
 	$(WITH) cargo run -q --locked -- pages $(BENCH)
 	$(WITH) node benches/loading.mjs $(BENCH)
 	$(WITH) node benches/typing.mjs $(BENCH)
+	$(WITH) node benches/waits.mjs commands target/release/crashpoint $(EARLIER:%=%/target/release/crashpoint)
+	$(WITH) node benches/waits.mjs page target/release/crashpoint $(BENCH) $(EARLIER:%=%/$(BENCH))
 	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked $(EXTERNAL) --bench drag

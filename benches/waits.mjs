@@ -1,0 +1,181 @@
+// Measures the waits at real size, beside an earlier release. Needs an idle machine.
+// `node benches/waits.mjs commands PROGRAM [EARLIER_PROGRAM]`, or `node benches/waits.mjs page PROGRAM DIST [EARLIER_DIST]`.
+import { execFileSync, spawnSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { withChromium } from '../tools/chromium.mjs';
+import { centres, click, mouse } from '../tools/gestures.mjs';
+
+/** @typedef {Record<string, number>} Times Milliseconds, by the name of the wait. */
+/** @typedef {Parameters<typeof click>[0]} Tab */
+
+/** A longer wait is ended, and printed as "over". */
+const WAIT_MAX_MS = 30_000;
+const WAITS = 'tests/fixtures/waits';
+const FAILING = [
+  `${WAITS}/slow-fix`,
+  'tests/fixtures/size/spring-kafka-stripe',
+  ...['orders', 'jobs', 'ledger'].map((name) => `src/app/saved/templates/${name}`),
+];
+const ENDLESS = [`${WAITS}/sqs-no-ack`, `${WAITS}/no-commit`, 'tests/fixtures/public-reports/127'];
+
+/** @param {string} path */
+const textOf = (path) => readFileSync(`${path}.crash`, 'utf8');
+
+/**
+ * @param {string} name
+ * @param {Times[]} results This build's, then the earlier one's.
+ */
+function print(name, [now, earlier]) {
+  /** @param {number} time */
+  const shown = (time) => `${time >= WAIT_MAX_MS ? `over ${WAIT_MAX_MS}` : time.toFixed(0)} ms`;
+  for (const [wait, time] of Object.entries(now)) {
+    const ratio = earlier?.[wait] ? `, earlier ${shown(earlier[wait])}, ratio ${(time / earlier[wait]).toFixed(2)}` : '';
+    console.log(`${name.split('/').at(-1)}: ${wait}: ${shown(time)}${ratio}`);
+  }
+}
+
+/**
+ * @param {string} program
+ * @param {string[]} commands
+ * @param {string} input
+ * @returns {Times}
+ */
+function timeCommands(program, commands, input) {
+  return Object.fromEntries(commands.map((command) => {
+    const start = performance.now();
+    const { stdout, signal, stderr } = spawnSync(program, [...command.split(' '), '-'], { input, timeout: WAIT_MAX_MS, maxBuffer: 2 ** 30 });
+    if (!signal && !stdout?.length && !/Checked|limit/.test(String(stderr))) throw new Error(`${program} ${command}: ${stderr}`);
+    return [command, performance.now() - start];
+  }));
+}
+
+/** @param {string[]} programs */
+function measureCommands(programs) {
+  /** @type {(name: string, commands: string[], text?: string) => void} */
+  const measure = (name, commands, text = textOf(name)) => print(name, programs.map((program) => timeCommands(program, commands, text)));
+  for (const path of FAILING) measure(path, ['repair']);
+  for (const path of ENDLESS) measure(path, ['run', 'check', 'share --as markdown']);
+  for (const path of [`${WAITS}/lease-token`, 'tests/fixtures/brokers/quorum-nacks-uncounted']) measure(path, ['run']);
+  for (const length of [3, 30]) {
+    const orders = Array.from({ length }, (_, index) => `  at ${2 * index}s place(${index + 1})\n`);
+    measure(`${length} orders`, ['check --threads 1'], textOf(`${WAITS}/growth-base`).replace(/( {2}at .*\n)+/, orders.join('')));
+  }
+}
+
+/**
+ * Returns the time from an action until a condition holds in the page.
+ * @param {Tab} tab
+ * @param {() => Promise<unknown>} action
+ * @param {() => boolean} condition
+ */
+async function timeUntil(tab, action, condition) {
+  const start = performance.now();
+  await action();
+  while (!await tab.run(condition) && performance.now() - start < WAIT_MAX_MS) await sleep(30);
+  return performance.now() - start;
+}
+
+const hasCount = () => /[^…]$/.test(document.querySelector('.verdict-count')?.textContent ?? '');
+
+/**
+ * Returns the longest task since the last call. The browser reports none below 50 ms.
+ * @param {Tab} tab
+ * @returns {Promise<number>}
+ */
+const longestTask = (tab) => tab.run(() => {
+  const tasks = performance.getEntriesByName('long task').map(({ duration }) => duration);
+  performance.clearMeasures();
+  return Math.max(50, ...tasks);
+});
+
+/**
+ * Returns the median time of the main thread for a step of a drag.
+ * @param {Tab} tab
+ */
+async function dragStep(tab) {
+  /** @returns {Promise<number>} */
+  const busy = async () => (await tab.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
+  await tab.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const [handle] = await centres(tab, '.marker-handle');
+  const steps = [];
+  await mouse(tab, 'mousePressed', handle, 1);
+  for (const stop of (await centres(tab, '.cell')).slice(0, 15)) {
+    const before = await busy();
+    await mouse(tab, 'mouseMoved', stop, 1);
+    await sleep(30);
+    steps.push(await busy() - before);
+  }
+  await mouse(tab, 'mouseMoved', handle, 1);
+  await mouse(tab, 'mouseReleased', handle, 0);
+  return steps.sort((one, other) => one - other)[steps.length >> 1];
+}
+
+/**
+ * @param {Tab} tab
+ * @param {string} fragment
+ * @param {boolean} fails
+ * @returns {Promise<Times>}
+ */
+async function timePage(tab, fragment, fails) {
+  // The module is loaded before the link opens, so that its download and start do not count.
+  await tab.load('#O5');
+  await tab.started();
+  await sleep(1000);
+  await tab.run(() => new PerformanceObserver((tasks) => {
+    for (const { startTime, duration } of tasks.getEntries()) performance.measure('long task', { start: startTime, duration });
+  }).observe({ type: 'longtask' }));
+  const open = () => tab.run((/** @type {string} */ hash) => new Promise((resolve) => {
+    addEventListener('hashchange', () => setTimeout(resolve));
+    location.hash = hash;
+  }), fragment);
+
+  /** @type {Times} */
+  const times = { 'link to count': await timeUntil(tab, open, hasCount) };
+  await sleep(2000);
+  times['longest task, opening'] = await longestTask(tab);
+
+  if (fails) {
+    const hasOffer = () => Boolean(document.querySelector('.change-take'));
+    // Without a crash in the text, the button first shows one.
+    if (!(await centres(tab, '.marker-handle')).length) await click(tab, '.verdict .offer');
+    await sleep(500);
+    times['first offer'] = await timeUntil(tab, () => click(tab, '.verdict .offer'), hasOffer);
+    await click(tab, '.dialog-head button');
+  }
+  if ((await centres(tab, '.marker-handle')).length) times['drag step'] = await dragStep(tab);
+
+  await click(tab, '.tab-program');
+  await tab.until(() => Boolean(document.querySelector('.program-field')));
+  await sleep(500);
+  await longestTask(tab);
+  await tab.run(() => {
+    const field = document.querySelector('textarea');
+    field.focus();
+    field.setSelectionRange(field.value.length, field.value.length);
+    document.execCommand('insertText', false, '\noutside audit (id int)\n');
+  });
+  await sleep(3000);
+  times['longest task, typing'] = await longestTask(tab);
+  return times;
+}
+
+/** @param {string[]} paths The program that makes the links, then the folders of the pages. */
+async function measurePages([program, ...folders]) {
+  for (const path of [...FAILING, `${WAITS}/lease-token`, 'O10']) {
+    const source = path.includes('/') ? `${path}.crash` : path;
+    const link = execFileSync(program, ['link', source, '--url', 'http://localhost/'], { encoding: 'utf8', stdio: 'pipe' });
+    const results = [];
+    for (const folder of folders) {
+      await withChromium(folder, async (openTab) => {
+        results.push(await timePage(await openTab(1366, 680), new URL(link).hash, FAILING.includes(path)));
+      });
+    }
+    print(path, results);
+  }
+}
+
+const [part, ...paths] = process.argv.slice(2);
+if (part === 'commands' && paths.length > 0) measureCommands(paths);
+else if (part === 'page' && paths.length > 1) await measurePages(paths);
+else throw new Error('usage: waits.mjs commands PROGRAM [EARLIER_PROGRAM] | page PROGRAM DIST [EARLIER_DIST]');
