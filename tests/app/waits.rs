@@ -183,14 +183,14 @@ fn a_large_design_has_its_count_before_its_doubts_and_is_not_green_yet() {
 fn fix_it_shows_each_offer_when_it_is_confirmed_and_only_appends() {
     let mut model = opened(SLOW_FIX);
     update(&mut model, ResultMessage::Accept(AdviceAction::ShowChanges));
-    let changes = |model: &Model| model.result.changes.view(&model.session);
+    let changes = |model: &Model| model.result.changes_view(&model.session);
     within(1_000_000, || {
         while changes(&model).list.is_empty() && model.has_more_to_do() {
             update(&mut model, PageMessage::NextSlice);
         }
     });
     let mut shown = changes(&model);
-    assert_eq!((shown.list.len(), &*shown.list[0].name), (1, "idempotency key"));
+    assert_eq!((shown.list.len(), &*shown.list[0].name), (1, "Add an idempotency key"));
     assert!(shown.progress.as_ref().is_some_and(|progress| progress.ends_with('…')));
 
     let mut early = model.clone();
@@ -204,4 +204,29 @@ fn fix_it_shows_each_offer_when_it_is_confirmed_and_only_appends() {
         shown = now;
     }
     assert!(shown.list.len() > 1);
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn checks_of_runs_without_an_end_and_of_many_orders_are_bounded() {
+    for (text, verdict, work_max) in [
+        (
+            include_str!("../fixtures/waits/no-commit.crash"),
+            Verdict::Unknown,
+            2_000_000,
+        ),
+        (
+            include_str!("../fixtures/public-reports/127.crash"),
+            Verdict::Broken(FindingKind::Duplicate),
+            2_000_000,
+        ),
+        (
+            include_str!("../fixtures/waits/strict-45-orders.crash"),
+            Verdict::Healthy,
+            20_000_000,
+        ),
+    ] {
+        let sweep = within(work_max, || crashpoint::load(text).expect("a scenario").sweep());
+        assert_eq!(sweep.verdict(), verdict, "{text}");
+    }
 }

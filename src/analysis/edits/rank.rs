@@ -50,7 +50,7 @@ pub(super) fn rank(offer: &Offer, program: &Program, is_choice_first: bool) -> O
         Assumption::Deduplication { broker, .. } => program
             .brokers
             .iter()
-            .any(|own| own.name == *broker && own.product.is_none()),
+            .any(|declared| declared.name == *broker && declared.product.is_none()),
         _ => false,
     };
     let relies_on_guess = offer.edits.contains(&"deduplication") && offer.assumptions.iter().any(is_guess);

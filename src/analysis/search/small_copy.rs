@@ -16,7 +16,7 @@ const SIZES: [u16; 2] = [SMALLEST, 2 * SMALLEST];
 pub(crate) struct SmallCopy {
     /// Instances of a service, and inputs of one kind.
     size: u16,
-    /// For each fault line, the fault in its place, if that is another one.
+    /// One for each fault line: the fault that replaces it in the copy, or `None` if it stays.
     moved_faults: Vec<Option<Fault>>,
 }
 
