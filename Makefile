@@ -68,8 +68,9 @@ package: build-optimised-page ## build the package that holds the page, in targe
 	$(WITH) tools/package $(OPTIMISED_PAGE)
 
 # `make dist` draws the published copy of the first picture in the same way.
-screenshot: tools-release page ## draw the pictures of the manual from the page
+screenshot: tools-pictures page ## draw the pictures and the animation of the manual from the page
 	$(WITH) node tools/screenshot.mjs dist page/screenshot.png docs/pictures
+	$(WITH) node tools/animation.mjs dist docs/pictures/gesture.gif
 
 # The page is measured beside a minimal Yew page; both are built like `make dist`. The browser driver is a debug build.
 BENCH := target/bench

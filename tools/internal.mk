@@ -173,7 +173,7 @@ install-tools:
 	@for job in $(TEST_JOBS); do tools/setup $$job || true; done
 
 # tools/stages knows a missing program by a failed target `tools-…`.
-tools-cargo tools-rust tools-page tools-browser tools-wasm tools-diagrams tools-lint tools-binaryen tools-release tools-shipped tools-safari tools-servers tools-java tools-libraries:
+tools-cargo tools-rust tools-page tools-browser tools-wasm tools-diagrams tools-lint tools-binaryen tools-release tools-shipped tools-safari tools-pictures tools-servers tools-java tools-libraries:
 	@tools/setup $(@:tools-%=%)
 
 # A failed installation is ignored here: the tests report a missing server.

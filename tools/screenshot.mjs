@@ -1,5 +1,5 @@
 // Draws pictures from a built page: `node tools/screenshot.mjs dist page/screenshot.png [docs/pictures]`.
-// The file is for the README and for chat programs. It shows preset O10, and must have the outbox, the inbox and the refused copy.
+// The file is for chat programs. It shows preset O10, and must have the outbox, the inbox and the refused copy.
 // The folder gets the pictures of docs/first-ten-minutes.md, whose steps are followed on the page.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { withChromium } from './chromium.mjs';

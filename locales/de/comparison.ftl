@@ -48,3 +48,4 @@ more-crash-points = { $count ->
 }
 matrix-row = { $holding } von { $points } halten
 matrix-row-partial = { $holding } von { $points } halten, { $open } nicht berechnet
+design-weak-spot = Schwachstelle: { $crash }.

@@ -10,7 +10,6 @@ filter-by-verdict = Nur Szenarien mit diesem Urteil zeigen
 no-scenario-found = Zu diesen Wörtern gibt es kein Szenario.
 weak-matches = Kein Szenario passt gut. Diese enthalten einige deiner Wörter
 what-went-wrong = Was ist schiefgegangen?
-example-broken = Problem
 example-cure = Lösung
 example-evidence = { $count ->
     [one] 1 weiteres Szenario

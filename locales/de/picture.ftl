@@ -6,7 +6,7 @@ picture-broker = Broker
 picture-outside = extern
 picture-down = ausgefallen
 picture-empty = leer
-picture-no-call = noch kein Aufruf
+picture-no-call = nichts erledigt
 picture-more = { $count } weitere
 picture-count = { $count ->
     [one] 1 Eintrag

@@ -88,7 +88,7 @@ edit-clause = { $edit ->
     [perhaps-never] das Versprechen lautet dann „höchstens einmal“
     [raise-error] eine Ablehnung, ein Ausfall oder ein Timeout beendet den Durchlauf, sodass die Nachricht oder Zeile erneut an die Reihe kommt
     [fetch-one] der Consumer holt die Nachrichten einzeln ab
-   *[other] Nachricht oder Aufruf wird in der Transaktion der Arbeit gespeichert und von einem Relay gesendet
+   *[other] Nachricht oder Aufruf wird in der Transaktion der Arbeit in einer Outbox gespeichert und von einem Relay gesendet
 }
 edit-cost = { $edit ->
     [resend-failed] Ein dauerhaft abgelehnter Eintrag hält alle spätere Arbeit auf; wenn das vorkommen kann, braucht die Schleife ein Limit.
@@ -238,3 +238,12 @@ offer-no-repair = Die Suche fand keine Änderung, die den Fehler vollständig be
 offer-incomplete = Die Suche nach einer Abhilfe hat ihre Grenze erreicht: Der Lauf ist zu lang, oder es gibt zu viele mögliche Änderungen. Eine Zeile wie `until 2min` oder ein früheres `until` kann helfen.
 offer-never-once = „Genau einmal“ ist bei { $party } ohne Idempotenzschlüssel unmöglich, und Nachrichten an Menschen haben meist keinen. Es bleibt die Wahl: vielleicht doppelt oder vielleicht nie.
 offer-once-needs-key = „Genau einmal“ geht nur, wenn { $party } Wiederholungen am Schlüssel erkennt. Sonst bleibt die Wahl: vielleicht doppelt oder vielleicht nie.
+offer-heading = { $rule ->
+    [outbox] Outbox einbauen
+    [inbox] Inbox einbauen
+    [receiver-inbox] Empfänger mit Inbox einbauen
+    [idempotency-key] Idempotenzschlüssel mitsenden
+    [unique-index] Unique-Index anlegen
+    [renew-lease] Frist verlängern
+   *[other] { $name }
+}

@@ -52,7 +52,7 @@ design-holds = { $points ->
     [one] die einzige Absturzstelle hält
    *[other] alle { $points } Absturzstellen halten
 }
-design-holds-one-crash = bei einem Absturz mit Neustart halten { $points } von { $points } Stellen
+design-holds-one-crash = ein Absturz von { $restart } allein schadet nicht
 design-undecided = { $holding } von { $points } Absturzstellen halten, die übrigen ohne Urteil
 but-design-fails = Aber ein Absturz schadet { $places }.
 but-fails-without-crash = Aber ohne Absturz scheitert der Entwurf.
@@ -60,3 +60,32 @@ fix-it = Reparieren
 changes-pending = Die bekannten Änderungen werden an jeder Absturzstelle geprüft …
 changes-checking = Wird geprüft: { $change } …
 with-assumption = mit einer Annahme
+changes-now = Jetzt
+change-costs = Was es kostet
+open-other-design = Öffnen
+show-more = mehr
+show-less = weniger
+design-can = { $kind ->
+    [phantom] { $effect ->
+        [message] kann ein falsches Event senden
+       *[other] kann ohne Anlass handeln
+    }
+    [lost] { $effect ->
+        [message] kann ein Event verlieren
+        [call] kann einen Aufruf verlieren
+       *[other] kann Arbeit verlieren
+    }
+    [duplicate] { $effect ->
+        [message] kann doppelt senden
+        [call] kann doppelt aufrufen
+       *[other] kann Arbeit doppelt erledigen
+    }
+    [wrong-value] kann mit falschem Wert enden
+    [out-of-order] kann die Reihenfolge ändern
+    [stuck] kann Arbeit liegen lassen
+    [blocked] kann Arbeit blockieren
+    [dead-lettered] kann einen Dead Letter hinterlassen
+   *[other] kann Einträge anhäufen
+}
+design-only-repeats = verliert nichts; kann doppelt senden
+design-with-these-faults = mit den Störungen dieses Laufs

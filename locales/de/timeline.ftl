@@ -104,7 +104,7 @@ fault-refuse = abgelehnte Anfrage
 fault-delay = verzögerte Anfrage
 fault-down = Ausfall der Gegenseite
 fault-cut = Verbindung getrennt
-fault-party-down = Ausfall von { $party }
+fault-party-down = { $party } fällt aus
 fault-party-cut = Verbindung zu { $party } getrennt
 fault-in-flight = { $fault } während einer Anfrage
 fault-crash-for-good = Absturz ohne Neustart
@@ -228,3 +228,5 @@ fault-points-fail = { $kind }: { $failing } von { $points } Stellen { $failing -
     [one] scheitert
    *[other] scheitern
 }
+fault-replaced = Es war keine schädliche Stelle mehr frei. Die neue Störung ersetzt deshalb „{ $fault }“.
+drag-bolt = Zieh den Blitz

@@ -11,9 +11,8 @@ title-other-faults = Andere Störungen: { $faults }
 title-no-fault = Ohne Störung
 title-added = { $part } ergänzt
 title-removed = { $part } entfernt
-title-edited = Bearbeitet: { $parts }
-title-reordered = Schritte vertauscht: { $parts }
-title-promise = Versprechen
+title-edited = Geändert: { $parts }
+title-reordered = Vertauscht: { $parts }
 title-switch = { $kind ->
     [mark] Markieren
     [inbox] Inbox
@@ -29,4 +28,13 @@ title-choice = { $choice ->
     [same-transaction] in derselben Transaktion
    *[other] { $label }
 }
-changed-from = Geändert aus „{ $design }“.
+changed-from = Aus:
+title-crash = Neuer Absturz: { $place }
+title-part = { $kind ->
+    [service] die Schritte von { $name }
+    [database] die Tabellen von { $name }
+    [broker] die Einstellungen der Queues
+    [outside] das Verhalten von { $name }
+    [promise] das Versprechen
+   *[other] die Einstellungen des Laufs
+}

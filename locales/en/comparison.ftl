@@ -52,3 +52,4 @@ more-crash-points = { $count ->
 matrix-row = { $holding } of { $points } hold
 # Arguments: $holding, $open, $points
 matrix-row-partial = { $holding } of { $points } hold, { $open } not computed
+design-weak-spot = Weak spot: { $crash }.

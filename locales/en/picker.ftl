@@ -10,7 +10,6 @@ filter-by-verdict = Show only scenarios with this verdict
 no-scenario-found = No scenario matches these words.
 weak-matches = No scenario fits well. These have some of your words
 what-went-wrong = What went wrong?
-example-broken = Problem
 example-cure = Cure
 example-evidence = { $count ->
     [one] 1 more scenario

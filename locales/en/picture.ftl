@@ -6,7 +6,7 @@ picture-broker = broker
 picture-outside = outside
 picture-down = down
 picture-empty = empty
-picture-no-call = no call yet
+picture-no-call = nothing done
 picture-more = { $count } more
 picture-count = { $count ->
     [one] 1 entry

@@ -90,7 +90,7 @@ edit-clause = { $edit ->
     [perhaps-never] the promise becomes “at most one”
     [raise-error] a refusal, an outage or a timeout ends the pass, so the message or row is tried again
     [fetch-one] the consumer fetches one message at a time
-   *[other] the message or call is stored in the transaction of the work, and a relay sends it
+   *[other] the transaction of the work stores the message or call in an outbox, and a relay sends it
 }
 edit-cost = { $edit ->
     [resend-failed] An entry that is refused for good holds up all later work; give the loop a limit if that can happen.
@@ -263,3 +263,13 @@ offer-no-repair = The search found no change that repairs this design completely
 offer-incomplete = The search for a repair reached its limit: the run is too long, or has too many possible changes. A line such as `until 2min`, or an earlier `until`, can help.
 offer-never-once = Nothing can give exactly once at { $party } if it takes no idempotency key, as is usual for messages to people. The choice is: perhaps twice, or perhaps never.
 offer-once-needs-key = Nothing can give exactly once unless { $party } drops repeats by key. Without that, the choice is: perhaps twice, or perhaps never.
+# Arguments: $name, $rule
+offer-heading = { $rule ->
+    [outbox] add an outbox
+    [inbox] add an inbox
+    [receiver-inbox] add a receiver with an inbox
+    [idempotency-key] add an idempotency key
+    [unique-index] add a unique index
+    [renew-lease] renew the lease
+   *[other] { $name }
+}

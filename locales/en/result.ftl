@@ -59,7 +59,7 @@ design-holds = { $points ->
     [one] its one crash point holds
    *[other] all { $points } crash points hold
 }
-design-holds-one-crash = with one crash and a restart, { $points } of { $points } crash points hold
+design-holds-one-crash = one crash of { $restart } alone does no harm
 # Arguments: $holding, $points
 design-undecided = { $holding } of { $points } crash points hold, the others have no verdict
 but-design-fails = But a crash does harm { $places }.
@@ -68,3 +68,34 @@ fix-it = Fix it
 changes-pending = Trying the known changes at every crash point …
 changes-checking = Checking: { $change } …
 with-assumption = with an assumption
+changes-now = Now
+change-costs = What it costs
+open-other-design = Open
+show-more = more
+show-less = less
+# The worst outcome of a design. `$effect` is `message`, `call` or `row`.
+# Arguments: $effect, $kind
+design-can = { $kind ->
+    [phantom] { $effect ->
+        [message] can send a false event
+       *[other] can act without a cause
+    }
+    [lost] { $effect ->
+        [message] can lose an event
+        [call] can lose a call
+       *[other] can lose work
+    }
+    [duplicate] { $effect ->
+        [message] can send twice
+        [call] can call twice
+       *[other] can do the work twice
+    }
+    [wrong-value] can end with a wrong value
+    [out-of-order] can change the order
+    [stuck] can leave work undone
+    [blocked] can block work
+    [dead-lettered] can leave a dead letter
+   *[other] can pile up entries
+}
+design-only-repeats = loses nothing; can send twice
+design-with-these-faults = with the faults of this run

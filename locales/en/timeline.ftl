@@ -251,3 +251,5 @@ fault-points-fail = { $kind }: { $failing } of { $points } points { $failing ->
     [one] fails
    *[other] fail
 }
+fault-replaced = No harmful place was left, so the new fault replaces “{ $fault }”.
+drag-bolt = Drag the bolt

@@ -11,9 +11,8 @@ title-other-faults = Other faults: { $faults }
 title-no-fault = Without a fault
 title-added = { $part } added
 title-removed = { $part } removed
-title-edited = Edited: { $parts }
-title-reordered = Steps reordered: { $parts }
-title-promise = promise
+title-edited = Changed: { $parts }
+title-reordered = Reordered: { $parts }
 title-switch = { $kind ->
     [mark] mark
     [inbox] inbox
@@ -30,4 +29,14 @@ title-choice = { $choice ->
     [same-transaction] in the same transaction
    *[other] { $label }
 }
-changed-from = Changed from “{ $design }”.
+changed-from = From:
+title-crash = Crash added: { $place }
+# Arguments: $kind, $name
+title-part = { $kind ->
+    [service] the steps of { $name }
+    [database] the tables of { $name }
+    [broker] the queue settings
+    [outside] the behaviour of { $name }
+    [promise] the promise
+   *[other] the settings of the run
+}

@@ -31,7 +31,7 @@ pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use design_check::Unfinished;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
-pub(crate) use design_check::{DesignResult, causes};
+pub(crate) use design_check::{CrashOutcomes, DesignResult, causes};
 pub(crate) use doubt::Doubt;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use event_limit::SweepObstacle;

@@ -198,13 +198,16 @@ impl Component for Page {
 }
 
 impl Page {
-    /// The bare address offers the last own scenario or, on a first visit, says what the page is for.
+    /// The bare address says what the page is for, and offers the last own scenario or the first lesson.
     fn greeting(&self) -> Option<Html> {
         let (view, language, ask) = (&self.view, self.view.language, &self.send.ask);
-        match &view.saved.resume {
-            Some(saved) => Some(html! { <Resume {language} saved={saved.clone()} {ask} /> }),
-            None => view.is_welcoming.then(|| welcome(language, ask)),
-        }
+        let offer = match &view.saved.resume {
+            Some(saved) => html! { <Resume {language} saved={saved.clone()} {ask} /> },
+            None if view.is_welcoming => welcome(language, ask),
+            None if view.is_front_page => Html::default(),
+            None => return None,
+        };
+        Some(html! { <>{ texts::welcome(language) }{ " " }{ offer }</> })
     }
 
     /// An exercise needs the program, which an embedded page does not have.

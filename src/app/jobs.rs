@@ -36,9 +36,13 @@ const JOBS: &[Job] = &[
         is_pending: |model| model.lesson.is_grading(&model.session),
         advance: |model, commands| commands.extend(lesson::advance(&mut model.lesson, &model.session)),
     },
-    // The search for repairs, while its dialog covers the page.
+    // The search for repairs, while its dialog covers the page. The dialog begins with the result of the open design.
     Job {
-        is_pending: |model| model.session.overlay == Some(result::DIALOG) && needs_changes(model),
+        is_pending: |model| {
+            model.session.overlay == Some(result::DIALOG)
+                && needs_changes(model)
+                && !model.result.design.is_pending(&model.session)
+        },
         advance: |model, _| model.result.changes.advance(&model.session),
     },
     // The result card: the design's crash points, advice, other designs.

@@ -8,6 +8,7 @@ pub mod blocks;
 pub mod component;
 pub mod controls;
 pub mod design_count;
+pub mod design_summary;
 pub mod event_lines;
 pub mod icons;
 pub mod items;
@@ -23,7 +24,9 @@ use crate::app::core::scenario::{JudgedRun, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::base::fact::EventId;
 use crate::base::texts::Language;
+use crate::engine::simulation::FaultFilter;
 use crate::engine::simulation::trace::Event;
+use crate::export::picture::party_title;
 use crate::model::program::{Fault, Program};
 
 /// One run with everything that its views need.
@@ -124,6 +127,15 @@ impl<'a> ViewContext<'a> {
 
     pub fn describe_fault(&self, fault: &Fault) -> String {
         describe::fault(fault, self.program, self.language)
+    }
+
+    /// "database shop down": the party is named as in the picture.
+    pub fn describe_filter(&self, filter: &FaultFilter) -> String {
+        let mut titled = filter.clone();
+        if let Some(party) = filter.party.as_ref().and_then(|name| self.program.party(name)) {
+            titled.party = Some(party_title(self.program, party, self.language).into());
+        }
+        describe::fault_filter(&titled, self.language)
     }
 
     pub fn buttons(&self, place: Place) -> Vec<Button> {

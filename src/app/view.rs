@@ -5,7 +5,7 @@ use super::{
     comparison, data, editor, fault_search, import, lesson, picker, picture, playback, result, saved, share_menu,
     switches, timeline,
 };
-use crate::app::core::presets::{PickerGroup, is_edited};
+use crate::app::core::presets::{PickerGroup, is_edited, origin};
 use crate::app::core::session::{Greeting, Overlay, Tab, ThemeChoice};
 use crate::app::run_view::controls::{Controls, controls};
 use crate::app::run_view::event_lines::EventLine;
@@ -35,6 +35,7 @@ pub struct View {
     pub controls: Rc<Controls>,
     pub tab: Tab,
     pub is_program_unread: bool,
+    pub is_front_page: bool,
     pub is_welcoming: bool,
     pub editor: Rc<editor::view::EditorView>,
     pub data: Rc<data::view::DataView>,
@@ -93,6 +94,7 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
     };
     let diagram = import::view::panel(&model.import, session);
     let step = lesson::view::view(&model.lesson, session);
+    let is_front_page = session.greeting != Greeting::None && !origin(&session.loaded.text).is_empty();
     let is_learning = step.is_some() && !model.lesson.is_predicting(session);
     View {
         language: session.language,
@@ -105,7 +107,7 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
         verdict_room: Rc::new(result::view::room(&model.result, session)),
         findings: Rc::new(result::view::findings(&model.result, context)),
         alternatives: Rc::new(model.result.alternatives.view(session)),
-        changes: Rc::new(model.result.changes.view(session)),
+        changes: Rc::new(model.result.changes_view(session)),
         lesson: step.map(Rc::new),
         lessons: Rc::new(lesson::view::overview(&model.lesson, session)),
         has_panels: model.lesson.has_panels(session),
@@ -113,8 +115,8 @@ fn view_after(model: &Model, before: Option<&View>) -> View {
         picture: Rc::new(picture::view::view(context, before.map(|before| &*before.picture))),
         controls: Rc::new(controls(context)),
         is_program_unread: session.is_program_unread && is_edited(&session.text, &session.loaded.scenario.id),
-        is_welcoming: session.greeting == Greeting::FirstVisit
-            && !crate::app::core::presets::origin(&session.loaded.text).is_empty(),
+        is_front_page,
+        is_welcoming: is_front_page && session.greeting == Greeting::FirstVisit,
         // Undo can return to a text that is from no diagram.
         tab: match session.tab {
             import::TAB if diagram.is_none() => editor::TAB,

@@ -214,7 +214,11 @@ impl SweepCommand {
         result: &DesignResult,
         events_max: u32,
     ) -> io::Result<()> {
-        let (points, verdicts, mut report) = (&without.crash_points, &result.points, SweepReport::new(scenario));
+        let (points, verdicts, mut report) = (
+            &without.crash_points,
+            &result.outcomes.points,
+            SweepReport::new(scenario),
+        );
         for (crash_point, verdict) in points.iter().zip(verdicts) {
             report.add(&crash_point.point, *verdict);
         }

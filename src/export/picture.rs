@@ -31,6 +31,7 @@ pub use room::Room;
 pub use scene::{Contents, Line, Look, Motion, Scene};
 pub use spoken::spoken;
 pub use wiring::Wiring;
+pub(crate) use wiring::party_title;
 
 /// The place of the play head.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

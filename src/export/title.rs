@@ -17,20 +17,17 @@ use changes::DesignChanges;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Title {
-    /// "Save, then publish + outbox", "Crash moved: Relay, before publish".
+    /// "Outbox added", "Crash moved: Relay, before publish".
     pub name: String,
-    /// The design that was changed, unless the name begins with it.
+    /// The design that was changed.
     pub origin: Option<String>,
 }
 
 impl Title {
     /// `faults` are those of the run on show.
     pub fn of(text: &str, scenario: &Scenario, faults: &[Fault], language: Language) -> Title {
-        Title::derived(text, scenario, faults, language, |released, design| match fault_change(
-            released, faults, scenario, language,
-        ) {
-            Some(name) => Title::changed(name, design),
-            None => Title::plain(design),
+        Title::derived(text, scenario, faults, language, |released, design| {
+            Title::changed(fault_change(released, faults, scenario, language), design)
         })
     }
 
@@ -67,10 +64,7 @@ impl Title {
         let design = design_name(&own, &released).to_owned();
         if !has_same_code(text, original) {
             let changes = DesignChanges::between((original, &released), (text, scenario), language);
-            return match changes.are_additions() {
-                true => Title::plain([vec![design], changes.added].concat().join(" + ")),
-                false => Title::changed(capitalised(&changes.listed(language)), design),
-            };
+            return Title::changed(capitalised(&changes.listed(language)), design);
         }
         let released: Vec<Fault> = released.faults.into_iter().map(|line| line.fault).collect();
         if released == faults {
@@ -106,17 +100,19 @@ fn design_name<'t>(title: &'t str, released: &Scenario) -> &'t str {
     parts.map_or(title, |(design, _)| design)
 }
 
-/// Names the difference between two lists of faults. None for one crash in a preset that leaves the crash to its reader.
-fn fault_change(released: &[Fault], faults: &[Fault], scenario: &Scenario, language: Language) -> Option<String> {
+/// Names the difference between two lists of faults.
+fn fault_change(released: &[Fault], faults: &[Fault], scenario: &Scenario, language: Language) -> String {
     let missing = |from: &[Fault], all: &[Fault]| -> Vec<Fault> {
         all.iter().filter(|fault| !from.contains(fault)).cloned().collect()
     };
     let (new, gone) = (missing(released, faults), missing(faults, released));
     let program = &scenario.program;
     let said = |fault: &Fault| describe::fault(fault, program, language);
-    Some(match (new.as_slice(), gone.as_slice()) {
+    match (new.as_slice(), gone.as_slice()) {
         _ if faults.is_empty() => texts::title_no_fault(language).to_owned(),
-        ([Fault::Crash(..)], []) if released.is_empty() => return None,
+        ([Fault::Crash(point, _)], []) if released.is_empty() => {
+            texts::title_crash(language, &describe::point(point, program, language))
+        }
         ([Fault::Crash(point, _)], [Fault::Crash(before, _)]) if point != before => {
             texts::title_crash_moved(language, &describe::point(point, program, language))
         }
@@ -131,5 +127,5 @@ fn fault_change(released: &[Fault], faults: &[Fault], scenario: &Scenario, langu
             let all = faults.iter().map(|fault| describe::marker(fault, program, language));
             texts::title_other_faults(language, &changes::shortened(all.collect()))
         }
-    })
+    }
 }

@@ -22,6 +22,7 @@ mod drag;
 mod editor;
 mod exercises;
 mod fault_search;
+mod first_clicks;
 mod following;
 mod frame;
 mod generated_systems;

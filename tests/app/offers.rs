@@ -139,7 +139,7 @@ fn an_assumption_is_in_the_offer_the_result_the_comment_and_the_result_of_the_li
     let offers = changes(&mut model);
     let is_assumption = |caveat: &&String| caveat.starts_with("Holds only if");
     let assumed =
-        |(index, offer): (usize, &ChangeView)| Some((index, offer.caveats.iter().find(is_assumption)?.clone()));
+        |(index, offer): (usize, &ChangeView)| Some((index, offer.warnings.iter().find(is_assumption)?.clone()));
     let (index, assumption) = offers.iter().enumerate().find_map(assumed).expect("a key at the bank");
     update(&mut model, result::ResultMessage::TakeChange(index));
     finish(&mut model);
@@ -160,11 +160,7 @@ fn a_step_says_what_still_fails_and_the_result_leads_on_from_there() {
         .iter()
         .position(|offer| offer.kind == OfferKind::Step)
         .expect("the outbox");
-    assert!(
-        offers[step].caveats.concat().contains("twice"),
-        "{:?}",
-        offers[step].caveats
-    );
+    assert!(offers[step].summary.outcome.contains("twice"), "{:?}", offers[step]);
     update(&mut model, result::ResultMessage::TakeChange(step));
     assert!(
         !changes(&mut model).is_empty(),

@@ -85,7 +85,7 @@ fn surfaces(design: &str) -> (Vec<(String, String)>, Vec<bool>) {
         panic!("a slider");
     };
     let current = choices.into_iter().find(|choice| choice.is_current).expect("a choice");
-    green.push(current.dots.contains(&Verdict::Healthy));
+    green.push(current.summary.dots.contains(&Verdict::Healthy));
     said.push(("switch".to_owned(), current.note));
 
     update(&mut model, Command::SelectTab(comparison::TAB));

@@ -148,7 +148,7 @@ fn a_choice_shows_the_numbers_that_the_result_has_once_it_is_taken() {
             update(&mut taken, SwitchesMessage::Take(choice.name.clone()));
             settle(&mut taken);
             let card = view(&taken).verdict.design.clone();
-            assert_eq!(choice.count, card.count, "{id}");
+            assert_eq!(choice.summary.count, card.count, "{id}");
             assert_eq!(entry(&mut taken, kind).value, choice.label);
         }
     }
@@ -159,9 +159,9 @@ fn a_choice_names_what_fails() {
     let mut model = preset("O1");
     toggle(&mut model, "outbox");
     settle(&mut model);
-    let told: Vec<_> = choices(&model).into_iter().map(|one| one.findings).collect();
-    assert_eq!(told, ["Lost", "Duplicate"]);
-    assert_eq!(choices(&model)[0].count, "a crash does harm at 1 of 5 points");
+    let told: Vec<_> = choices(&model).into_iter().map(|one| one.summary.outcome).collect();
+    assert_eq!(told, ["can lose an event", "loses nothing; can send twice"]);
+    assert_eq!(choices(&model)[0].summary.count, "a crash does harm at 1 of 5 points");
 }
 
 #[test]
@@ -315,8 +315,7 @@ fn a_lesson_offers_only_its_switches_and_a_covered_run_leaks_nothing() {
         assert_eq!(view(&model).switches.tray.is_some(), opens);
     }
     assert!(!model.switches.needs_outcomes(&model.session));
-    let is_silent =
-        |choice: &ChoiceView| choice.dots.is_empty() && choice.count.is_empty() && choice.findings.is_empty();
+    let is_silent = |choice: &ChoiceView| choice.summary == Default::default();
     assert!(choices(&model).iter().all(is_silent));
 
     let number = || Offered::Number("lease:payments".to_owned());

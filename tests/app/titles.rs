@@ -17,7 +17,7 @@ fn replaced(id: &str, old: &str, new: &str) -> Model {
     model
 }
 
-fn switched(id: &str, key: &str, choice: &str) -> Model {
+pub fn switched(id: &str, key: &str, choice: &str) -> Model {
     let mut model = preset(id);
     finish(&mut model);
     update(&mut model, SwitchesMessage::Toggle(key.to_owned()));
@@ -26,7 +26,7 @@ fn switched(id: &str, key: &str, choice: &str) -> Model {
 }
 
 /// Takes the first offer whose name has this word.
-fn apply(model: &mut Model, word: &str) {
+pub fn apply(model: &mut Model, word: &str) {
     update(model, ResultMessage::Accept(AdviceAction::ShowChanges));
     finish(model);
     let offers = view(model).changes;
@@ -57,7 +57,7 @@ fn each_kind_of_change_is_named() {
     let reordered = "    publish events (id = 'evt-' || id, body = 'OrderPlaced ' || id)\n";
     let from = " (changed from “Save, then publish”)";
     for (mut model, title, origin) in [
-        (switched("O1", "outbox:Shop", "on"), "Save, then publish + outbox", ""),
+        (switched("O1", "outbox:Shop", "on"), "Outbox added", from),
         (
             switched("O1", "broker:rabbit", "kafka"),
             "Broker: Apache Kafka, consumer groups",
@@ -70,10 +70,14 @@ fn each_kind_of_change_is_named() {
         ),
         (replaced("O1", "restart 5s", "restart 1min"), "Restart after 60 s", from),
         (replaced("O1", crash, ""), "Without a fault", from),
-        (replaced("O1", "(1001, 120)", "(7, 120)"), "Edited: Shop", from),
+        (
+            replaced("O1", "(1001, 120)", "(7, 120)"),
+            "Changed: the steps of Shop",
+            from,
+        ),
         (
             replaced("O1", "promise one", "promise at least one"),
-            "Edited: promise",
+            "Changed: the promise",
             from,
         ),
         (
@@ -82,7 +86,7 @@ fn each_kind_of_change_is_named() {
                 &format!("    commit\n{reordered}"),
                 &format!("{reordered}    commit\n"),
             ),
-            "Steps reordered: Shop",
+            "Reordered: the steps of Shop",
             from,
         ),
         (replaced("O1", "\"Save, then publish\"", "\"Our shop\""), "Our shop", ""),
@@ -116,9 +120,12 @@ fn the_repaired_shop_is_sent_and_received_under_its_new_name_with_its_run_in_sig
     let mut received = open_at(&view(&model).share.fragment);
     for model in [&mut model, &mut received] {
         let shown = view(model);
-        assert_eq!(shown.header.title, "Save, then publish + outbox + inbox");
+        assert_eq!(shown.header.title, "Outbox and inbox added");
         assert_eq!((shown.tab, shown.is_program_unread), (Tab::CLOSED, true));
-        assert_eq!(shared_title(model), shown.header.title);
+        assert_eq!(
+            shared_title(model),
+            "Outbox and inbox added (changed from “Save, then publish”)"
+        );
         update(model, Command::SelectTab(crashpoint::app::editor::TAB));
         assert!(!view(model).is_program_unread);
     }
@@ -150,7 +157,7 @@ fn a_shared_comparison_keeps_before_and_after() {
         let titles = |model: &Model| Vec::from_iter(view(model).comparison.columns.iter().map(|own| own.title.clone()));
         let sent = titles(&model);
         assert!(
-            sent[0].starts_with("Before: Save") && sent[1].starts_with("After: Save"),
+            sent[0].starts_with("Before: Save") && sent[1].starts_with("After: "),
             "{sent:?}"
         );
         assert_eq!(titles(&open_at(&view(&model).share.fragment)), sent);
@@ -225,4 +232,39 @@ fn a_fault_that_comes_after_a_repair_leaves_the_counts_of_the_exports_true() {
     finish(&mut model);
     let picture = view(&model).share_menu.result.clone().expect("a picture").pictures[0].clone();
     assert!(picture.contains("In each of these runs"), "{picture}");
+}
+
+#[test]
+fn a_statement_that_goes_on_in_column_1_is_no_part_of_the_title() {
+    let model = replaced("O5", " from outbox where not sent", "\nFROM outbox\nWHERE sent = false");
+    assert_eq!(view(&model).header.title, "Changed: the steps of Relay");
+}
+
+#[test]
+#[ignore = "slow: make test-all"]
+fn each_switch_of_a_story_is_told_in_its_own_words() {
+    let mut untold = Vec::new();
+    for id in crashpoint::app::picker::patterns::PATTERNS
+        .iter()
+        .flat_map(|pattern| pattern.stories)
+    {
+        let model = preset(id);
+        let loaded = &model.session.loaded;
+        for switch in crashpoint::analysis::edits::switches::switches(&loaded.text, &loaded.scenario) {
+            for choice in switch
+                .choices()
+                .iter()
+                .filter(|choice| choice.name() != switch.current().name())
+            {
+                let Some(changed) = switch.apply(&loaded.text, &loaded.scenario, choice.name()) else {
+                    continue;
+                };
+                let header = view(&text(&changed)).header;
+                if header.origin.is_empty() || header.title.starts_with("Changed") {
+                    untold.push(format!("{id} {} {}: {}", switch.key(), choice.name(), header.title));
+                }
+            }
+        }
+    }
+    assert!(untold.is_empty(), "{}", untold.join("\n"));
 }

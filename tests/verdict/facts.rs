@@ -360,6 +360,51 @@ fn no_cause_of_a_report_with_another_fault_states_a_false_fact() {
     );
 }
 
+/// As after *+ Fault*: the story keeps its own faults.
+#[test]
+fn no_cause_of_a_story_with_an_added_fault_states_a_false_fact() {
+    let (mut count, mut claims) = (0, Vec::new());
+    for id in crashpoint::app::picker::patterns::PATTERNS
+        .iter()
+        .flat_map(|pattern| pattern.stories)
+    {
+        let scenario =
+            language::parse(crashpoint::catalog::scenarios::find(id).expect("a story").text).expect("a scenario");
+        for fault in single_faults(&scenario) {
+            let trace = run(
+                &scenario.program,
+                &[support::faults(&scenario), vec![fault.clone()]].concat(),
+                EVENTS_MAX,
+            );
+            let (findings, explainer) = (judge(&scenario, &trace.last), Explainer::new(&scenario, &trace));
+            let why = findings
+                .first()
+                .map_or_else(|| explainer.why_healthy(), |finding| explainer.why(finding));
+            let said = why.conclusion(&scenario.program, Language::En);
+            claims.extend(
+                false_fact(&said, &why.events, &trace, None)
+                    .map(|phrase| format!("{id} with `{fault}`, `{phrase}`: {said}")),
+            );
+            count += 1;
+        }
+    }
+    assert!(
+        claims.is_empty() && count > 1_000,
+        "{count} runs\n{}",
+        claims.join("\n")
+    );
+}
+
+#[test]
+fn a_commit_without_its_reply_is_no_rollback() {
+    let story = crashpoint::catalog::scenarios::find("O1").expect("a story").text;
+    let (_, trace, _) = super::judged(&format!("{story}lose reply Shop.commit.1\n"));
+    assert_eq!(
+        false_fact("The transaction was rolled back.", &[], &trace, None),
+        Some("was rolled back")
+    );
+}
+
 #[test]
 fn a_false_fact_is_found() {
     let (_, trace, _) = super::judged(include_str!("../fixtures/offers/refused-publish-after-delete.crash"));

@@ -1,11 +1,12 @@
 //! The original text or an edited one, with what its runs show.
 
+use super::offer::Offer;
 use super::own_faults::{OwnRun, StruckBlock, is_diverted, struck_blocks};
 use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock};
 use super::table::{ALL_EDITS, EditRole};
-use super::{faults, harm, read};
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, PointCount, SmallCopy, causes};
+use super::{difference, faults, harm, read};
+use crate::analysis::search::{CheckLimits, CheckOptions, CrashOutcomes, DesignCheck, PointCount, SmallCopy, causes};
 use crate::analysis::verdict::{self, Note, Verdict};
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
 use crate::base::sorting::Inserting;
@@ -79,6 +80,7 @@ pub(super) struct Candidate {
 pub(super) struct Swept {
     pub candidate: Candidate,
     pub count: PointCount,
+    pub outcomes: CrashOutcomes,
     /// Only a sample of the crash points was tried.
     pub is_estimate: bool,
     /// The verdict with the faults that a sweep keeps, and no crash.
@@ -274,6 +276,16 @@ impl Candidate {
         are_wanted && !original.has_fault(FaultKind::Crash) && !is_included(&original.called, &self.called)
     }
 
+    /// Gives an offer this text, its difference from the `original`, and its slow lock.
+    pub fn fill_in(&self, offer: &mut Offer, original: &str) {
+        offer.text = self.run.text_with_expectation();
+        offer.difference = difference(original, &offer.text);
+        offer.slow_lock = self
+            .slow_lock
+            .clone()
+            .filter(|_| self.parties_in_transaction.is_empty());
+    }
+
     pub fn has_fault(&self, kind: FaultKind) -> bool {
         self.run.scenario.faults.iter().any(|line| line.fault.kind() == kind)
     }
@@ -324,6 +336,7 @@ impl Candidate {
         Some(Swept {
             weak_lines: by_line.filter(|(_, verdict)| !verdict.is_healthy()).inserted(),
             count: check.count().unwrap_or_default(),
+            outcomes: check.outcomes(),
             is_estimate: !sweep.estimated.is_empty(),
             without_crash: sweep.without,
             weak_services: weak.map(|swept| swept.point.step.service.clone()).inserted(),

@@ -1,7 +1,7 @@
 //! Confirms an offer that was found in a small copy: sweeps the same edit of the user's text, and takes text and counts from there.
 
 use super::candidate::{Candidate, Swept};
-use super::difference;
+
 use super::finalists::OfferSlot;
 use super::offer::{Caveat, Offer};
 use crate::analysis::search::DesignCheck;
@@ -67,13 +67,8 @@ impl Confirmation {
             }
         }
         offer.after = offered.count;
-        offer.text = offered.candidate.run.text_with_expectation();
-        offer.difference = difference(&self.whole.proposal().text, &offer.text);
-        offer.slow_lock = offered
-            .candidate
-            .slow_lock
-            .clone()
-            .filter(|_| offered.candidate.parties_in_transaction.is_empty());
+        offer.outcomes = design.outcomes.clone();
+        offered.candidate.fill_in(&mut offer, &self.whole.proposal().text);
         Some(offer)
     }
 }

@@ -8,7 +8,7 @@ use super::offer::{Caveat, Offer, OfferKind};
 use super::rank::{OfferRank, rank};
 use super::table::inbox::{is_message_id, stored_field};
 use super::table::{EditRole, REPEATING, Weaker, takes_no_key};
-use super::{LineChange, difference, hazards, judgement};
+use super::{LineChange, hazards, judgement};
 use crate::analysis::search::{Assumption, DesignCheck};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
@@ -154,6 +154,7 @@ impl Findings {
             sibling: None,
             before: self.original.count,
             after: check.count()?,
+            outcomes: check.outcomes(),
             assumptions: check.assumptions(),
             remaining: Vec::new(),
             difference: Vec::new(),
@@ -262,6 +263,7 @@ impl Findings {
         }
         if offer.kind == OfferKind::Choice {
             offer.remaining.insert(0, Caveat::WeakerPromise);
+            offer.outcomes = design.outcomes.clone();
         }
         if design.proposal().has(EditRole::Receiver) {
             offer
@@ -277,12 +279,7 @@ impl Findings {
                 .filter(|own| !before.contains(own) && !offer.assumptions.contains(own)),
         );
         offer.assumptions.extend(unnamed);
-        offer.text = offered.run.text_with_expectation();
-        offer.difference = difference(&self.original.proposal().text, &offer.text);
-        offer.slow_lock = offered
-            .slow_lock
-            .clone()
-            .filter(|_| offered.parties_in_transaction.is_empty());
+        offered.fill_in(&mut offer, &self.original.proposal().text);
         let added = offer.difference.iter().filter(|line| line.change == LineChange::Added);
         let borrowed = added
             .filter_map(|line| stored_field(&line.text))

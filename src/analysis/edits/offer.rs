@@ -6,7 +6,7 @@ use super::settings::ChangedSetting;
 use super::side_effects::SlowLock;
 use super::table::joined_names;
 use crate::analysis::describe;
-use crate::analysis::search::{Assumption, Doubt, FaultFilter, PointCount};
+use crate::analysis::search::{Assumption, CrashOutcomes, Doubt, FaultFilter, PointCount};
 use crate::analysis::translated::capitalised;
 use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
@@ -57,6 +57,8 @@ pub struct Offer {
     pub remaining: Vec<Caveat>,
     /// Empty for a sibling.
     pub difference: Vec<DiffLine>,
+    /// For a choice, under the original promise.
+    pub(crate) outcomes: CrashOutcomes,
     pub(super) setting: Option<ChangedSetting>,
     pub(super) slow_lock: Option<SlowLock>,
     /// The field that a new inbox takes for the id, if the message has none.
@@ -69,7 +71,7 @@ pub struct Offer {
     /// A new transaction spans a loop that writes.
     pub(super) shares_transaction: bool,
     /// Those of the offered text.
-    pub(super) doubts: Vec<Doubt>,
+    pub(crate) doubts: Vec<Doubt>,
     /// Names of the rules of clients that the offered text rests on.
     pub(super) client_rules: Vec<&'static str>,
 }
@@ -152,6 +154,41 @@ impl Offer {
         }
     }
 
+    /// "Add an outbox, perhaps twice": unlike the name of a choice, it has all edits.
+    pub(crate) fn heading(&self, language: Language) -> String {
+        if self.sibling.is_some() || self.setting.is_some() {
+            return self.name(language);
+        }
+        let mut parts: Vec<String> = self
+            .edits
+            .iter()
+            .map(|edit| texts::offer_heading(language, &texts::repair_rule(language, edit), edit))
+            .collect();
+        parts.rotate_left(usize::from(self.kind == OfferKind::Choice));
+        capitalised(&parts.join(", "))
+    }
+
+    /// The worst verdict with the faults of the text, other timing or a second item.
+    pub(crate) fn worst_beside_crashes(&self) -> Verdict {
+        let verdicts = self.remaining.iter().filter_map(|caveat| match caveat {
+            Caveat::OwnFaults(verdict) | Caveat::OtherTiming(verdict) | Caveat::SecondItem(verdict) => Some(*verdict),
+            _ => None,
+        });
+        verdicts.min().unwrap_or(Verdict::Healthy)
+    }
+
+    /// The caveats that are never folded away: a condition, a weaker promise, a loss, and whatever is worse than before.
+    pub(crate) fn warnings(&self, language: Language) -> Vec<String> {
+        let assumptions = self.assumptions.iter().map(|assumption| assumption.sentence(language));
+        let remaining = self
+            .remaining
+            .iter()
+            .filter(|caveat| caveat.is_warning())
+            .map(|caveat| caveat.sentence(language));
+        let regressions = self.regressions.iter().map(|regression| regression.sentence(language));
+        assumptions.chain(remaining).chain(regressions).collect()
+    }
+
     /// Describes the change in one sentence.
     pub fn sentence(&self, language: Language) -> String {
         if self.sibling.is_some() {
@@ -229,6 +266,25 @@ impl Offer {
 }
 
 impl Caveat {
+    fn is_warning(&self) -> bool {
+        match self {
+            Caveat::OtherFaults(kind, _) => matches!(kind, FindingKind::Lost | FindingKind::Phantom),
+            Caveat::WeakerPromise
+            | Caveat::RepeatsInQueue(_)
+            | Caveat::NewDeadLetters(_)
+            | Caveat::LongerFaults
+            | Caveat::OwnFaults(_)
+            | Caveat::OtherTiming(_)
+            | Caveat::SecondItem(_) => true,
+            Caveat::HoldsWithoutCrash
+            | Caveat::CrashPoints { .. }
+            | Caveat::NoSecondItem
+            | Caveat::CallInTransaction(_)
+            | Caveat::NoExactBorder
+            | Caveat::OtherProduct => false,
+        }
+    }
+
     pub fn sentence(&self, language: Language) -> String {
         let listed = |faults: &[FaultFilter]| {
             let faults = faults.iter().map(|filter| describe::fault_filter(filter, language));

@@ -160,7 +160,10 @@ impl OfferSearch {
     /// The sentence above or instead of the offers, after the search: why there is no repair, or why every repair has a condition.
     pub fn remark(&self, language: Language) -> Option<String> {
         let has_repair = self.offers().iter().any(|offer| offer.kind == OfferKind::Repair);
-        let has_sibling = self.offers().iter().any(|offer| offer.kind == OfferKind::Sibling);
+        let has_holding = self
+            .offers()
+            .iter()
+            .any(|offer| offer.kind != OfferKind::Choice && offer.holds());
         let remark = match &self.findings {
             _ if !self.is_over() => return None,
             Some(findings) if findings.original.kinds_to_cure().is_empty() => return None,
@@ -178,7 +181,8 @@ impl OfferSearch {
             _ if has_repair => return None,
             _ if self.is_cut => OfferRemark::Incomplete,
             _ if self.offers().is_empty() => OfferRemark::NothingQualifies(self.findings.as_ref()?.tried_edits.clone()),
-            _ if has_sibling => return None,
+            // "No repair" would contradict its count.
+            _ if has_holding => return None,
             _ => OfferRemark::NoRepair,
         };
         Some(remark.sentence(language))

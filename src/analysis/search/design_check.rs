@@ -16,6 +16,7 @@ mod assumption;
 mod client_rules;
 mod copy_doubts;
 mod doubting;
+mod outcomes;
 mod parts;
 mod results;
 mod second_item;
@@ -24,6 +25,7 @@ mod trials;
 mod variant;
 
 pub use assumption::Assumption;
+pub(crate) use outcomes::CrashOutcomes;
 pub(crate) use second_item::causes;
 pub(crate) use summary::DesignResult;
 #[cfg(not(target_arch = "wasm32"))]

@@ -135,6 +135,10 @@ impl<'a, 's> LostItem<'a, 's> {
         let times = trace.times_failed(id).filter(|_| is_last)?;
         // A failed call or publish leaves the transaction intact.
         let is_aborted = trace.statement(id).is_some() && trace.is_in_transaction(id);
+        if is_aborted && !trace.facts_of(id).is_empty() {
+            // A commit whose reply was lost has taken effect.
+            return None;
+        }
         let is_rolled_back = is_aborted && trace.after(id).all(|own| trace.facts_of(own).is_empty());
         let reason = self.keeps_failing(failure).or_else(|| match is_rolled_back {
             true => say!(trace, [id] => why_failed_and_rolled_back(clause(failure))),

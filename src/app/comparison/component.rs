@@ -1,11 +1,11 @@
 //! The compared designs: their columns with a common play head, the matrix of crash points, effects over time.
 
 use super::state::DESIGNS_MAX;
-use crate::analysis::verdict::Verdict;
 use crate::app::comparison::ComparisonMessage;
 use crate::app::comparison::view;
 use crate::app::core::command::Command;
 use crate::app::core::session::Overlay;
+use crate::app::run_view::component::design_line;
 use crate::app::run_view::icons;
 use crate::app::ui::browser;
 use crate::app::ui::icon::{Icon, IconPath};
@@ -49,7 +49,7 @@ pub fn Comparison(
 ) -> Html {
     html! {
         <div class={classes!("designs", designs.pending.then_some("designs-pending"))} aria-busy={designs.pending.to_string()}>
-            <ul class="designs-lines">{ for designs.columns.iter().zip(designs.matrix.rows.iter()).map(line) }</ul>
+            <ul class="designs-lines">{ for designs.columns.iter().map(line) }</ul>
             <div class="designs-bar">
                 <button type="button" class="button designs-add" aria-haspopup="dialog" disabled={!designs.has_room}
                     onclick={sends(ask, Command::Show(Some(Overlay::Adding)))}>
@@ -88,16 +88,10 @@ pub fn Comparison(
     }
 }
 
-/// A design in one line: its title, its run, and its crash points.
-fn line((column, row): (&view::DesignColumn, &view::MatrixRow)) -> Html {
+fn line(column: &view::DesignColumn) -> Html {
     html! {
-        <li key={column.design}>
-            <b>{ &row.title }</b>
-            { " " }
-            <span class={classes!("design-verdict", format!("tone-{}", lockstep::tone(column)))}
-                hidden={column.verdict == Some(Verdict::NotHit)}>{ &column.word }</span>
-            { " " }
-            <span class="designs-count">{ &row.summary }</span>
+        <li key={column.design} class={classes!(column.is_draft.then_some("design-draft"))}>
+            { design_line(&column.title, &column.remark, &column.summary) }
         </li>
     }
 }

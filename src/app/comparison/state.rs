@@ -39,6 +39,8 @@ pub struct ComparisonState {
     open: usize,
     /// The reader chose them; otherwise the open scenario names them.
     chosen: bool,
+    /// The reader has asked for the designs that the scenario names, so they also stand beside a changed design.
+    with_variants: bool,
     /// The design before the offers that the reader has taken. It is added once, so it can be removed.
     before: Option<Rc<str>>,
     /// The common play head, as long as designs are compared: another open design does not move it.
@@ -90,6 +92,7 @@ impl ComparisonState {
     pub fn reset(&mut self) {
         *self = ComparisonState {
             head: self.head,
+            with_variants: true,
             ..ComparisonState::default()
         };
     }
@@ -152,7 +155,7 @@ impl ComparisonState {
     }
 
     pub fn is_named(&self) -> bool {
-        !self.chosen
+        !self.chosen && (self.with_variants || self.before.is_none())
     }
 
     /// The design that another one was made from.
@@ -247,13 +250,22 @@ impl ComparisonState {
         }
     }
 
-    /// Puts the design before a taken offer in front of the open one. If there is no room, the last other design gives way.
+    /// Puts the design before a change in front of the open one, and leaves out the designs that were not asked for.
+    /// If there is no room, the last other design gives way.
     fn sync_with_revision(&mut self, session: &Session) {
-        let before = session.revision.as_ref().map(|revision| &revision.before);
+        let is_changed =
+            |opened: &&Rc<str>| self.is_named() && !self.with_variants && !same_design(opened, &session.loaded.text);
+        let before = match &session.revision {
+            Some(revision) => Some(&revision.before),
+            None => session.opened.as_ref().filter(is_changed),
+        };
         let Some(before) = before.filter(|before| self.before.as_ref() != Some(before)) else {
             return;
         };
         (self.before, self.runs) = (Some(before.clone()), None);
+        if !self.chosen && !self.with_variants {
+            (self.texts, self.open) = (vec![session.loaded.text.clone()], 0);
+        }
         if self.texts.iter().any(|text| same_design(text, before)) {
             return;
         }

@@ -52,8 +52,8 @@ pub enum NoticeKind {
     Replace(Opening),
     /// Only the editor changes a text that has errors.
     ErrorsFirst,
-    /// The reason why a step stays where it is.
-    StepNotMoved(Rc<str>),
+    /// Why a step stays where it is, or a fault has replaced another. It goes with the next edit.
+    AboutEdit(Rc<str>),
     /// The browser's storage is full or forbidden.
     NotKept,
     /// Another tab has changed the same text.

@@ -39,8 +39,9 @@ pub fn Editor(props: &EditorProps) -> Html {
     let redraw = use_force_update();
     let explained = use_state_eq(|| None::<String>);
     let unfolded = use_state_eq(|| false);
+    // In this order: the fold moves all lines.
+    let folded = use_folded_lines(&panel, editor, &unfolded, props.is_shown);
     use_revealed_line(&panel, editor, props.is_shown);
-    let folded = use_folded_lines(&panel, editor, &unfolded);
     let field = Rc::new(Field {
         panel: panel.clone(),
         area: area.clone(),
@@ -95,7 +96,8 @@ pub fn Editor(props: &EditorProps) -> Html {
     }
 }
 
-/// Keeps the line of the play head or a changed line in view. Scrolls only when they change, so the text stays still during typing.
+/// Opens at the step of the fault, and keeps the line of the play head or a changed line in view.
+/// Scrolls only when they change, so the text stays still during typing.
 #[hook]
 fn use_revealed_line(panel: &NodeRef, editor: &view::EditorView, is_shown: bool) {
     let head = editor.lines.iter().find(|line| !line.at_head.is_empty());
@@ -104,18 +106,34 @@ fn use_revealed_line(panel: &NodeRef, editor: &view::EditorView, is_shown: bool)
         .iter()
         .find(|line| line.mark.as_ref().is_some_and(|mark| mark.is_new));
     let (head, new) = (head.map(|line| line.number), new.map(|line| line.number));
-    let (panel, revealed) = (panel.clone(), use_mut_ref(|| None));
+    let crash = editor
+        .lines
+        .iter()
+        .find(|line| line.has_fault())
+        .map(|line| line.number);
+    let (panel, revealed, was_shown) = (panel.clone(), use_mut_ref(|| None), use_mut_ref(|| false));
     use_effect_with((head, new, is_shown), move |&(head, new, is_shown)| {
-        let is_fresh = is_shown && revealed.replace(new) != new;
-        if let Some(line) = new.filter(|_| is_fresh).or(head).filter(|_| is_shown) {
-            browser::reveal_line(&panel, line);
+        let opens = !was_shown.replace(is_shown);
+        if !is_shown {
+            return;
+        }
+        let fresh = if revealed.replace(new) == new { None } else { new };
+        match (fresh, crash.filter(|_| opens), head) {
+            (None, Some(line), _) => browser::scroll_down_to_line(&panel, line),
+            (Some(line), ..) | (None, None, Some(line)) => browser::reveal_line(&panel, line),
+            (None, None, None) => {}
         }
     });
 }
 
 /// Folds the lines with title and texts, unless one of them has an error. Returns the number of folded lines.
 #[hook]
-fn use_folded_lines(panel: &NodeRef, editor: &view::EditorView, unfolded: &UseStateHandle<bool>) -> u32 {
+fn use_folded_lines(
+    panel: &NodeRef,
+    editor: &view::EditorView,
+    unfolded: &UseStateHandle<bool>,
+    is_shown: bool,
+) -> u32 {
     let has_hidden_error = editor
         .diagnostics
         .first()
@@ -129,7 +147,7 @@ fn use_folded_lines(panel: &NodeRef, editor: &view::EditorView, unfolded: &UseSt
         panel.clone(),
         editor.text.lines().take(folded as usize).map(str::len).sum::<usize>(),
     );
-    use_effect_with((folded, head), move |&(folded, _)| {
+    use_effect_with((folded, head, is_shown), move |&(folded, ..)| {
         // Lines wrap, so their height depends on the width.
         let fold = move || {
             let height = browser::height_above(&panel, folded + 1).unwrap_or(0.0);

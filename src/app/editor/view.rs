@@ -82,6 +82,10 @@ impl DiagnosticView {
 }
 
 impl EditorLine {
+    pub fn has_fault(&self) -> bool {
+        matches!(&self.gutter, Gutter::Step { markers, .. } if !markers.is_empty())
+    }
+
     fn plain(text: &str) -> EditorLine {
         EditorLine {
             number: 0,
@@ -113,9 +117,9 @@ impl EditorView {
             new[start..new.len() - end].iter().map(|line| EditorLine::plain(line)),
         );
         // The buttons of the gutter follow at the pause. Only the sign of a crash moves with its line at once.
-        let has_sign = |line: &EditorLine| matches!(&line.gutter, Gutter::Step { markers, .. } if !markers.is_empty());
+
         for (line, before) in lines.iter_mut().zip(self.lines.iter()) {
-            if old.len() == new.len() || !has_sign(line) && !has_sign(before) {
+            if old.len() == new.len() || !line.has_fault() && !before.has_fault() {
                 line.gutter = before.gutter.clone();
             }
         }

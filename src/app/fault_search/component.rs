@@ -26,22 +26,8 @@ pub struct FaultSearchProps {
 
 #[component]
 pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProps) -> Html {
-    // The answer stands below the settings, often out of sight.
-    use_effect_with(search.answer.clone(), |answer| {
-        if !answer.is_empty() {
-            browser::scroll_to(".search-result");
-        }
-    });
     html! {
         <div class="search">
-            <p class="search-about">{ texts::search_about(*language) }</p>
-            { settings(*language, search, send) }
-            { buttons(*language, search, send) }
-            <div class="search-progress" hidden={search.stage.is_empty()}>
-                <p class="search-stage" data-going={search.running.to_string()}>{ &search.stage }</p>
-                <progress max={search.share.1.max(1).to_string()} value={search.share.0.to_string()} aria-label={texts::search_progress(*language)} />
-                <p class="search-count">{ &search.progress }</p>
-            </div>
             <p class="search-earlier" hidden={!search.is_outdated}>{ texts::search_outdated(*language) }</p>
             <div class="search-result" hidden={search.answer.is_empty()}>
                 <p class={classes!("search-answer", search.verdict.filter(|_| !search.is_outdated).map(|verdict| format!("tone-{}", verdict.slug())))}>
@@ -50,6 +36,14 @@ pub fn FaultSearch(FaultSearchProps { language, search, send }: &FaultSearchProp
                 </p>
                 <button type="button" class="button search-show" hidden={!search.can_place} onclick={sends(send, FaultSearchMessage::PlaceResult)}>{ texts::show_on_timeline(*language) }</button>
             </div>
+            <div class="search-progress" hidden={search.stage.is_empty()}>
+                <p class="search-stage" data-going={search.running.to_string()}>{ &search.stage }</p>
+                <progress max={search.share.1.max(1).to_string()} value={search.share.0.to_string()} aria-label={texts::search_progress(*language)} />
+                <p class="search-count">{ &search.progress }</p>
+            </div>
+            { buttons(*language, search, send) }
+            <p class="search-about">{ texts::search_about(*language) }</p>
+            { settings(*language, search, send) }
             <div class="search-map">{ map(*language, search, send) }</div>
         </div>
     }

@@ -79,12 +79,11 @@ pub struct PairStretch {
 
 /// Empty while another tab is chosen.
 pub fn view(state: &FaultSearchState, context: &ViewContext<'_>) -> Rc<FaultSearchView> {
-    let language = context.language;
     if context.session.tab != TAB {
         return Rc::default();
     }
     let kind = |kind: FaultFilter| KindChoice {
-        label: describe::fault_filter(&kind, language),
+        label: context.describe_filter(&kind),
         chosen: state.kinds.contains(&kind),
         kind,
     };

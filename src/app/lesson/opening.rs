@@ -87,7 +87,12 @@ fn begin(
     (index, round): (usize, Round),
     document: DocumentId,
 ) -> Result<Visit, LessonError> {
-    let exam = Exam::of(&lesson.steps[index])?;
+    let mut exam = Exam::of(&lesson.steps[index])?;
+    if round == Round::End
+        && let Some(design) = closing_design(source)
+    {
+        exam.text = design.into();
+    }
     if exam.exercise().and_then(|exercise| state.progress.best(exercise.id)) == Some(SOLVED_WITH_HELP) {
         exam.examiner.borrow_mut().allow_help();
     }
@@ -100,6 +105,14 @@ fn begin(
         round,
         exam,
     })
+}
+
+/// The last question of the outbox lesson opens on a dual write, which must not be what the reader is left with.
+fn closing_design(source: &LessonSource) -> Option<&'static str> {
+    match source {
+        LessonSource::BuiltIn(id) if id == "outbox" => crate::app::core::presets::text("O10"),
+        _ => None,
+    }
 }
 
 /// Opens the exercise that the open text belongs to, if any.

@@ -24,7 +24,7 @@ pub struct Header {
     pub id: Name,
     pub document: DocumentId,
     pub title: String,
-    /// The design that was changed, if the title does not begin with it; else empty.
+    /// The design that was changed; empty if none was.
     pub origin: String,
     /// One or two sentences; may be empty.
     pub about: String,

@@ -52,6 +52,8 @@ pub struct AlternativeView {
     pub id: Name,
     pub title: String,
     pub verdict: Verdict,
+    /// This run is healthy, but another crash breaks the design.
+    pub fails_elsewhere: bool,
     /// "✓ holds", "✗ Lost".
     pub word: String,
     /// "1 → 1"; may be empty.
@@ -179,6 +181,8 @@ impl Alternative {
                 language,
             ),
             numbers: numbers.unwrap_or_default(),
+            fails_elsewhere: self.verdict.is_healthy()
+                && self.number.is_some_and(|number| number.holding < number.points),
             number: self.number.map_or_else(String::new, |number| {
                 texts::crash_points_hold(language, &number.holding, &number.points)
             }),

@@ -1,9 +1,11 @@
 //! Changes that the page offers for a design that fails: repairs, steps, choices and other designs. They are searched in slices, and
 //! only on request: the search would otherwise follow every drag.
 
+use super::design::DesignState;
 use crate::analysis::edits::{DiffLine, Offer, OfferKind, OfferSearch};
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::slices::{SLICE, Sliced};
+use crate::app::run_view::design_summary::DesignSummary;
 use crate::base::texts::{self, Language};
 use crate::catalog::challenges;
 use std::rc::Rc;
@@ -47,6 +49,8 @@ impl FoundChanges {
 /// Empty while the dialog is closed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct ChangesView {
+    /// The open design.
+    pub now: DesignSummary,
     pub remark: String,
     /// The change that is being checked; `None` once the search is over.
     pub progress: Option<String>,
@@ -56,15 +60,16 @@ pub struct ChangesView {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ChangeView {
     pub kind: OfferKind,
-    /// "Repair", "Step".
-    pub label: String,
-    /// "outbox + inbox".
+    /// "Add an outbox".
     pub name: String,
+    pub summary: DesignSummary,
     /// "Crash points that hold: 4 of 7 → 12 of 12".
     pub counts: String,
     pub sentence: String,
-    /// Assumptions, and what still fails.
-    pub caveats: Vec<String>,
+    /// Always in sight: conditions, a weaker promise, a new loss.
+    pub warnings: Vec<String>,
+    /// The other caveats, which are folded.
+    pub costs: Vec<String>,
     pub difference: Rc<[DiffLine]>,
     pub button: &'static str,
 }
@@ -123,13 +128,14 @@ impl ChangesState {
         }
     }
 
-    pub fn view(&self, session: &Session) -> ChangesView {
+    pub(super) fn view(&self, design: &DesignState, session: &Session) -> ChangesView {
         let language = session.language;
         if session.overlay != Some(DIALOG) {
             return ChangesView::default();
         }
         let found = self.current(session);
         ChangesView {
+            now: design.summary(session),
             remark: found.map_or("", |found| found.remark(language)).to_owned(),
             progress: found.is_none().then(|| self.progress(session)),
             list: self
@@ -150,16 +156,20 @@ impl ChangesState {
 }
 
 fn change(offer: &Offer, language: Language) -> ChangeView {
+    let warnings = offer.warnings(language);
+    let mut costs = offer.caveats(language);
+    costs.retain(|caveat| !warnings.contains(caveat));
     ChangeView {
         kind: offer.kind,
-        label: offer.label(language).to_owned(),
-        name: offer.name(language),
+        name: offer.heading(language),
+        summary: DesignSummary::of_offer(offer, language),
         counts: texts::change_counts(language, &offer.counts(language)),
         sentence: offer.sentence(language),
-        caveats: offer.caveats(language),
+        warnings,
+        costs,
         difference: offer.difference.as_slice().into(),
         button: match offer.sibling {
-            Some(_) => texts::open_design(language),
+            Some(_) => texts::open_other_design(language),
             None => texts::take_change(language),
         },
     }

@@ -53,7 +53,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     let place = use_node_ref();
     // A memo runs before the new text is drawn; an effect would measure after it.
     use_memo(verdict.hold, |hold| browser::hold_height(&place, hold.is_some()));
-    let card = use_band((props.document, language), verdict.hold.is_some());
+    let (card, more) = use_band(props.document, verdict.hold.is_some(), language);
     let measured = place.clone();
     use_effect_with(verdict.hold.is_none().then(|| verdict.clone()), move |settled| {
         let listener = settled.as_ref().map(|_| browser::follow_stuck_height(measured));
@@ -66,8 +66,6 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         verdict.is_grey.then_some("verdict-grey"),
         verdict.has_doubt.then_some("verdict-doubted"),
         (!verdict.draft.is_empty()).then_some("verdict-draft"),
-        (!has_cause(props)).then_some("verdict-plain"),
-        verdict.ended.is_some().then_some("verdict-stopped"),
     );
     let flag = match verdict.draft.is_empty() {
         true => String::new(),
@@ -86,11 +84,11 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                     <div>
                         <div class="verdict-reply">{ props.reply.clone().unwrap_or_default() }</div>
                         { headline(language, verdict) }
-                        { reason(props) }
+                        { reason(props, more) }
                     </div>
                     <div class="verdict-room" aria-hidden="true">
-                        <p data-word={format!("{flag}{}", room.word)} data-text={room.sentence.clone()} />
-                        <p data-text={format!("{} {}", room.cause, verdict.draft)} />
+                        <p data-word={format!("{flag}{}", room.word)} data-text={room.sentence.clone()} data-more={texts::show_more(language)} />
+                        <p data-text={format!("{} {} {}", room.cause, verdict.draft, texts::show_more(language))} />
                     </div>
                 </div>
                 <div class="verdict-counts">
@@ -116,13 +114,6 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     }
 }
 
-/// A phone has room for one sentence: a lesson's reply, a doubt or the cause of a result, or else the headline.
-fn has_cause(props: &VerdictProps) -> bool {
-    let verdict = &props.verdict;
-    let is_decided = matches!(verdict.verdict, Outcome::Healthy | Outcome::Broken(_));
-    props.reply.is_some() || !verdict.reason.is_empty() && (is_decided || verdict.has_doubt || verdict.outdated)
-}
-
 fn headline(language: Language, verdict: &view::VerdictView) -> Html {
     html! {
         <p class="verdict-sentence">
@@ -139,19 +130,24 @@ fn headline(language: Language, verdict: &view::VerdictView) -> Html {
 }
 
 /// The cause's main sentence, and those that may give way. A lesson's reply takes the place of the cause.
-fn reason(props: &VerdictProps) -> Html {
+fn reason(props: &VerdictProps, more: Html) -> Html {
     let verdict = &props.verdict;
     let (first, rest) = match props.reply {
         Some(_) => ("", ""),
         None => split_first(&verdict.reason),
     };
+    // It gives way to the headline in a small window only.
+    let cause = |text: &str| {
+        let optional = (!text.is_empty() && !verdict.outdated).then_some("cause");
+        html! { <span key={optional.unwrap_or_default()} data-optional={optional}>{ " " }{ with_code(text) }</span> }
+    };
     // The story of a healthy run ends with what saved it, so its earlier sentences give way.
     let note = match sentences(&verdict.reason).split_last() {
         Some((last, earlier)) if !first.is_empty() && verdict.verdict.is_healthy() && !verdict.has_doubt => {
-            html! { <><span>{ for earlier.iter().copied().map(optional) }</span><span>{ " " }{ with_code(last) }</span></> }
+            html! { <><span>{ for earlier.iter().copied().map(optional) }</span><span>{ cause(last) }</span></> }
         }
         _ => {
-            html! { <><span>{ with_code(first) }</span><span>{ for sentences(rest).into_iter().map(optional) }</span></> }
+            html! { <><span>{ cause(first) }</span><span>{ for sentences(rest).into_iter().map(optional) }</span></> }
         }
     };
     // A caveat stays whole if no panel repeats it.
@@ -162,11 +158,13 @@ fn reason(props: &VerdictProps) -> Html {
     let is_decided = matches!(verdict.verdict, Outcome::Healthy | Outcome::Broken(_));
     html! {
         <p class="verdict-reason">
+            <span class="verdict-headline" aria-hidden="true" hidden={props.reply.is_some()}>{ with_code(&verdict.sentence) }</span>
             <span class="verdict-note">{ note }</span>
             <span class="verdict-doubts">{ caveats(&verdict.draft, true) }</span>
             <span class="verdict-others">{ caveats(&verdict.others, false) }</span>
             <span class="verdict-assumption">{ caveats(&verdict.design.assumptions, false) }</span>
             <span class="verdict-ended">{ caveats(verdict.ended.as_deref().unwrap_or_default(), !is_decided) }</span>
+            { more }
         </p>
     }
 }

@@ -6,6 +6,8 @@ use crate::app::core::design_text::same_design;
 use crate::app::core::scenario::{DESIGN_LIMITS, EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::app::core::slices::{SLICE, Sliced, WorkMeter};
+use crate::app::run_view::design_summary::DesignSummary;
+use crate::base::texts;
 use crate::export::columns::UndisturbedRun;
 use crate::export::share::with_only_crash;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
@@ -164,6 +166,15 @@ impl DesignState {
         }
     }
 
+    pub(super) fn summary(&self, session: &Session) -> DesignSummary {
+        let language = session.language;
+        match self.current(session) {
+            DesignOutcome::Pending => DesignSummary::saying(texts::design_pending(language)),
+            DesignOutcome::TooLarge => DesignSummary::saying(texts::design_too_large(language)),
+            DesignOutcome::Swept(shown) => DesignSummary::of(&shown.result, session.loaded.run.verdict(), language),
+        }
+    }
+
     pub fn is_pending(&self, session: &Session) -> bool {
         !session.is_dragging() && session.long_run.is_none() && matches!(self.outcome, DesignOutcome::Pending)
     }
@@ -219,7 +230,7 @@ impl DesignState {
         let DesignOutcome::Swept(shown) = self.current(session) else {
             return None;
         };
-        (shown.result.worst.is_some() || is_broken(shown.result.without)).then_some(shown)
+        (shown.result.worst.is_some() || is_broken(shown.result.outcomes.without)).then_some(shown)
     }
 
     /// The crash points of the open design that break a promise; none until the sweep has ended.

@@ -2,7 +2,7 @@
 
 use super::advice::{AdviceAction, AdviceState};
 use super::alternatives::AlternativesState;
-use super::changes::{ChangesState, DIALOG};
+use super::changes::{ChangesState, ChangesView, DIALOG};
 use super::design::{DesignState, is_broken};
 use crate::analysis::search::Doubt;
 use crate::app::core::command::{Command, Opening};
@@ -78,6 +78,10 @@ impl ResultState {
         let fails = || is_broken(run) || run.is_healthy() && self.design.failure(session).is_some();
         let is_asked = session.overlay == Some(DIALOG) || session.tab == super::TAB;
         is_asked && self.changes.is_pending(session) && fails()
+    }
+
+    pub fn changes_view(&self, session: &Session) -> ChangesView {
+        self.changes.view(&self.design, session)
     }
 
     fn mark_changed(&mut self, session: &Session, text: &Rc<str>) {

@@ -2,14 +2,14 @@
 
 mod buttons;
 mod caption;
+mod design_line;
 mod difference;
-mod dots;
 mod event_list;
 mod player;
 
 pub use buttons::buttons;
 pub use caption::caption;
+pub use design_line::design_line;
 pub use difference::difference;
-pub use dots::dots;
 pub use event_list::EventList;
 pub use player::Player;

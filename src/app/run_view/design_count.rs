@@ -1,32 +1,18 @@
-//! The count of crash points that hold, in dots and words, the same on the result card and beside each choice of a switch.
+//! The count of crash points that hold, in words.
 
 use crate::analysis::search::DesignResult;
-use crate::analysis::verdict::Verdict;
+
 use crate::base::sorting::Inserting;
 use crate::base::texts::{self, Language};
 use crate::model::program::Side;
 use std::collections::BTreeSet;
 
-/// More crash points are only counted.
-const DOTS_MAX: usize = 24;
-
-/// Returns the verdicts to draw. A design that fails `without` a crash has none: they would blame the crashes.
-/// With a doubt they are not green.
-pub(crate) fn dots(result: &DesignResult) -> Vec<Verdict> {
-    let best = if result.doubts.is_empty() && !result.owes_nothing {
-        Verdict::Healthy
-    } else {
-        Verdict::Unknown
-    };
-    match result.points.len() <= DOTS_MAX && result.without.kind().is_none() {
-        true => result.points.iter().map(|verdict| best.min(*verdict)).collect(),
-        false => Vec::new(),
-    }
-}
+/// With more crash points, dots and counts stand for places in the program.
+pub(super) const DOTS_MAX: usize = 24;
 
 /// Returns "1 of 5 crash points fails"; empty for a design that holds and has no crash point.
 pub(crate) fn count(result: &DesignResult, language: Language) -> String {
-    let (points, without) = (&result.points, result.without);
+    let (points, without) = (&result.outcomes.points, result.outcomes.without);
     let all = points.len();
     let failing = points.iter().filter(|verdict| verdict.kind().is_some()).count();
     let holding = points.iter().filter(|verdict| verdict.is_healthy()).count();
@@ -52,8 +38,8 @@ fn harmful_places(result: &DesignResult, language: Language) -> String {
         .iter()
         .map(|point| (&point.step.service, &point.step.step))
         .inserted();
-    if result.points.len() <= DOTS_MAX || steps.len() == harmful.len() {
-        return texts::harm_at_points(language, &harmful.len(), &result.points.len());
+    if result.outcomes.points.len() <= DOTS_MAX || steps.len() == harmful.len() {
+        return texts::harm_at_points(language, &harmful.len(), &result.outcomes.points.len());
     }
 
     let places = match harmful.iter().all(|point| point.side == Side::After) {

@@ -132,7 +132,7 @@ fn head(ShareMenuProps { language, menu, send }: &ShareMenuProps, title: &'stati
             <h3>{ title }</h3>
             // The page's own live region is hidden behind the menu.
             <span class="off-screen" role="status">{ if is_copied { texts::copied(*language) } else { "" } }</span>
-            <p class="sharing-refused" role="alert" hidden={!menu.is_refused}>{ texts::copy_by_hand(*language) }</p>
+            <p class="sharing-refused" role="alert" hidden={menu.not_copied.is_empty()}>{ menu.not_copied }</p>
             <button type="button" class="button sharing-copy" disabled={menu.pane == Pane::Comment && menu.result.is_none()} onclick={sends(send, ShareMenuMessage::Copy)}>{ label }</button>
         </div>
     }

@@ -18,8 +18,8 @@ const DIAGRAM_EVENTS_MAX: u32 = 4 * EVENTS_AT_ONCE;
 /// A form in which the result is taken along.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Pane {
-    Link,
     #[default]
+    Link,
     Comment,
     Picture,
     Embed,
@@ -59,6 +59,8 @@ pub struct ShareMenuState {
     pub copied: Option<Pane>,
     /// The browser has refused to copy.
     pub(super) is_refused: bool,
+    /// The comment was asked for before it was ready.
+    pub(super) is_early: bool,
     /// Height of the embedded page until it has told its own, in pixels. The root sets it while the menu is open.
     pub embed_height: Option<i32>,
     /// The running or finished job, with its run and language.
@@ -75,6 +77,7 @@ impl ShareMenuState {
     pub fn sync(&mut self, session: &Session) {
         if session.overlay != Some(super::DIALOG) {
             (self.copied, self.is_refused, self.embed_height) = (None, false, None);
+            (self.pane, self.is_early) = (Pane::Link, false);
             if self.task.take().is_some() {
                 self.of = None;
             }

@@ -30,6 +30,7 @@ pub fn update(state: &mut ShareMenuState, message: ShareMenuMessage, session: &S
     match message {
         ShareMenuMessage::Choose(pane) => {
             (state.pane, state.is_refused) = (pane, false);
+            state.is_early = pane == Pane::Comment && state.result.is_none();
             match pane {
                 Pane::Link | Pane::Comment => update(state, ShareMenuMessage::Copy, session),
                 Pane::Picture | Pane::Embed => Vec::new(),
@@ -52,6 +53,7 @@ pub fn update(state: &mut ShareMenuState, message: ShareMenuMessage, session: &S
         }),
         ShareMenuMessage::Copied(true) => {
             (state.copied, state.is_refused) = (Some(state.pane), false);
+            state.is_early = false;
             let announced = texts::copied(session.language).to_owned();
             // The link in the copied text contains the program.
             let kept = session.no_link.is_none().then_some(Command::Kept);

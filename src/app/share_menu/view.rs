@@ -1,7 +1,7 @@
 //! The menu as data. Empty while it is closed.
 
 use super::state::{Pane, ShareMenuState, SharedResult};
-use crate::app::core::session::Session;
+use crate::app::core::session::{NoticeKind, Session};
 use crate::base::texts;
 use crate::export::share::xml::escaped;
 use crate::export::share::{MatrixPicture, Theme, flagged_matrix_picture, flagged_title};
@@ -19,6 +19,8 @@ pub struct ShareMenuView {
     pub copied: Option<Pane>,
     /// The browser has refused to copy.
     pub is_refused: bool,
+    /// Why nothing was copied; mostly empty.
+    pub not_copied: &'static str,
     /// `None`: being computed.
     pub result: Option<Rc<SharedResult>>,
     /// The chosen picture as an SVG file.
@@ -47,6 +49,13 @@ pub fn view(
     let matrix =
         matrix().map(|(matrix, is_draft)| flagged_matrix_picture(&matrix, is_draft, theme, session.language).into());
     let language = session.language;
+    // The menu covers the notice.
+    let is_link_refused = !session.copied
+        && session
+            .notices
+            .iter()
+            .any(|notice| notice.kind == NoticeKind::CopyFailed);
+    let is_refused = state.is_refused || state.pane == Pane::Link && is_link_refused;
     Rc::new(ShareMenuView {
         pane: state.pane,
         is_covered: session.cover.hides_design(),
@@ -60,7 +69,13 @@ pub fn view(
         },
         is_link_copied: session.copied,
         copied: state.copied,
-        is_refused: state.is_refused,
+        is_refused,
+        not_copied: match &state.result {
+            _ if is_refused => texts::copy_by_hand(language),
+            _ if !state.is_early => "",
+            None => texts::comment_not_ready(language),
+            Some(_) => texts::comment_ready(language),
+        },
         result: state.result.clone(),
         picture: matrix.or_else(run),
         theme,

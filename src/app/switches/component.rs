@@ -3,10 +3,9 @@
 use super::SwitchesMessage;
 use super::view::{ChoiceView, EntryView, SwitchesView, TrayContent, TrayView};
 use crate::app::core::command::Command;
-use crate::app::run_view::component::dots;
+use crate::app::run_view::component::design_line;
 use crate::app::ui::browser::{self, TRAY};
 use crate::app::ui::icon::{self, Icon};
-use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
 use crate::base::texts::{self, Language};
 use slider::Slider;
@@ -123,19 +122,11 @@ fn to_neighbour(event: KeyboardEvent) {
 }
 
 fn choice(choice: &ChoiceView, send: &Callback<SwitchesMessage>) -> Html {
-    let separator = if choice.findings.is_empty() { "" } else { ": " };
     html! {
         <button key={choice.name.clone()} type="button" class="tray-choice" data-choice={choice.name.clone()}
             aria-pressed={choice.is_current.to_string()} aria-disabled={(!choice.is_possible).then_some("true")}
             onclick={sends(send, SwitchesMessage::Take(choice.name.clone()))}>
-            <b>{ &choice.label }</b>
-            { " " }
-            <span class="tray-outcome">
-                { dots(&choice.dots) }
-                <span><span class="tray-count">{ &choice.count }</span>{ separator }<span class="tray-findings">{ &choice.findings }</span></span>
-            </span>
-            { " " }
-            <span class="tray-note">{ with_code(&choice.note) }</span>
+            { design_line(&choice.label, &choice.note, &choice.summary) }
         </button>
     }
 }

@@ -89,8 +89,8 @@ impl Featured {
 /// Thousandths of the crash points that hold.
 fn holding(outcome: &ChoiceOutcome) -> usize {
     match outcome {
-        ChoiceOutcome::Swept(result) if result.without.is_healthy() => {
-            let points = &result.points;
+        ChoiceOutcome::Swept(result) if result.outcomes.without.is_healthy() => {
+            let points = &result.outcomes.points;
             WHOLE * points.iter().filter(|verdict| verdict.is_healthy()).count() / points.len().max(1)
         }
         _ => 0,

@@ -3,14 +3,12 @@
 use super::choices::{ChoiceOutcome, Choices};
 use super::row::SwitchEntry;
 use super::state::{SwitchesState, Tray};
-use crate::analysis::describe;
 use crate::analysis::edits::switches::Choice;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::design_controls::Offered;
 use crate::app::core::session::Session;
-use crate::app::run_view::design_count;
+use crate::app::run_view::design_summary::DesignSummary;
 use crate::base::texts::{self, Language};
-use crate::model::program::FindingKind;
 use std::rc::Rc;
 
 mod slider;
@@ -71,12 +69,8 @@ pub struct ChoiceView {
     pub is_current: bool,
     pub is_possible: bool,
     pub is_pending: bool,
-    /// The verdict of each crash point; may be empty.
-    pub dots: Vec<Verdict>,
-    /// "1 of 5 crash points fails"; empty while the result is covered.
-    pub count: String,
-    /// "Lost, Duplicate"; may be empty.
-    pub findings: String,
+    /// Empty while the result is covered.
+    pub summary: DesignSummary,
     /// "assumes that bank drops repeats"; may be empty.
     pub note: String,
 }
@@ -143,9 +137,9 @@ fn choices(own: &Choices, session: &Session) -> Vec<ChoiceView> {
     let language = session.language;
     let choice = |(index, choice): (usize, &Choice)| {
         let outcome = own.outcomes.get(index);
-        let (dots, count, findings) = match session.controls().shows_outcomes {
-            true => outcome_texts(outcome, language),
-            false => Default::default(),
+        let summary = match session.controls().shows_outcomes {
+            true => summary(outcome, language),
+            false => DesignSummary::default(),
         };
         let doubt = match outcome.filter(|_| session.controls().shows_outcomes) {
             Some(ChoiceOutcome::Swept(result)) => result.doubts.first().map(|own| own.sentence(language).to_owned()),
@@ -157,42 +151,18 @@ fn choices(own: &Choices, session: &Session) -> Vec<ChoiceView> {
             is_current: choice.name() == own.switch.current().name(),
             is_possible: !matches!(outcome, Some(ChoiceOutcome::Impossible)),
             is_pending: outcome.is_none() && session.controls().shows_outcomes,
-            dots,
-            count,
-            findings,
+            summary,
             note: Vec::from_iter(choice.note(language).into_iter().chain(doubt)).join(" "),
         }
     };
     own.switch.choices().iter().enumerate().map(choice).collect()
 }
 
-/// Returns dots, count and kinds of findings, as the result card will show them after the choice.
-fn outcome_texts(outcome: Option<&ChoiceOutcome>, language: Language) -> (Vec<Verdict>, String, String) {
-    let only = |count: &str| (Vec::new(), count.to_owned(), String::new());
-    let result = match outcome {
-        None => return only(texts::design_pending(language)),
-        Some(ChoiceOutcome::Impossible) => return only(texts::tray_impossible(language)),
-        Some(ChoiceOutcome::TooLarge) => return only(texts::design_too_large(language)),
-        Some(ChoiceOutcome::Swept(result)) => result,
-    };
-    let (points, without) = (
-        &*result.points,
-        if result.owes_nothing {
-            result.verdict
-        } else {
-            result.without
-        },
-    );
-    if without == Verdict::NothingPromised || points.is_empty() && without.kind().is_none() {
-        return only(without.word(language));
+fn summary(outcome: Option<&ChoiceOutcome>, language: Language) -> DesignSummary {
+    match outcome {
+        None => DesignSummary::saying(texts::design_pending(language)),
+        Some(ChoiceOutcome::Impossible) => DesignSummary::saying(texts::tray_impossible(language)),
+        Some(ChoiceOutcome::TooLarge) => DesignSummary::saying(texts::design_too_large(language)),
+        Some(ChoiceOutcome::Swept(result)) => DesignSummary::of(result, Verdict::Healthy, language),
     }
-    let counted = if without.kind().is_some() { &[without] } else { points };
-    let is_found = |kind: &FindingKind| counted.contains(&Verdict::Broken(*kind));
-    let kinds = FindingKind::ALL.into_iter().filter(is_found);
-    let words: Vec<&str> = kinds.map(|kind| describe::finding_kind(kind, language)).collect();
-    (
-        design_count::dots(result),
-        design_count::count(result, language),
-        words.join(", "),
-    )
 }

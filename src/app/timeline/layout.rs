@@ -103,8 +103,10 @@ impl Sheet {
     /// The sheet after a drop. It has the columns from before the drag if they suit, so that the marker stays under the pointer.
     fn dropped(timeline: &Timeline, room: TimelineRoom, before: &Sheet) -> Sheet {
         let grid = arrangement::dropped(timeline, room, &before.grid);
+        // A phone has its rows from the steps, so the dots keep their places only on the earlier grid.
+        let resting = room.is_narrow.then_some(&*before.grid);
         match grid.suits(timeline, room, &before.grid) {
-            true => Sheet::on(timeline, grid, None),
+            true => Sheet::on(timeline, grid, resting),
             false => Sheet::of(timeline, room, None),
         }
     }

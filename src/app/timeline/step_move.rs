@@ -47,7 +47,7 @@ pub(super) fn drop_step(drop: StepDrop, session: &Session) -> Vec<Command> {
 pub(super) fn press(keyed: &mut Option<KeyedStep>, is_later: bool, session: &Session) -> Vec<Command> {
     let Some(line) = keyed.as_ref().map(|keyed| keyed.line).or_else(|| line_at_head(session)) else {
         let sentence = texts::step_none_at_head(session.language);
-        return vec![Command::Notify(NoticeKind::StepNotMoved(sentence.into()))];
+        return vec![Command::Notify(NoticeKind::AboutEdit(sentence.into()))];
     };
     let passed = None;
     match moved(StepDrop { line, is_later, passed }, session) {
@@ -90,7 +90,7 @@ fn moved(drop: StepDrop, session: &Session) -> Result<MovedText, Option<NoticeKi
     for _ in 0..PASSED_MAX {
         let scenario = load::read(&moved.text).map_err(|_| NoticeKind::ErrorsFirst)?;
         moved = move_step(&moved.text, &scenario, moved.line, direction)
-            .map_err(|refusal| NoticeKind::StepNotMoved(refusal.sentence(session.language).into()))?;
+            .map_err(|refusal| NoticeKind::AboutEdit(refusal.sentence(session.language).into()))?;
         if has_passed(drop, &session.text, &moved) {
             break;
         }

@@ -2,14 +2,17 @@
 
 use super::drag::Drag;
 use super::keys::MarkerKey;
-use super::landing;
+use super::landing::{self, Landing};
 use super::message::TimelineMessage;
 use super::snap_points::{self, SnapPoint};
 use super::state::{TimelineState, process_of};
 use super::step_move;
+use crate::analysis::describe;
 use crate::app::core::command::{Command, Effect, Preference};
 use crate::app::core::lanes::{self, LaneOwner};
+use crate::app::core::scenario::JudgedRun;
 use crate::app::core::session::{MarkerId, NoticeKind, Overlay, Session};
+use crate::base::texts;
 use crate::base::value::Name;
 use crate::engine::simulation::FaultFilter;
 use crate::export::columns::HalfColumns;
@@ -117,8 +120,8 @@ fn add_at(state: &TimelineState, session: &Session, lane: usize, point: usize) -
 }
 
 /// The snap points of an instance for a kind of fault at which the text has no fault of that kind.
-fn free_points(session: &Session, filter: &FaultFilter, instance: InstanceId) -> Vec<SnapPoint> {
-    let (loaded, run) = (&session.loaded, &session.loaded.run);
+fn free_points(session: &Session, run: &JudgedRun, filter: &FaultFilter, instance: InstanceId) -> Vec<SnapPoint> {
+    let loaded = &session.loaded;
     let mut points = snap_points::of_instance(filter, instance, loaded.program(), &run.trace, &run.columns);
     let same = || loaded.faults.iter().filter(|line| line.fault.kind() == filter.kind);
     points.retain(|point| same().all(|line| line.fault.location() != point.location));
@@ -126,17 +129,52 @@ fn free_points(session: &Session, filter: &FaultFilter, instance: InstanceId) ->
 }
 
 fn add_where_it_matters(state: &mut TimelineState, session: &Session, filter: FaultFilter) -> Vec<Command> {
-    let instances = lanes::instances(&session.loaded).into_iter();
-    let free = instances.flat_map(|instance| free_points(session, &filter, instance));
-    let fault = landing::best(session, &filter, free.collect());
     // Without a place for it, the line under the lanes says that it cannot happen.
     state.fault_filter = filter;
-    fault.map_or_else(Vec::new, |fault| add(session, fault))
+    let added = land(session, &state.fault_filter, &session.loaded.run);
+    let is_good = added
+        .as_ref()
+        .is_some_and(|added| added.flaws.is_none() || added.is_harmful() && !added.displaces_fault());
+    if !is_good && let Some(commands) = replace_fault(state, session, added.as_ref()) {
+        return commands;
+    }
+    added.map_or_else(Vec::new, |added| add(session, added.fault))
+}
+
+fn land(session: &Session, filter: &FaultFilter, run: &JudgedRun) -> Option<Landing> {
+    let instances = lanes::instances(&session.loaded).into_iter();
+    let free = instances.flat_map(|instance| free_points(session, run, filter, instance));
+    landing::best(session, filter, run, free.collect())
+}
+
+/// Puts the new fault in the place of the selected or the last one, unless the `added` one is as good.
+fn replace_fault(state: &TimelineState, session: &Session, added: Option<&Landing>) -> Option<Vec<Command>> {
+    let (loaded, language) = (&session.loaded, session.language);
+    let marker = session
+        .selected
+        .or(loaded.faults.len().checked_sub(1))
+        .filter(|_| !session.is_outdated())?;
+    let alone = land(
+        session,
+        &state.fault_filter,
+        &state.previews.snap_points.get(marker)?.run,
+    )?;
+    let is_broken = loaded.run.verdict().kind().is_some();
+    let hides_failure = added.is_none_or(|added| is_broken && !added.is_harmful());
+    if !alone.is_harmful() && !hides_failure {
+        return None;
+    }
+
+    let replaced = describe::fault(&loaded.faults.get(marker)?.fault, loaded.program(), language);
+    let notice = NoticeKind::AboutEdit(texts::fault_replaced(language, &replaced).into());
+    let mut commands = change(session, marker, |_| Some(alone.fault));
+    commands.extend([Command::Notify(notice), Command::Do(Effect::FocusMarker(marker))]);
+    Some(commands)
 }
 
 fn drop_crash(session: &Session, lane: usize, position: HalfColumns) -> Vec<Command> {
     let points = process_of(lane, session)
-        .map(|instance| free_points(session, &FaultFilter::CRASH, instance))
+        .map(|instance| free_points(session, &session.loaded.run, &FaultFilter::CRASH, instance))
         .unwrap_or_default();
     let fault =
         snap_points::nearest(&points, position).and_then(|point| FaultFilter::CRASH.fault_at(&points[point].location));

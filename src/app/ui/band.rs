@@ -2,22 +2,35 @@
 
 use super::browser::{self, KeptHeight};
 use super::manual::with_code;
+use crate::base::texts::{self, Language};
 use yew::prelude::*;
 
-/// Returns the reference for the band's element. It takes the height that it needs anew when `subject` changes, and never grows while
-/// it is held.
+/// Returns the reference for the band's element, and the button that shows the sentences without room. The band takes the height that it
+/// needs anew when `subject` changes, and never grows while it is held.
 #[hook]
-pub fn use_band<S: PartialEq + 'static>(subject: S, is_held: bool) -> NodeRef {
-    let band = use_node_ref();
-    let kept = use_memo(subject, |_| std::cell::RefCell::new(KeptHeight::default()));
-    let element = band.clone();
+pub fn use_band<S: PartialEq + 'static>(subject: S, is_held: bool, language: Language) -> (NodeRef, Html) {
+    let (band, redraw) = (use_node_ref(), use_force_update());
+    let kept = use_memo((subject, language), |_| std::cell::RefCell::new(KeptHeight::default()));
+    let (element, fitted) = (band.clone(), kept.clone());
     use_effect(move || {
-        let fit = move || kept.borrow_mut().fit(&element, !is_held);
+        let fit = move || fitted.borrow_mut().fit(&element, !is_held);
         fit();
         let resized = browser::on_resize(fit);
         move || drop(resized)
     });
-    band
+
+    let is_open = kept.borrow().is_open;
+    let label = if is_open {
+        texts::show_less(language)
+    } else {
+        texts::show_more(language)
+    };
+    let onclick = Callback::from(move |_: MouseEvent| {
+        kept.borrow_mut().toggle();
+        redraw.force_update();
+    });
+    let more = html! { <>{ " " }<button type="button" class="link band-more" aria-expanded={is_open.to_string()} {onclick}>{ label }</button></> };
+    (band, more)
 }
 
 /// A sentence that is left out if its band has no room for it.

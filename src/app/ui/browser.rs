@@ -50,9 +50,11 @@ pub use frame::{
 pub use keys::{is_in, key_name, on_find, on_presenter_key, on_shortcut};
 pub use picture::{asks_for_rows, light_pointed_items, likely_picture_width, picture_room};
 pub use pointer::{
-    capture, carry, closest_attribute, closest_number, hit_itself, prevent_touch_scrolling, track_pointer, within,
+    capture, carry, closest_attribute, closest_number, is_beside, prevent_touch_scrolling, track_pointer, within,
 };
-pub use scrolling::{reveal_first_within, reveal_line, reveal_rightwards, reveal_within, scroll_to};
+pub use scrolling::{
+    reveal_first_within, reveal_line, reveal_rightwards, reveal_within, scroll_down_to_line, scroll_to,
+};
 pub use sheet::SheetEntry;
 pub use storage::{all_stored, store, stored, stored_keys};
 pub use viewport::{Viewports, timeline_room};

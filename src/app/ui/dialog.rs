@@ -33,14 +33,20 @@ pub fn Dialog(
             browser::after(0, move || browser::return_focus((*focused).clone())).forget();
         }
     });
-    let beside = closed.clone();
+
+    // A selection that is dragged out of the dialog ends with a click beside it, too.
+    let began_beside = use_mut_ref(|| false);
+    let (pressed, began) = (dialog.clone(), began_beside.clone());
+    let onpointerdown =
+        Callback::from(move |event: PointerEvent| *began.borrow_mut() = browser::is_beside(&event, &pressed));
+    let (clicked, beside) = (dialog.clone(), closed.clone());
     let onclick = Callback::from(move |event: MouseEvent| {
-        if browser::hit_itself(&event) {
+        if began_beside.take() && browser::is_beside(&event, &clicked) {
             beside.emit(());
         }
     });
     html! {
-        <dialog ref={dialog} class="dialog" aria-label={*title} onclose={closed.reform(|_: Event| ())} {onclick}>
+        <dialog ref={dialog} class="dialog" aria-label={*title} onclose={closed.reform(|_: Event| ())} {onpointerdown} {onclick}>
             <div class="dialog-content">
                 <div class="dialog-head">
                     <h2>{ *title }</h2>

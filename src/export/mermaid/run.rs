@@ -287,13 +287,11 @@ fn add(lines: &mut Vec<RunLine>, event: &Event, trace: &Trace, faults: &[Fault],
                 *text = format!("{text}, {name}");
                 return;
             }
-            let text = match said()
-                .split(" (")
-                .next()
-                .and_then(|said| said.rsplit_once(": "))
-                .filter(|_| is_failed)
-            {
-                Some((_, reason)) => format!("{name}: {reason}"),
+            // "Shop: insert-orders (2nd time): refused (details)"
+            let said = said();
+            let outcome = said.splitn(3, ": ").nth(2).filter(|_| is_failed);
+            let text = match outcome.and_then(|outcome| outcome.split(" (").next()?.rsplit(": ").next()) {
+                Some(reason) => format!("{name}: {reason}"),
                 None => name,
             };
             lines.push(RunLine::Arrow {

@@ -115,16 +115,7 @@ fn node(program: &Program, party: Party, column: usize, language: Language) -> N
         party,
         name: name(program, party).to_owned(),
         has_product: matches!(party, Party::Broker(broker) if program.brokers[usize::from(broker)].product.is_some()),
-        kind: match party {
-            Party::Database(_) => texts::picture_database(language),
-            Party::Broker(broker) => match program.brokers[usize::from(broker)].product {
-                // The longest title would not fit on a phone.
-                Some(product) => product.short_title().trim_start_matches("Apache "),
-                None => texts::picture_broker(language),
-            },
-            Party::Outside(_) => texts::picture_outside(language),
-            Party::Service(_) => "",
-        },
+        kind: kind(program, party, language),
         shares_box: instances.len() > BOXES_MAX,
         places: instances.len().min(INSTANCES_MAX),
         instances,
@@ -133,6 +124,31 @@ fn node(program: &Program, party: Party, column: usize, language: Language) -> N
             .collect(),
         column,
     }
+}
+
+fn kind(program: &Program, party: Party, language: Language) -> &'static str {
+    match party {
+        Party::Database(_) => texts::picture_database(language),
+        Party::Broker(broker) => match program.brokers[usize::from(broker)].product {
+            // The longest title would not fit on a phone.
+            Some(product) => product.short_title().trim_start_matches("Apache "),
+            None => texts::picture_broker(language),
+        },
+        Party::Outside(_) => texts::picture_outside(language),
+        Party::Service(_) => "",
+    }
+}
+
+/// Returns the words on the box of a party: "database shop", "broker". One of several brokers keeps its name.
+pub(crate) fn party_title(program: &Program, party: Party, language: Language) -> String {
+    let name = match party {
+        Party::Outside(_) | Party::Service(_) => return program.party_name(party).to_string(),
+        Party::Broker(_) if program.brokers.len() == 1 => name(program, party),
+        Party::Broker(_) | Party::Database(_) => program.party_name(party),
+    };
+    format!("{} {name}", kind(program, party, language))
+        .trim_end()
+        .to_owned()
 }
 
 /// A broker that is named after a product gets no name. It would repeat the product in its box, or promise the rules of another.

@@ -5,7 +5,7 @@ use crate::analysis::edits::switches::{self, Setting, SwitchKind};
 use crate::analysis::edits::{DiffLine, LineChange, difference};
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
-use crate::language::outline::without_comments;
+use crate::language::outline::{TextBlock, blocks};
 use crate::model::program::Scenario;
 
 /// Changes that a title lists.
@@ -17,7 +17,7 @@ type Design<'a> = (&'a str, &'a Scenario);
 #[derive(Default)]
 pub struct DesignChanges {
     /// "outbox", "inbox".
-    pub added: Vec<String>,
+    added: Vec<String>,
     /// Changes that can contradict the former title: "mark after sending".
     replaced: Vec<String>,
 }
@@ -42,13 +42,13 @@ impl DesignChanges {
         changes
     }
 
-    pub fn are_additions(&self) -> bool {
-        self.replaced.is_empty()
-    }
-
     /// "mark after sending, inbox added".
     pub fn listed(&self, language: Language) -> String {
-        let added = self.added.iter().map(|name| texts::title_added(language, name));
+        let names = self.added.split_last().map(|(last, others)| match others {
+            [] => last.clone(),
+            _ => texts::list_and(language, &others.join(", "), last),
+        });
+        let added = names.map(|names| texts::title_added(language, &names));
         shortened(self.replaced.iter().cloned().chain(added).collect())
     }
 
@@ -96,19 +96,16 @@ impl DesignChanges {
     }
 }
 
-/// "Edited: Shop, promise", or "Steps reordered: Shop".
+/// "Changed: the steps of Shop, the promise", or "Reordered: the steps of Shop".
 fn edited_parts(before: &str, now: &str, language: Language) -> String {
-    let lines = difference(&without_comments(before), &without_comments(now));
+    let lines = difference(&one_line_each(&blocks(before), 0), &one_line_each(&blocks(now), 0));
     let mut parts: Vec<String> = Vec::new();
     for head in lines.iter().filter(|line| !line.text.starts_with(' ')) {
         let mut words = head.text.split_whitespace();
-        let part = match words.next() {
-            Some("service" | "database" | "broker" | "outside") => words.next().unwrap_or_default(),
-            Some("promise") => texts::title_promise(language),
-            other => other.unwrap_or_default(),
-        };
-        if parts.iter().all(|known| known != part) {
-            parts.push(part.to_owned());
+        let (kind, name) = (words.next().unwrap_or_default(), words.next().unwrap_or_default());
+        let part = texts::title_part(language, &kind.to_lowercase(), &name);
+        if !parts.contains(&part) {
+            parts.push(part);
         }
     }
     let with = |change| {
@@ -121,6 +118,16 @@ fn edited_parts(before: &str, now: &str, language: Language) -> String {
         true => texts::title_reordered(language, &shortened(parts)),
         false => texts::title_edited(language, &shortened(parts)),
     }
+}
+
+/// The continuation of a statement can begin in column 1, and would pass for a declaration.
+fn one_line_each(blocks: &[TextBlock], depth: usize) -> String {
+    let mut text = String::new();
+    for block in blocks {
+        text += &format!("{}{}\n", "  ".repeat(depth), block.text);
+        text += &one_line_each(&block.children, depth + 1);
+    }
+    text
 }
 
 pub fn shortened(mut parts: Vec<String>) -> String {

@@ -253,8 +253,8 @@ fn an_offer_is_read_in_its_dialog_and_the_comparison_keeps_the_design_before_it(
         page.wait_until("document.querySelector('.verdict-action [aria-haspopup]')")
             .await;
         page.click(".verdict-action .offer").await;
-        page.wait_for_text(".change-counts", "4 of 5 → 7 of 8").await;
-        page.wait_for_text(".change-caveats", "sends twice").await;
+        page.wait_for_text(".changes-now", "can lose an event").await;
+        page.wait_for_text(".change", "loses nothing; can send twice").await;
         page.wait_for_text(".difference", "table outbox").await;
         page.becomes(VERDICT, LOST).await;
         page.click(".change-take").await;

@@ -152,7 +152,8 @@ fn the_splitter_moves_by_mouse_keys_and_touch() {
 fn the_welcome_does_not_return_after_another_scenario() {
     with_page(async |page| {
         page.open("").await;
-        page.wait_for_text(".welcome", "Drag the crash").await;
+        page.wait_for_text(".scenario-greeting", "Crashpoint shows what a crash does")
+            .await;
         page.click(".story-next").await;
         page.becomes("document.querySelector('.welcome')", json!(null)).await;
         page.open("").await;

@@ -147,6 +147,8 @@ fn a_diagram_becomes_a_sound_design_and_a_comment() {
         page.screenshot("own-flow").await;
 
         page.click(".header-share").await;
+        page.click(".sharing-choice:nth-child(2)").await;
+        page.wait_until("document.querySelector('.sharing-comment')").await;
         page.click(".sharing-copy").await;
         page.wait_for_text(".sharing-copy", "Copied").await;
         let comment = clipboard(page).await;

@@ -68,6 +68,7 @@ mod editing;
 mod endless_runs;
 mod every_preset;
 mod fault_search;
+mod first_clicks;
 mod first_visit;
 mod frame;
 mod harness;

@@ -73,14 +73,16 @@ fn the_search_field_keeps_its_place_below_the_title_while_the_list_scrolls() {
 }
 
 #[test]
-fn the_picker_begins_with_the_basic_stories_and_says_when_nothing_fits_well() {
+fn the_picker_begins_with_the_failures_and_says_when_nothing_fits_well() {
     with_page(async |page| {
         page.open("").await;
         page.click(".header-scenario").await;
-        let in_sight = "[...document.querySelectorAll('.picker-basics [data-basic]')].filter((story) =>
-            story.getBoundingClientRect().bottom <= document.querySelector('dialog').getBoundingClientRect().bottom).length";
-        page.becomes(in_sight, 19).await;
-        page.click("[data-basic=I2]").await;
+        let in_sight = "[...document.querySelectorAll('.picker-failures h4 button')].filter((failure) =>
+            failure.getBoundingClientRect().bottom <= document.querySelector('dialog').getBoundingClientRect().bottom).length >= 9";
+        page.becomes(in_sight, true).await;
+        page.type_text("consumer without an inbox").await;
+        page.wait_for_text(".preset-failure", "Cure: ").await;
+        page.click(".preset-failure [data-basic=I2]").await;
         page.becomes(SCENARIO, "I2").await;
         page.click(".header-scenario").await;
         page.becomes(FOCUSED, "picker-search").await;

@@ -14,6 +14,7 @@ fn the_menu_copies_a_comment_and_a_snippet_and_draws_a_picture() {
         allow_clipboard(page).await;
         page.becomes(VERDICT, LOST).await;
         page.click(".header-share").await;
+        page.click(".sharing-choice:nth-child(2)").await;
         page.wait_for_text(".sharing-comment", "1 loses order 1001").await;
         page.click(".sharing-copy").await;
         page.wait_for_text(".sharing-copy", "Copied").await;

@@ -384,7 +384,7 @@ fn is_rolled_back(s: &Stated<'_>) -> bool {
         let mut inside = s
             .steps_of(pass)
             .skip_while(|(_, request, _)| !matches!(sql(request), Some(Statement::Begin(_))));
-        inside.any(|(.., outcome)| has_failed(outcome))
+        inside.any(|(id, _, outcome)| has_failed(outcome) && !s.commits(pass).contains(&id))
     };
     s.steps().any(|(id, ..)| s.is_undone(id))
         || s.place.is_none() && (s.ends(|own| *own == Outcome::Held) || s.passes().any(fails_inside))

@@ -1,6 +1,6 @@
 //! The one result of a design. Card, switches, comparison, offers, lessons, comment, picture, import, commands and library only word it.
 
-use super::{Assumption, CheckState, ClientRule, DesignCheck};
+use super::{Assumption, CheckState, ClientRule, CrashOutcomes, DesignCheck};
 use crate::analysis::search::doubt::Doubt;
 use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
@@ -9,10 +9,7 @@ use crate::model::program::{Point, Scenario};
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct DesignResult {
     pub verdict: Verdict,
-    /// The verdict of each crash point that was tried, in the order of the run.
-    pub points: Vec<Verdict>,
-    /// The verdict without a crash.
-    pub without: Verdict,
+    pub outcomes: CrashOutcomes,
     /// The first of the worst crash points, if any breaks a promise.
     pub worst: Option<Point>,
     /// The crash points that break a promise, in the order of the run.
@@ -62,8 +59,7 @@ impl DesignCheck {
         DesignResult {
             verdict,
             harmful: harmful.map(|swept| swept.point.clone()).collect(),
-            points: self.sweep.points.iter().filter_map(|swept| swept.verdict).collect(),
-            without: self.sweep.without,
+            outcomes: self.outcomes(),
             worst: self.worst_point().map(|swept| swept.point.clone()),
             assumptions: self.assumptions(),
             client_rules: self.client_rules.clone(),
@@ -105,7 +101,9 @@ impl DesignResult {
         let unfinished = match self.unfinished {
             Some(Unfinished::Doubts) => Some(texts::design_variants_untried(language)),
             // The verdict of a run without an end says so itself.
-            Some(Unfinished::CrashPoints) if matches!(self.without, Verdict::Healthy | Verdict::NothingPromised) => {
+            Some(Unfinished::CrashPoints)
+                if matches!(self.outcomes.without, Verdict::Healthy | Verdict::NothingPromised) =>
+            {
                 Some(texts::design_points_untried(language))
             }
             Some(Unfinished::CrashPoints) | None => None,

@@ -9,6 +9,7 @@ use crate::app::comparison::state::ComparedRuns;
 use crate::app::core::presets::is_edited;
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::Session;
+use crate::app::run_view::design_summary::DesignSummary;
 use crate::base::texts::{self, Language, duration};
 use crate::base::value::Name;
 use crate::model::program::{Fault, MissingSite};
@@ -21,6 +22,9 @@ pub struct DesignColumn {
     pub id: Name,
     pub title: String,
     pub open: bool,
+    pub summary: DesignSummary,
+    /// The worst crash point, or else the first doubt or condition. May be empty.
+    pub remark: String,
     /// See [`is_edited`].
     pub edited: bool,
     /// None: the text has errors.
@@ -67,6 +71,8 @@ fn column(session: &Session, runs: &ComparedRuns, index: usize, design: &Compare
             title: String::new(),
             open,
             edited: true,
+            summary: DesignSummary::default(),
+            remark: unreadable(session.language, errors),
             verdict: None,
             is_draft: false,
             fails_elsewhere: false,
@@ -93,6 +99,11 @@ fn read(
         design: index,
         is_draft: loaded.draft().is_some(),
         fails_elsewhere: elsewhere.is_some(),
+        summary: match &design.swept {
+            Some(swept) => DesignSummary::of(&swept.result, verdict, language),
+            None => DesignSummary::saying(texts::design_pending(language)),
+        },
+        remark: remark(design, loaded, language).unwrap_or_default(),
         id: scenario.id.clone(),
         title: runs.title(index, language),
         open: index == runs.open,
@@ -106,6 +117,22 @@ fn read(
         notes: elsewhere.into_iter().chain(notes(session, design, loaded)).collect(),
         costs: costs(language, &design.costs),
     }
+}
+
+fn remark(design: &ComparedDesign, loaded: &LoadedScenario, language: Language) -> Option<String> {
+    let result = &design.swept.as_ref()?.result;
+    let Some(worst) = result
+        .worst
+        .as_ref()
+        .filter(|_| result.outcomes.without.kind().is_none())
+    else {
+        return result.reservations(language).into_iter().next();
+    };
+    let place = describe::place_in(loaded.program(), worst, language);
+    Some(texts::design_weak_spot(
+        language,
+        &texts::crash_at(language, &place, &worst.step.service),
+    ))
 }
 
 /// "But 1 of 8 crash points fails.", or a doubt; none if nothing is known against the design.

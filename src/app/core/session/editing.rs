@@ -167,7 +167,7 @@ impl Session {
             | NoticeKind::NoLink(_)
             | NoticeKind::UnknownPreset(_)
             | NoticeKind::ErrorsFirst
-            | NoticeKind::StepNotMoved(_)
+            | NoticeKind::AboutEdit(_)
             | NoticeKind::NotKept
             | NoticeKind::KeptAsCopy
             | NoticeKind::NoScenarioInFile
@@ -277,7 +277,7 @@ impl Session {
         self.text = text.clone();
         self.copied = false;
         self.notices
-            .retain(|notice| !matches!(notice.kind, NoticeKind::StepNotMoved(_)));
+            .retain(|notice| !matches!(notice.kind, NoticeKind::AboutEdit(_)));
         match LoadedScenario::of(text, EVENTS_AT_ONCE) {
             Err(errors) => self.errors = errors.into(),
             Ok(loaded) => self.adopt(Rc::new(loaded)),

@@ -1,4 +1,4 @@
-//! A field to search scenarios, the basic stories of the three patterns, and the other scenarios by what went wrong.
+//! A field to search scenarios, and the common failures, each with its cure.
 //!
 //! The field keeps its place while the list scrolls. Enter opens the best match, arrows move between the cards.
 
@@ -31,15 +31,14 @@ pub struct PickerProps {
 }
 
 #[component]
-pub fn Picker(
-    PickerProps {
+pub fn Picker(props: &PickerProps) -> Html {
+    let PickerProps {
         language,
         groups,
         adds,
         chosen,
         children,
-    }: &PickerProps,
-) -> Html {
+    } = props;
     let question = use_state_eq(String::new);
     let filter = use_state_eq(PickerFilter::default);
     let index = use_memo(groups.clone(), |groups| SearchIndex::of(entries(groups)));
@@ -67,7 +66,7 @@ pub fn Picker(
                 return browser::move_in_grid(
                     &event,
                     ".picker",
-                    ".picker-search, .picker-basic:enabled, summary, .preset:enabled:not(details:not([open]) *)",
+                    ".picker-search, .picker-basic:enabled:not(.preset-failure *), summary, .preset:enabled:not(details:not([open]) *)",
                 );
             }
             // The list may lag behind fast typing, so the question comes from the field.
@@ -98,10 +97,10 @@ pub fn Picker(
                 { has_own.then(|| children.clone()) }
                 { for groups.iter().filter(|group| *adds && group.is_search_only).map(|group| own_designs(group, chosen)) }
             </div>
-            <div class="picker-basics" hidden={is_searched}>
-                { for PATTERNS.iter().map(|pattern| basic_stories(*language, pattern, groups, *adds, chosen)) }
+            // The header has the tours, but cannot add a story to a comparison.
+            <div class="picker-basics" hidden={is_searched || !adds}>
+                { for PATTERNS.iter().filter(|_| *adds).map(|pattern| basic_stories(*language, pattern, groups, chosen)) }
             </div>
-            <div hidden={is_searched || has_own}>{ (!has_own).then(|| children.clone()) }</div>
             <h3 class="picker-all" hidden={is_searched}>{ texts::what_went_wrong(*language) }</h3>
             <div class="picker-filters">{ facets(*language, groups, &filter) }{ verdicts(*language, groups, &filter) }</div>
             <div class="picker-failures" hidden={!is_browsed}>
@@ -111,9 +110,10 @@ pub fn Picker(
             <div class="picker-groups">{ for found.iter().map(|(title, entries)| html! {
                 <section key={if is_searched { "found" } else { *title }} class={classes!(is_searched.then_some("picker-found"))} hidden={entries.is_empty()}>
                     <h3 aria-live={is_searched.then_some("polite")}>{ *title }</h3>
-                    <ul>{ for entries.iter().map(|preset| entry(preset, *adds, chosen)) }</ul>
+                    <ul>{ for entries.iter().map(|preset| entry(preset, question_and_cure(props, &examples, &preset.id), *adds, chosen)) }</ul>
                 </section>
             }) }</div>
+            <div hidden={is_searched || has_own}>{ (!has_own).then(|| children.clone()) }</div>
             <p class="picker-none" role="status" hidden={!is_empty}>{ texts::no_scenario_found(*language) }</p>
             { super::pages_link(*language) }
         </div>
@@ -156,20 +156,18 @@ fn own_designs(group: &PickerGroup, chosen: &Callback<Opening>) -> Html {
         <div class="picker-groups">
             <section>
                 <h3>{ &group.title }</h3>
-                <ul>{ for group.presets.iter().map(|own| entry(own, true, chosen)) }</ul>
+                <ul>{ for group.presets.iter().map(|own| entry(own, None, true, chosen)) }</ul>
             </section>
         </div>
     }
 }
 
-fn basic_stories(
-    language: Language,
-    pattern: &Pattern,
-    groups: &[PickerGroup],
-    adds: bool,
-    chosen: &Callback<Opening>,
-) -> Html {
-    let story = |id: &&str| Some(short_entry(by_id(groups, id)?, "", adds, chosen));
+fn basic_stories(language: Language, pattern: &Pattern, groups: &[PickerGroup], chosen: &Callback<Opening>) -> Html {
+    let story = |id: &&str| {
+        let story = by_id(groups, id)?;
+        let content = html! { <>{ &story.title }{ " " }<span class="preset-kind">{ verdict(story) }</span></> };
+        Some(html! { <li>{ preset_link(story, content, true, chosen) }</li> })
+    };
     html! {
         <section>
             <h3>{ texts::folder(language, pattern.folder) }</h3>
@@ -186,15 +184,16 @@ fn failure(
     adds: bool,
     chosen: &Callback<Opening>,
 ) -> Html {
-    let design = |id, role| Some(short_entry(by_id(groups, id)?, role, adds, chosen));
+    let question =
+        by_id(groups, example.broken).map(|broken| preset_link(broken, example.question.into(), adds, chosen));
     let evidence = example.evidence.iter().filter_map(|id| by_id(groups, id));
     html! {
         <section>
-            <h4>{ example.question }</h4>
-            <ol>{ design(example.broken, texts::example_broken(language)) }{ design(example.cure, texts::example_cure(language)) }</ol>
+            <h4>{ question }</h4>
+            { cure(language, example, groups, adds, chosen) }
             <details hidden={example.evidence.is_empty()}>
                 <summary>{ texts::example_evidence(language, &example.evidence.len()) }</summary>
-                <ul>{ for evidence.map(|preset| entry(preset, adds, chosen)) }</ul>
+                <ul>{ for evidence.map(|preset| entry(preset, None, adds, chosen)) }</ul>
             </details>
         </section>
     }
@@ -204,16 +203,34 @@ fn by_id<'a>(groups: &'a [PickerGroup], id: &str) -> Option<&'a PresetEntry> {
     entries(groups).find(|entry| *entry.id == *id)
 }
 
-fn short_entry(preset: &PresetEntry, role: &'static str, adds: bool, chosen: &Callback<Opening>) -> Html {
+fn cure(
+    language: Language,
+    example: &Example,
+    groups: &[PickerGroup],
+    adds: bool,
+    chosen: &Callback<Opening>,
+) -> Option<Html> {
+    let cure = by_id(groups, example.cure)?;
+    let content =
+        html! { <><span class="picker-role">{ texts::example_cure(language) }{ ": " }</span>{ &cure.title }</> };
+    Some(preset_link(cure, content, adds, chosen))
+}
+
+fn preset_link(preset: &PresetEntry, content: Html, adds: bool, chosen: &Callback<Opening>) -> Html {
     html! {
-        <li>
-            <button type="button" class="picker-basic" data-basic={preset.id.to_string()} aria-current={preset.open.then_some("true")}
-                disabled={adds && preset.open} onclick={sends(chosen, preset.opening.clone())}>
-                <span class="preset-title"><span class="picker-role" hidden={role.is_empty()}>{ role }{ ": " }</span>{ &preset.title }</span>
-                <span class="preset-kind">{ verdict(preset) }</span>
-            </button>
-        </li>
+        <button type="button" class="picker-basic" data-basic={preset.id.to_string()} aria-current={preset.open.then_some("true")}
+            disabled={adds && preset.open} onclick={sends(chosen, preset.opening.clone())}>{ content }</button>
     }
+}
+
+/// The failure that a found preset shows or cures, and the cure if that is another preset.
+fn question_and_cure(props: &PickerProps, examples: &[Example], id: &str) -> Option<Html> {
+    let shown = examples
+        .iter()
+        .find(|example| example.broken == id || example.evidence.contains(&id));
+    let example = shown.or_else(|| examples.iter().find(|example| example.cure == id))?;
+    let cure = shown.and_then(|_| cure(props.language, example, &props.groups, props.adds, &props.chosen));
+    Some(html! { <p class="preset-failure"><span>{ example.question }</span>{ cure }</p> })
 }
 
 /// Lists to choose a pattern and a system.
@@ -277,7 +294,7 @@ fn verdict(preset: &PresetEntry) -> Html {
     html! { <span class={classes!("preset-verdict", tone)}>{ &preset.verdict }</span> }
 }
 
-fn entry(preset: &PresetEntry, adds: bool, chosen: &Callback<Opening>) -> Html {
+fn entry(preset: &PresetEntry, failure: Option<Html>, adds: bool, chosen: &Callback<Opening>) -> Html {
     let facts = [&preset.number, &preset.kind]
         .into_iter()
         .filter(|fact| !fact.is_empty());
@@ -291,6 +308,7 @@ fn entry(preset: &PresetEntry, adds: bool, chosen: &Callback<Opening>) -> Html {
                 <span class="preset-about">{ &preset.about }</span>
                 <span class="preset-kind">{ verdict(preset) }{ facts }</span>
             </button>
+            { failure }
         </li>
     }
 }

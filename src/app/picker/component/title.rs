@@ -18,7 +18,7 @@ const STORIES: &str = "story-list";
 pub struct TitleProps {
     pub language: Language,
     pub header: Rc<view::Header>,
-    /// Takes the place of the description on the front page.
+    /// Stands above the description on the front page.
     pub greeting: Option<Html>,
     /// Stands at the end of the title's line.
     pub children: Html,
@@ -28,44 +28,76 @@ pub struct TitleProps {
 #[component]
 pub fn Title(props: &TitleProps) -> Html {
     let (language, header, ask) = (props.language, &props.header, &props.ask);
-    let band = use_band(
-        (header.document, language, header.change == PresetChange::Program),
+    let (band, more) = use_band(
+        (header.document, header.change == PresetChange::Program),
         false,
+        language,
     );
-    // The band must not grow when the crash is dropped.
-    let (first, rest) = match header.change {
-        PresetChange::Faults => ("", header.about.as_str()),
-        PresetChange::None | PresetChange::Program => split_first(&header.about),
-    };
-    // The receiver of a link needs the name of the design. Who has moved the crash here knows it.
-    let opened = use_memo(header.document, |_| header.title.clone());
-    let is_moved_here = header.change == PresetChange::Faults && *opened != header.title;
-    let about = html! { <><span>{ first }</span><span>{ for sentences(rest).into_iter().map(optional) }</span></> };
-    let introduction = Some(header.stories.introduction).filter(|text| !text.is_empty());
-    let greeting = (props.greeting.clone())
-        .or_else(|| introduction.map(Html::from))
+    let greeting = props
+        .greeting
+        .clone()
         .filter(|_| header.change != PresetChange::Program);
-    let is_greeting = greeting.is_some();
+    let change = match header.change {
+        PresetChange::None => None,
+        PresetChange::Faults => Some("scenario-moved"),
+        PresetChange::Program => Some("scenario-changed"),
+    };
     html! {
-        <div class={classes!("scenario", (header.change == PresetChange::Program).then_some("scenario-changed"))} ref={band}>
+        <div class={classes!("scenario", change)} ref={band}>
             { stories(language, &header.stories, ask) }
             <div class="scenario-line">
                 <h2 class="scenario-title">{ &header.title }</h2>
                 <span class="scenario-edited" hidden={header.change != PresetChange::Program}>{ texts::edited(language) }</span>
             </div>
-            <p class="scenario-origin">
-                <span data-optional={is_moved_here.then_some("caveat")} key={is_moved_here.to_string()}>{ subtitle(language, header) }</span>
-            </p>
+            <p class="scenario-place">{ subtitle(language, header) }</p>
             { props.children.clone() }
-            <p class={classes!("scenario-about", is_greeting.then_some("scenario-greeting"))}>
-                <span>{ greeting.unwrap_or(about) }</span>
-                { " " }
-                { cure_link(language, header, ask) }
-                <button type="button" class="link scenario-original" hidden={header.change == PresetChange::None || is_greeting}
-                    onclick={sends(ask, Command::Open(Opening::Preset(header.id.clone())))}>{ texts::open_original(language) }</button>
-            </p>
+            <div class="scenario-about">
+                <p class="scenario-greeting" hidden={greeting.is_none()}>{ greeting.clone() }</p>
+                <p>
+                    { scene(language, header, ask) }
+                    { more }
+                    { " " }
+                    { cure_link(language, header, ask) }
+                </p>
+            </div>
         </div>
     }
+}
+
+/// The description of the story. After a change, the name of the original comes first and opens it.
+fn scene(language: Language, header: &view::Header, ask: &Callback<Command>) -> Html {
+    let has_introduction = !header.stories.introduction.is_empty() && header.change != PresetChange::Program;
+    let about = if has_introduction {
+        header.stories.introduction
+    } else {
+        &header.about
+    };
+    // The band must not grow when the crash is dropped.
+    let (first, rest) = if header.origin.is_empty() {
+        split_first(about)
+    } else {
+        ("", about)
+    };
+    html! {
+        <>
+            <span class="scenario-origin" hidden={header.origin.is_empty()}>
+                { texts::changed_from(language) }{ " " }
+                <a href={format!("#{}", header.id)} class="link scenario-original" title={texts::open_original(language)}
+                    onclick={open_original(header, ask)}>{ &header.origin }</a>{ "." }
+            </span>
+            <span>{ first }</span>
+            <span>{ for sentences(rest).into_iter().map(optional) }</span>
+        </>
+    }
+}
+
+/// The name is a link and no button, because a button does not wrap within its sentence.
+fn open_original(header: &view::Header, ask: &Callback<Command>) -> Callback<MouseEvent> {
+    let id = header.id.clone();
+    ask.reform(move |event: MouseEvent| {
+        event.prevent_default();
+        Command::Open(Opening::Preset(id.clone()))
+    })
 }
 
 /// Opens the preset that the description leads to.
@@ -76,32 +108,22 @@ pub fn cure_link(language: Language, header: &view::Header, ask: &Callback<Comma
     )
 }
 
-/// The line below the title on a phone: the design that was changed, or the place in a tour.
-fn subtitle(language: Language, header: &view::Header) -> Html {
+/// The line below the title on a phone: the name of the page, and the place in a tour.
+fn subtitle(language: Language, header: &view::Header) -> String {
     let stories = &header.stories;
     let pattern = stories.patterns.iter().find(|pattern| pattern.is_current);
     let number = stories.list.iter().position(|story| story.is_current);
     match pattern.zip(number).filter(|_| header.change == PresetChange::None) {
-        Some((pattern, number)) => format!(
-            "{} · {}",
-            pattern.name,
-            texts::story_of(language, &stories.list.len(), &(number + 1))
-        )
-        .into(),
-        None if header.change == PresetChange::Program && !header.origin.is_empty() => {
-            texts::title_origin(language, &header.origin).into()
-        }
-        None => header.origin.as_str().into(),
+        Some((pattern, number)) => format!("Crashpoint · {} {}/{}", pattern.name, number + 1, stories.list.len()),
+        None => "Crashpoint".to_owned(),
     }
 }
 
-/// The sentence of a first visit, and the way to the first lesson.
+/// The way to the first lesson, on a first visit.
 pub fn welcome(language: Language, ask: &Callback<Command>) -> Html {
     let first_lesson = Opening::Lesson(LessonLink::start(LessonSource::BuiltIn("outbox".to_owned())));
     html! {
         <span class="welcome">
-            { texts::welcome(language) }
-            { " " }
             <button type="button" class="link welcome-learn" onclick={sends(ask, Command::Open(first_lesson))}>{ texts::learn_invitation(language) }</button>
         </span>
     }

@@ -20,7 +20,7 @@ pub enum PresetChange {
 
 pub struct Heading {
     pub title: String,
-    /// The design that was changed, if the title does not begin with it; else empty.
+    /// The design that was changed; empty if none was.
     pub origin: String,
     pub about: String,
     /// The preset whose title the description quotes, if it holds.
@@ -49,10 +49,7 @@ pub fn heading(session: &Session) -> Heading {
     let change = listing.map_or(PresetChange::None, |listing| change(session, listing));
     let mut about = text(&scenario.about);
     if listing.is_some_and(|listing| change != PresetChange::None && about == text(&listing.summary().about)) {
-        about = title
-            .origin
-            .as_ref()
-            .map_or_else(String::new, |origin| texts::changed_from(language, origin));
+        about.clear();
     }
     let origin = title.origin.unwrap_or_default();
     let unrun = head.map(|head| text(&head.title)).filter(|title| !title.is_empty());
@@ -61,7 +58,7 @@ pub fn heading(session: &Session) -> Heading {
     Heading {
         title,
         origin,
-        // The sentence about a change quotes a title, too.
+
         cure: (change == PresetChange::None).then(|| quoted_cure(&about)).flatten(),
         about,
         checked: if is_released { checked(session) } else { String::new() },

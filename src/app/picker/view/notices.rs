@@ -62,7 +62,7 @@ fn notice_view(session: &Session, notice: &Notice) -> NoticeView {
             texts::replace_question(language, &title(session, opening)),
         ),
         NoticeKind::ErrorsFirst => (NoticeSeverity::Error, texts::correct_errors_first(language).to_owned()),
-        NoticeKind::StepNotMoved(reason) => (NoticeSeverity::Information, reason.replace('`', "")),
+        NoticeKind::AboutEdit(reason) => (NoticeSeverity::Information, reason.replace('`', "")),
         NoticeKind::NotKept => (NoticeSeverity::Error, texts::not_kept(language).to_owned()),
         NoticeKind::KeptAsCopy => (NoticeSeverity::Information, texts::kept_as_copy(language).to_owned()),
         NoticeKind::NoScenarioInFile => (NoticeSeverity::Error, texts::no_scenario_in_file(language).to_owned()),

@@ -12,7 +12,7 @@ pub fn alternatives(alternatives: &AlternativesView, ask: &Callback<Command>) ->
             <ul>
                 { for alternatives.list.iter().map(|design| html! {
                     <li key={design.id.to_string()}>
-                        <button type="button" class={format!("alternative tone-{}", design.verdict.slug())} data-variant={design.id.to_string()}
+                        <button type="button" class={format!("alternative tone-{}", if design.fails_elsewhere { "unknown" } else { design.verdict.slug() })} data-variant={design.id.to_string()}
                             onclick={sends(ask, Command::Open(Opening::Variant(design.id.clone())))}>
                             <span class="alternative-title">{ &design.title }</span>
                             { " " }

@@ -15,7 +15,7 @@ use crate::base::texts::{self, Language, duration, grouped};
 use crate::base::value::Duration;
 use crate::engine::simulation::trace::Ended;
 use crate::model::draft::Draft;
-use crate::model::program::FindingKind;
+use crate::model::program::{FindingKind, RESTART_DEFAULT};
 
 /// The main sentence of the page. Shape and word carry it; colour only repeats it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -312,8 +312,8 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
         DesignOutcome::TooLarge => return only(texts::design_too_large(language)),
         DesignOutcome::Swept(shown) => (&shown.result, shown.is_final),
     };
-    let verdicts = || result.points.iter().copied();
-    let (all, without) = (result.points.len(), result.without);
+    let verdicts = || result.outcomes.points.iter().copied();
+    let (all, without) = (result.outcomes.points.len(), result.outcomes.without);
     let failing = verdicts().filter(|verdict| is_broken(*verdict)).count();
     let holding = verdicts().filter(|verdict| verdict.is_healthy()).count();
     let warning = match failing {
@@ -333,7 +333,7 @@ fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignVi
     }
     // The faults of this run are not those of the sweep.
     let count = match all > 0 && holding == all && is_broken(run) {
-        true => texts::design_holds_one_crash(language, &all),
+        true => texts::design_holds_one_crash(language, &duration(RESTART_DEFAULT, language)),
         false => count,
     };
     DesignView {

@@ -81,8 +81,13 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
         keep_longer(&mut room.cause, doubt.sentence(language));
         room.warning = texts::but_doubts(language, &doubts.len());
     }
-    let failing = result.points.iter().filter(|verdict| is_broken(**verdict)).count();
-    if (1..result.points.len()).contains(&failing) && !session.cover.hides_design() {
+    let failing = result
+        .outcomes
+        .points
+        .iter()
+        .filter(|verdict| is_broken(**verdict))
+        .count();
+    if (1..result.outcomes.points.len()).contains(&failing) && !session.cover.hides_design() {
         room.warning = design_count::warning(result, language);
     }
     room

@@ -34,7 +34,7 @@ pub fn dropped(timeline: &Timeline, room: TimelineRoom, before: &Grid) -> Grid {
     match before.plan.flow {
         Flow::OneLine => in_one_line(timeline, room, Some(&before.plan)),
         Flow::Wrapped => in_lines(timeline, room, Some(&before.plan)),
-        Flow::Bursts => fitting(timeline, room),
+        Flow::Bursts => dragged(timeline, room, before),
     }
 }
 

@@ -1,6 +1,6 @@
 //! Shapes that concern all lanes: times, idle spans, folds, the play head and the hint.
 
-use super::beside::{hint_extent, hinted};
+use super::beside::{drag_hint, hinted};
 use super::grid::{Grid, Spot};
 use super::rows::RowPlace;
 use super::shape::{Shape, Text, TimelineWire};
@@ -204,8 +204,7 @@ pub fn head_line(timeline: &Timeline, grid: &Grid) -> Option<TimelineWire> {
 fn hint(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>], rows: &[Rc<LaneRow>]) -> Option<Shape> {
     let pin = (*markers.get(hinted(timeline)?)?)?;
     let row = rows.iter().rfind(|row| row.place.top <= pin.y)?;
-    let dots = Dot::places(row.dots.as_ref().map_or(&[], |dots| &dots.list));
-    let extent = hint_extent(timeline, grid, pin.x, &dots);
-    let shape = Shape::new("hint", extent, (pin.y - FLAG / 2 - 1, FLAG + 2));
-    (shape.right() <= grid.width).then(|| shape.saying("middle strong", texts::drag_crash(timeline.language)))
+    let taken = Dot::taken(row.dots.as_ref().map_or(&[], |dots| &dots.list));
+    let hint = drag_hint(timeline, grid, pin.x, &taken)?;
+    Some(Shape::new("hint", hint.extent, (pin.y - FLAG / 2 - 1, FLAG + 2)).saying("middle strong", hint.text))
 }

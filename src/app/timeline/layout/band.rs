@@ -77,9 +77,8 @@ impl Band {
         let excerpt = (timeline.items.as_ref().map(|items| items.followed()), stable);
         let blocks = timeline.lanes.iter().flat_map(|lane| &lane.blocks);
         let steps = Some(blocks.map(|block| (block.column, block.label.clone())).collect());
-        let is_dropped = |before: &&Band| {
-            (before.steps.is_none() || before.steps == steps) && before.excerpt == excerpt && !room.is_narrow
-        };
+        let is_dropped =
+            |before: &&Band| (before.steps.is_none() || before.steps == steps) && before.excerpt == excerpt;
         let undragged = kept.filter(is_dropped).and_then(|before| before.undragged.clone());
         let within = |height: i32, height_max: i32| {
             let room = TimelineRoom {

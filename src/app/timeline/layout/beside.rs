@@ -15,30 +15,52 @@ pub fn menu_offset(names: i32, x: i32) -> i32 {
     }
 }
 
-/// Left and right edge of the hint beside the marker at `x`: on the side where it covers less, the right one if they are alike.
-/// `dots` are the places of the dots, each with whether it fails.
-pub fn hint_extent(timeline: &Timeline, grid: &Grid, x: i32, dots: &[(i32, bool)]) -> (i32, i32) {
-    let menu = timeline.markers.iter().any(|marker| marker.selected);
+/// The words beside a marker, with their left and right edge.
+pub struct DragHint {
+    pub text: &'static str,
+    pub extent: (i32, i32),
+}
+
+/// Places the hint for the marker at `x` so that it covers none of the `taken` stretches: beside the marker, or else in the nearest gap.
+pub fn drag_hint(timeline: &Timeline, grid: &Grid, x: i32, taken: &[(i32, i32)]) -> Option<DragHint> {
+    const GAP: i32 = 5;
+    let has_menu = timeline.markers.iter().any(|marker| marker.selected);
     let apart = |side: i32| {
         HANDLE
-            + if menu && menu_offset(grid.names, x).signum() == side {
-                34
+            + if has_menu && menu_offset(grid.names, x).signum() == side {
+                29
             } else {
-                5
+                0
             }
     };
-    let width = text_width::bold(texts::drag_crash(timeline.language)) + 20;
-    let sides = [x + apart(1), x - apart(-1) - width].map(|left| (left, left + width));
-    let cost = |(left, right): &(i32, i32)| {
-        let covered = || dots.iter().filter(|(x, _)| (left - 4..right + 4).contains(x));
-        let failing = covered().filter(|(_, fails)| *fails);
-        (
-            *left < grid.names || *right > grid.width,
-            failing.count(),
-            covered().count(),
-        )
+    let marker = (x - apart(-1), x + apart(1));
+
+    let around = |(from, to): (i32, i32), text: &'static str| {
+        let width = text_width::bold(text) + 20;
+        [to + GAP, from - GAP - width].map(|left| DragHint {
+            text,
+            extent: (left, left + width),
+        })
     };
-    sides.into_iter().min_by_key(cost).unwrap_or_default()
+    let is_free = |hint: &DragHint| {
+        let is_inside = hint.extent.0 >= grid.names && hint.extent.1 <= grid.width;
+        is_inside && !overlaps(hint.extent, taken) && !overlaps(hint.extent, &[marker])
+    };
+    let beside = around(marker, texts::drag_crash(timeline.language))
+        .into_iter()
+        .find(is_free);
+    beside.or_else(|| {
+        let in_gaps = taken
+            .iter()
+            .flat_map(|stretch| around(*stretch, texts::drag_bolt(timeline.language)));
+        in_gaps
+            .filter(is_free)
+            .min_by_key(|hint| (hint.extent.0.midpoint(hint.extent.1) - x).abs())
+    })
+}
+
+pub fn overlaps((left, right): (i32, i32), stretches: &[(i32, i32)]) -> bool {
+    stretches.iter().any(|(from, to)| left < *to && *from < right)
 }
 
 /// The marker that has the hint beside it.

@@ -1,6 +1,6 @@
 //! The dots under a lane: the result of the fault at each other place.
 
-use super::beside::{hint_extent, hinted, menu_offset};
+use super::beside::{drag_hint, hinted, menu_offset, overlaps};
 use super::grid::Grid;
 use super::rows::RowPlace;
 use super::{HANDLE, LaneRow, Pin};
@@ -11,6 +11,7 @@ use std::rc::Rc;
 
 /// Least distance between two dots.
 const APART: i32 = 11;
+const RADIUS: i32 = 5;
 /// A dot takes the pointer this far to each side at most.
 const REACH: i32 = 22;
 /// A strip of this height has words beside all dots; a lower one only beside those that break.
@@ -42,10 +43,35 @@ pub struct Dot {
 }
 
 impl Dot {
-    /// The place of each dot, and whether it fails.
-    pub(super) fn places(dots: &[Dot]) -> Vec<(i32, bool)> {
-        let fails = |dot: &Dot| dot.cell.verdict.is_some_and(|verdict| !verdict.is_healthy());
-        dots.iter().map(|dot| (dot.x, fails(dot))).collect()
+    /// The stretches that the hint leaves free: the dots, and the words of those that fail elsewhere.
+    pub(super) fn taken(dots: &[Dot]) -> Vec<(i32, i32)> {
+        let words = dots
+            .iter()
+            .filter(|dot| dot.fails() && !dot.is_current)
+            .filter_map(|dot| Some(dot.word_from(dot.word?)));
+        dots.iter()
+            .map(|dot| (dot.x - RADIUS, dot.x + RADIUS))
+            .chain(words)
+            .collect()
+    }
+
+    fn fails(&self) -> bool {
+        self.cell.verdict.is_some_and(|verdict| !verdict.is_healthy())
+    }
+
+    fn word_from(&self, left: i32) -> (i32, i32) {
+        (left, left + text_width::bold(&self.cell.word) + 1)
+    }
+
+    /// Puts the word right of the dot. That of a failure may also stand left of it.
+    fn label(&mut self, handles: &[i32], taken: &mut Vec<(i32, i32)>) {
+        let apart = if handles.contains(&self.x) { HANDLE + 7 } else { 8 };
+        let left = (self.fails() && !self.is_current).then(|| self.x - apart - text_width::bold(&self.cell.word));
+        self.word = [self.x + apart]
+            .into_iter()
+            .chain(left)
+            .find(|start| !overlaps(self.word_from(*start), taken));
+        taken.extend(self.word.map(|start| self.word_from(start)));
     }
 }
 
@@ -86,10 +112,7 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
     {
         handles.extend(handles.clone().into_iter().map(|x| x + menu_offset(grid.names, x)));
     }
-    let hinted = hinted(timeline).map(|marker| &timeline.markers[marker]);
-    let current = list.iter().find(|dot| dot.is_current);
-    let hint = current.filter(|_| hinted.is_some_and(|marker| marker.lane == lane));
-    let hint = hint.map(|dot| hint_extent(timeline, grid, dot.x, &Dot::places(&list)));
+
     for (index, dot) in list.iter_mut().enumerate() {
         let before = index
             .checked_sub(1)
@@ -97,15 +120,28 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
         let next = places.get(index + 1).copied().unwrap_or(grid.width);
         let reach = before.min((next - dot.x) / 2).clamp(APART / 2, REACH);
         dot.reach = (dot.x - reach, dot.x + reach);
-        let left = dot.x + if handles.contains(&dot.x) { HANDLE + 7 } else { 8 };
-        let right = left + text_width::bold(&dot.cell.word) + 6;
-        let is_covered = hint.is_some_and(|(from, to)| left < to && from < right);
-        let is_free =
-            right <= next && !is_covered && !handles.iter().any(|x| (left - HANDLE..right + HANDLE).contains(x));
-        let is_wanted =
-            place.strip >= WORDY || place.strip >= 16 && dot.cell.verdict.is_some_and(|verdict| !verdict.is_healthy());
-        dot.word = (is_free && is_wanted && !dot.is_hollow).then_some(left);
     }
+
+    // Failures get their words first, then the hint its place, then the other dots what is left.
+    let mut taken = Dot::taken(&list);
+    taken.extend([(i32::MIN, grid.names), (grid.width, i32::MAX)]);
+    taken.extend(handles.iter().map(|x| (x - HANDLE - RADIUS, x + HANDLE)));
+    let has_word = |dot: &Dot| !dot.is_hollow && (place.strip >= WORDY || place.strip >= 16 && dot.fails());
+    for dot in list
+        .iter_mut()
+        .filter(|dot| has_word(dot) && dot.fails() && !dot.is_current)
+    {
+        dot.label(&handles, &mut taken);
+    }
+    if hinted(timeline).is_some_and(|marker| timeline.markers[marker].lane == lane)
+        && let Some(current) = list.iter().find(|dot| dot.is_current)
+    {
+        taken.extend(drag_hint(timeline, grid, current.x, &Dot::taken(&list)).map(|hint| hint.extent));
+    }
+    for dot in list.iter_mut().filter(|dot| has_word(dot) && dot.word.is_none()) {
+        dot.label(&handles, &mut taken);
+    }
+
     (!list.is_empty()).then(|| Dots {
         lane,
         label: strip.description.clone(),

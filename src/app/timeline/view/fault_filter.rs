@@ -1,7 +1,6 @@
 //! The choice of the kind of fault that the previews are about, and their summary.
 
 use super::{TimelineContext, strip};
-use crate::analysis::describe;
 use crate::app::core::lanes::LaneOwner;
 use crate::app::core::session::MarkerId;
 use crate::base::texts;
@@ -40,7 +39,7 @@ pub(super) fn view(context: &TimelineContext<'_>, followed: &str) -> FaultFilter
     }
     let choice = |filter: FaultFilter| FaultFilterOption {
         value: filter.name(),
-        label: describe::fault_filter(&filter, context.language),
+        label: context.describe_filter(&filter),
         chosen: filter == *present,
         filter,
     };
@@ -75,7 +74,7 @@ fn other_kind(context: &TimelineContext<'_>) -> String {
         return String::new();
     }
     let failing = verdicts.iter().filter(|verdict| verdict.kind().is_some()).count();
-    let kind = describe::fault_filter(filter, context.language);
+    let kind = context.describe_filter(filter);
     texts::fault_points_fail(context.language, &failing, &kind, &verdicts.len())
 }
 

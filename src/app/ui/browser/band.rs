@@ -6,16 +6,29 @@ use web_sys::Element;
 use yew::NodeRef;
 
 /// The sentences that may give way, in the order in which they get room.
-const OPTIONAL: [&str; 2] = ["[data-optional=caveat]", "[data-optional=detail]"];
+const OPTIONAL: [&str; 3] = [
+    "[data-optional=cause]",
+    "[data-optional=caveat]",
+    "[data-optional=detail]",
+];
 
 /// The height that a band has had, and its width and the window's height at that time.
 #[derive(Clone, Copy, Default)]
 pub struct KeptHeight {
     room: (i32, i32),
     height: f64,
+    /// The reader has asked for all sentences.
+    pub is_open: bool,
 }
 
 impl KeptHeight {
+    pub fn toggle(&mut self) {
+        *self = KeptHeight {
+            is_open: !self.is_open,
+            ..KeptHeight::default()
+        };
+    }
+
     /// Shows the optional sentences that fit. The band grows for the others if `may_grow`, and shrinks only in a new room.
     pub fn fit(&mut self, band: &NodeRef, may_grow: bool) {
         let Some(element) = band.cast::<Element>() else { return };
@@ -27,12 +40,17 @@ impl KeptHeight {
             }
             element.get_bounding_client_rect().height()
         };
-        let fitting = |height: f64| (0..=optional.len()).rev().find(|count| show(*count) <= height + 0.5);
+        let least = if self.is_open { optional.len() } else { 0 };
+        let fitting = |height: f64| {
+            (least..=optional.len())
+                .rev()
+                .find(|count| show(*count) <= height + 0.5)
+        };
         let is_fitted = fitting(self.height).is_some();
         let room = (element.client_width(), document_element().client_height());
         if may_grow && (!is_fitted || room != self.room) {
             set_property(band, "min-height", "");
-            *self = KeptHeight { room, height: show(0) };
+            (self.room, self.height) = (room, show(least));
             set_property(band, "min-height", &format!("{}px", self.height));
             fitting(self.height);
         }

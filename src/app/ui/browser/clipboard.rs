@@ -27,7 +27,11 @@ fn copy_selected(text: &str) -> bool {
         let field: HtmlTextAreaElement = document().create_element("textarea")?.unchecked_into();
         field.set_value(text);
         field.set_attribute("class", "off-screen")?;
-        gloo::utils::body().append_child(&field)?;
+        // Nothing outside an open dialog can be selected.
+        let parent = document()
+            .query_selector("dialog[open]")?
+            .unwrap_or_else(|| gloo::utils::body().into());
+        parent.append_child(&field)?;
         field.select();
         let copied = document().unchecked_into::<HtmlDocument>().exec_command("copy");
         field.remove();

@@ -71,9 +71,16 @@ pub fn carry(carried: &NodeRef, place: Option<(f64, f64)>) {
     }
 }
 
-/// True if the event hit the element and not one of its children. For a dialog this is the backdrop.
-pub fn hit_itself(event: &MouseEvent) -> bool {
-    event.target().is_some() && event.target() == event.current_target()
+/// True if the event hit the backdrop of a dialog. The dialog is a parameter, because Yew listens at the root.
+pub fn is_beside(event: &MouseEvent, dialog: &NodeRef) -> bool {
+    let Some(dialog) = dialog.cast::<Element>() else {
+        return false;
+    };
+    // The scroll bar has the same target as the backdrop.
+    let place = dialog.get_bounding_client_rect();
+    let is_within = (place.left()..=place.right()).contains(&f64::from(event.client_x()))
+        && (place.top()..=place.bottom()).contains(&f64::from(event.client_y()));
+    !is_within && event.target() == Some(dialog.into())
 }
 
 /// Distance of a pointer from the top left of an element. The element is a parameter, because Yew listens at the root.

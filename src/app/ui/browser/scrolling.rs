@@ -22,6 +22,18 @@ pub fn reveal_line(panel: &NodeRef, line: u32) {
     reveal_within(panel, &format!("[data-line='{line}']"));
 }
 
+/// Shows a line of the program in the lower part of its panel, below the lines that lead to it.
+pub fn scroll_down_to_line(panel: &NodeRef, line: u32) {
+    const SHARE_ABOVE: f64 = 0.7;
+    let Some(panel) = panel.cast::<Element>() else { return };
+    let Ok(Some(row)) = panel.query_selector(&format!("[data-line='{line}']")) else {
+        return;
+    };
+    let outer = panel.get_bounding_client_rect();
+    let distance = row.get_bounding_client_rect().top() - outer.top() - outer.height() * SHARE_ABOVE;
+    panel.set_scroll_top(panel.scroll_top() + distance as i32);
+}
+
 /// Scrolls the element that a selector names into view within its panel.
 pub fn reveal_within(panel: &NodeRef, selector: &str) {
     reveal_first_within(panel, &[selector]);

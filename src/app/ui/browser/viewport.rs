@@ -209,9 +209,12 @@ impl Viewports {
             let [top, bottom] = [top, bottom].map(|y| (f64::from(y) * viewport.enlarged).ceil() as i32);
             let scroller = viewport.scroller;
             let (scrolled, height) = (scroller.scroll_top(), scroller.client_height());
-            // In the middle, so that what led there and what follows are seen, too.
-            if top < scrolled || bottom > scrolled + height {
+            if bottom <= scrolled || top >= scrolled + height {
+                // In the middle, so that what led there and what follows are seen, too.
                 scroller.set_scroll_top((top + bottom - height) / 2);
+            } else if top < scrolled || bottom > scrolled + height {
+                // A marker that was dropped at the edge stays near the finger.
+                scroller.set_scroll_top(scrolled.min(top).max(bottom - height));
             }
         }
     }
