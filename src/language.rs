@@ -82,10 +82,9 @@ pub(crate) fn parse_if_valid(text: &str) -> Option<Scenario> {
     checked.scenario.filter(|_| checked.diagnostics.is_empty())
 }
 
-/// The longest time that the program of a text names.
-#[cfg(all(feature = "cli", not(target_arch = "wasm32")))]
-pub(crate) fn longest_time(text: &str) -> crate::base::value::Millis {
-    read(text).0.timers.longest().unwrap_or(0)
+/// The times that the program of a text names.
+pub(crate) fn timers_of(text: &str) -> crate::model::program::settings::Timers {
+    read(text).0.timers
 }
 
 /// A text after parsing and compiling.

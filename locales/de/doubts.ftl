@@ -79,3 +79,15 @@ suggested-wrong-value = { $column } in { $place } ist am Ende { $side ->
     [below] kleiner als
    *[other] gleich
 } { $value }.
+
+## Läufe ohne Absturz
+
+doubt-other-pass = dem nächsten Vorgang
+doubt-if-slow = { $who } { $place } { $time } lang aufgehalten und von { $passer } überholt wird
+doubt-if-second-copy = die Queue eine Nachricht ein zweites Mal zustellt, während { $who } noch an der ersten arbeitet
+doubt-if-refusal = { $who } { $place } einen Fehler bekommt und sein `on error` läuft
+
+## Die zwei Antworten auf eine Abweichung
+
+allow-difference = Das ist gewollt
+forbid-difference = Verbieten

@@ -156,6 +156,15 @@ assumes-client = { $rule ->
     [seek] Nimmt an, dass der Consumer zu einer fehlgeschlagenen Nachricht zurückspringt; eine einfache Poll-Schleife liest dahinter weiter, und Springs Standard-Error-Handler überspringt sie nach zehn Versuchen.
     [single-ack] Nimmt an, dass ein `ack` nur für eine Nachricht gilt; mit `CLIENT_ACKNOWLEDGE` von JMS gilt es auch für alle früheren der Session.
     [persistent] Nimmt persistente Nachrichten in einer dauerhaften Queue an; ein einfaches `basicPublish` ist nicht persistent und geht bei einem Neustart verloren (`volatile`).
+    [confirms] Hält nur mit Publisher Confirms, die in RabbitMQ-Clients standardmäßig aus sind; ohne sie sieht ein verlorenes Senden wie ein Erfolg aus.
+    [rebalance-in-poll] Setzt voraus, dass ein Consumer einem Rebalance nach der aktuellen Nachricht folgt; Kafkas Java-Client arbeitet erst seinen ganzen Poll ab, überschreitet hier das Poll-Timeout, und eine Nachricht wird doppelt verarbeitet.
+    [postgresql] Setzt voraus, dass sich die Datenbank wie PostgreSQL verhält; die Regeln anderer Produkte werden nicht simuliert.
+    [mysql] Setzt voraus, dass sich die Datenbank wie PostgreSQL verhält, standardmäßig mit Read Committed; MySQL wird nicht simuliert.
+    [mysql-duplicate-key] Setzt voraus, dass ein doppelter Schlüssel die Transaktion abbricht; MySQL nimmt nur diese Anweisung zurück, und ein Commit behält die übrigen.
+    [mysql-repeatable-read] Setzt voraus, dass Repeatable Read das Update einer inzwischen geänderten Zeile ablehnt; bei MySQL überschreibt der Zweite den Ersten ohne Fehler.
+    [mysql-gap-lock] Setzt voraus, dass sich eine fehlende Zeile nicht sperren lässt; MySQL sperrt ihre Lücke, und zwei solche Transaktionen geraten beim Insert in einen Deadlock.
+    [mysql-row-count] Setzt voraus, dass ein Upsert 1 zählt, wenn es schreibt, und sonst 0; MySQLs `on duplicate key update` zählt 2 für eine geänderte Zeile und je nach Client 0 oder 1 für eine unveränderte.
+    [mysql-case] Setzt voraus, dass IDs mit anderer Groß- und Kleinschreibung verschieden sind; für die Standard-Collation von MySQL sind sie gleich.
    *[open-poll] Nimmt an, dass ein Abruf mit seinem Prozess endet; ein offener Long Poll von SQS kann noch eine Nachricht nehmen und verbraucht damit ihren einzigen Versuch.
 }
 assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.

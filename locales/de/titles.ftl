@@ -35,6 +35,7 @@ title-part = { $kind ->
     [database] die Tabellen von { $name }
     [broker] die Einstellungen der Queues
     [outside] das Verhalten von { $name }
+    [allow] die erlaubten Abweichungen
     [promise] das Versprechen
    *[other] die Einstellungen des Laufs
 }

@@ -102,3 +102,17 @@ suggested-wrong-value = { $column } in { $place } ends { $side ->
     [below] below
    *[other] as
 } { $value }.
+
+## Runs without a crash
+
+doubt-other-pass = the next item
+# Arguments: $passer, $place, $time, $who
+doubt-if-slow = { $passer } passes { $who }, which is held up for { $time } { $place }
+doubt-if-second-copy = the queue delivers a second copy of a message while { $who } works on the first
+# Arguments: $place, $who
+doubt-if-refusal = { $who } gets an error { $place }, and its `on error` runs
+
+## The two answers to a difference
+
+allow-difference = That is intended
+forbid-difference = Forbid it

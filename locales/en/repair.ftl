@@ -162,6 +162,15 @@ assumes-client = { $rule ->
     [seek] Assumes that the consumer seeks back to a failed message; a plain loop of polls goes on behind it, and Spring’s default error handler skips it after ten attempts.
     [single-ack] Assumes that an `ack` covers one message; with `CLIENT_ACKNOWLEDGE` of JMS it covers all earlier ones of the session too.
     [persistent] Assumes persistent messages in a durable queue; a plain `basicPublish` is not persistent, and a restart loses it (`volatile`).
+    [confirms] Holds only with publisher confirms, which RabbitMQ’s clients have off by default; without them a lost publish looks like a success.
+    [rebalance-in-poll] Assumes that a consumer follows a rebalance after its current record; Kafka’s Java client first works through its whole poll, which here exceeds the poll timeout, so a record is handled twice.
+    [postgresql] Assumes that the database behaves as PostgreSQL; the rules of other products are not simulated.
+    [mysql] Assumes that the database behaves as PostgreSQL, whose default is read committed; MySQL is not simulated.
+    [mysql-duplicate-key] Assumes that a duplicate key aborts the transaction; on MySQL it undoes only its statement, and a commit keeps the others.
+    [mysql-repeatable-read] Assumes that repeatable read refuses to update a row that has changed meanwhile; on MySQL the second writer overwrites the first without an error.
+    [mysql-gap-lock] Assumes that a missing row cannot be locked; on MySQL its gap is locked, so two such transactions deadlock at their inserts.
+    [mysql-row-count] Assumes that an upsert counts 1 if it writes and 0 if not; MySQL’s `on duplicate key update` counts 2 for a changed row, and 0 or 1 for an unchanged one, depending on the client.
+    [mysql-case] Assumes that ids which differ in case are different; MySQL’s default collation takes them for the same.
    *[open-poll] Assumes that a receive ends with its process; an open long poll of SQS can still take a message, which uses up its only attempt.
 }
 assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.

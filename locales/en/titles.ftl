@@ -37,6 +37,7 @@ title-part = { $kind ->
     [database] the tables of { $name }
     [broker] the queue settings
     [outside] the behaviour of { $name }
+    [allow] the allowed differences
     [promise] the promise
    *[other] the settings of the run
 }

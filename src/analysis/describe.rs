@@ -18,6 +18,8 @@ pub(crate) use places::{named_party, party, relation, with_capitals};
 pub(crate) use products::LeaseWord;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use products::chosen_length;
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+pub(crate) use products::default_names;
 pub use products::{assumed_names, assumed_settings, broker_label, evidence, ignored_checks, note, product_remarks};
 pub use steps::{StepWords, beside_noun};
 

@@ -16,6 +16,8 @@ use std::rc::Rc;
 
 mod comparison;
 mod crash_sweep;
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+pub(crate) mod deciding_defaults;
 mod design_check;
 mod doubt;
 mod event_limit;
@@ -31,7 +33,7 @@ pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use design_check::Unfinished;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
-pub(crate) use design_check::{CrashOutcomes, DesignResult, causes};
+pub(crate) use design_check::{CrashOutcomes, DesignResult, causes, database_assumptions};
 pub(crate) use doubt::Doubt;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use event_limit::SweepObstacle;

@@ -5,7 +5,9 @@
 //!
 //! If crashes change what no promise sees, users get only promises that catch this (`catching`).
 
+mod answers;
 mod blocks;
+mod candidates;
 mod catching;
 mod correction;
 mod deciding;
@@ -23,6 +25,7 @@ use crate::base::limits::UNDISTURBED_EVENTS;
 use crate::engine::simulation::{World, end_of};
 use crate::model::expression::{Expr, Operator};
 use crate::model::program::{EFFECT, EffectCount, OWN, Program, Promise, PromiseKind, Relation, RowSet, Scenario};
+pub(crate) use answers::DoubtAnswers;
 pub(crate) use catching::CatchingSearch;
 pub use correction::{BrokenPromise, broken_without_fault};
 use flow::Flow;
@@ -45,7 +48,13 @@ pub struct Suggestion {
 pub fn suggestions(scenario: &Scenario, notes: &[Note]) -> Vec<Suggestion> {
     let (world, _) = end_of(&scenario.program, &[], UNDISTURBED_EVENTS);
     let flow = Flow::of(&scenario.program, &world);
-    let mentioned = mentioned(scenario);
+    let mut mentioned = mentioned(scenario);
+    mentioned.extend(
+        scenario
+            .program
+            .relations()
+            .filter(|relation| scenario.program.settings.allows_any_difference(*relation)),
+    );
     let is_repeated = |relation: &Relation| {
         let mut notes = notes.iter();
         notes.any(|note| matches!(note, Note::Repeated { party, .. } if party == relation))

@@ -4,6 +4,7 @@ use super::address::{PageAddress, fragment};
 use super::faults;
 use super::terminal::{WARNING, painted};
 use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, Doubt, Unfinished};
+use crate::analysis::suggest::DoubtAnswers;
 use crate::base::texts::Language;
 use crate::model::program::Scenario;
 use serde::Serialize;
@@ -21,6 +22,9 @@ pub struct DoubtReport {
     pub fault: Option<String>,
     /// Part of the address of its run from `#` on. Null without a run, or if the text is too long for a link.
     pub link: Option<String>,
+    /// Of a difference: the line that accepts it, and the promise that forbids it.
+    pub allow: Option<String>,
+    pub forbid: Option<String>,
 }
 
 /// The result that a command adds to its own, within a fixed budget of work.
@@ -53,22 +57,43 @@ pub(super) fn unfinished(result: &DesignResult) -> Vec<&'static str> {
 
 impl DoubtReport {
     pub(super) fn all(doubts: &[Doubt], language: Language) -> Vec<DoubtReport> {
-        let report = |doubt: &Doubt| DoubtReport {
-            kind: doubt.kind,
-            subject: doubt.subject.clone(),
-            line: doubt.line,
-            message: doubt.sentence(language).to_owned(),
-            fault: doubt.fault.as_ref().map(ToString::to_string),
-            link: doubt
-                .text
-                .as_ref()
-                .and_then(|text| Some(format!("#{}", fragment(text).ok()?))),
+        let report = |doubt: &Doubt| {
+            let answers = DoubtAnswers::of(doubt);
+            DoubtReport {
+                kind: doubt.kind,
+                subject: doubt.subject.clone(),
+                line: doubt.line,
+                message: doubt.sentence(language).to_owned(),
+                fault: doubt.fault.as_ref().map(ToString::to_string),
+                link: DoubtAnswers::shown_run(answers.as_ref(), doubt)
+                    .and_then(|text| Some(format!("#{}", fragment(&text).ok()?))),
+                allow: answers.as_ref().map(|answers| answers.allowance.clone()),
+                forbid: answers.and_then(|answers| answers.promise),
+            }
         };
         doubts.iter().map(report).collect()
     }
 
+    /// The two lines that answer it, then the way to its run.
+    pub(super) fn next_steps(&self) -> Vec<String> {
+        let allow = self
+            .allow
+            .iter()
+            .map(|line| format!("If that is intended, add `{line}`."));
+        let place = if self.kind == "difference" { "" } else { " to that run" };
+        let forbid = self
+            .forbid
+            .iter()
+            .map(|line| format!("To forbid it, add `{line}`{place}."));
+        allow
+            .chain(forbid)
+            .chain([self.way_to_run()])
+            .filter(|step| !step.is_empty())
+            .collect()
+    }
+
     /// Says how to watch its run; empty if it has none.
-    pub(super) fn way_to_run(&self) -> String {
+    fn way_to_run(&self) -> String {
         match (&self.link, &self.fault) {
             (Some(link), _) => match (PageAddress { url: None }).link(&link[1..]) {
                 Some(address) => format!("Watch that run: {address}"),
@@ -83,9 +108,8 @@ impl DoubtReport {
 pub(super) fn print(out: &mut impl Write, doubts: &[DoubtReport]) -> io::Result<()> {
     for doubt in doubts {
         writeln!(out, "  {}: {}", painted(WARNING, "doubt"), doubt.message)?;
-        match &*doubt.way_to_run() {
-            "" => {}
-            way => writeln!(out, "    {way}")?,
+        for step in doubt.next_steps() {
+            writeln!(out, "    {step}")?;
         }
     }
     Ok(())

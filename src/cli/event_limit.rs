@@ -3,7 +3,7 @@
 use crate::analysis::verdict::assess;
 use crate::engine::simulation::end_of;
 use crate::engine::simulation::trace::Ended;
-use crate::language::longest_time;
+use crate::language::timers_of;
 use crate::model::program::{Fault, Scenario};
 
 /// Enough for the four days in which SQS delivers an unacknowledged message every 30 s.
@@ -20,6 +20,7 @@ pub(super) fn default_limit(text: &str, scenario: &Scenario, faults: &[Fault], u
     }
 
     let is_broken = assess(scenario, faults, &world, ended).verdict.kind().is_some();
-    let may_end = world.awaits_change(&scenario.program) || world.now() / TIME_MARGIN < longest_time(text);
+    let may_end =
+        world.awaits_change(&scenario.program) || world.now() / TIME_MARGIN < timers_of(text).longest().unwrap_or(0);
     if is_broken || !may_end { REPEATING_EVENTS } else { usual }
 }

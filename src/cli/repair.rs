@@ -159,7 +159,7 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
     if !result.doubts.is_empty() && search.offers().is_empty() {
         writeln!(
             out,
-            "A repair needs a run that breaks a promise: give `repair` the link of a doubt, or add the promise that `crashpoint run` suggests."
+            "A repair needs a run that breaks a promise: add the promise that forbids the difference or, for a doubt without one, give `repair` its link."
         )?;
     }
     for sentence in result

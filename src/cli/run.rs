@@ -8,7 +8,7 @@ use super::source::ScenarioArgument;
 use super::terminal::set_doubt;
 use super::{CliError, faults, output, progress, status};
 use crate::analysis::edits::OfferSearch;
-use crate::analysis::search::{DesignCheck, spelling_notes};
+use crate::analysis::search::{DesignCheck, database_assumptions, spelling_notes};
 use crate::analysis::suggest;
 use crate::analysis::suggest::Suggestion;
 use crate::analysis::verdict::{self, Assessment, Verdict};
@@ -107,7 +107,15 @@ impl RunResult<'_> {
         output::run(out, self.text, self.scenario, &self.trace, &self.assessment)?;
         out.flush()?;
 
-        let remarks = progress::during("Checking the design", |_| self.remarks(check));
+        let mut remarks = progress::during("Checking the design", |_| self.remarks(check));
+        // A doubt prints its promise beside the line that allows the difference.
+        let is_printed = |promise: &String| {
+            remarks
+                .doubts
+                .iter()
+                .any(|doubt| doubt.forbid.as_deref() == promise.lines().next())
+        };
+        remarks.suggestions.retain(|promise| !is_printed(promise));
         output::advice(out, &remarks.broken, &remarks.suggestions)?;
         doubts::print(out, &remarks.doubts)?;
         output::notes(out, &remarks.spellings)?;
@@ -150,6 +158,7 @@ impl RunResult<'_> {
             suggestions: suggestions(self.text, self.scenario, &self.assessment, &broken),
             spellings: spelling_notes(&self.scenario.program, worst, Language::En),
             broken,
+            assumptions: database_assumptions(self.text, &self.scenario.program, Language::En),
             ..RunRemarks::default()
         };
         if !self.trace.can_be_swept() {
@@ -158,10 +167,10 @@ impl RunResult<'_> {
         if let Some(design) = design {
             remarks.doubts = DoubtReport::all(&design.doubts, Language::En);
             remarks.unfinished = doubts::unfinished(&design);
-            remarks.assumptions = match self.assessment.verdict {
-                Verdict::Healthy => design.conditions(Language::En),
-                _ => design.limits(Language::En),
-            };
+            match self.assessment.verdict {
+                Verdict::Healthy => remarks.assumptions = design.conditions(Language::En),
+                _ => remarks.assumptions.extend(design.limits(Language::En)),
+            }
         }
         remarks
     }

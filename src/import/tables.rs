@@ -59,7 +59,11 @@ fn written(script: &str, keeps_values: bool) -> (String, Schema) {
     }
     let mut text = schema.write();
     schema.write_rows(&mut text, keeps_values);
-    let comments = schema.notes.comments();
+    let mut comments = schema.notes.comments();
+    if let Some(product) = dialect::product(script) {
+        // Results read this comment, and name the rules that differ.
+        comments.insert_str(0, &format!("-- Translated from {product}.\n"));
+    }
     if !comments.is_empty() {
         text = format!("{text}\n{comments}");
     }

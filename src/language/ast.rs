@@ -57,6 +57,8 @@ pub struct File {
     pub services: Vec<ServiceSyntax>,
     pub faults: Vec<FaultLine>,
     pub promises: Vec<PromiseSyntax>,
+    /// The paths behind `allow differences in`.
+    pub allowed_differences: Vec<Vec<Ident>>,
     pub expected: Option<Vec<ExpectedFinding>>,
     pub timers: crate::model::program::settings::Timers,
 }

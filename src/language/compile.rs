@@ -57,6 +57,7 @@ pub fn with_variables(file: &File, diagnostics: &mut Vec<Diagnostic>) -> (Scenar
     settings::complete_offsets(&mut settings, &services);
     settings::check_offsets(file, &settings, &services, &symbols, diagnostics);
     let promises = promise::promises(file, &symbols, diagnostics);
+    settings.allowed_differences = promise::allowed_differences(file, &symbols, diagnostics);
     find_transaction_ids(&mut symbols.databases, &services);
     let variables = services.iter().enumerate();
     let variables = variables.map(|(index, service)| variables_of(service, index, &symbols.inferred));

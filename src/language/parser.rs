@@ -88,6 +88,9 @@ impl Parser {
         } else if cursor.eat("promise") {
             file.promises.push(self.promise(cursor, line)?);
             Ok(())
+        } else if cursor.eat("allow") {
+            self.continues(cursor, line);
+            allow(file, cursor)
         } else if cursor.eat("expect") {
             self.continues(cursor, line);
             expect(file, cursor)
@@ -179,6 +182,17 @@ fn sub_select(cursor: &mut Cursor<'_>) -> Parsed<SelectSyntax> {
     cursor.leave();
     cursor.require_symbol(")")?;
     Ok(select)
+}
+
+/// After `allow`.
+fn allow(file: &mut File, cursor: &mut Cursor<'_>) -> Parsed<()> {
+    cursor.require("differences in")?;
+    loop {
+        file.allowed_differences.push(expression::path(cursor)?);
+        if !cursor.symbol(",") {
+            return cursor.finish();
+        }
+    }
 }
 
 /// After `expect`.

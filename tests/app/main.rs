@@ -17,6 +17,7 @@ mod actions;
 mod brokers;
 mod comparison;
 mod covering;
+mod doubts;
 mod drafts;
 mod drag;
 mod editor;

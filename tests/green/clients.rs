@@ -53,6 +53,27 @@ fn a_wrong_key_is_a_doubt_however_its_values_fall() {
 fn a_result_names_the_rule_of_a_client_only_if_it_rests_on_it() {
     for (name, said, (harmful, harmless)) in [
         (
+            "publisher-confirms",
+            "only with publisher confirms",
+            ("like rabbitmq", "like sqs"),
+        ),
+        (
+            "join-during-long-poll",
+            "first works through its whole poll",
+            ("takes 17s", "takes 9s"),
+        ),
+        (
+            "mysql-duplicate-key",
+            "undoes only its statement",
+            ("seen = true", "rollback"),
+        ),
+        ("mysql-duplicate-key", "behaves as PostgreSQL", ("mysql", "store")),
+        (
+            "mysql-repeatable-read",
+            "second writer overwrites",
+            ("level repeatable read", "level serializable"),
+        ),
+        (
             "quorum-database-restart",
             "a plain client takes it again at once",
             ("down d at 1s for 10s", "down d at 20s for 10s"),
@@ -155,4 +176,39 @@ fn ordinary_deployments_have_the_verdict_of_the_real_servers() {
             "{name}"
         );
     }
+}
+
+#[test]
+fn a_text_about_mysql_is_told_the_rule_that_it_touches_also_if_it_fails() {
+    let design = |name: &str, work: &str| {
+        format!(
+            "scenario s\ndatabase {name}\n  table t (id text primary key)\nservice S on {name}\n  at 0s\n    begin\n    {work}\n    insert into t values ('a')\n    commit\npromise no {name}.t\n"
+        )
+    };
+    for (work, said) in [
+        ("select id from t where id = 'a' for update", "its gap is locked"),
+        (
+            "n = insert into t values ('b') on conflict do nothing",
+            "counts 2 for a changed row",
+        ),
+        ("insert into t values ('A')", "default collation"),
+    ] {
+        for name in ["run", "check"] {
+            let (status, printed) = command(&[name], &design("orders_mariadb", work));
+            assert!(
+                status == 1 && printed.contains(said) && printed.matches("Assumes").count() == 2,
+                "{printed}"
+            );
+        }
+        let (_, printed) = command(&["run"], &design("oracle", work));
+        assert!(
+            printed.contains("behaves as PostgreSQL") && !printed.contains("MySQL"),
+            "{printed}"
+        );
+    }
+    let imported = crashpoint::import::tables("CREATE TABLE `t` (id INT AUTO_INCREMENT PRIMARY KEY) ENGINE=InnoDB;");
+    assert!(
+        command(&["run"], &imported).1.contains("MySQL is not simulated"),
+        "{imported}"
+    );
 }

@@ -79,13 +79,13 @@ const DOUBTS: [[&str; 4]; 13] = [
     ],
 ];
 
-fn kinds(text: &str) -> Vec<&'static str> {
+pub fn kinds(text: &str) -> Vec<&'static str> {
     let sweep = swept(text);
     assert_eq!(sweep.verdict(), Verdict::Healthy, "{sweep}\n{text}");
     sweep.doubts().iter().map(|doubt| doubt.kind).collect()
 }
 
-fn json(arguments: &[&str], text: &str) -> Value {
+pub fn json(arguments: &[&str], text: &str) -> Value {
     serde_json::from_str(&streams(arguments, text).1).expect("JSON")
 }
 

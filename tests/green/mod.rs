@@ -1,5 +1,6 @@
 //! *Healthy* is a claim with five conditions (`analysis/search/design_check.rs`): examples that once were falsely green, and properties.
 
+mod allowed;
 mod clients;
 mod cures;
 mod doubts;
@@ -9,6 +10,7 @@ mod mutations;
 mod offers;
 mod patches;
 mod properties;
+mod races;
 mod regressions;
 mod retold;
 mod runs;

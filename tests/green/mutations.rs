@@ -308,3 +308,33 @@ fn a_design_whose_end_a_crash_changes_is_never_green() {
     );
     assert!(edits.len() == 7 && faulted > 10 && only_doubted > 10);
 }
+
+/// Two workers change one row. No promise is about that row, and the inputs are seconds apart, or there is only one.
+#[test]
+#[ignore = "slow: make test-all"]
+fn a_split_update_and_a_dropped_row_lock_are_found() {
+    const SPLIT: &str = "row = select n from stock where id = 1LOCK\nupdate stock set n = :row.n - 1 where id = 1";
+    let (mut tried, mut missed) = (0, Vec::new());
+    for seed in 1..=160 {
+        let whole = sound_design(&mut Random::new(seed)).replace("Worker on", "Worker x2 on");
+        let Some(update) = whole.lines().find(|line| line.contains(WORK[1])) else {
+            continue;
+        };
+        let split = SPLIT.replace('\n', &format!("\n{}", " ".repeat(depth(update))));
+        let locked = whole.replace(WORK[1], &split.replace("LOCK", " for update"));
+        for sound in [&whole, &locked] {
+            let sweep = swept(sound);
+            assert!(
+                sweep.verdict().is_healthy() && sweep.doubts().is_empty(),
+                "seed {seed}: {sweep}\n{sound}"
+            );
+        }
+
+        // To split the one and to unlock the other gives the same text.
+        let sweep = swept(&locked.replace(" for update", ""));
+        tried += 1;
+        missed.extend((sweep.verdict().is_healthy() && sweep.doubts().is_empty()).then_some(seed));
+    }
+    println!("{tried} designs with a lost update; still green: {missed:?}");
+    assert!(tried > 25 && missed.is_empty());
+}

@@ -2,7 +2,7 @@
 
 use crate::base::texts::{self, Language};
 use crate::base::value::{Duration, Millis};
-use crate::model::program::product::{self, Clause, Product};
+use crate::model::program::product::{self, Clause, Product, ProductDefault};
 use crate::model::program::settings;
 use crate::model::program::{BrokerSchema, Note, Scenario};
 
@@ -81,15 +81,25 @@ pub fn assumed_settings(scenario: &Scenario, length: Millis, language: Language)
 
 /// "Assumes a visibility timeout of 30 s."; empty if the run assumes no default.
 pub fn assumed_names(scenario: &Scenario, length: Millis, language: Language) -> String {
+    default_names(
+        &Vec::from_iter(
+            settings::assumed(scenario, length)
+                .iter()
+                .map(|assumed| assumed.default),
+        ),
+        language,
+    )
+}
+
+pub(crate) fn default_names(defaults: &[&ProductDefault], language: Language) -> String {
     let mut phrases: Vec<&str> = Vec::new();
-    for one in settings::assumed(scenario, length) {
-        let key = one
-            .default
+    for default in defaults {
+        let key = default
             .name
             .to_lowercase()
             .replace(|sign: char| !sign.is_ascii_alphanumeric(), "-");
         let phrase = match texts::assumed_setting(language, key.trim_end_matches('-')) {
-            "" => one.default.name,
+            "" => default.name,
             phrase => phrase,
         };
         phrases.extend(Some(phrase).filter(|phrase| !phrases.contains(phrase)));

@@ -62,7 +62,7 @@ impl Comparison {
 
     /// Returns the differences that a crash makes, the most telling first.
     pub fn differences(&self, crash: &Fault) -> Vec<Difference> {
-        let found = self.end(&Reference::Crash(crash.clone()));
+        let found = self.end(&Reference::With(crash.clone()));
         let (scenario, usual) = (&self.scenario, &self.usual);
         // After a loss that a promise allows, the rest of the run is another one too.
         let is_excused = missing_effects(scenario, &found.world) > missing_effects(scenario, &usual.world);
@@ -92,6 +92,24 @@ impl Comparison {
         differences
     }
 
+    /// Returns the differences that a fault makes, at the places where its end is not that with the `other` fault either.
+    pub fn differences_from_both(&self, fault: &Fault, other: &Fault) -> Vec<Difference> {
+        let mut differences = self.differences(fault);
+        if !differences.is_empty() {
+            let others = self.between(
+                &self.kept_end(Reference::With(other.clone())),
+                &self.end(&Reference::With(fault.clone())),
+            );
+            differences.retain(|difference| others.iter().any(|other| other.place() == difference.place()));
+        }
+        differences
+    }
+
+    /// The run without an added fault.
+    pub fn trace(&self) -> &Trace {
+        &self.trace
+    }
+
     fn kept_end(&self, reference: Reference) -> Rc<RunEnd> {
         let mut known = self.references.borrow_mut();
         if let Some((_, end)) = known.iter().find(|(own, _)| *own == reference) {
@@ -107,7 +125,7 @@ impl Comparison {
         let (program, standing) = (&self.scenario.program, self.trace.faults());
         let end = match reference {
             Reference::Without(inputs) => end_without(program, standing, inputs, self.events_max),
-            Reference::Crash(crash) => {
+            Reference::With(crash) => {
                 let faults = [standing, std::slice::from_ref(crash)].concat();
                 end_of(program, &faults, self.events_max)
             }

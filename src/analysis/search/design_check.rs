@@ -7,7 +7,7 @@
 //! 4. Every place of a fault was tried. A check that ends at its [`CheckLimits`] never says that the design holds.
 //! 5. Timing does not matter: the timers of all instances were shifted against each other, or the result names those that were not.
 //!
-//! A design that holds can still have doubts (`doubting`): a crash changes its outcome, or a variant of it fails (`trials`).
+//! A design that holds can still have doubts (`doubting`): a crash changes its outcome, or a variant of it fails (`trials`, `probe_plan`).
 //!
 //! Whatever users see comes from [`DesignCheck::of`], which tries all of this, and gives one [`DesignResult`]. The other constructors and the methods
 //! `with_…` serve searches that try many designs; each variant is a sweep of its own.
@@ -15,16 +15,21 @@
 mod assumption;
 mod client_rules;
 mod copy_doubts;
+mod database_rules;
 mod doubting;
 mod outcomes;
 mod parts;
+mod probe;
+mod probe_plan;
 mod results;
 mod second_item;
+mod slow_step;
 mod summary;
 mod trials;
 mod variant;
 
 pub use assumption::Assumption;
+pub(crate) use database_rules::{database_assumptions, database_rules};
 pub(crate) use outcomes::CrashOutcomes;
 pub(crate) use second_item::causes;
 pub(crate) use summary::DesignResult;
@@ -134,6 +139,7 @@ impl DesignCheck {
         let mut doubting = Doubting::new(text);
         doubting.is_cut = check.sweep.comparison.is_none();
         check.subject.seeks_breach = true;
+        check.client_rules = database_rules(text, &scenario.program);
         check.doubting = Some(doubting);
         check.variants.extend(ClientRule::of(scenario).map(Variant::Client));
         check.variants.push_back(Variant::Doubts);
@@ -357,6 +363,8 @@ impl DesignCheck {
                     .extend(was_used(scenario, &Outline::new(text), &trace).then_some(*name));
             }
             Variant::Doubts => self.plan_doubts(),
+            Variant::Probes => self.plan_probes(),
+            Variant::Probe(probe) => self.run_probe(&probe),
             Variant::Usage(point) => self.note_usage(point),
             _ => match self.subject.sweep_of(&variant, self.sweep.points.len()) {
                 Some(sweep) => self.probe = Some((variant, sweep)),

@@ -8,10 +8,10 @@ use crate::analysis::translated::Translated;
 use crate::analysis::verdict::label::quoted;
 use crate::analysis::verdict::{self, Finding, Verdict};
 use crate::base::texts::{self, Language};
-use crate::base::value::{Name, Value};
+use crate::base::value::{Millis, Name, Value};
 use crate::language::edit;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Fault, Program, Relation, Scenario};
+use crate::model::program::{Fault, Point, Program, Relation, Scenario, Side};
 
 /// The restart of a deployment that hangs.
 pub(super) const LONG_RESTART: i64 = 600_000;
@@ -27,6 +27,8 @@ pub(crate) struct Doubt {
     pub fault: Option<Fault>,
     /// The text of its run. `None` if it is only about a line.
     pub text: Option<String>,
+    /// Empty unless it is about a difference. Its subject is then the list of their places.
+    pub differences: Vec<Difference>,
     sentence: Translated,
 }
 
@@ -37,7 +39,7 @@ pub(super) enum Case {
     Timing,
     SecondItem,
     CloseItems,
-    LongRestart,
+    LongRestart(Millis),
     CrashDuringCall,
     /// With the line of the select.
     RowOrder(u32),
@@ -50,6 +52,13 @@ pub(super) enum Case {
         product: &'static str,
     },
     WithoutFaults,
+    /// With the process that passes the slow one.
+    SlowStep {
+        passer: String,
+        has_second_item: bool,
+    },
+    SecondCopy,
+    Refusal,
 }
 
 /// The harm that a run shows.
@@ -74,6 +83,7 @@ impl Doubt {
             line,
             fault: None,
             text: None,
+            differences: Vec::new(),
             sentence: Translated::new(sentence),
         }
     }
@@ -89,7 +99,7 @@ impl Doubt {
         let sentence = |language| {
             let conditions = [
                 case.clause(language),
-                fault.and_then(|own| crash(own, case, program, language)),
+                fault.and_then(|fault| fault_clause(fault, case, program, language)),
             ];
             let condition = match conditions {
                 [Some(one), Some(other)] => texts::doubt_both(language, &one, &other),
@@ -105,9 +115,33 @@ impl Doubt {
             subject: harm.subject(scenario),
             line,
             fault: fault.cloned(),
+            differences: match harm {
+                Harm::Differences(differences) => differences.to_vec(),
+                Harm::Breach(_) | Harm::Endless => Vec::new(),
+            },
             text: (!matches!(case, Case::PartitionOrder(_))).then(|| edit::with_only_crash(text, fault)),
             sentence: Translated::new(sentence),
         }
+    }
+
+    /// True if its run has no crash: it comes from a slow step, a second copy or a refusal.
+    pub fn is_without_crash(&self) -> bool {
+        matches!(
+            self.fault,
+            Some(Fault::Delay(..) | Fault::DeliverAgain(_) | Fault::Refuse(_))
+        )
+    }
+
+    /// True if each of its places has one of these doubts already. A table stands for its columns.
+    pub(super) fn is_covered_by(&self, others: &[Doubt]) -> bool {
+        let is_within = |part: &str, whole: &str| {
+            part.strip_prefix(whole)
+                .is_some_and(|rest| rest.is_empty() || rest.starts_with('.'))
+        };
+        self.subject.split(", ").all(|place| {
+            let mut known = others.iter().flat_map(|other| other.subject.split(", "));
+            known.any(|known| is_within(place, known) || is_within(known, place))
+        })
     }
 
     pub fn sentence(&self, language: Language) -> &str {
@@ -121,7 +155,10 @@ impl Case {
             Case::AsWritten => "difference",
             Case::Timing => "timing",
             Case::SecondItem | Case::CloseItems => "second-item",
-            Case::LongRestart => "long-restart",
+            Case::LongRestart(_) => "long-restart",
+            Case::SlowStep { .. } => "slow-step",
+            Case::SecondCopy => "second-copy",
+            Case::Refusal => "refusal",
             Case::CrashDuringCall => "crash-during-call",
             Case::RowOrder(_) | Case::MessageOrder | Case::Partitions(_) | Case::PartitionOrder(_) => "order",
             Case::Product { .. } => "product",
@@ -131,7 +168,12 @@ impl Case {
 
     fn clause(&self, language: Language) -> Option<String> {
         Some(match self {
-            Case::AsWritten | Case::LongRestart | Case::CrashDuringCall => return None,
+            Case::AsWritten | Case::LongRestart(_) | Case::CrashDuringCall | Case::SecondCopy | Case::Refusal => {
+                return None;
+            }
+            Case::SlowStep { has_second_item, .. } => has_second_item
+                .then(|| texts::doubt_if_second_item(language))?
+                .to_owned(),
             Case::Timing => texts::doubt_if_timing(language).to_owned(),
             Case::SecondItem => texts::doubt_if_second_item(language).to_owned(),
             Case::CloseItems => texts::doubt_if_close_items(language).to_owned(),
@@ -145,15 +187,42 @@ impl Case {
     }
 }
 
-fn crash(fault: &Fault, case: &Case, program: &Program, language: Language) -> Option<String> {
-    let Fault::Crash(point, _) = fault else { return None };
-    let who = program.instance_name(program.instance(&point.step.service, point.step.instance)?);
-    let place = describe::place_in(program, point, language);
-    Some(match case {
-        Case::LongRestart => {
-            texts::doubt_if_long_crash(language, &place, &texts::duration(LONG_RESTART, language), &who)
+fn fault_clause(fault: &Fault, case: &Case, program: &Program, language: Language) -> Option<String> {
+    let location = fault.location();
+    let step = location.step()?;
+    let who = program.instance_name(program.instance(&step.service, step.instance)?);
+    let place = |side| {
+        describe::place_in(
+            program,
+            &Point {
+                side,
+                step: step.clone(),
+            },
+            language,
+        )
+    };
+    Some(match (fault, case) {
+        (Fault::Crash(point, _), Case::LongRestart(time)) => {
+            texts::doubt_if_long_crash(language, &place(point.side), &texts::duration(*time, language), &who)
         }
-        _ => texts::doubt_if_crash(language, &place, &who),
+        (Fault::Crash(point, _), _) => texts::doubt_if_crash(language, &place(point.side), &who),
+        (Fault::Delay(_, time), Case::SlowStep { passer, .. }) => {
+            let passer = if *passer == who {
+                texts::doubt_other_pass(language)
+            } else {
+                passer
+            };
+            texts::doubt_if_slow(
+                language,
+                &passer,
+                &place(Side::Before),
+                &texts::duration(*time, language),
+                &who,
+            )
+        }
+        (Fault::DeliverAgain(_), _) => texts::doubt_if_second_copy(language, &who),
+        (Fault::Refuse(_), _) => texts::doubt_if_refusal(language, &place(Side::During), &who),
+        _ => return None,
     })
 }
 

@@ -1,22 +1,16 @@
 //! Promises that catch what a crash changes: each holds without the crash, also if an input never comes, and fails with it.
 
 use super::Suggestion;
+use super::candidates::candidates;
 use super::flow::Flow;
-use super::key::PairingKey;
-use super::written::expr_text;
-use crate::analysis::search::{Change, Comparison, Difference, events_with_fault, kept_in_sweeps};
+use crate::analysis::search::{Comparison, Difference, events_with_fault, kept_in_sweeps};
 use crate::analysis::verdict::judge;
-use crate::analysis::verdict::label::quoted;
 use crate::base::limits::{ADVICE_EVENTS, UNDISTURBED_EVENTS};
 use crate::base::meter::WorkMeter;
-use crate::base::texts::{self, Language};
-use crate::base::value::{Row, Value};
 use crate::engine::simulation::trace::{CrashPoint, Ended};
 use crate::engine::simulation::{World, end_of, run};
 use crate::language::{edit, parse_if_valid};
-use crate::model::expression::Expr;
-use crate::model::program::{EFFECT, Fault, FindingKind, Program, RESTART_DEFAULT, Relation, Scenario};
-use crate::model::sql;
+use crate::model::program::{Fault, FindingKind, RESTART_DEFAULT, Scenario};
 use std::rc::Rc;
 
 /// Relations for which a promise is sought.
@@ -123,7 +117,7 @@ fn catching(ends: &Ends, scenario: &Scenario, guesses: impl FnOnce() -> Vec<Sugg
         let Some((world, differences)) = open.pop() else { break };
         let candidates = differences
             .iter()
-            .flat_map(|own| candidates(&scenario.program, &flow, own));
+            .flat_map(|difference| candidates(&scenario.program, &ends.ends[0].0, &flow, difference));
         let mut fitting = candidates.filter_map(|suggestion| {
             let promised = ends.with(&suggestion.text).filter(|promised| fails(promised, world))?;
             ends.keep(&promised).then_some((suggestion, promised))
@@ -154,93 +148,4 @@ impl Ends {
     fn with(&self, promise: &str) -> Option<Scenario> {
         parse_if_valid(&edit::insert_promise(&self.text, promise))
     }
-}
-
-/// Promises that may catch a difference, the most exact first.
-fn candidates(program: &Program, flow: &Flow, Difference { relation, change }: &Difference) -> Vec<Suggestion> {
-    let (place, table) = (program.relation_name(*relation), program.short_relation_name(*relation));
-    let is_table = matches!(relation, Relation::Table { .. });
-    let mut kinds = Vec::new();
-    let (effects, usual_count) = match change {
-        Change::Value { usual, found, column } => {
-            kinds.extend(of_value(program, *relation, (usual, found), *column).unwrap_or_default());
-            (
-                if is_table {
-                    format!("{place}.changes where change = 'update'")
-                } else {
-                    place.clone()
-                },
-                None,
-            )
-        }
-        Change::Count { usual, .. } => (place.clone(), Some(usual)),
-    };
-    for cause in flow.relations().filter(|cause| cause != relation) {
-        let keys = flow.observed(*relation).zip(flow.observed(cause));
-        let keys = keys.map(|(effects, causes)| PairingKey::between(effects, causes));
-        let fitting = keys
-            .into_iter()
-            .flatten()
-            .find(|(quality, _)| quality.has_fitting_names);
-        let matching = fitting.and_then(|(_, key)| expr_text(&key.condition(EFFECT)));
-        let causes = program.relation_name(cause);
-        kinds.extend(matching.map(|matching| format!("one {effects} for each {causes} matching {matching}")));
-    }
-    if let Some(usual) = usual_count {
-        kinds.extend(is_table.then(|| format!("value (select count(*) from {table}) = {usual}")));
-        kinds.push(if *usual == 0 {
-            format!("no {place}")
-        } else {
-            format!("at most {usual} {place}")
-        });
-    }
-    let suggestion = |kind| Suggestion {
-        about: *relation,
-        text: format!("promise {kind}"),
-    };
-    kinds.into_iter().map(suggestion).collect()
-}
-
-/// The value itself. That fails if an input never comes, so the next one only excludes what lies on the side of the wrong value.
-fn of_value(program: &Program, relation: Relation, (usual, found): (&Row, &Row), column: usize) -> Option<Vec<String>> {
-    let literal = |value: &Value| expr_text(&Expr::Literal(value.clone()));
-    let (schema, name) = (program.table_schema(relation)?, &usual.names()[column]);
-    let key = schema.uniques.first().into_iter().flat_map(|unique| &unique.columns);
-    let key = key.map(|own| usize::from(*own)).filter(|own| {
-        usual.values()[*own] == found.values()[*own] && schema.columns[*own].default == sql::Default::Null
-    });
-    let key = key.filter_map(|own| Some(format!("{} = {}", usual.names()[own], literal(&usual.values()[own])?)));
-    let key = Vec::from_iter(key);
-    let (usual, found) = (&usual.values()[column], &found.values()[column]);
-    let (sign, side, value) = match (usual, found) {
-        (Value::Int(_), Value::Int(_)) | (Value::Numeric(_), Value::Numeric(_)) => match found > usual {
-            true => (">", "above", usual),
-            false => ("<", "below", usual),
-        },
-        (_, Value::Null) => ("is", "same", found),
-        _ => ("=", "same", found),
-    };
-    let wrong = format!("{name} {sign} {}", literal(value)?);
-    // Without it the finding would speak of the count. A sentence cannot hold every text.
-    let is_plain = !value.to_string().contains(['"', '{', '}', '\n', '\\']);
-    let sentences = Language::ALL.into_iter().filter(|_| is_plain).map(|language| {
-        let sentence =
-            texts::suggested_wrong_value(language, name, &program.relation_name(relation), side, &quoted(value));
-        format!("\n  wrong value {} \"{sentence}\"", language.code())
-    });
-    let rows = |conditions: &[String]| match conditions {
-        [] => schema.name.to_string(),
-        _ => format!("{} where {}", schema.name, conditions.join(" and ")),
-    };
-    let exact = literal(usual).map(|usual| format!("value (select {name} from {}) = {usual}", rows(&key)));
-    let bounded = format!(
-        "value (select count(*) from {}) = 0",
-        rows(&[&key[..], &[wrong]].concat())
-    );
-    Some(
-        exact
-            .into_iter()
-            .chain([bounded + &String::from_iter(sentences)])
-            .collect(),
-    )
 }

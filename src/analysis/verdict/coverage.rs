@@ -45,7 +45,11 @@ pub(super) fn gaps(scenario: &Scenario, world: &World, runs: &OtherRuns) -> Vec<
             if (calls > 0 || usual(&relation) > 0) && !is_inbox(&scenario.program, relation, &limited) {
                 notes.push(Note::Unmentioned(relation));
             }
-        } else if is_outside(&relation) && !limited.contains(&relation) && calls > 1 {
+        } else if is_outside(&relation)
+            && !limited.contains(&relation)
+            && !scenario.program.settings.allows_any_difference(relation)
+            && calls > 1
+        {
             let usual = usual(&relation);
             if (1..calls).contains(&usual) {
                 notes.push(Note::Repeated {

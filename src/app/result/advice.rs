@@ -49,6 +49,10 @@ pub enum AdviceAction {
     ShowFailure,
     /// Opens the run or the line of a doubt, by its index.
     ShowDoubt(usize),
+    /// Adds the line that accepts the difference of a doubt.
+    AllowDifference(usize),
+    /// Opens the run of a doubt with the promise that forbids its difference.
+    ForbidDifference(usize),
 }
 
 /// Advice, and the scenario, verdict and text that it was made for.
@@ -121,7 +125,11 @@ impl AdviceState {
                 };
                 Some(edit::replace(text, line.line, &fault))
             }
-            AdviceAction::ShowChanges | AdviceAction::ShowFailure | AdviceAction::ShowDoubt(_) => None,
+            AdviceAction::ShowChanges
+            | AdviceAction::ShowFailure
+            | AdviceAction::ShowDoubt(_)
+            | AdviceAction::AllowDifference(_)
+            | AdviceAction::ForbidDifference(_) => None,
         }
     }
 }

@@ -139,7 +139,7 @@ fn reason(props: &VerdictProps, more: Html) -> Html {
     // It gives way to the headline in a small window only.
     let cause = |text: &str| {
         let optional = (!text.is_empty() && !verdict.outdated).then_some("cause");
-        html! { <span key={optional.unwrap_or_default()} data-optional={optional}>{ " " }{ with_code(text) }</span> }
+        html! { <span key={optional.unwrap_or_default()} data-optional={optional}>{ " " }{ with_code(text) }{ answers(props) }</span> }
     };
     // The story of a healthy run ends with what saved it, so its earlier sentences give way.
     let note = match sentences(&verdict.reason).split_last() {
@@ -167,6 +167,27 @@ fn reason(props: &VerdictProps, more: Html) -> Html {
             { more }
         </p>
     }
+}
+
+/// A lesson and an embedded page do not change their text.
+fn answers(props: &VerdictProps) -> Html {
+    let answer = |(index, answer): (usize, &OfferView)| {
+        let onclick = sends(&props.send, ResultMessage::Accept(answer.offer));
+        html! {
+            <>
+                { if index == 0 { " " } else { " · " } }
+                <button type="button" class="link verdict-answer" title={answer.text.clone()} {onclick}>{ &answer.label }</button>
+            </>
+        }
+    };
+    props
+        .verdict
+        .answers
+        .iter()
+        .filter(|_| props.has_why)
+        .enumerate()
+        .map(answer)
+        .collect()
 }
 
 /// The chain with its numbers in bold; without one, the count of the first promise in words.
@@ -219,9 +240,19 @@ pub fn notes(notes: &[NoteView], send: &Callback<ResultMessage>) -> Html {
     html! {
         <ul class="verdict-notes" hidden={notes.is_empty()}>
             { for notes.iter().enumerate().map(|(index, note)| html! {
-                <li key={index}><span>{ with_code(&note.text) }</span>{ for note.offers.iter().map(|one| offer(one, send)) }</li>
+                <li key={index}><span>{ with_code(&note.text) }</span>{ for note.offers.iter().map(|one| offer_in_note(one, send)) }</li>
             }) }
         </ul>
+    }
+}
+
+/// The answer to a doubt shows the line that it adds.
+fn offer_in_note(view: &OfferView, send: &Callback<ResultMessage>) -> Html {
+    match view.offer {
+        AdviceAction::AllowDifference(_) | AdviceAction::ForbidDifference(_) => {
+            html! { <p class="doubt-answer">{ offer(view, send) }<code>{ &view.text }</code></p> }
+        }
+        _ => offer(view, send),
     }
 }
 

@@ -1,6 +1,8 @@
 //! The design behind the run: the result of one crash at each of its crash points. A healthy run says nothing about these.
 
+use crate::analysis::search::deciding_defaults::DecidingDefaults;
 use crate::analysis::search::{CheckOptions, CheckState, DesignCheck, DesignResult, Doubt, kept_in_sweeps};
+use crate::analysis::suggest::DoubtAnswers;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::design_text::same_design;
 use crate::app::core::scenario::{DESIGN_LIMITS, EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
@@ -10,6 +12,7 @@ use crate::app::run_view::design_summary::DesignSummary;
 use crate::base::texts;
 use crate::export::columns::UndisturbedRun;
 use crate::export::share::with_only_crash;
+use crate::model::program::product::ProductDefault;
 use crate::model::program::{Fault, Point, RESTART_DEFAULT, Scenario};
 use std::collections::VecDeque;
 use std::rc::Rc;
@@ -41,6 +44,8 @@ struct SweptDesign {
     kept: Vec<Fault>,
     undisturbed: Rc<UndisturbedRun>,
     is_large: bool,
+    /// The run on show when the check begins.
+    run: Rc<JudgedRun>,
 }
 
 /// The check, and after its sweep the runs for [`ShownDesign::samples`].
@@ -49,6 +54,8 @@ struct DesignJob {
     /// The failing points come first: their results are the longest. `None` until the sweep has ended.
     unsampled: Option<VecDeque<Point>>,
     samples: Vec<Rc<JudgedRun>>,
+    answers: Vec<Option<DoubtAnswers>>,
+    defaults: DecidingDefaults,
 }
 
 impl DesignJob {
@@ -58,6 +65,8 @@ impl DesignJob {
             check: DesignCheck::of(&design.text, &design.scenario, options, DESIGN_LIMITS),
             unsampled: None,
             samples: Vec::new(),
+            answers: Vec::new(),
+            defaults: DecidingDefaults::new(&design.scenario, design.run.trace.faults(), design.run.trace.ended_at),
         }
     }
 
@@ -69,7 +78,9 @@ impl DesignJob {
                 self.sample(design, point);
             } else if self.check.state() == CheckState::Running {
                 self.check.advance(work);
-            } else {
+            } else if let Some(doubt) = self.check.doubts().get(self.answers.len()) {
+                self.answers.push(DoubtAnswers::of(doubt));
+            } else if self.check.decided_sweep().is_none() || self.defaults.advance(work) {
                 return true;
             }
         }
@@ -128,6 +139,8 @@ impl DesignJob {
         DesignOutcome::Swept(Rc::new(ShownDesign {
             result: self.check.result(),
             samples: self.samples.clone(),
+            answers: self.answers.clone(),
+            deciding_defaults: self.defaults.found.clone(),
             is_final: self.check.state() != CheckState::Running,
         }))
     }
@@ -148,6 +161,9 @@ pub struct ShownDesign {
     pub samples: Vec<Rc<JudgedRun>>,
     /// False while assumptions and doubts are still sought.
     pub is_final: bool,
+    /// Those of the first doubts.
+    pub(crate) answers: Vec<Option<DoubtAnswers>>,
+    pub deciding_defaults: Vec<&'static ProductDefault>,
 }
 
 impl DesignState {
@@ -181,7 +197,7 @@ impl DesignState {
 
     /// True if the count is shown, and the rest of the check is left.
     pub fn seeks_doubts(&self) -> bool {
-        matches!(&self.outcome, DesignOutcome::Swept(shown) if !shown.is_final)
+        self.check.is_some() && !matches!(self.outcome, DesignOutcome::Pending)
     }
 
     /// Starts again for another design.
@@ -196,6 +212,7 @@ impl DesignState {
             text: loaded.text.clone(),
             undisturbed: loaded.undisturbed.clone(),
             is_large: loaded.large.is_some(),
+            run: loaded.run.clone(),
             kept: kept_in_sweeps(&loaded.bare_faults()),
         });
         if !is_same {
@@ -220,7 +237,10 @@ impl DesignState {
         let mut job = job.borrow_mut();
         if job.advance(design, work) {
             (self.check, self.outcome) = (None, job.outcome());
-        } else if !self.seeks_doubts() && job.has_count() && job.check.work_done() > COUNT_FIRST_WORK {
+        } else if job.has_count()
+            && (job.check.state() != CheckState::Running
+                || !self.seeks_doubts() && job.check.work_done() > COUNT_FIRST_WORK)
+        {
             self.outcome = job.outcome();
         }
     }
@@ -247,6 +267,13 @@ impl DesignState {
             }
             _ => Vec::new(),
         }
+    }
+
+    pub(crate) fn answers(&self, doubt: usize, session: &Session) -> Option<DoubtAnswers> {
+        let DesignOutcome::Swept(shown) = self.current(session) else {
+            return None;
+        };
+        shown.answers.get(doubt)?.clone()
     }
 
     /// Returns the open text with the faults of the sweep's worst run; none if no run breaks a promise.

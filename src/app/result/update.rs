@@ -4,12 +4,13 @@ use super::advice::{AdviceAction, AdviceState};
 use super::alternatives::AlternativesState;
 use super::changes::{ChangesState, ChangesView, DIALOG};
 use super::design::{DesignState, is_broken};
-use crate::analysis::search::Doubt;
+use crate::analysis::suggest::DoubtAnswers;
 use crate::app::core::command::{Command, Opening};
 use crate::app::core::line_difference::lines_missing_in;
 use crate::app::core::session::{Session, Tab};
 use crate::app::core::values::LineMark;
 use crate::base::texts;
+use crate::language::edit;
 use std::rc::Rc;
 
 #[derive(Clone, Debug)]
@@ -132,15 +133,11 @@ pub fn update(state: &mut ResultState, message: ResultMessage, session: &Session
         }
         ResultMessage::TakeChange(index) => take_change(state, index, session),
         ResultMessage::Accept(AdviceAction::ShowChanges) => vec![Command::Show(Some(DIALOG))],
-        ResultMessage::Accept(AdviceAction::ShowDoubt(index)) => match state.design.doubts(session).get(index) {
-            Some(Doubt { text: Some(text), .. }) => {
-                let text = Rc::from(&**text);
-                state.mark_changed(session, &text);
-                vec![Command::Edit(text)]
-            }
-            Some(_) => vec![Command::ShowProgram],
-            None => Vec::new(),
-        },
+        ResultMessage::Accept(
+            action @ (AdviceAction::ShowDoubt(index)
+            | AdviceAction::AllowDifference(index)
+            | AdviceAction::ForbidDifference(index)),
+        ) => Vec::from_iter(answer_doubt(state, action, index, session)),
         ResultMessage::Accept(offer) => {
             let text = match offer {
                 AdviceAction::ShowFailure => state.design.failing_text(session),
@@ -155,6 +152,20 @@ pub fn update(state: &mut ResultState, message: ResultMessage, session: &Session
             [Command::Edit(text)].into_iter().chain(shown).collect()
         }
     }
+}
+
+fn answer_doubt(state: &mut ResultState, action: AdviceAction, index: usize, session: &Session) -> Option<Command> {
+    let doubt = state.design.doubts(session).into_iter().nth(index)?;
+    let answers = state.design.answers(index, session);
+    let text: Rc<str> = match action {
+        AdviceAction::AllowDifference(_) => edit::insert_promise(&session.text, &answers?.allowance),
+        AdviceAction::ForbidDifference(_) => answers?.forbidden_run(&doubt)?,
+        _ if doubt.text.is_none() => return Some(Command::ShowProgram),
+        _ => DoubtAnswers::shown_run(answers.as_ref(), &doubt)?,
+    }
+    .into();
+    state.mark_changed(session, &text);
+    Some(Command::Edit(text))
 }
 
 fn take_change(state: &mut ResultState, index: usize, session: &Session) -> Vec<Command> {

@@ -8,7 +8,7 @@ use super::problem::{CheckProblem, DOUBT, ExaminedScenario};
 use crate::analysis::describe;
 use crate::analysis::load::{self, TextError};
 use crate::analysis::search::{
-    Assumption, DesignResult, Doubt, events_with_fault, kept_in_sweeps, misleading_spellings,
+    Assumption, DesignResult, Doubt, database_assumptions, events_with_fault, kept_in_sweeps, misleading_spellings,
 };
 use crate::analysis::verdict::{self, Assessment, Finding, Note, Verdict};
 use crate::analysis::why::{Explainer, Explanation};
@@ -168,7 +168,7 @@ impl<'a> Examination<'a> {
         }
     }
 
-    /// Reports the doubts. Returns the remarks on timing, on what was not tried, and on the spellings of a design that fails.
+    /// Reports the doubts. Returns the remarks on timing and rules, on what was not tried, and on the spellings of a design that fails.
     fn conclude(&mut self, scenario: &Scenario) -> Vec<LineRemark> {
         let (result, mut remarks) = (self.result.take(), Vec::new());
         if let Some(result) = &result {
@@ -181,6 +181,12 @@ impl<'a> Examination<'a> {
                     .map(|own| (1, own.sentence(LANGUAGE))),
             );
             remarks.extend(result.limits(LANGUAGE).into_iter().map(|sentence| (1, sentence)));
+            remarks.extend(
+                result
+                    .client_rules
+                    .iter()
+                    .map(|rule| (1, texts::assumes_client(LANGUAGE, rule).to_string())),
+            );
             self.unfinished.extend(doubts::unfinished(result));
             if result.owes_nothing {
                 let message = format!("nothing promised: {}", texts::design_owes_nothing(LANGUAGE));
@@ -188,6 +194,9 @@ impl<'a> Examination<'a> {
                 self.add(line, CheckProblem::new("nothing-promised", message));
             }
             self.add_doubts(&result.doubts);
+        } else {
+            let assumed = database_assumptions(&self.document.text, &scenario.program, LANGUAGE);
+            remarks.extend(assumed.into_iter().map(|sentence| (1, sentence)));
         }
         if result.is_none_or(|result| result.doubts.is_empty()) {
             let spellings = misleading_spellings(&scenario.program);
@@ -210,7 +219,7 @@ impl<'a> Examination<'a> {
             self.add(
                 doubt.line,
                 CheckProblem {
-                    why: doubt.way_to_run(),
+                    why: doubt.next_steps().join(" "),
                     doubt: Some(doubt),
                     ..problem
                 },

@@ -55,7 +55,7 @@ pub fn design(text: &str, scenario: &Scenario) -> String {
                     .into_iter()
                     .for_each(|mut service| service.triggers(&block.children));
             }
-            "promise" => {
+            "promise" | "allow" => {
                 // Sentences end with their text in quotes; all other lines belong to the condition.
                 let conditions = block
                     .children

@@ -96,7 +96,10 @@ fn blocks(diagram: &Diagram) -> (Vec<Vec<SourcedLine>>, Vec<SourcedLine>) {
             DiagramItemKind::Message(message) => add(message.to, 1, &message.text),
             DiagramItemKind::Note { over, text } => match over[..] {
                 [party] if text.starts_with('(') => add(party, 0, text),
-                [party] if is_service(party) || !text.starts_with("promise") && !text.starts_with("until") => {
+                [party]
+                    if is_service(party)
+                        || !["promise", "until", "allow "].iter().any(|word| text.starts_with(word)) =>
+                {
                     add(party, 1, text)
                 }
                 _ => end.extend(

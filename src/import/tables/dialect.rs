@@ -20,6 +20,38 @@ const FUNCTIONS: [&str; 2] = [
     "gen_random_uuid(): gen_random_uuid uuid_generate_v4 uuid newid newsequentialid",
 ];
 
+/// Products, and spellings that only they have.
+const PRODUCTS: [(&str, &[&str]); 3] = [
+    ("SQLite", &[" autoincrement", "without rowid"]),
+    (
+        "MySQL",
+        &[
+            "auto_increment",
+            "engine=",
+            "engine = ",
+            "table `",
+            "exists `",
+            " longtext",
+            " mediumtext",
+            "tinyint(1)",
+            "int unsigned",
+        ],
+    ),
+    (
+        "SQL Server",
+        &["[dbo]", "nvarchar", "uniqueidentifier", "datetime2", "identity(1"],
+    ),
+];
+
+/// Returns the product that a script was written for, unless that may be PostgreSQL.
+pub(super) fn product(script: &str) -> Option<&'static str> {
+    let code = String::from_iter(script.lines().filter_map(|line| line.split("--").next())).to_lowercase();
+    let found = PRODUCTS
+        .iter()
+        .find(|(_, spellings)| spellings.iter().any(|spelling| code.contains(spelling)));
+    found.map(|(product, _)| *product)
+}
+
 fn translation(known: &[&'static str], name: &str) -> Option<&'static str> {
     let has = |names: &str| names.split(' ').any(|other| other.eq_ignore_ascii_case(name));
     let mut rows = known.iter().filter_map(|row| row.split_once(": "));

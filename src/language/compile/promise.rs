@@ -8,6 +8,7 @@ use crate::base::value::Name;
 use crate::language::ast::{self, Expression, File, Ident};
 use crate::language::diagnostics::{Diagnostic, NameKind, Problem};
 use crate::model::expression::{Expr, Operator};
+use crate::model::program::settings::AllowedDifference;
 use crate::model::program::{EffectCount, Promise, PromiseKind, Relation, RowSet, Sentence, SentencePart};
 use std::rc::Rc;
 
@@ -18,6 +19,40 @@ pub fn promises(file: &File, symbols: &Symbols, diagnostics: &mut Vec<Diagnostic
         .iter()
         .filter_map(|promise| compiler.promise(promise))
         .collect()
+}
+
+/// Compiles the places behind `allow differences in`. One with an error is reported and left out.
+pub fn allowed_differences(
+    file: &File,
+    symbols: &Symbols,
+    diagnostics: &mut Vec<Diagnostic>,
+) -> Vec<AllowedDifference> {
+    let mut allowed = Vec::new();
+    for path in &file.allowed_differences {
+        match allowed_difference(path, symbols) {
+            Ok(place) => allowed.push(place),
+            Err(diagnostic) => diagnostics.push(diagnostic),
+        }
+    }
+    allowed
+}
+
+fn allowed_difference(path: &[Ident], symbols: &Symbols) -> Result<AllowedDifference, Diagnostic> {
+    let with_column = path
+        .split_last()
+        .and_then(|(column, owner)| Some((relation(owner, symbols).ok()?, column)));
+    let Some((relation, column)) = with_column else {
+        return relation(path, symbols).map(|relation| AllowedDifference { relation, column: None });
+    };
+
+    let known: Vec<Name> = shape(relation, symbols).iter().map(|(name, _)| name.clone()).collect();
+    if !known.contains(&column.text) {
+        return Err(unknown(NameKind::Column, column, known));
+    }
+    Ok(AllowedDifference {
+        relation: relation.source(),
+        column: Some(column.text.clone()),
+    })
 }
 
 struct PromiseCompiler<'a> {

@@ -31,6 +31,7 @@ pub(super) fn resolve(
     Settings {
         end_by_timers: None,
         other_rule: None,
+        allowed_differences: Vec::new(),
         queues,
         brokers: resolver.symbols.brokers.iter().map(of_broker).collect(),
         clients,

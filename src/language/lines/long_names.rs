@@ -69,7 +69,9 @@ impl<'t> KnownNames<'t> {
                 .contains(spelling(&line.tokens[at..at + run(&line.tokens[at..], "-")], texts))
         };
         let is_count = matches!(line.tokens[at - 1].kind, TokenKind::Int(_));
-        if is_in("promise") && (follows("promise one each no unless with") || is_count || at == 2 && follows("in")) {
+        if is_in("promise") && (follows("promise one each no unless with") || is_count || at == 2 && follows("in"))
+            || is_in("allow") && follows("in ,")
+        {
             Some(NamePlace::Set)
         } else if is_in("broker") && at == 1 && follows("queue topic") || follows("group") && line.begins("receive") {
             Some(NamePlace::Declared)

@@ -20,6 +20,13 @@ pub(super) fn of(lines: &[SourceLine<'_>]) -> Timers {
             let counts = !section.starts_with("broker") || tokens[at - 1].is_word("lease");
             if let Some(time) = time_at(&tokens, at).filter(|_| counts) {
                 timers.add(time, tokens[at - 1].is_word("every"));
+                if !["at", "every", "from", "sleep", "takes", "after"]
+                    .iter()
+                    .any(|word| tokens[at - 1].is_word(word))
+                    && time > 0
+                {
+                    timers.ages.push(time);
+                }
             }
         }
     }

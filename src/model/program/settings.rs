@@ -7,8 +7,8 @@ pub(crate) mod table;
 mod timers;
 
 use super::product::ProductDefault;
-use super::{Intake, Program, QueueSchema};
-use crate::base::value::Millis;
+use super::{Intake, Program, QueueSchema, Relation};
+use crate::base::value::{Millis, Name};
 pub(crate) use assumed::caveats;
 pub use assumed::{AssumedSetting, assumed};
 use std::collections::BTreeMap;
@@ -32,6 +32,15 @@ pub struct Settings {
     pub(crate) end_by_timers: Option<Timers>,
     /// Set only by a check that asks whether a result rests on the usual rule.
     pub(crate) other_rule: Option<OtherRule>,
+    pub(crate) allowed_differences: Vec<AllowedDifference>,
+}
+
+/// A place behind `allow differences in`. It raises no doubt; promises about it still count.
+#[derive(Clone, Debug, PartialEq)]
+pub(crate) struct AllowedDifference {
+    pub relation: Relation,
+    /// `None`: all columns, and the number of entries.
+    pub column: Option<Name>,
 }
 
 /// A behaviour of some real clients that differs from the simulation's default.
@@ -64,6 +73,11 @@ pub(crate) enum Holder {
 }
 
 impl Settings {
+    pub(crate) fn allows_any_difference(&self, relation: Relation) -> bool {
+        self.allowed_differences
+            .contains(&AllowedDifference { relation, column: None })
+    }
+
     pub fn intake(&self, service: u16, trigger: u16) -> Intake {
         self.intakes.get(&(service, trigger)).copied().unwrap_or(Intake::PLAIN)
     }

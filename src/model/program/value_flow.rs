@@ -11,7 +11,7 @@ use crate::model::expression::Slot;
 use std::collections::BTreeSet;
 
 /// Words in the names of counters that only record how often work was begun.
-const ATTEMPT_WORDS: [&str; 17] = [
+const ATTEMPT_WORDS: [&str; 13] = [
     "attempt",
     "attempts",
     "deliveries",
@@ -19,17 +19,16 @@ const ATTEMPT_WORDS: [&str; 17] = [
     "fence",
     "fencing",
     "generation",
-    "holder",
-    "lease",
-    "owner",
     "retries",
     "retry",
-    "token",
     "tries",
     "try",
     "version",
     "versuche",
 ];
+
+/// Last words in the names of fencing tokens. Amounts have such names too, so the counter must also be compared with another value.
+const TOKEN_WORDS: [&str; 4] = ["holder", "lease", "owner", "token"];
 
 /// A holder or a source of values. Variables have the number of their service.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -102,15 +101,40 @@ impl ValueFlow {
 
     /// Returns the holders whose values may differ between two correct runs: times, generated ids, names of processes, and counts of attempts.
     pub fn bookkeeping(&self, program: &Program) -> BTreeSet<Holder> {
-        let counts_attempts = |own: &&Assignment| {
-            let name = own.to.name(program).unwrap_or_default().to_lowercase();
-            own.transfer == Transfer::Increment && name.split('_').any(|word| ATTEMPT_WORDS.contains(&word))
-        };
-        let attempts = self.assignments.iter().filter(counts_attempts);
+        let increments = self
+            .assignments
+            .iter()
+            .filter(|assignment| assignment.transfer == Transfer::Increment);
+        let attempts = increments.filter(|increment| self.counts_attempts(&increment.to, program));
         let sources = [Holder::Clock, Holder::Uuid, Holder::Generator, Holder::Numbering];
         let sources = attempts.map(|own| own.to.clone()).chain(sources);
         // A total stays a result, whatever is added to it.
         self.reached(sources.inserted(), |transfer| transfer != Transfer::Accumulation)
+    }
+
+    fn counts_attempts(&self, counter: &Holder, program: &Program) -> bool {
+        let name = counter.name(program).unwrap_or_default().to_lowercase();
+        if name.split('_').any(|word| ATTEMPT_WORDS.contains(&word)) {
+            return true;
+        }
+        if !TOKEN_WORDS.iter().any(|word| name.ends_with(word)) {
+            return false;
+        }
+
+        let copies = self.reached(BTreeSet::from([counter.clone()]), |_| true);
+        let comparisons = self.decisions.iter().filter(|decision| decision.threshold.is_none());
+        comparisons
+            .flat_map(|decision| &decision.reads)
+            .any(|holder| copies.contains(holder))
+    }
+
+    /// Returns the holders that something is added to or subtracted from.
+    pub fn totals(&self) -> BTreeSet<Holder> {
+        let sums = self
+            .assignments
+            .iter()
+            .filter(|assignment| assignment.transfer == Transfer::Accumulation);
+        sums.map(|sum| sum.to.clone()).inserted()
     }
 
     pub fn idle_counters(&self) -> IdleCounters {

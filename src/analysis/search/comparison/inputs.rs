@@ -15,7 +15,7 @@ const SELECTED_MAX: usize = 3;
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Reference {
     Without(Vec<Input>),
-    Crash(Fault),
+    With(Fault),
 }
 
 /// The passes of all inputs in the run without a crash.
@@ -69,7 +69,7 @@ impl Inputs {
         let mut borders = Vec::from_iter(borders.filter_map(|border| Some((time_of(trace, border)?.1, border))));
         borders.sort_shared_by_key(|(at, _)| at.abs_diff(from));
         let nearest = borders.into_iter().take(SELECTED_MAX);
-        let crashes = nearest.map(|(_, border)| Reference::Crash(Fault::Crash(border.clone(), Some(*restart))));
+        let crashes = nearest.map(|(_, border)| Reference::With(Fault::Crash(border.clone(), Some(*restart))));
         let lacking = lacking.filter(|lost| !lost.is_empty());
         lacking.map(Reference::Without).chain(crashes).collect()
     }
@@ -103,15 +103,17 @@ fn scheduled(program: &Program, instance: InstanceId, from: Millis, until: Milli
     inputs
 }
 
-/// Lists of indices below `count`. Of many inputs, only the first and the last can get through.
+/// Lists of indices below `count`. Of many inputs, either the first few are lost, because another instance serves the rest, or only the first and
+/// the last can get through.
 fn selections(count: usize) -> Vec<Vec<usize>> {
-    let of_bits = |bits: usize| Vec::from_iter((0..count).filter(|index| bits >> index & 1 == 1));
-    match count {
-        ..=SELECTED_MAX => (0..1 << count).map(of_bits).collect(),
-        _ => [0..0, 0..count, 1..count, 0..count - 1, 1..count - 1]
-            .map(Vec::from_iter)
-            .into(),
+    let few = count.min(SELECTED_MAX);
+    let of_bits = |bits: usize| Vec::from_iter((0..few).filter(|index| bits >> index & 1 == 1));
+    let mut selections = Vec::new();
+    if count > few {
+        selections.extend([0..0, 0..count, 1..count, 0..count - 1, 1..count - 1].map(Vec::from_iter));
     }
+    selections.extend((0..1 << few).map(of_bits));
+    selections
 }
 
 impl InputPass {

@@ -2,9 +2,10 @@
 
 use crate::analysis::verdict::Evidence;
 use crate::base::sorting::SharedSort;
-use crate::base::value::{Row, Value};
+use crate::base::value::{Millis, Row, Value};
 use crate::engine::simulation::World;
 use crate::model::program::routes::TriggerBlock;
+use crate::model::program::settings::AllowedDifference;
 use crate::model::program::value_flow::{Holder, ValueFlow};
 use crate::model::program::{EffectCount, PromiseKind, Relation, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
@@ -15,6 +16,8 @@ const HIDDEN: Value = Value::Handle(0);
 /// Entries of a relation for which the changed columns are sought.
 const PAIRS_MAX: usize = 16;
 
+const HOUR: Millis = 3_600_000;
+
 /// For each relation of the rules its entries, sorted.
 pub(super) struct Outcome(Vec<Vec<OutcomeEntry>>);
 
@@ -23,13 +26,13 @@ struct OutcomeEntry {
     row: Row,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Difference {
     pub relation: Relation,
     pub change: Change,
 }
 
-#[derive(Clone, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) enum Change {
     /// The number of rows, messages or calls.
     Count { usual: usize, found: usize },
@@ -39,6 +42,11 @@ pub(crate) enum Change {
 
 pub(super) struct OutcomeRules {
     bookkeeping: BTreeSet<Holder>,
+    /// Values that are added to. A time among them is a result, but may begin at a `now()` that a restart shifts.
+    totals: BTreeSet<Holder>,
+    /// Such times are compared in this unit, which is longer than the run.
+    time_unit: Millis,
+    allowed: Vec<AllowedDifference>,
     /// Calls first, then messages, then the tables from the last to the first: the order in which a difference tells most.
     relations: Vec<RelationRule>,
 }
@@ -83,10 +91,20 @@ impl OutcomeRules {
             allows_copies: copied.contains(&relation),
             allows_any_count: limited.contains(&relation),
         };
-        let mut relations = Vec::from_iter(program.relations().filter(|own| !is_free(own)).map(rule));
+        let is_compared =
+            |relation: &Relation| !is_free(relation) && !program.settings.allows_any_difference(*relation);
+        let mut relations = Vec::from_iter(program.relations().filter(is_compared).map(rule));
         relations.reverse();
+        let flow = ValueFlow::of(program);
         OutcomeRules {
-            bookkeeping: ValueFlow::of(program).bookkeeping(program),
+            bookkeeping: flow.bookkeeping(program),
+            totals: flow.totals(),
+            time_unit: if program.until.is_none_or(|until| until < HOUR) {
+                HOUR
+            } else {
+                24 * HOUR
+            },
+            allowed: program.settings.allowed_differences.clone(),
             relations,
         }
     }
@@ -111,9 +129,21 @@ impl OutcomeRules {
 
     fn entry(&self, relation: Relation, row: Row) -> OutcomeEntry {
         let values = row.fields().enumerate().map(|(index, (name, value))| match value {
+            _ if self
+                .allowed
+                .iter()
+                .any(|place| place.relation == relation && place.column.as_ref() == Some(name)) =>
+            {
+                Value::Null
+            }
             Value::Null | Value::Bool(_) => value.clone(),
-            _ if self.bookkeeping.contains(&Holder::in_row(relation, index, name)) => HIDDEN,
-            _ => value.clone(),
+            _ if !self.bookkeeping.contains(&Holder::in_row(relation, index, name)) => value.clone(),
+            Value::Time(time)
+                if *time >= self.time_unit && self.totals.contains(&Holder::in_row(relation, index, name)) =>
+            {
+                Value::Int(time / self.time_unit)
+            }
+            _ => HIDDEN,
         });
         OutcomeEntry {
             compared: Row::new(row.names().clone(), values.collect()),

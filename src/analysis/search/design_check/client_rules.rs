@@ -5,6 +5,7 @@
 use crate::engine::simulation::trace::{Event, EventKind, Party, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::language::outline::{Block, Outline, Words};
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::settings::{OtherRule, Settings};
 use crate::model::program::{
     BrokerSchema, Fault, FaultKind, Instruction, PromiseKind, QueueSchema, Relation, Request, Scenario, Service,
@@ -27,7 +28,23 @@ pub(super) enum RuleTest {
     Run(fn(&Scenario, &Outline<'_>, &Trace) -> bool),
 }
 
-static RULES: [ClientRule; 14] = [
+static RULES: [ClientRule; 16] = [
+    ClientRule {
+        name: "confirms",
+        applies: relies_on_confirms,
+        test: RuleTest::Run(|_, _, _| true),
+    },
+    ClientRule {
+        name: "rebalance-in-poll",
+        applies: |design| receives(design, "kafka", |queue| queue.rules.lease.is_some()),
+        test: RuleTest::Run(|_, _, trace| {
+            trace
+                .history()
+                .passes
+                .iter()
+                .any(|pass| begins_long_poll(trace, pass) == Some(true))
+        }),
+    },
     ClientRule {
         name: "wait",
         applies: |design| {
@@ -278,4 +295,45 @@ fn fails_in_batch(_: &Scenario, outline: &Outline<'_>, trace: &Trace) -> bool {
             .map(|block| block.line),
     );
     statements(trace).any(|(_, line, outcome)| batches.contains(&line) && matches!(outcome, StepOutcome::Failed(_)))
+}
+
+/// A block publishes to RabbitMQ, and then marks, deletes, commits or acknowledges what would let it publish again.
+fn relies_on_confirms(design: &Scenario) -> bool {
+    let program = &design.program;
+    let is_publish = |request: &Request| match (request, program.party_of(request)) {
+        (
+            Request::Publish {
+                asynchronous: false, ..
+            },
+            Some(Party::Broker(broker)),
+        ) => program.brokers[usize::from(broker)]
+            .product
+            .is_some_and(|product| product.name.starts_with("rabbitmq")),
+        _ => false,
+    };
+    TriggerBlock::all(program).any(|block| {
+        let requests = || block.steps(program).map(|(.., request)| request);
+        let has_transaction = requests().any(|request| matches!(request, Request::Transaction { .. }));
+        let mut later = requests().skip_while(|request| !is_publish(request));
+        !has_transaction && later.any(|request| matches!(request, Request::Sql { .. } | Request::Ack(_)))
+    })
+}
+
+/// True if the records that wait at the start of a pass need longer than the poll timeout, and a rebalance comes before that ends.
+fn begins_long_poll(trace: &Trace, pass: &Pass) -> Option<bool> {
+    let (queue, message) = pass.message?;
+    let timeout = trace.program.queues[usize::from(queue)].rules.lease?;
+    let later = trace.events.get(pass.received_at() as usize..)?;
+    let began = later.first()?.at;
+    let work = trace.events.get(pass.last_event()? as usize)?.at - began;
+    let waiting = trace
+        .last
+        .facts(Relation::Queue(queue))
+        .iter()
+        .filter(|fact| fact.identity >= message && fact.stamp.at <= began);
+
+    let mut in_poll = later.iter().take_while(|event| event.at < began + timeout);
+    let is_rebalance =
+        |event: &Event| matches!(event.kind, EventKind::Rebalanced { queue: rebalanced, .. } if rebalanced == queue);
+    Some(work.saturating_mul(waiting.count() as i64) > timeout && in_poll.any(is_rebalance))
 }

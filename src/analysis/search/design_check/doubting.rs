@@ -1,12 +1,15 @@
 //! The part of a check that looks for doubts, once the design has kept its promises at every crash point.
 
 use super::DesignCheck;
+use super::probe::Probe;
+use super::probe_plan;
 use super::trials::{Trial, TrialSource};
 use super::variant::Variant;
 use crate::analysis::search::crash_sweep::RunTally;
 use crate::analysis::search::doubt::{Case, Doubt, Harm};
 use crate::analysis::search::{RunFaults, events_with_fault, kept_in_sweeps, misleading_spellings};
 use crate::analysis::verdict::{self, OtherRuns, Verdict, conclude};
+use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::engine::simulation::{end_of, run};
 use crate::language::{outline::Outline, parse_if_valid};
@@ -78,6 +81,26 @@ impl DesignCheck {
         }
         self.variants
             .extend(trials.into_iter().map(Box::new).map(Variant::Trial));
+        self.variants.push_back(Variant::Probes);
+    }
+
+    pub(super) fn plan_probes(&mut self) {
+        let (Some(doubting), Some(comparison)) = (&self.doubting, &self.sweep.comparison) else {
+            return;
+        };
+        let probes = probe_plan::all(&doubting.text, &self.subject.scenario, comparison);
+        self.variants
+            .extend(probes.into_iter().map(Box::new).map(Variant::Probe));
+    }
+
+    pub(super) fn run_probe(&mut self, probe: &Probe) {
+        let doubt = probe.doubt(
+            &self.subject.options.tolerance.findings,
+            self.line_of(&probe.fault).unwrap_or(1),
+        );
+        if let Some(doubting) = &mut self.doubting {
+            doubting.found.extend(doubt);
+        }
     }
 
     /// Finds out which promises have something to check after the crash at a point.
@@ -131,7 +154,7 @@ impl DesignCheck {
             Doubt::of_run((case, text, &scenario), fault, &harm, (line.unwrap_or(1), true))
         };
         let broken = match breach {
-            Some((_, RunFaults::Added(added))) => match self.worst_finding(&scenario, added) {
+            Some((verdict, RunFaults::Added(added))) => match self.worst_finding(&scenario, added, *verdict) {
                 (Some(finding), _) => Some(doubt(added.first(), Harm::Breach(&finding))),
                 (None, is_endless) => is_endless.then(|| doubt(added.first(), Harm::Endless)),
             },
@@ -150,12 +173,19 @@ impl DesignCheck {
     }
 
     /// Also returns whether the run is known to repeat itself for ever.
-    fn worst_finding(&self, scenario: &Scenario, added: &[Fault]) -> (Option<verdict::Finding>, bool) {
+    fn worst_finding(
+        &self,
+        scenario: &Scenario,
+        added: &[Fault],
+        verdict: Verdict,
+    ) -> (Option<verdict::Finding>, bool) {
         let own = Vec::from_iter(scenario.faults.iter().map(|line| line.fault.clone()));
         let faults = [&kept_in_sweeps(&own), added].concat();
         let (world, ended) = end_of(&scenario.program, &faults, events_with_fault(self.limits.events_max));
         let mut tolerance = self.subject.options.tolerance.clone();
-        tolerance.findings.push(FindingKind::Growth);
+        if verdict.kind() != Some(FindingKind::Growth) {
+            tolerance.findings.push(FindingKind::Growth);
+        }
         let conclusion = conclude(scenario, &faults, &world, ended, &OtherRuns::default(), &tolerance);
         (conclusion.findings.into_iter().next(), world.is_endless())
     }
@@ -175,7 +205,7 @@ impl DesignCheck {
             .or_else(|| Some(requests.find(|(step, ..)| *step == id.step)?.1))
     }
 
-    /// The doubts so far: spellings, which may explain the others, then variants, differences and unused promises.
+    /// The doubts so far: spellings, which may explain the others, then variants, differences, unused promises and probes.
     /// A design that breaks a promise, or has no result, has none.
     pub(crate) fn doubts(&self) -> Vec<Doubt> {
         let has_asked_copy = self
@@ -209,6 +239,21 @@ impl DesignCheck {
                 texts::doubt_unused_promise(language, line)
             })
         }));
+
+        // Baselines hold the other doubts, so these add only new subjects. One that breaks a promise comes before a difference.
+        let mut last = Vec::from_iter(
+            doubting
+                .found
+                .iter()
+                .chain(doubting.of_copy.iter().flatten())
+                .filter(|doubt| doubt.is_without_crash()),
+        );
+        last.sort_shared_by_key(|doubt| !doubt.differences.is_empty());
+        for doubt in last {
+            if !doubt.is_covered_by(&doubts) {
+                doubts.push(doubt.clone());
+            }
+        }
         doubts
     }
 
@@ -218,7 +263,7 @@ impl DesignCheck {
 }
 
 fn add_new(doubts: &mut Vec<Doubt>, others: &[Doubt]) {
-    for doubt in others {
+    for doubt in others.iter().filter(|doubt| !doubt.is_without_crash()) {
         if doubts
             .iter()
             .all(|known| (known.kind, &known.subject) != (doubt.kind, &doubt.subject))

@@ -4,7 +4,7 @@
 
 use crate::analysis::load;
 use crate::analysis::verdict::{self, Assessment, PromiseCount};
-use crate::base::value::Millis;
+use crate::base::value::{Duration, Millis};
 use crate::engine::simulation::end_of;
 use crate::language::outline::{Block, Outline, Splice, Statement, Word, WordKind, Words, statements};
 use crate::model::program::{CAUSE, Promise, PromiseKind, Scenario};
@@ -63,13 +63,64 @@ pub(super) fn added(text: &str, gap: Millis) -> Option<Scenario> {
     Some(scenario)
 }
 
-/// The text of [`added`], with its `until` unchanged.
+/// The text of [`added`], with its `until` unchanged and each `at most N` doubled.
 pub(super) fn added_text(text: &str, gap: Millis) -> Option<String> {
     let text = with_copy(text, gap)?;
     let (outline, scenario) = (Outline::new(&text), load::read(&text).ok()?);
     let promises = outline.declared("promise").zip(&scenario.promises);
     let unfit = promises.filter(|(_, promise)| !tells_items_apart(promise));
-    Some(outline.spliced(unfit.map(|(block, _)| (outline.lines(block), String::new())).collect()))
+    let changed = unfit.map(|(block, promise)| match promise.kind {
+        // It also says that the number of entries may differ.
+        PromiseKind::AtMost(most @ 1.., _) => (block.words[3].span(), most.saturating_mul(2).to_string()),
+        _ => (outline.lines(block), String::new()),
+    });
+    Some(outline.spliced(changed.collect()))
+}
+
+/// The text with a later copy of each input that has other ids and else the same values, so that both meet at the same account or stock.
+pub(super) fn with_rival(text: &str, gap: Millis) -> Option<String> {
+    let outline = Outline::new(text);
+    let (mut splices, mut ids) = (Vec::new(), Vec::new());
+    for input in outline.members("service", "at") {
+        let WordKind::Time(at) = input.words.get(1)?.kind else {
+            continue;
+        };
+        let mut changes = vec![(input.words[1].span(), Duration(at + gap).to_string())];
+        // The rounds of a clean-up, and a job without values, are no items.
+        let lines = input.descendants();
+        changes.extend(lines.iter().flat_map(|line| other_ids(&line.words, &mut ids)));
+        if changes.len() > 1 || lines.iter().any(|line| line.words.has("fresh")) {
+            let lines = outline.lines(input);
+            splices.push((lines.end..lines.end, copy(&outline, &lines, changes)));
+        }
+    }
+    splices.first()?;
+    Some(outline.spliced(splices))
+}
+
+/// Changes the id of a statement: its `id`, or else its first value. Without an `id`, a value that is an earlier id changes too.
+fn other_ids<'o>(words: &[Word<'o>], ids: &mut Vec<&'o str>) -> Vec<Splice> {
+    let mut old = Vec::new();
+    let changes = values(words, &mut old);
+    let start_of = |field: &str| Some(words.behind(field)?.first()?.span().start);
+    let first = changes
+        .first()
+        .map(|(span, _)| span.start)
+        .filter(|_| !words.has("fresh"));
+    let id = start_of("id =").or(first);
+
+    let mut kept = Vec::new();
+    let earlier = ids.len();
+    for (change, value) in changes.into_iter().zip(&old) {
+        let start = Some(change.0.start);
+        if start == id {
+            ids.push(value);
+            kept.push(change);
+        } else if ids[..earlier].contains(value) && !words.has("id =") {
+            kept.push(change);
+        }
+    }
+    kept
 }
 
 fn with_copy(text: &str, gap: Millis) -> Option<String> {

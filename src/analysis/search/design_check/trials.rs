@@ -4,18 +4,20 @@ use super::client_rules::with_settings;
 use super::second_item::{self, SecondItems};
 use crate::analysis::search::doubt::{Case, LONG_RESTART};
 use crate::analysis::search::{FaultFilter, Horizon, Timing};
+use crate::analysis::verdict::judge;
 use crate::base::fact::Fact;
 use crate::base::sorting::Inserting;
 use crate::base::value::{Millis, Value};
 use crate::engine::simulation::Trace;
+use crate::engine::simulation::end_of;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::language::outline::{Block, Outline, Word, WordKind, Words};
-use crate::language::{edit, parse_if_valid};
+use crate::language::{edit, parse_if_valid, timers_of};
 use crate::model::program::settings::OtherRule;
 use crate::model::program::value_flow::ValueFlow;
 use crate::model::program::{
-    Dedupe, FaultKind, FaultLocation, Instruction, Point, PromiseKind, QueueSchema, RESTART_DEFAULT, Relation, Request,
-    Scenario, Service, Side, StepId, TriggerKind, product,
+    Dedupe, FaultKind, FaultLocation, Instruction, Point, Promise, PromiseKind, QueueSchema, RESTART_DEFAULT, Relation,
+    Request, Scenario, Service, Side, StepId, TriggerKind, product,
 };
 use crate::model::sql::Statement;
 use std::collections::BTreeSet;
@@ -36,6 +38,8 @@ pub(super) struct Trial {
     /// The fault that is added at each of its places, or only at those `among`.
     pub filter: FaultFilter,
     pub among: Option<Rc<BTreeSet<FaultLocation>>>,
+    /// A broken `at most N` is a doubt. Mostly it is none, since the limit is one for the items and the length of the written run.
+    pub counts_growth: bool,
 }
 
 /// A design with its run without a crash.
@@ -60,6 +64,21 @@ const TABLE: [fn(&TrialSource<'_>) -> Vec<Trial>; 8] = [
 impl TrialSource<'_> {
     pub fn trials(&self) -> Vec<Trial> {
         TABLE.iter().flat_map(|row| row(self)).collect()
+    }
+
+    /// For a text with more items or a longer run.
+    fn enlarged(&self, case: Case, text: String) -> Trial {
+        let holds = |scenario: Scenario| {
+            judge(
+                &scenario,
+                &end_of(&scenario.program, self.trace.faults(), self.events_max).0,
+            )
+            .is_empty()
+        };
+        Trial {
+            counts_growth: limits_only_effects(self.scenario) && parse_if_valid(&text).is_some_and(holds),
+            ..Trial::new(case, text, None)
+        }
     }
 
     /// The steps of the run: time that each took, its name, and its request with its outcome.
@@ -112,8 +131,42 @@ impl Trial {
             line,
             filter: FaultFilter::CRASH,
             among: None,
+            counts_growth: false,
         }
     }
+}
+
+/// True if there is an `at most N`, and each counts entries that never go away. A backlog cannot break such a promise.
+pub(super) fn limits_only_effects(scenario: &Scenario) -> bool {
+    let program = &scenario.program;
+    let is_deletion = |request: &&Request| {
+        matches!(
+            request,
+            Request::Sql {
+                statement: Statement::Delete(_) | Statement::With(_),
+                ..
+            }
+        )
+    };
+    let requests = program
+        .services
+        .iter()
+        .flat_map(Service::requests)
+        .map(|(.., request)| request);
+    let emptied = Vec::from_iter(
+        requests
+            .filter(is_deletion)
+            .flat_map(|request| program.written_by(request)),
+    );
+    let is_lasting = |promise: &Promise| match &promise.kind {
+        PromiseKind::AtMost(_, set) => Some(match set.relation {
+            Relation::Table { .. } => set.filter.is_none() && !emptied.contains(&set.relation),
+            Relation::Queue(_) => false,
+            _ => true,
+        }),
+        _ => None,
+    };
+    scenario.promises.iter().filter_map(is_lasting).min() == Some(true)
 }
 
 fn without_faults(source: &TrialSource<'_>) -> Vec<Trial> {
@@ -158,7 +211,7 @@ fn second_item(source: &TrialSource<'_>) -> Vec<Trial> {
         )),
     };
     let trial = trial.filter(|(_, changed)| changed != text);
-    Vec::from_iter(trial.map(|(case, text)| Trial::new(case, text, None)))
+    Vec::from_iter(trial.map(|(case, text)| source.enlarged(case, text)))
 }
 
 /// For each select without `order by` whose table had several rows.
@@ -305,10 +358,30 @@ fn long_restart(source: &TrialSource<'_>) -> Vec<Trial> {
         Some(Dedupe::Within(window)) => [queue.rules.expires, Some(window)],
         _ => [queue.rules.expires, None],
     });
-    let expires = windows
-        .flatten()
-        .any(|time| time <= LONG_RESTART + source.trace.ended_at);
+    let windows = Vec::from_iter(windows.flatten());
+    let expires = windows.iter().any(|time| *time <= LONG_RESTART + source.trace.ended_at);
     let compares = program.services.iter().any(Service::reads_clock) && ValueFlow::of(program).compares_times();
-    let longer = || Timing::LONGER.applied(&source.outline, &Horizon::of(source.outline.text, LONG_RESTART, 0));
-    Vec::from_iter((expires || compares).then(|| Trial::new(Case::LongRestart, longer(), None)))
+
+    let usual = (expires || compares).then_some(LONG_RESTART);
+    let longer = (compares || !windows.is_empty())
+        .then(|| outlasting_restart(source, windows, compares))
+        .flatten();
+    let trial = |restart| {
+        let text = Timing::LONGER.applied(&source.outline, &Horizon::of(source.outline.text, restart, 0));
+        source.enlarged(Case::LongRestart(restart), text)
+    };
+    usual.into_iter().chain(longer).map(trial).collect()
+}
+
+/// A restart that outlasts the longest age of the text and the poll that looks at it, unless the usual one does.
+fn outlasting_restart(source: &TrialSource<'_>, mut ages: Vec<Millis>, compares: bool) -> Option<Millis> {
+    let timers = timers_of(source.outline.text);
+    ages.extend(timers.ages.iter().filter(|_| compares));
+    let age = ages.into_iter().filter(|age| timers.is_awaited(*age)).max()?;
+    let periods = source.scenario.program.blocks().filter_map(|(kind, _)| match kind {
+        TriggerKind::Every(period) if timers.is_awaited(*period) => Some(*period),
+        _ => None,
+    });
+    let needed = age + periods.max().unwrap_or(0);
+    (needed >= LONG_RESTART).then(|| (needed / LONG_RESTART + 1) * LONG_RESTART)
 }

@@ -1,10 +1,11 @@
 //! The variants of a design that a check can sweep beside the design itself, and their failures.
 
 use super::client_rules::{ClientRule, RuleTest, with_settings};
+use super::probe::Probe;
 use super::trials::Trial;
 use super::{Assumption, second_item};
 use crate::analysis::search::crash_sweep::RunTally;
-use crate::analysis::search::doubt::{Case, LONG_RESTART};
+use crate::analysis::search::doubt::Case;
 use crate::analysis::search::{CheckOptions, CrashSweep, EventLimit, FaultFilter, RunFaults, Timing, TimingPlan};
 use crate::analysis::verdict::Verdict;
 use crate::base::value::Millis;
@@ -78,6 +79,9 @@ pub(super) enum Variant {
     /// The run with the crash at this point, to see which promises it uses.
     Usage(usize),
     Trial(Box<Trial>),
+    /// Placeholder for the probes, which come last.
+    Probes,
+    Probe(Box<Probe>),
 }
 
 impl Variant {
@@ -228,12 +232,19 @@ impl CheckedDesign {
             ..self.options.clone()
         };
         let (scenario, mut options) = match variant {
-            Variant::Timings | Variant::Doubts | Variant::Usage(_) => return None,
+            Variant::Timings | Variant::Doubts | Variant::Usage(_) | Variant::Probes | Variant::Probe(_) => {
+                return None;
+            }
             Variant::Timing(_, text) if self.seeks_breach => self.for_breach(text)?,
             Variant::Trial(trial) => {
                 let (scenario, mut options) = self.for_breach(&trial.text)?;
                 (options.filters, options.among) = (vec![trial.filter.clone()], trial.among.clone());
-                options.restart = (trial.case == Case::LongRestart).then_some(LONG_RESTART);
+                if let Case::LongRestart(restart) = trial.case {
+                    options.restart = Some(restart);
+                }
+                if trial.counts_growth {
+                    options.tolerance.findings.clone_from(&self.options.tolerance.findings);
+                }
                 options.compares = true;
                 (trial.with_rule(scenario), options)
             }

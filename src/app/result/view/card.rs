@@ -1,9 +1,10 @@
 //! The result card: one statement about the run on show, and one about its design.
 
 use super::OfferView;
-use super::notes::{doubt_offer, notes};
+use super::notes::{doubt_answers, doubt_offer, notes};
 use crate::analysis::describe;
 use crate::analysis::journey::ChainLink;
+use crate::analysis::search::database_assumptions;
 use crate::analysis::story;
 use crate::analysis::verdict::Verdict;
 use crate::app::result::ResultState;
@@ -49,6 +50,8 @@ pub struct VerdictView {
     pub is_grey: bool,
     /// Nothing on the page is green then.
     pub has_doubt: bool,
+    /// "That is intended" and "Forbid it", if the reason is a doubt about a difference.
+    pub answers: Vec<OfferView>,
     /// While it is set, what is below the card must not move.
     pub hold: Option<CardHold>,
 }
@@ -120,7 +123,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     let is_covered = session.cover.hides_design();
     let design = match is_covered || session.is_outdated() || verdict == Verdict::NothingPromised {
         true => DesignView::default(),
-        false => with_assumed_defaults(design(&outcome, verdict, language), context),
+        false => with_assumed_defaults(design(&outcome, verdict, language), &outcome, context),
     };
     // Notes name weak places and cures.
     let notes = if is_covered { Vec::new() } else { notes(state, context) };
@@ -135,7 +138,12 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     };
     // A further promise is no answer to a broken one; *Why* still offers it.
     let is_answer = |offer: &&OfferView| !(is_broken(verdict) && matches!(offer.offer, AdviceAction::AddPromise(_)));
-    let is_edit = |offer: &&OfferView| !matches!(offer.offer, AdviceAction::ShowDoubt(_));
+    let is_edit = |offer: &&OfferView| {
+        !matches!(
+            offer.offer,
+            AdviceAction::ShowDoubt(_) | AdviceAction::AllowDifference(_) | AdviceAction::ForbidDifference(_)
+        )
+    };
     let offer = notes
         .iter()
         .flat_map(|note| &note.offers)
@@ -188,6 +196,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         outdated,
         is_grey: outdated || draft.is_some() || verdict.is_healthy() && is_unproven,
         has_doubt: !doubts.is_empty(),
+        answers: doubt.map_or_else(Vec::new, |_| doubt_answers(0, state, context)),
         hold: session.is_dragging().then_some(CardHold::Drag),
         draft: draft.map_or_else(String::new, |draft| draft.sentences(language).join(" ")),
     }
@@ -290,15 +299,20 @@ fn undisclosed(language: Language) -> VerdictView {
         outdated: false,
         is_grey: true,
         has_doubt: false,
+        answers: Vec::new(),
         hold: Some(CardHold::Play),
     }
 }
 
-/// Adds the defaults of broker products in their own words; the notes have the words of the language for them.
-fn with_assumed_defaults(mut design: DesignView, context: &ViewContext<'_>) -> DesignView {
-    let length = context.run.trace.ended_at;
-    let names = describe::assumed_names(&context.loaded.scenario, length, context.language);
-    design.assumptions = format!("{} {names}", design.assumptions).trim().to_owned();
+/// Adds the defaults of brokers that can change the result; the notes have all. The rules of a database also belong to a design without conditions.
+fn with_assumed_defaults(mut design: DesignView, outcome: &DesignOutcome, context: &ViewContext<'_>) -> DesignView {
+    if design.assumptions.is_empty() {
+        design.assumptions = database_assumptions(&context.loaded.text, context.program, context.language).join(" ");
+    }
+    if let DesignOutcome::Swept(shown) = outcome {
+        let names = describe::default_names(&shown.deciding_defaults, context.language);
+        design.assumptions = format!("{} {names}", design.assumptions).trim().to_owned();
+    }
     design
 }
 

@@ -56,7 +56,10 @@ fn doubts(state: &ResultState, context: &ViewContext<'_>) -> Vec<NoteView> {
     let doubts = state.design.doubts(context.session);
     let note = |(index, doubt): (usize, &Doubt)| NoteView {
         text: doubt.sentence(context.language).to_owned(),
-        offers: Vec::from_iter(doubt_offer(index, doubt, context)),
+        offers: doubt_offer(index, doubt, context)
+            .into_iter()
+            .chain(doubt_answers(index, state, context))
+            .collect(),
     };
     let spelled = |doubt: &Doubt| NoteView {
         offers: Vec::new(),
@@ -72,6 +75,24 @@ fn doubts(state: &ResultState, context: &ViewContext<'_>) -> Vec<NoteView> {
             .collect(),
         false => doubts.iter().enumerate().map(note).collect(),
     }
+}
+
+/// The buttons that allow and forbid the difference of a doubt, each with its line.
+pub(super) fn doubt_answers(index: usize, state: &ResultState, context: &ViewContext<'_>) -> Vec<OfferView> {
+    let Some(answers) = state.design.answers(index, context.session) else {
+        return Vec::new();
+    };
+    let allow = OfferView {
+        offer: AdviceAction::AllowDifference(index),
+        label: texts::allow_difference(context.language).to_owned(),
+        text: answers.allowance,
+    };
+    let forbid = answers.promise.map(|text| OfferView {
+        offer: AdviceAction::ForbidDifference(index),
+        label: texts::forbid_difference(context.language).to_owned(),
+        text,
+    });
+    [allow].into_iter().chain(forbid).collect()
 }
 
 /// The button that shows the run of a doubt, or its line. `None` if that run is on show.

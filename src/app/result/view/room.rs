@@ -78,7 +78,15 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
     }
     let (result, doubts) = (&shown.result, state.design.doubts(session));
     if let Some(doubt) = doubts.first() {
-        keep_longer(&mut room.cause, doubt.sentence(language));
+        let answers = match doubt.differences.is_empty() {
+            true => String::new(),
+            false => format!(
+                " {} · {}",
+                texts::allow_difference(language),
+                texts::forbid_difference(language)
+            ),
+        };
+        keep_longer(&mut room.cause, &format!("{}{answers}", doubt.sentence(language)));
         room.warning = texts::but_doubts(language, &doubts.len());
     }
     let failing = result

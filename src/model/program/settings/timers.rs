@@ -17,6 +17,8 @@ const ROUNDS_MAX: Millis = 4_000;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Timers {
     times: Vec<Millis>,
+    /// Those that are an age or a timeout, and not the time of a trigger or of work.
+    pub ages: Vec<Millis>,
     fastest_poll: Option<Millis>,
 }
 
@@ -28,7 +30,7 @@ impl Timers {
         }
     }
 
-    fn is_awaited(&self, time: Millis) -> bool {
+    pub fn is_awaited(&self, time: Millis) -> bool {
         time <= (ROUNDS_MAX * self.fastest_poll.unwrap_or(0))
             .clamp(60 * MINUTE, crate::base::limits::DAYS * 60 * MINUTE)
     }

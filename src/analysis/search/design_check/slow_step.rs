@@ -1,0 +1,249 @@
+//! Plans races. Inputs that are a second apart never meet, so one step is made slow: just long enough for the next input to pass it,
+//! and shorter than any lease or timeout, which would ask another question.
+
+use super::probe::{Probe, ProbeStandard, ProbedText};
+use super::second_item::{self, causes};
+use crate::analysis::search::comparison::Comparison;
+use crate::analysis::search::events_with_fault;
+use crate::analysis::verdict::{self, judge};
+use crate::base::value::Millis;
+use crate::engine::simulation::{Pass, Trace, run};
+use crate::language::outline::Outline;
+use crate::language::{parse_if_valid, timers_of};
+use crate::model::program::routes::TriggerBlock;
+use crate::model::program::{Fault, Program, PromiseKind, Relation, Request, Scenario, TriggerKind};
+use std::collections::BTreeSet;
+use std::rc::Rc;
+
+/// Stands for the shortest timeout of a text that has none.
+const TIMEOUT_MAX: Millis = 60_000;
+/// Delays and gaps are multiples of it.
+const MARGIN: Millis = 100;
+/// A text with more items gets no further ones.
+const COPIED_ITEMS_MAX: usize = 3;
+
+/// A pass, and the time from its first step to its last.
+struct TimedPass<'a> {
+    pass: &'a Pass,
+    block: TriggerBlock,
+    begins_at: Millis,
+    ends_at: Millis,
+}
+
+struct RacePlan {
+    /// The blocks that can meet another pass at a table, and have not been slowed yet.
+    open: Vec<TriggerBlock>,
+    timeout: Millis,
+    probes: Vec<Probe>,
+}
+
+pub(super) fn slow_steps(subject: &Rc<ProbedText>) -> Vec<Probe> {
+    let (program, passes) = (&subject.scenario.program, timed_passes(subject));
+    let has_steps = |block: &TriggerBlock| {
+        passes
+            .iter()
+            .any(|timed| timed.block == *block && timed.pass.steps.len() > 1)
+    };
+    let has_rival = |block: &TriggerBlock| TriggerBlock::all(program).any(|other| can_race(program, *block, other));
+    let open = Vec::from_iter(TriggerBlock::all(program).filter(has_steps).filter(has_rival));
+    if open.is_empty() {
+        return Vec::new();
+    }
+
+    let mut plan = RacePlan {
+        open,
+        timeout: shortest_timeout(subject),
+        probes: Vec::new(),
+    };
+    plan.add(subject);
+
+    // A second item comes right behind the first or, for a poll that would take both, right after that poll.
+    let first_input = passes.first().map_or(0, |timed| timed.begins_at);
+    let after_poll = plan
+        .open
+        .iter()
+        .filter(|block| block.polls(program))
+        .filter_map(|block| passes.iter().find(|timed| timed.block == *block));
+    let gaps = [MARGIN]
+        .into_iter()
+        .chain(after_poll.map(|poll| rounded_up(poll.ends_at - first_input)));
+    for gap in Vec::from_iter(gaps) {
+        if !plan.open.is_empty()
+            && let Some(both) = with_second_item(subject, gap)
+        {
+            plan.add(&Rc::new(both));
+        }
+    }
+    plan.probes
+}
+
+impl RacePlan {
+    /// Slows the first pass of each open block that another input can pass in this text.
+    fn add(&mut self, subject: &Rc<ProbedText>) {
+        let (program, passes) = (&subject.scenario.program, timed_passes(subject));
+        for (index, slow) in passes.iter().enumerate() {
+            if !self.open.contains(&slow.block) || slow.pass.steps.len() < 2 {
+                continue;
+            }
+            // The work of the pass and of those that wait behind it must fit in, too.
+            let timeout = program
+                .until
+                .map_or(self.timeout, |until| self.timeout.min(until - slow.begins_at));
+            let latest = slow.begins_at + timeout / 2;
+            if let Some(passed_at) = passed_at(program, slow, &passes[index + 1..], latest) {
+                self.open.retain(|block| *block != slow.block);
+                self.probes.extend(probes_of(subject, slow, passed_at));
+            }
+        }
+    }
+}
+
+/// The time at which the next input has passed, and the next poll has seen that if it comes in time.
+fn passed_at(program: &Program, slow: &TimedPass<'_>, later: &[TimedPass<'_>], latest: Millis) -> Option<Millis> {
+    let in_time = || {
+        later
+            .iter()
+            .take_while(|timed| timed.begins_at <= latest)
+            .filter(|timed| timed.ends_at <= latest)
+    };
+    let rivals = || in_time().filter(|timed| can_race(program, slow.block, timed.block));
+    let passer = rivals().find(|timed| timed.block == slow.block).or_else(|| {
+        let input = in_time().find(|timed| matches!(timed.block.kind(program), TriggerKind::At { .. }))?;
+        rivals().find(|timed| timed.begins_at >= input.begins_at)
+    })?;
+    let poll = rivals()
+        .find(|timed| timed.block != slow.block && timed.block.polls(program) && timed.begins_at > passer.ends_at);
+    Some(poll.unwrap_or(passer).ends_at)
+}
+
+/// One probe for each step of a pass.
+fn probes_of(subject: &Rc<ProbedText>, slow: &TimedPass<'_>, passed_at: Millis) -> Vec<Probe> {
+    let (trace, mut seen) = (subject.trace(), BTreeSet::new());
+    let mut delays = slow.pass.steps.iter().filter_map(|id| {
+        let step = subject.step_name(*id).filter(|step| seen.insert(step.step.clone()))?;
+        let delay = rounded_up((passed_at - trace.events[*id as usize].sent_at).max(0));
+        (!matches!(trace.request(*id)?, Request::Sleep(_) | Request::Ack(_))).then(|| Fault::Delay(step.into(), delay))
+    });
+    let Some(swap) = delays.next() else { return Vec::new() };
+
+    let probe = |fault, standard| Probe {
+        subject: Rc::clone(subject),
+        fault,
+        standard,
+    };
+    let (first, standard) = match slow.block.kind(&subject.scenario.program) {
+        // A poll that comes later finds other rows, so no second end can stand for the other order.
+        TriggerKind::Every(_) => (None, ProbeStandard::Promises),
+        TriggerKind::Receive { .. } | TriggerKind::Follow { .. } => (
+            Some(probe(swap.clone(), ProbeStandard::Promises)),
+            ProbeStandard::EitherOrder { swap, is_input: false },
+        ),
+        _ => (None, ProbeStandard::EitherOrder { swap, is_input: true }),
+    };
+    delays
+        .map(|delay| probe(delay, standard.clone()))
+        .chain(first)
+        .collect()
+}
+
+fn rounded_up(time: Millis) -> Millis {
+    (time + MARGIN / 2) / MARGIN * MARGIN + MARGIN
+}
+
+fn timed_passes(subject: &ProbedText) -> Vec<TimedPass<'_>> {
+    let trace = subject.trace();
+    let passes = trace.history().passes.iter().filter(|pass| !pass.is_kept);
+    passes
+        .filter_map(|pass| {
+            Some(TimedPass {
+                pass,
+                block: subject.block_of(pass)?,
+                begins_at: trace.events.get(*pass.steps.first()? as usize)?.sent_at,
+                ends_at: trace.events.get(*pass.steps.last()? as usize)?.at,
+            })
+        })
+        .collect()
+}
+
+/// True if passes of two blocks can run side by side, and one writes a table that the other uses.
+fn can_race(program: &Program, one: TriggerBlock, other: TriggerBlock) -> bool {
+    let is_serial = matches!(
+        one.kind(program),
+        TriggerKind::Every(_) | TriggerKind::Receive { .. } | TriggerKind::Follow { .. }
+    ) && one.service(program).instances == 1
+        && program.settings.intake(one.service, one.trigger).handlers <= 1;
+    !(one == other && is_serial) && (writes_table_of(program, one, other) || writes_table_of(program, other, one))
+}
+
+fn writes_table_of(program: &Program, writer: TriggerBlock, user: TriggerBlock) -> bool {
+    let written = |block: TriggerBlock| {
+        block
+            .steps(program)
+            .flat_map(|(.., request)| program.written_by(request))
+    };
+    let used = Vec::from_iter(written(user).chain(user.inputs(program)));
+    written(writer).any(|relation| matches!(relation, Relation::Table { .. }) && used.contains(&relation))
+}
+
+fn shortest_timeout(subject: &ProbedText) -> Millis {
+    let queues = subject.scenario.program.queues.iter();
+    let of_queues = queues
+        .flat_map(|queue| [queue.rules.lease, queue.rules.ack_timeout, queue.rules.expires])
+        .flatten();
+    of_queues
+        .chain(timers_of(&subject.text).ages)
+        .fold(TIMEOUT_MAX, Millis::min)
+}
+
+/// The text with a rival for each item, which has another id and else the same values. It is a guess, and so must add a cause and keep the
+/// promises. Only those about a total may go.
+fn with_second_item(subject: &ProbedText, gap: Millis) -> Option<ProbedText> {
+    let count = items(&subject.scenario, subject.trace());
+    if count > COPIED_ITEMS_MAX {
+        return None;
+    }
+
+    let events_max = events_with_fault(2 * subject.trace().last.event_count());
+    let mut text = second_item::with_rival(&subject.text, gap)?;
+    let mut scenario = parse_if_valid(&text)?;
+    let mut trace = run(&scenario.program, subject.trace().faults(), events_max);
+    let findings = judge(&scenario, &trace.last);
+    let is_total = |promise: usize| {
+        matches!(
+            scenario.promises[promise].kind,
+            PromiseKind::Value { .. } | PromiseKind::AtMost(..)
+        )
+    };
+    if !trace.can_be_swept()
+        || !findings.iter().all(|finding| is_total(finding.promise))
+        || count > 0 && items(&scenario, &trace) <= count
+    {
+        return None;
+    }
+
+    if !findings.is_empty() {
+        let outline = Outline::new(&text);
+        let broken = outline
+            .declared("promise")
+            .filter(|promise| findings.iter().any(|finding| finding.line == promise.line));
+        text = outline.spliced(broken.map(|promise| (outline.lines(promise), String::new())).collect());
+        scenario = parse_if_valid(&text)?;
+        trace = run(&scenario.program, subject.trace().faults(), events_max);
+    }
+    let scenario = Rc::new(scenario);
+    Some(ProbedText {
+        text: text.into(),
+        comparison: Rc::new(Comparison::new(&scenario, trace, events_max)),
+        scenario,
+        has_second_item: true,
+    })
+}
+
+fn items(scenario: &Scenario, trace: &Trace) -> usize {
+    verdict::assess(scenario, &[], &trace.last, trace.ended)
+        .counts
+        .iter()
+        .map(causes)
+        .max()
+        .unwrap_or(0)
+}
