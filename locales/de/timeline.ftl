@@ -230,3 +230,4 @@ fault-points-fail = { $kind }: { $failing } von { $points } Stellen { $failing -
 }
 fault-replaced = Es war keine schädliche Stelle mehr frei. Die neue Störung ersetzt deshalb „{ $fault }“.
 drag-bolt = Zieh den Blitz
+fault-no-other-place = Nichts hinzugefügt: „{ $fault }“ liegt schon an der einzigen Stelle, die schadet. Ziehen zeigt die anderen.

@@ -253,3 +253,4 @@ fault-points-fail = { $kind }: { $failing } of { $points } points { $failing ->
 }
 fault-replaced = No harmful place was left, so the new fault replaces “{ $fault }”.
 drag-bolt = Drag the bolt
+fault-no-other-place = Nothing was added: “{ $fault }” is at the only place that does harm. Drag it to see the others.

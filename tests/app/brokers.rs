@@ -201,7 +201,8 @@ fn the_result_names_the_product_and_its_assumed_defaults() {
     set(&mut model, Some("servicebus"));
     let shown = view(&model);
     assert!(only(&model).summary.ends_with("(from the documentation)"));
-    assert!(shown.verdict.design.assumptions.contains("at most 10 deliveries"));
+    // No message comes near that limit, so only *Why* names it.
+    assert!(!shown.verdict.design.assumptions.contains("at most 10 deliveries"));
     let notes = &shown.findings.notes;
     assert!(
         notes.iter().any(|note| note.text.contains("(`attempts 10`)")),

@@ -313,6 +313,7 @@ fn every_example_comparison_is_valid() {
 #[test]
 fn an_edited_text_is_compared_and_replaced_only_after_a_question() {
     let mut model = compare("O1");
+    update(&mut model, ComparisonMessage::CompareVariants);
     let edited = model.session.text.replace("place(1001, 120)", "place(1001, 99)");
     update(&mut model, Command::EditText(edited.as_str().into()));
     assert!(column(&model, "O1").edited);

@@ -108,9 +108,13 @@ fn no_added_fault_heals_the_front_page_in_silence() {
             .iter()
             .any(|notice| notice.text.contains("replaces “Shop crashes"));
         assert_eq!(is_replaced, is_told, "{}", choice.label);
-        // Without its database the shop saves no order, and owes no event.
+        // Without its database the shop saves no order, and owes no event. One that is only slow sends it.
         assert!(
-            verdict(&model) == LOST || is_told && choice.label.contains("database"),
+            verdict(&model) == LOST
+                || is_told
+                    && ["database", "pause", "stop", "delay"]
+                        .iter()
+                        .any(|word| choice.label.contains(word)),
             "{}: {:?}",
             choice.label,
             faults(&model)

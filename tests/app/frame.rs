@@ -183,10 +183,7 @@ fn title_description_and_check_follow_another_fault_or_go() {
         (&*header.title, header.change),
         ("Crash moved: Shop, after the commit", PresetChange::Faults)
     );
-    assert_eq!(
-        (&*header.about, &*header.checked),
-        ("Changed from “Outbox with a polling relay”.", "")
-    );
+    assert_eq!((&*header.about, &*header.checked), ("", ""));
     update(&mut model, Command::Undo);
     let header = view(&model).header;
     assert_eq!((&header.title, &header.about), (&released.title, &released.about));
@@ -198,11 +195,8 @@ fn an_edited_preset_loses_the_released_texts_but_keeps_the_readers() {
     let mut model = preset("O1");
     edit(&mut model, "place(1001, 120)", "place(1001, 99)");
     let header = view(&model).header;
-    assert_eq!(header.title, "Edited: Shop");
-    assert_eq!(
-        (&*header.about, &*header.checked),
-        ("Changed from “Save, then publish”.", "")
-    );
+    assert_eq!(header.title, "Changed: the steps of Shop");
+    assert_eq!((&*header.about, &*header.checked), ("", ""));
     edit(
         &mut model,
         "title en \"Save, then publish\"",

@@ -6,7 +6,7 @@ use crashpoint::app::core::session::Overlay;
 use crashpoint::app::saved::SavedMessage;
 use std::cell::RefCell;
 
-const EDITED: &str = "Edited: Shop (changed from “Save, then publish”)";
+const EDITED: &str = "Changed: the steps of Shop (changed from “Save, then publish”)";
 
 /// A browser's storage with room for a number of texts.
 struct Browser {
@@ -304,7 +304,7 @@ fn the_later_of_two_tabs_gets_a_copy() {
     assert_eq!(
         other.titles(),
         [
-            "Edited: shop, store, Shop, … (changed from “Save, then publish”)",
+            "Changed: the tables of shop, the tables of store, the steps of Shop, … (changed from “Save, then publish”)",
             EDITED
         ]
     );

@@ -169,8 +169,9 @@ fn a_preview_is_not_counted_if_another_fault_strikes_first() {
     // The process is dead in the gap after its commit: it cannot crash there again.
     let mut model = open_at("");
     assert_eq!(faults(&model), ["crash after Shop.commit.1 restart 5s"]);
-    update(&mut model, TimelineMessage::AddFault(FaultFilter::CRASH));
-    assert_eq!(faults(&model).len(), 2);
+    let both = format!("{}crash after Shop.insert-orders.1 restart 5s\n", model.session.text);
+    update(&mut model, Command::EditText(both.into()));
+    update(&mut model, Command::Select(Some(1)));
     let shown = view(&model);
     let shop = strip(&shown, "Shop");
     let unreached: Vec<&str> = shop

@@ -165,7 +165,13 @@ fn replace_fault(state: &TimelineState, session: &Session, added: Option<&Landin
         return None;
     }
 
-    let replaced = describe::fault(&loaded.faults.get(marker)?.fault, loaded.program(), language);
+    let present = &loaded.faults.get(marker)?.fault;
+    let replaced = describe::fault(present, loaded.program(), language);
+    if is_broken && !alone.is_harmful() && state.fault_filter.fault_at(&present.location()).as_ref() == Some(present) {
+        let notice = NoticeKind::AboutEdit(texts::fault_no_other_place(language, &replaced).into());
+        return Some(vec![Command::Notify(notice), Command::Do(Effect::FocusMarker(marker))]);
+    }
+
     let notice = NoticeKind::AboutEdit(texts::fault_replaced(language, &replaced).into());
     let mut commands = change(session, marker, |_| Some(alone.fault));
     commands.extend([Command::Notify(notice), Command::Do(Effect::FocusMarker(marker))]);

@@ -22,8 +22,11 @@ fn an_edited_scenario_is_found_again_after_a_reload() {
         page.open("").await;
         page.becomes(VERDICT, LOST).await;
         page.click(".header-scenario").await;
-        page.becomes(TITLES, json!(["Edited: Shop (changed from “Save, then publish”)"]))
-            .await;
+        page.becomes(
+            TITLES,
+            json!(["Changed: the steps of Shop (changed from “Save, then publish”)"]),
+        )
+        .await;
         page.press("Rename").await;
         page.type_text("My shop").await;
         page.keys(&["Enter"]).await;
