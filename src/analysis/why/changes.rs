@@ -247,8 +247,8 @@ impl<'a> TraceQuery<'a> {
         Some((name.clone(), value.clone()))
     }
 
-    /// Explains a statement that missed its row because that was committed later. `row` limits the search; a select needs it.
-    pub fn changed_too_early(&self, id: EventId, table: Relation, row: Option<u64>) -> Option<Reason> {
+    /// The later change of a table that a statement without a result would have found.
+    pub fn change_missed_by(&self, id: EventId, table: Relation, row: Option<u64>) -> Option<&'a Fact> {
         let table = table.source();
         let is_read = row.is_some() && self.reads(id, table);
         let misses = is_read && self.rows(id) == Some(0) || self.changes_no_row(id, table);
@@ -256,13 +256,21 @@ impl<'a> TraceQuery<'a> {
         let mut later = self.written(table).filter(|fact| {
             fact.stamp.event > id && fact.change != Change::Delete && row.is_none_or(|row| row == fact.identity)
         });
-        let wanted = later.find(|fact| {
+        later.find(|fact| {
             // Two statements of a service can have one step name. One that ran again after the commit, as in a poller, is skipped.
             self.statements_on(entry_of(table, fact)).iter().any(|used| {
                 let is_same = (used.instance, used.step) == writer && self.statement(id) == Some(used.statement);
                 is_same && used.unmet.is_empty() && used.at < fact.stamp.at
             })
-        })?;
+        })
+    }
+
+    /// Explains a statement that missed its row because that was committed later. `row` limits the search; a select needs it.
+    pub fn changed_too_early(&self, id: EventId, table: Relation, row: Option<u64>) -> Option<Reason> {
+        let table = table.source();
+        let is_read = row.is_some() && self.reads(id, table);
+        let wanted = self.change_missed_by(id, table, row)?;
+
         // A pass that then inserts the row itself has expected to miss it. A redelivery can still find it.
         let (row, events) = (entry_of(table, wanted), [id, wanted.stamp.event]);
         let inserts = self.pass(id).into_iter().any(|own| self.changes_row(own, row));

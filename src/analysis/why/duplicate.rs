@@ -1,6 +1,7 @@
 //! Reasons for a journey that forks: why there was a second attempt, and why nothing recognised it.
 
 mod found_again;
+mod found_at_work;
 mod let_through;
 mod redelivery;
 mod unrecognised;

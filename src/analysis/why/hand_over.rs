@@ -29,6 +29,11 @@ impl TraceQuery<'_> {
         std::iter::successors(Some(step), |step| self.handed_by(*step)).take(HAND_OVERS_MAX)
     }
 
+    /// The row of [`TraceQuery::row_taken`].
+    pub fn row_at_work(&self, step: EventId) -> Option<Entry> {
+        self.row_taken(step).map(|(_, row)| row)
+    }
+
     /// The statement by which the pass of a step found the row of its item, and that row.
     pub fn row_taken(&self, step: EventId) -> Option<(EventId, Entry)> {
         let (items, pass) = (self.journeys.of_event(step), self.history.pass_of(step));

@@ -1,19 +1,16 @@
 //! Incidents: a process ended or froze, a step failed, a party was down.
 
-use super::reason::{Reason, ReasonWords};
+mod clause;
+mod place;
+
+use super::reason::Reason;
 use super::trace_query::TraceQuery;
-use crate::analysis::describe::{self, beside_noun};
-use crate::analysis::journey::ItemId;
 use crate::base::fact::EventId;
-use crate::base::texts;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Branch, Pass, PassOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Fault, InstanceId, Instruction, Relation, Request, Side};
-
-/// A process that ends later than this after a step is in the middle of the next one.
-const STEP_GAP: i64 = 100;
+use crate::model::program::{Fault, Side};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Incident {
@@ -22,105 +19,17 @@ pub(super) struct Incident {
     pub pass: Option<EventId>,
 }
 
-/// The steps before and after the point where a pass ended, if any.
-struct SurroundingSteps {
-    after: Option<u16>,
-    before: Option<u16>,
-    /// A request that was in flight, and took effect later.
-    during: Option<u16>,
-    /// The item of the step before, if that is not the subject.
-    other: Option<ItemId>,
-}
-
-impl ReasonWords<'_, '_> {
-    /// An incident as a main clause: "Relay crashed after the publish and before marking the row".
-    pub fn clause(&self, incident: Incident) -> String {
-        self.note_incident(incident.event);
-        if let Some(EventKind::Crash { fault: None, .. }) = self.trace.kind(incident.event)
-            && let Some(outage) = self.trace.outage_behind(incident.event)
-        {
-            self.note_incident(outage);
-        }
-        self.needed(incident.clause(self))
-    }
-}
-
-impl Incident {
-    fn clause(self, words: &ReasonWords<'_, '_>) -> Option<String> {
-        let (trace, language, id) = (words.trace, words.language, self.event);
-        let event = trace.event(id)?;
-        let lasts = |until| words.duration(until - event.at);
-        let clause = match &event.kind {
-            EventKind::Down { party, until, .. } => texts::why_outage(language, &words.party(*party), &lasts(*until)),
-            EventKind::Cut { fault, until } => match trace.trace.faults().get(usize::from(*fault))? {
-                Fault::Cut(one, other, ..) => {
-                    let [one, other] = [one, other].map(|name| describe::named_party(trace.program, name, language));
-                    texts::why_cut(language, &one, &other, &lasts(*until))
-                }
-                _ => return None,
-            },
-            EventKind::Pause { until, .. } => texts::why_paused(language, &lasts(*until), &words.who(id)),
-            EventKind::Copied { queue, .. } => texts::why_copied(language, &words.place(Relation::Queue(*queue))),
-            EventKind::HeldBack { queue, until, .. } => {
-                texts::why_held_back(language, &words.place(Relation::Queue(*queue)), &lasts(*until))
-            }
-            EventKind::StopRequested { .. } => texts::why_asked_to_stop(language, &words.who(id)),
-            EventKind::Step { .. } | EventKind::GaveUp { .. } => step_clause(words, id)?,
-            kind => self.end_clause(words, kind, event.instance?),
-        };
-        // An empty place would leave a double space.
-        let clause = clause.split_whitespace().collect::<Vec<_>>().join(" ");
-        Some(clause.trim_end_matches(',').to_owned())
-    }
-
-    fn end_clause(self, words: &ReasonWords<'_, '_>, kind: &EventKind, instance: InstanceId) -> String {
-        let (language, who) = (words.language, words.who(instance));
-        let (around, service) = (words.trace.surrounding_steps(self), words.trace.service(instance));
-        if around.during.is_some() && matches!(kind, EventKind::Crash { .. }) {
-            words.note_interrupted_step();
-        }
-        let noun = |step: Option<u16>| step.map(|step| words.noun((instance, step)));
-        let is_crash = matches!(kind, EventKind::Crash { fault: Some(_), .. }) && !words.trace.is_kill(kind);
-        let place = match (noun(around.during), noun(around.after), noun(around.before)) {
-            (Some(step), ..) => beside_noun(Side::During, &step, language),
-            (None, Some(from), Some(to)) if is_crash => return texts::why_crashed_between(language, &from, &to, &who),
-            (None, Some(after), Some(before)) => texts::place_between(language, &after, &before),
-            (None, Some(after), None) => beside_noun(Side::After, &words.for_other(around.other, after), language),
-            (None, None, Some(before)) => beside_noun(Side::Before, &before, language),
-            (None, None, None) => String::new(),
-        };
-        match kind {
-            kind if words.trace.is_kill(kind) => texts::why_killed(language, &place, &who),
-            EventKind::Crash { fault: None, .. } => texts::why_went_down(language, &place, &who),
-            EventKind::Crash { .. } => texts::why_crashed(language, &place, &who),
-            EventKind::PassFailed { line, .. }
-                if service.is_some_and(|own| own.code.contains(&Instruction::Fail { line: *line })) =>
-            {
-                texts::why_gave_up(language, &place, &who)
-            }
-            EventKind::PassFailed { line, failure } => {
-                texts::why_failed_in_line(language, &describe::failure(failure, language), line, &who)
-            }
-            _ => texts::why_stopped(language, &place, &who),
-        }
-    }
-}
-
-fn step_clause(words: &ReasonWords<'_, '_>, id: EventId) -> Option<String> {
-    let (trace, language) = (words.trace, words.language);
-    let other = trace.other_item(id).filter(|_| trace.end_of_callee(id).is_none());
-    let (step, who) = (words.for_other(other, words.noun(id)), words.who(id));
-    Some(match trace.outcome(id) {
-        None => texts::why_no_answer(language, &step, &who),
-        Some(StepOutcome::RequestLost { .. }) => texts::why_request_lost(language, &step, &who),
-        Some(StepOutcome::ReplyLost { .. }) => texts::why_reply_lost(language, &step, &who),
-        Some(StepOutcome::Failed(failure)) => {
-            let end = trace.end_of_callee(id).map(|end| words.clause(end));
-            let error = end.unwrap_or_else(|| describe::failure(failure, language));
-            texts::why_step_failed(language, &error, &step, &who)
-        }
-        Some(StepOutcome::Ok | StepOutcome::Rows(_) | StepOutcome::Held) => return None,
-    })
+/// Tells the failures of one process apart.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum FailureKind {
+    /// A `fail`, or the error of an expression.
+    AtLine(u32),
+    /// A request failed, or found no row.
+    AtStep {
+        step: Option<u16>,
+        rows: Option<u32>,
+        error: Option<ErrorClass>,
+    },
 }
 
 impl TraceQuery<'_> {
@@ -132,25 +41,56 @@ impl TraceQuery<'_> {
 
     /// How often a service has failed, or found no row, in the same way for the items of a failure. `None` if the run is too long to follow them.
     pub fn times_failed(&self, failure: EventId) -> Option<usize> {
-        let origin = |id| self.end_of_callee(id).map(|end| self.step_of(end.event));
-        let manner = |id| match self.kind(id)? {
-            EventKind::PassFailed { line, .. } => Some((Some(*line), None, None)),
-            _ if self.rows(id) != Some(0) && self.failure(id).is_none() => None,
-            _ => Some((None, self.step_of(id), Some((self.rows(id), self.error_class(id))))),
-        };
-        let row = |id| self.row_taken(id).map(|(_, row)| row);
-        let items = |id| Some(self.journeys.of_event(id)).filter(|_| row(id).is_none());
-        let work = |id| (items(id), self.message_at(id), row(id));
-        let is_own = |id| self.who(failure) == self.who(id);
-        let mut like = Vec::from_iter(self.since(0).map(|(id, _)| id));
-        like.retain(|id| is_own(*id) && manner(*id).is_some() && manner(*id) == manner(failure));
-        let is_followed = like.last().is_none_or(|last| !self.ids_from(*last).is_empty());
-        let (own_work, own_origin) = is_followed.then(|| (work(failure), origin(failure)))?;
+        let kind = self.failure_kind(failure);
+        let mut alike = Vec::from_iter(self.since(0).map(|(id, _)| id));
+        alike.retain(|&id| kind.is_some() && self.who(id) == self.who(failure) && self.failure_kind(id) == kind);
+        if alike.last().is_some_and(|last| self.ids_from(*last).is_empty()) {
+            return None;
+        }
+
         // After a success, the same row stands for new work.
-        let succeeds = |id| self.is_same_step(id, failure) && self.has_effect(id) && manner(id).is_none();
-        let success = (0..failure).rfind(|&id| succeeds(id) && row(id).is_some() && work(id) == own_work);
-        like.retain(|&id| Some(id) > success && work(id) == own_work && origin(id) == own_origin);
-        Some(like.len())
+        let success = (0..failure).rfind(|&id| self.is_success_for_row(id, failure));
+        alike.retain(|&id| {
+            Some(id) > success && self.is_same_work(id, failure) && self.has_same_end_of_callee(id, failure)
+        });
+        Some(alike.len())
+    }
+
+    fn failure_kind(&self, id: EventId) -> Option<FailureKind> {
+        if let EventKind::PassFailed { line, .. } = self.kind(id)? {
+            return Some(FailureKind::AtLine(*line));
+        }
+        if self.rows(id) != Some(0) && self.failure(id).is_none() {
+            return None;
+        }
+        Some(FailureKind::AtStep {
+            step: self.step_of(id),
+            rows: self.rows(id),
+            error: self.error_class(id),
+        })
+    }
+
+    /// True if the step that failed at `failure` succeeded at `id`, for the same row.
+    fn is_success_for_row(&self, id: EventId, failure: EventId) -> bool {
+        self.is_same_step(id, failure)
+            && self.has_effect(id)
+            && self.failure_kind(id).is_none()
+            && self.row_at_work(id).is_some()
+            && self.is_same_work(id, failure)
+    }
+
+    /// True for the same message and the same row. Without a row, the items must be the same.
+    fn is_same_work(&self, one: EventId, other: EventId) -> bool {
+        let row = self.row_at_work(one);
+        if row != self.row_at_work(other) || self.message_at(one) != self.message_at(other) {
+            return false;
+        }
+        row.is_some() || self.journeys.of_event(one) == self.journeys.of_event(other)
+    }
+
+    fn has_same_end_of_callee(&self, one: EventId, other: EventId) -> bool {
+        let [one, other] = [one, other].map(|call| self.end_of_callee(call).map(|end| self.step_of(end.event)));
+        one == other
     }
 
     /// The failure of a step, also if only its reply was lost or its caller stopped waiting.
@@ -160,19 +100,24 @@ impl TraceQuery<'_> {
             Some(_) => !self.is_tolerated(id),
             None => self.has_given_up(id),
         };
-        let (event, pass) = (id, Some(id));
-        has_failed.then_some(Incident { event, pass })
+        has_failed.then_some(Incident {
+            event: id,
+            pass: Some(id),
+        })
     }
 
     /// True for a duplicate whose handler goes on with all steps, as `on conflict do nothing` does. In a transaction it cannot.
     fn is_tolerated(&self, id: EventId) -> bool {
-        let goes_on = |own: &Branch| {
-            let skips = |block: TriggerBlock| block.steps(self.program).any(|(pc, ..)| self.leaves_out(own, pc));
-            !self.block_of_branch(own).is_some_and(skips)
-        };
         self.error_class(id) == Some(ErrorClass::Duplicate)
             && !self.is_begun_in_code(id)
-            && self.branches_on(id).any(goes_on)
+            && self.branches_on(id).any(|branch| !self.leaves_out_any_step(branch))
+    }
+
+    fn leaves_out_any_step(&self, branch: &Branch) -> bool {
+        let Some(block) = self.block_of_branch(branch) else {
+            return false;
+        };
+        block.steps(self.program).any(|(pc, ..)| self.leaves_out(branch, pc))
     }
 
     /// The failures of a pass, in their order.
@@ -205,10 +150,14 @@ impl TraceQuery<'_> {
         let (PassOutcome::ProcessEnded(event) | PassOutcome::Failed(event)) = pass.end else {
             return None;
         };
-        let last = pass.steps.iter().rfind(|step| **step < event);
-        let failure = last.filter(|_| pass.end == PassOutcome::Failed(event));
-        let failure = failure.and_then(|last| self.failure_of_request(pass, *last));
-        Some(failure.unwrap_or(Incident { event, pass: Some(id) }))
+
+        if pass.end == PassOutcome::Failed(event)
+            && let Some(last) = pass.steps.iter().rfind(|step| **step < event)
+            && let Some(failure) = self.failure_of_request(pass, *last)
+        {
+            return Some(failure);
+        }
+        Some(Incident { event, pass: Some(id) })
     }
 
     /// As [`TraceQuery::interruption`], unless the event itself is the incident. A request in flight takes effect after it.
@@ -221,10 +170,12 @@ impl TraceQuery<'_> {
         let Some(last) = pass.steps.iter().copied().rfind(|id| self.step_of(*id).is_some()) else {
             return false;
         };
-        match matches!(pass.end, PassOutcome::ProcessEnded(end) if end < last) || self.is_unanswered(last) {
-            true => self.in_code(last, TriggerBlock::ends_with),
-            false => self.failure(last).is_none() && self.trace.next_step(last).is_none(),
+
+        let was_in_flight = matches!(pass.end, PassOutcome::ProcessEnded(end) if end < last);
+        if was_in_flight || self.is_unanswered(last) {
+            return self.in_code(last, TriggerBlock::ends_with);
         }
+        self.failure(last).is_none() && self.trace.next_step(last).is_none()
     }
 
     /// The incident of an event, with the pass that it interrupted if there is one.
@@ -239,49 +190,6 @@ impl TraceQuery<'_> {
     fn is_kill(&self, crash: &EventKind) -> bool {
         matches!(crash, EventKind::Crash { fault: Some(fault), .. }
             if matches!(self.trace.faults().get(usize::from(*fault)), Some(Fault::Stop(..))))
-    }
-
-    fn surrounding_steps(&self, Incident { event: end, pass }: Incident) -> SurroundingSteps {
-        let pass = pass.map(|step| self.pass(step)).unwrap_or_default();
-        // The result of an asynchronous publish arrives independently of the steps of the pass.
-        let awaited = |id: &EventId| {
-            !matches!(self.request(*id), Some(Request::Publish { asynchronous: true, .. }))
-                || matches!(self.kind(*id), Some(EventKind::Buffered { .. }))
-        };
-        let last = pass.iter().copied().filter(|id| *id < end).rfind(awaited);
-        let after = last.and_then(|last| self.step_of(last));
-        // A request that was on its way took effect after the crash.
-        let in_flight = pass.iter().copied().find(|id| *id > end);
-        let pause = self.who(end).and_then(|who| self.pause_between(who, last?, end));
-        let is_killed = self.kind(end).is_some_and(|kind| self.is_kill(kind));
-        let is_aborted = matches!(self.kind(end), Some(EventKind::PassFailed { .. }));
-        let failed = last.filter(|id| !is_aborted && self.failure(*id).is_some());
-        let is_refused = |id| self.error_class(id).is_some_and(|class| class != ErrorClass::Timeout);
-        let answered = last.filter(|_| failed.is_none_or(is_refused));
-        let replied_at = answered.and_then(|id| self.event(id).map(|own| own.replied_at.unwrap_or(own.at)));
-        let gap = replied_at.zip(self.event(end)).map(|(at, end)| end.at - at);
-        // A sleep has no event before its end.
-        let struck = self.struck_step(end, Side::During);
-        let before = match last {
-            _ if is_aborted => None,
-            _ if struck.is_some() => struck,
-            _ if let Some(step) = in_flight.and_then(|id| self.step_of(id)) => Some(step),
-            Some(last) => self.trace.next_step(last),
-            None => self.first_step_prevented(end),
-        };
-        let service = self.who(end).and_then(|who| self.service(who));
-        let mut requests = service.into_iter().flat_map(|own| own.requests());
-        let sleeps = requests.any(|(step, _, own)| Some(step) == before && matches!(own, Request::Sleep(_)));
-        let has_begun = is_killed || sleeps && gap > Some(1) || failed.is_none() && gap > Some(STEP_GAP);
-        let is_late = has_begun && pause.is_none() && before != self.first_step_prevented(end);
-        SurroundingSteps {
-            // "After the insert" says that the insert took place.
-            after: after.filter(|_| failed.is_none_or(|id| self.is_unanswered(id))),
-            during: before.filter(|_| in_flight.as_ref().is_some_and(awaited) || is_late || struck.is_some()),
-            // In a loop, the next item has the same step.
-            before: before.filter(|before| Some(*before) != after),
-            other: last.and_then(|last| self.other_item(last)).filter(|_| before == after),
-        }
     }
 
     /// The step that a `crash before` prevented. If it is the first step of its pass, the trace does not contain that pass.

@@ -1,6 +1,7 @@
 //! Reasons for a row or message that stays unprocessed: an obstacle, or no service that reads it.
 
 mod excluded;
+mod found_row;
 mod obstacle;
 mod row;
 

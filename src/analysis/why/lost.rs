@@ -4,6 +4,7 @@ mod attempt;
 mod client;
 mod left_out;
 mod message_gone;
+mod mistaken_duplicate;
 mod not_taken;
 mod row;
 

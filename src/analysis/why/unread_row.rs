@@ -11,7 +11,7 @@ use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{Branch, Lookup, MemoryContent, UsedStatement};
 use crate::model::program::conditions::{asks_for, condition_columns, is_by_key, names_key, reads_behind};
 use crate::model::program::routes::TriggerBlock;
-use crate::model::program::{Pc, Request};
+use crate::model::program::{InstanceId, Pc, Relation, Request};
 use crate::model::sql::Statement;
 use std::mem::discriminant;
 
@@ -25,90 +25,150 @@ impl<'a> TraceQuery<'a> {
 
     /// A block would find the row, but a branch now skips the statement in each of its passes.
     pub fn skipped_by_reader(&self, block: TriggerBlock, row: Entry) -> Option<Reason> {
-        let is_asking = |request: &Request| {
-            matches!(TableAccess::of(request), Some((table, access)) if table == row.relation && access != TableAccess::Inserts)
-                && matches!(request, Request::Sql { statement, .. } if !is_by_key(self.program, row.relation, statement))
-        };
-        let mut asking = block.steps(self.program).filter(|(.., request)| is_asking(request));
+        let mut searches = block
+            .steps(self.program)
+            .filter(|(.., request)| self.searches_table(request, row.relation));
         let (pc, step, branch) =
-            asking.find_map(|(pc, step, _)| Some((pc, step, self.last_branch_without(block, pc)?)))?;
-        let last = self.left(row)?;
-        let (instance, at) = (branch.execution.instance, branch.execution.at);
+            searches.find_map(|(pc, step, _)| Some((pc, step, self.last_branch_without(block, pc)?)))?;
+        let skipped_at = branch.execution.at;
+
+        let is_changed_since = self.left(row)?.stamp.at > skipped_at && self.commits(row).next().is_some();
+        let shares_its_name = block
+            .steps(self.program)
+            .any(|(other_pc, name, _)| other_pc < pc && name == step);
+        if is_changed_since || shares_its_name {
+            return None;
+        }
+
         let mut uses = self.statements_on(row);
-        uses.retain(|used| used.step == step && self.is_same_service(used.instance, instance));
-        let is_named = block.steps(self.program).all(|(at, name, _)| at >= pc || name != step);
-        let is_last = is_named && uses.iter().all(|used| used.at <= at && used.unmet.is_empty());
-        (is_last && self.commits(row).last().is_none_or(|_| last.stamp.at <= at)).then_some(())?;
+        uses.retain(|used| used.step == step && self.is_same_service(used.instance, branch.execution.instance));
+        if uses.iter().any(|used| used.at > skipped_at || !used.unmet.is_empty()) {
+            return None;
+        }
         self.never_again(branch, pc)
+    }
+
+    fn searches_table(&self, request: &Request, wanted: Relation) -> bool {
+        let (Some((table, access)), Some((_, statement))) = (TableAccess::of(request), request.sql()) else {
+            return false;
+        };
+        table == wanted && access != TableAccess::Inserts && !is_by_key(self.program, table, statement)
     }
 
     /// The branch that left out a step in the last pass of a block, if that is so in each running instance.
     fn last_branch_without(&self, block: TriggerBlock, wanted: Pc) -> Option<&'a Branch> {
         let (.., instances) = self.program.processes().nth(usize::from(block.service))?;
-        let (range, all) = (block.range(self.program), &self.trace.decisions().branches);
-        let last_of = |instance| {
-            let mut branches = all.iter().rev().filter(|branch| {
-                branch.execution.instance == instance && (range.start..wanted).contains(&branch.execution.pc)
-            });
-            let last = branches.find(|branch| self.leaves_out(branch, wanted) || self.guards(branch, wanted));
-            last.filter(|branch| self.leaves_out(branch, wanted))
-        };
-        let running = instances.filter(|instance| self.trace.last.instance(*instance).up);
-        let branches = running.map(last_of).collect::<Option<Vec<&Branch>>>()?.into_iter();
+        let mut branches = Vec::new();
+        for instance in instances.filter(|instance| self.trace.last.instance(*instance).up) {
+            let branch = self.last_decision_about(instance, block, wanted)?;
+            if !self.leaves_out(branch, wanted) {
+                return None;
+            }
+            branches.push(branch);
+        }
+
         // Prefer a branch that reads memory: the instance that holds a lock explains more than those that wait for it.
-        branches.max_by_key(|own| (own.reads_memory(), own.execution.at))
+        branches
+            .into_iter()
+            .max_by_key(|branch| (branch.reads_memory(), branch.execution.at))
+    }
+
+    /// The last branch of an instance that decided whether a step runs.
+    fn last_decision_about(&self, instance: InstanceId, block: TriggerBlock, step: Pc) -> Option<&'a Branch> {
+        let code_before = block.range(self.program).start..step;
+        self.trace.decisions().branches.iter().rfind(|branch| {
+            branch.execution.instance == instance
+                && code_before.contains(&branch.execution.pc)
+                && (self.leaves_out(branch, step) || self.guards(branch, step))
+        })
     }
 
     /// Explains a branch that is taken until the end of the run, if a write of the run decides it.
     fn never_again(&self, branch: &Branch, wanted: Pc) -> Option<Reason> {
         let write = self.skip_alone(branch, wanted, &[])?.write?;
-        let memory = &self.trace.last.instance(write.instance).memory;
-        let is_undone = match &write.written {
+        if self.is_undone_at_end(&write) {
+            return None;
+        }
+
+        // A flag also keeps its own update from running. The work behind that update is what is missing.
+        let pc = if write.pc == wanted {
+            self.skipped_work_behind(branch, wanted).unwrap_or(wanted)
+        } else {
+            wanted
+        };
+        let instance = branch.execution.instance;
+        let (missing, _) = self.step_at(Lookup {
+            instance,
+            pc,
+            event: None,
+        })?;
+
+        let end = self.end_after(&write);
+        let events = end.map(|end| end.event).into_iter().chain(write.event);
+        let reason = say!(self, events => why_never_reset(step((instance, missing)), who(instance), write(&write)))?;
+        Some(reason.after(self.state(end)))
+    }
+
+    fn is_undone_at_end(&self, write: &DecidingWrite) -> bool {
+        match &write.written {
             Written::Row { row, cell, .. } => cell
                 .iter()
                 .any(|(name, value)| self.left(*row).and_then(|last| last.row.get(name)) != Some(value)),
             Written::Memory { slot, content } => {
+                let memory = &self.trace.last.instance(write.instance).memory;
                 matches!(content, MemoryContent::Value(value) if *value != memory[usize::from(*slot)])
             }
-        };
-        (!is_undone).then_some(())?;
-        // A flag also keeps its own update from running. The work behind that update is what is missing.
-        let mut steps = self.block_of(branch.execution.instance, wanted)?.steps(self.program);
-        let is_skipped = |pc| write.pc == wanted && pc > wanted && self.leaves_out(branch, pc);
-        let work = steps.find(|(pc, _, own)| is_skipped(*pc) && self.journeys.changes_what_matters(own));
-        let (instance, event, pc) = (branch.execution.instance, None, work.map_or(wanted, |(pc, ..)| pc));
-        let step = (instance, self.step_at(Lookup { instance, pc, event })?.0);
-        let end = self.end_after(&write);
-        let events = end.map(|end| end.event).into_iter().chain(write.event);
-        let reason = say!(self, events => why_never_reset(step(step), who(instance), write(&write)))?;
-        Some(reason.after(self.state(end)))
+        }
+    }
+
+    fn skipped_work_behind(&self, branch: &Branch, step: Pc) -> Option<Pc> {
+        let steps = self.block_of(branch.execution.instance, step)?.steps(self.program);
+        let mut skipped = steps.filter(|(pc, ..)| *pc > step && self.leaves_out(branch, *pc));
+        let (work, ..) = skipped.find(|(.., request)| self.journeys.changes_what_matters(request))?;
+        Some(work)
     }
 
     /// The row is as it was, but the value that a statement compares it with has moved past it.
     pub fn behind_reader_position(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
         let columns: Vec<u16> = used.unmet_columns().collect();
         let last_write = self.last_write(row, &columns, EventId::MAX);
-        let is_mark =
-            |write: DecidingWrite| write.is(Change::Update) && self.is_same_service(write.instance, used.instance);
-        (!columns.is_empty() && !last_write.is_some_and(is_mark)).then_some(())?;
+        let is_marked_by_reader = last_write
+            .is_some_and(|write| write.is(Change::Update) && self.is_same_service(write.instance, used.instance));
+        if columns.is_empty() || is_marked_by_reader {
+            return None;
+        }
+
         let bound = self.write_of_bound(self.lookup_of(used)?, row.relation, &columns)?;
-        let reason = match reads_behind(used.statement, row.relation) {
-            true => {
-                // No position has ever included a null. One in a variable can pass the row before it is stored.
-                let (_, value) = self.excluding_cell(row, [used]).filter(|own| own.1 != Value::Null)?;
-                let is_read = |id: &EventId| self.statement(*id) == Some(used.statement);
-                let miss = |write| self.miss(self.lookup(self.before(write).rfind(is_read)?)?, Some(row));
-                let moved = self.passing_write(&bound, &value);
-                let moved = moved.and_then(|write| match write.is(Change::Insert) {
-                    _ if miss(write.after).is_some() => None,
-                    true => self.state_write(Some(write)),
-                    false => say!(self, write.event => why_written_earlier(write_alone(&write))),
-                });
-                say!(self, [] => why_behind_position(row(row), who(used.instance)))?.and(moved)
-            }
-            false => self.no_longer_found(&bound, used, row)?,
+        let reason = if reads_behind(used.statement, row.relation) {
+            self.passed_by_position(&bound, used, row)?
+        } else {
+            self.no_longer_found(&bound, used, row)?
         };
         Some(reason.and(self.condition_misses(used, row)))
+    }
+
+    fn passed_by_position(&self, position: &DecidingWrite, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
+        // No position has ever included a null.
+        let (_, value) = self
+            .excluding_cell(row, [used])
+            .filter(|(_, value)| *value != Value::Null)?;
+        let reason = say!(self, [] => why_behind_position(row(row), who(used.instance)))?;
+        let Some(write) = self.passing_write(position, &value) else {
+            return Some(reason);
+        };
+
+        // A position in a variable can pass the row before it is stored.
+        let read = self
+            .before(write.after)
+            .rfind(|id| self.statement(*id) == Some(used.statement));
+        if read.and_then(|read| self.miss(self.lookup(read)?, Some(row))).is_some() {
+            return Some(reason);
+        }
+
+        if write.is(Change::Insert) {
+            return Some(reason.and(self.state_write(Some(write))));
+        }
+        Some(reason.and(say!(self, write.event => why_written_earlier(write_alone(&write)))))
     }
 
     /// The write with which a stored position reached a value. `None` if several columns of its row could be that position.
@@ -116,15 +176,31 @@ impl<'a> TraceQuery<'a> {
         let Written::Row { row, .. } = last.written else {
             return None;
         };
-        let is_at_least = |own: &Value| discriminant(own) == discriminant(value) && own >= value;
-        let is_past = |write: &DecidingWrite| write.value().is_some_and(|(_, own)| is_at_least(own));
-        let of_row = |row, column| self.writes_of(row, &[column], EventId::MAX).take_while(is_past).last();
+        let table = row.relation;
+
         // A log gets a new row for each position.
-        let rows = self.written(row.relation).map(|fact| entry_of(row.relation, fact));
-        let rows = Vec::from_iter(rows.filter(|own| *own == row || last.is(Change::Insert)));
-        let first = |column| rows.iter().find_map(|row| of_row(*row, column));
-        let mut writes = (0..self.program.table_schema(row.relation)?.names.len() as u16).filter_map(first);
-        writes.next().filter(|_| writes.next().is_none())
+        let mut rows = Vec::from_iter(self.written(table).map(|fact| entry_of(table, fact)));
+        if !last.is(Change::Insert) {
+            rows.retain(|other| *other == row);
+        }
+
+        let mut writes = Vec::new();
+        for column in 0..self.program.table_schema(table)?.names.len() as u16 {
+            writes.extend(rows.iter().find_map(|row| self.write_that_reached(*row, column, value)));
+        }
+        if writes.len() == 1 { writes.pop() } else { None }
+    }
+
+    /// The write since which a cell has had at least this value.
+    fn write_that_reached(&self, row: Entry, column: u16, value: &Value) -> Option<DecidingWrite> {
+        let has_reached = |write: &DecidingWrite| {
+            write
+                .value()
+                .is_some_and(|(_, written)| discriminant(written) == discriminant(value) && written >= value)
+        };
+        self.writes_of(row, &[column], EventId::MAX)
+            .take_while(has_reached)
+            .last()
     }
 
     /// The last write of the value that keeps a row from these statements.
@@ -139,67 +215,99 @@ impl<'a> TraceQuery<'a> {
     }
 
     pub fn excluding_update(&self, row: Entry, used: &UsedStatement<'_>) -> Option<DecidingWrite> {
-        self.excluding_write(row, [used]).filter(|own| own.is(Change::Update))
+        self.excluding_write(row, [used])
+            .filter(|write| write.is(Change::Update))
     }
 
     /// Says that a row has a value which keeps it from every statement that searches its table, and who wrote that value.
     pub fn unwanted_state(&self, row: Entry) -> Option<(Reason, Option<DecidingWrite>)> {
-        let (asking, table) = (self.asking(row), row.relation);
-        let ((column, value), write) = (&self.excluding_cell(row, &asking)?, self.excluding_write(row, &asking));
-        let names = &self.program.table_schema(table)?.names;
-        let is_excluded = |used: &UsedStatement<'_>| used.unmet_columns().any(|own| names[usize::from(own)] == *column);
-        // A statement can ask for that value in a branch that the run does not reach. The writer's own look-ups by key do not count.
+        let table = row.relation;
+        let asking = self.asking(row);
+        let (column, value) = &self.excluding_cell(row, &asking)?;
+        let write = self.excluding_write(row, &asking);
+
+        // A number that the row has always had is its place in a sequence, and no state.
+        if matches!(value, Value::Int(_)) && write.as_ref().is_none_or(|write| write.is(Change::Insert)) {
+            return None;
+        }
+
+        let index = self.program.table_schema(table)?.column(column)?;
+        let excludes_from_all = asking
+            .iter()
+            .all(|used| used.unmet_columns().any(|unmet| unmet == index));
         let writer = write.as_ref().and_then(|write| self.block_at(write.event?));
-        let asks =
-            |block, own| asks_for(own, table, value) && (writer != Some(block) || !is_by_key(self.program, table, own));
-        let is_named = TriggerBlock::all(self.program).any(|block| {
-            let mut statements = block.steps(self.program).filter_map(|(.., request)| request.sql());
-            statements.any(|(_, own)| asks(block, own))
-        });
+        if !excludes_from_all || self.is_asked_for_in_code(table, value, writer) {
+            return None;
+        }
+
         let reason = match &write {
-            // A number that the row has always had is its place in a sequence, and no state.
-            _ if matches!(value, Value::Int(_)) && write.as_ref().is_none_or(|own| own.is(Change::Insert)) => None,
-            _ if is_named || !asking.iter().all(is_excluded) => None,
-            Some(write) => say!(self, write.event => why_nobody_asks_since(write(write))),
-            None => say!(self, [] => why_nobody_asks(plain(column), place(table), value(value))),
+            Some(write) => say!(self, write.event => why_nobody_asks_since(write(write)))?,
+            None => say!(self, [] => why_nobody_asks(plain(column), place(table), value(value)))?,
         };
-        Some((reason?.showing(Sign::Unread), write))
+        Some((reason.showing(Sign::Unread), write))
+    }
+
+    /// A statement can ask for a value in a branch that the run does not reach. The writer's look-ups by key do not count.
+    fn is_asked_for_in_code(&self, table: Relation, value: &Value, writer: Option<TriggerBlock>) -> bool {
+        for block in TriggerBlock::all(self.program) {
+            for (_, statement) in block.steps(self.program).filter_map(|(.., request)| request.sql()) {
+                let is_lookup_of_writer = writer == Some(block) && is_by_key(self.program, table, statement);
+                if !is_lookup_of_writer && asks_for(statement, table, value) {
+                    return true;
+                }
+            }
+        }
+        false
     }
 
     pub fn no_longer_found(&self, write: &DecidingWrite, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
-        let reason = say!(self, write.event => why_no_longer_found(row(row), who(used.instance), write(write)));
-        reason.filter(|_| used.unmet_columns().min() == used.unmet_columns().max())
+        let fails_in_several_columns = used.unmet_columns().min() != used.unmet_columns().max();
+        if fails_in_several_columns {
+            return None;
+        }
+        say!(self, write.event => why_no_longer_found(row(row), who(used.instance), write(write)))
     }
 
     pub fn condition_misses(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
-        let ((column, value), step) = (&self.excluding_cell(row, [used])?, (used.instance, used.step));
+        let (column, value) = &self.excluding_cell(row, [used])?;
+
         // A statement that names another key or parent is meant for another row.
-        let is_fixed = matches!(value, Value::Int(_)) && self.excluding_update(row, used).is_none();
-        let is_fixed = is_fixed && !self.block_of_use(used)?.polls(self.program);
-        let is_for_other = names_key(self.program, used.statement, (row.relation, column), is_fixed);
-        say!(self, self.last_change(row) =>
-            why_condition_misses(plain(column), place(row.relation), value(value), who(step.0)))
-        .filter(|_| !is_for_other)
+        let is_fixed = matches!(value, Value::Int(_))
+            && self.excluding_update(row, used).is_none()
+            && !self.block_of_use(used)?.polls(self.program);
+        if names_key(self.program, used.statement, (row.relation, column), is_fixed) {
+            return None;
+        }
+        say!(self, self.last_change(row) => why_condition_misses(plain(column), place(row.relation), value(value), who(used.instance)))
     }
 
     /// The row began to meet the condition of a statement only after the statement last ran.
     pub fn written_too_late(&self, used: &UsedStatement<'_>, row: Entry) -> Option<Reason> {
-        let (step, first) = ((used.instance, used.step), self.commits(row).next());
-        // A poller that the end of the run has cut off would look again.
         let block = self.block_of_use(used)?;
-        let is_over = self.trace.ended == Ended::Rest || !block.polls(self.program);
-        let is_over = is_over && !matches!(used.statement.main(), Statement::Insert(_));
-        // A check before the insert is meant to find nothing.
-        let is_over = is_over && self.inserter(row).and_then(|id| self.block_at(id)) != Some(block);
-        let is_late = |event: EventId| is_over && self.event(event).is_some_and(|event| used.at < event.at);
-        if self.inserter(row).is_some() && first.is_some_and(is_late) {
-            return say!(self, self.last_change(row) => why_read_before(place(row.relation), step(step), who(step.0)));
+        let would_look_again = self.trace.ended != Ended::Rest && block.polls(self.program);
+        let is_check_before_insert = self.inserter(row).and_then(|id| self.block_at(id)) == Some(block);
+        if would_look_again || is_check_before_insert || matches!(used.statement.main(), Statement::Insert(_)) {
+            return None;
         }
-        let write = self.last_write(row, &condition_columns(used.statement, row.relation), EventId::MAX);
-        let write = write.filter(|_| used.unmet.is_empty())?;
-        is_late(self.took_effect_at(write.event?)).then_some(())?;
-        let reason = say!(self, write.event => why_written_too_late(step(step), who(step.0), write(&write)))?;
+
+        let step = (used.instance, used.step);
+        if self.inserter(row).is_some()
+            && let Some(insert) = self.commits(row).next()
+            && self.ran_last_before(used, insert)
+        {
+            return say!(self, self.last_change(row) => why_read_before(place(row.relation), step(step), who(used.instance)));
+        }
+
+        let write = self.last_write(row, &condition_columns(used.statement, row.relation), EventId::MAX)?;
+        if !used.unmet.is_empty() || !self.ran_last_before(used, self.took_effect_at(write.event?)) {
+            return None;
+        }
+        let reason = say!(self, write.event => why_written_too_late(step(step), who(used.instance), write(&write)))?;
         Some(reason.and(self.state(self.end_after(&write))))
+    }
+
+    fn ran_last_before(&self, used: &UsedStatement<'_>, event: EventId) -> bool {
+        self.event(event).is_some_and(|event| used.at < event.at)
     }
 
     pub fn block_of_use(&self, used: &UsedStatement<'_>) -> Option<TriggerBlock> {

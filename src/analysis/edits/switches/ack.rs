@@ -21,11 +21,16 @@ pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site
 
 fn site<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> Option<Site<'d>> {
     consumer.queue(editable).filter(|queue| !queue.rules.at_most_once)?;
-    let (place, current) = (consumer.places.iter()).find_map(|place| Some((place.clone(), position(place)?)))?;
+    let (place, current) = consumer
+        .places
+        .iter()
+        .find_map(|place| Some((place.clone(), position(place)?)))?;
+
     // If a handler can end the pass but lacks the message, it cannot acknowledge before that exit.
     let others = consumer.places.iter().filter(|other| other.message.is_none());
     let mut lines = others.flat_map(|other| other.body().trigger.descendants());
     let can_be_last = !lines.any(|block| does(block, &["done"]));
+
     let at = (consumer.service.name(), place.body().trigger.line);
     let change = move |choice: &str| match choice {
         FIRST => first(editable, &place),
@@ -37,18 +42,17 @@ fn site<'d>(editable: &'d Editable<'d>, consumer: &Consumer<'d>) -> Option<Site<
 /// Returns the position of the acknowledgement relative to the work. `None` if either is missing.
 pub fn position(place: &MessageScope<'_>) -> Option<&'static str> {
     let path = main_path(place.body().trigger);
-    let is_work = |block: &&Block<'_>| place.is_work(block) || does(block, &["select"]);
-    let mut acks = path.iter().filter(|block| settles(place, block, &["ack"]));
-    let outermost = place.body().of_kind(StatementKind::Acknowledge).next();
-    let ack = outermost
-        .map(|(_, ack)| ack.block)
-        .or_else(|| acks.next_back().copied())?;
+    let ack = match outermost_ack(place) {
+        Some(ack) => ack.block,
+        None => path.iter().rfind(|block| settles(place, block, &["ack"]))?,
+    };
+
     let (before, after) = path.split_at(path.partition_point(|block| block.line < ack.line));
-    // A broker's `commit` only makes the acknowledgement take effect, so it does not count as work.
-    let databases = place.body().service.words.behind("on").unwrap_or_default();
-    let is_of_database = |block: &Block<'_>| action(block).get(2).is_none_or(|name| databases.has(name.text));
-    let is_followed = (after.iter()).any(|block| is_work(block) || does(block, &["commit"]) && is_of_database(block));
-    match (before.iter().any(is_work), is_followed) {
+    let has_work_before = before.iter().any(|block| is_work(place, block));
+    let has_work_after = after
+        .iter()
+        .any(|block| is_work(place, block) || commits_database(place, block));
+    match (has_work_before, has_work_after) {
         (false, true) => Some(FIRST),
         (true, true) => Some(BETWEEN),
         (true, false) => Some(LAST),
@@ -56,6 +60,22 @@ pub fn position(place: &MessageScope<'_>) -> Option<&'static str> {
     }
 }
 
+/// The first `ack` that is in no branch or loop.
+fn outermost_ack<'d>(place: &MessageScope<'d>) -> Option<&'d Statement<'d>> {
+    place.body().next(StatementKind::Acknowledge, 0)
+}
+
+fn is_work(place: &MessageScope<'_>, block: &Block<'_>) -> bool {
+    place.is_work(block) || does(block, &["select"])
+}
+
+/// A broker's `commit` only makes the acknowledgement take effect, so it does not count as work.
+fn commits_database(place: &MessageScope<'_>, block: &Block<'_>) -> bool {
+    let databases = place.body().service.words.behind("on").unwrap_or_default();
+    does(block, &["commit"]) && action(block).get(2).is_none_or(|party| databases.has(party.text))
+}
+
+/// True for a statement with one of these verbs that is about the message, or about each message of the batch.
 fn settles(place: &MessageScope<'_>, block: &Block<'_>, verbs: &[&str]) -> bool {
     let batch = action(block).behind("for each").and_then(<[_]>::last);
     does(block, verbs) && batch.or(action(block).get(1)).map(|word| word.text) == place.message
@@ -74,48 +94,90 @@ fn first(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
 /// Acknowledges at the end of the pass or of its transaction, and before each early exit.
 fn last(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
     let body = place.body();
-    let ack = format!("ack {}", place.message?);
-    let outermost = body.of_kind(StatementKind::Acknowledge).next();
-    let path = main_path(body.trigger);
-    let from = outermost.map_or(0, |(_, ack)| ack.block.line);
-    let is_early = |block: &Block<'_>| {
-        block.line >= from && settles(place, block, &["ack"]) && path.iter().any(|step| step.line == block.line)
+    let moved = MovedAck {
+        editable,
+        place,
+        old_line: outermost_ack(place).map(|ack| ack.block.line),
+        path: main_path(body.trigger),
     };
-    let answers = |block: &Block<'_>| settles(place, block, &["ack", "nack"]) && !is_early(block);
+
+    // A branch that only acknowledged would now leave the pass before the new `ack`.
+    let removals = removed(editable, place, &|block| moved.is_early_ack(block));
+    if removals.iter().any(|(_, replacement)| !replacement.is_empty()) {
+        return None;
+    }
+
     let mut splices = Vec::new();
     for inner in place.bodies {
-        for (index, block) in inner.owner.children.iter().enumerate() {
-            let is_answered = inner.owner.children[..index].iter().any(answers);
-            if exits(block) && block.line > from && !is_answered {
-                splices.push(before_exit(editable, block, &ack));
-            }
-            // A branch that has answered must not go on to the new `ack`: its receipt is used up.
-            let rest = if is_inline(block) {
-                &[]
-            } else {
-                &inner.owner.children[index..]
-            };
-            if answers(block) && block.line > from && from > 0 && !rest.iter().any(leaves_pass) {
-                let last = body
-                    .statements
-                    .last()
-                    .filter(|last| lines_of(last).any(|own| own.line == block.line));
-                let end = editable.lines(rest.last().filter(|_| last.is_some())?).end;
-                splices.push(editable.new_lines(end, editable.lines(block).start, "done"));
-            }
-        }
+        splices.extend(moved.changes_in(&inner.owner.children)?);
     }
-    if !(body.statements.last()).is_some_and(|last| exits(last.block) && !is_inline(last.block)) {
+
+    let ends_with_exit = body
+        .statements
+        .last()
+        .is_some_and(|last| exits(last.block) && !is_inline(last.block));
+    if !ends_with_exit {
         let end = broker_commit(editable, body).unwrap_or(body.lines().end);
         splices.push(editable.new_lines(end, body.lines().start, &ack_line(editable, place)?));
     }
-    let removed = removed(editable, place, &is_early);
-    // A branch that only acknowledged would now leave the pass before the new `ack`.
-    if removed.iter().any(|(_, rest)| !rest.is_empty()) {
-        return None;
-    }
-    splices.extend(removed);
+    splices.extend(removals);
     Some(editable.spliced(splices))
+}
+
+/// An acknowledgement on its way to the end of the pass.
+struct MovedAck<'a> {
+    editable: &'a Editable<'a>,
+    place: &'a MessageScope<'a>,
+    /// `None` if only branches acknowledge.
+    old_line: Option<u32>,
+    path: Vec<&'a Block<'a>>,
+}
+
+impl MovedAck<'_> {
+    fn is_early_ack(&self, block: &Block<'_>) -> bool {
+        Some(block.line) >= self.old_line
+            && settles(self.place, block, &["ack"])
+            && self.path.iter().any(|step| step.line == block.line)
+    }
+
+    /// True for an `ack` or `nack` that stays where it is.
+    fn answers(&self, block: &Block<'_>) -> bool {
+        settles(self.place, block, &["ack", "nack"]) && !self.is_early_ack(block)
+    }
+
+    /// Makes each way through these lines answer the message once. `None` if that is not possible.
+    fn changes_in(&self, lines: &[Block<'_>]) -> Option<Vec<Splice>> {
+        let ack = format!("ack {}", self.place.message?);
+        let mut splices = Vec::new();
+
+        for (index, block) in lines
+            .iter()
+            .enumerate()
+            .filter(|(_, block)| Some(block.line) > self.old_line)
+        {
+            let (earlier, rest) = lines.split_at(index);
+            if exits(block) && !earlier.iter().any(|line| self.answers(line)) {
+                splices.push(before_exit(self.editable, block, &ack));
+            }
+
+            // A branch that has answered must not go on to the new `ack`: its receipt is used up.
+            let goes_on = is_inline(block) || !rest.iter().any(leaves_pass);
+            if self.old_line.is_some() && self.answers(block) && goes_on {
+                splices.push(self.exit_behind(block, rest.last()?)?);
+            }
+        }
+        Some(splices)
+    }
+
+    /// Ends the branch of an answer with `done`. `None` if that has no line of its own, or would skip further work.
+    fn exit_behind(&self, answer: &Block<'_>, end_of_branch: &Block<'_>) -> Option<Splice> {
+        let editable = self.editable;
+        let last_statement = self.place.body().statements.last()?;
+        if is_inline(answer) || !lines_of(last_statement).any(|line| line.line == answer.line) {
+            return None;
+        }
+        Some(editable.new_lines(editable.lines(end_of_branch).end, editable.lines(answer).start, "done"))
+    }
 }
 
 /// The start of the last `commit on` a broker, if an acknowledgement is part of that transaction.
@@ -124,7 +186,9 @@ fn broker_commit(editable: &Editable<'_>, body: &Body<'_>) -> Option<usize> {
     let broker = editable
         .declared("broker")
         .find(|broker| commit.request().has(&format!("on {}", broker.name())))?;
-    let (begin, lines) = (format!("begin on {}", broker.name()), body.trigger.descendants());
+
+    let begin = format!("begin on {}", broker.name());
+    let lines = body.trigger.descendants();
     let mut inside = lines
         .iter()
         .rev()
@@ -135,9 +199,10 @@ fn broker_commit(editable: &Editable<'_>, body: &Body<'_>) -> Option<usize> {
 
 /// The outermost `ack` with its label, comment and handlers, without indentation; or a new one.
 fn ack_line(editable: &Editable<'_>, place: &MessageScope<'_>) -> Option<String> {
-    let Some((_, ack)) = place.body().of_kind(StatementKind::Acknowledge).next() else {
+    let Some(ack) = outermost_ack(place) else {
         return Some(format!("ack {}", place.message?));
     };
+
     let indentation = &editable.text[ack.lines.start..ack.block.words.span().start];
     let lines = editable.text[ack.lines.clone()].lines();
     let lines: Vec<&str> = lines
@@ -159,43 +224,58 @@ fn before_exit(editable: &Editable<'_>, exit: &Block<'_>, line: &str) -> Splice 
 
 /// Removes the matching statements. A branch that becomes empty is removed too, or gets `done` if it must stay.
 fn removed(editable: &Editable<'_>, place: &MessageScope<'_>, is_gone: &dyn Fn(&Block<'_>) -> bool) -> Vec<Splice> {
-    let is_emptied = |block: &Block<'_>| match is_inline(block) && !block.children.is_empty() {
-        true => block.children.iter().all(is_gone),
-        false => is_gone(block),
-    };
     let mut splices = Vec::new();
-    for statement in statements(place.bodies) {
-        let Statement { block, handlers, .. } = statement;
-        if is_emptied(block) && (!block.is("if") || handlers.iter().all(is_emptied)) {
-            splices.push((statement.lines.clone(), String::new()));
+    for Statement {
+        block, handlers, lines, ..
+    } in statements(place.bodies)
+    {
+        let keeps_else = block.is("if") && !handlers.iter().all(|branch| becomes_empty(branch, is_gone));
+        if becomes_empty(block, is_gone) && !keeps_else {
+            splices.push((lines.clone(), String::new()));
             continue;
         }
-        for branch in std::iter::once(*block)
-            .chain(*handlers)
-            .filter(|branch| is_emptied(branch))
-        {
-            splices.push(match branch.children.first() {
-                _ if branch.is("else") && !branch.words.begins("else if") => (editable.lines(branch), String::new()),
-                Some(first) => (
-                    editable.lines(first).start..editable.lines(branch).end,
-                    done_like(editable, first),
-                ),
-                None => (action(branch).span(), "done".to_owned()),
-            });
-        }
+
+        let branches = std::iter::once(*block).chain(*handlers);
+        splices.extend(
+            branches
+                .filter(|branch| becomes_empty(branch, is_gone))
+                .map(|branch| emptied(editable, branch)),
+        );
     }
-    // The wider splice of a branch must win over those of its statements.
-    let is_within = |inner: &Splice, outer: &Splice| {
-        let is_wider = outer.0 != inner.0 || !outer.1.is_empty() && inner.1.is_empty();
-        is_wider && outer.0.start <= inner.0.start && inner.0.end <= outer.0.end
-    };
+
     let kept = splices
         .iter()
-        .filter(|splice| !splices.iter().any(|outer| is_within(splice, outer)));
+        .filter(|splice| !splices.iter().any(|other| supersedes(other, splice)));
     kept.cloned().collect()
 }
 
-fn done_like(editable: &Editable<'_>, model: &Block<'_>) -> String {
-    let start = editable.lines(model).start;
-    editable.new_lines(start, start, "done").1
+fn becomes_empty(block: &Block<'_>, is_gone: &dyn Fn(&Block<'_>) -> bool) -> bool {
+    let is_head_of_block = is_inline(block) && !block.children.is_empty();
+    if is_head_of_block {
+        block.children.iter().all(is_gone)
+    } else {
+        is_gone(block)
+    }
+}
+
+/// Removes a plain `else`. Any other branch gets `done` in place of its statements.
+fn emptied(editable: &Editable<'_>, branch: &Block<'_>) -> Splice {
+    if branch.is("else") && !branch.words.begins("else if") {
+        return (editable.lines(branch), String::new());
+    }
+    let Some(first) = branch.children.first() else {
+        return (action(branch).span(), "done".to_owned());
+    };
+
+    let start = editable.lines(first).start;
+    let (_, done) = editable.new_lines(start, start, "done");
+    (start..editable.lines(branch).end, done)
+}
+
+/// The splice of a branch wins over those of its statements.
+fn supersedes((outer, outer_text): &Splice, (inner, inner_text): &Splice) -> bool {
+    if outer == inner {
+        return !outer_text.is_empty() && inner_text.is_empty();
+    }
+    outer.start <= inner.start && inner.end <= outer.end
 }

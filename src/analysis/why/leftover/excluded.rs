@@ -1,139 +1,232 @@
 //! Rows that no statement finds: other rows exclude them, no service selects their values, or the selecting service has ended.
 
 use super::super::changes::{entry_of, rank_of_value};
+use super::super::deciding::DecidingWrite;
 use super::super::incident::Incident;
 use super::super::reason::{Reason, Sign};
 use super::obstacle::{own_failure, row_reason};
-use super::row::LeftRow;
+use super::row::{LeftRow, has_offset};
 use crate::analysis::journey::Entry;
 use crate::base::fact::{Change, EventId};
 use crate::base::sorting::SharedSort;
-use crate::base::value::Value;
-use crate::engine::simulation::{Pass, PassOutcome, UnmetCondition, UsedStatement};
+use crate::base::value::{Millis, Name, Value};
+use crate::engine::simulation::{PassOutcome, UnmetCondition, UsedStatement};
 use crate::model::program::Relation;
 use crate::model::program::conditions::{compares_time, is_by_key};
 use crate::model::program::routes::TriggerBlock;
-use crate::model::sql::Statement;
 
-impl LeftRow<'_, '_> {
+impl<'s> LeftRow<'_, 's> {
     pub fn excluded(&self) -> Option<Reason> {
-        let (trace, table, change) = (self.trace, self.row.relation, self.trace.last_change(self.row));
-        let mut asking: Vec<&UsedStatement<'_>> = self.statements.iter().collect();
-        asking.retain(|used| !is_by_key(trace.program, table, used.statement));
-        asking.sort_shared_by_key(|used| (!trace.trace.last.instance(used.instance).up, used.unmet.len()));
+        let trace = self.trace;
+        let asking = self.searching_statements();
+
         // A statement that has not run since the last change of the row, such as a recovery at the start, did not exclude it.
-        let changed_at = trace.left(self.row).map(|last| last.stamp.at);
-        let mut current = asking.iter().filter(|used| Some(used.at) >= changed_at);
-        if let Some(found) = current.find_map(|used| self.excluded_by_rows(used, change)) {
-            return Some(found);
-        }
-        let end = change.and_then(|id| trace.interruption_after(id).or_else(|| trace.failure(id)));
-        if let Some(found) = self.retried_in_vain(end.filter(|_| asking.is_empty())) {
-            return Some(found);
-        }
-        if let Some(used) = asking.iter().find(|used| used.unmet.is_empty()) {
-            return self.no_longer_asked(used, change);
-        }
-        let is_behind = |used: &&UsedStatement<'_>| trace.behind_reader_position(used, self.row);
-        if let Some(reason) = asking.iter().find_map(is_behind) {
+        let mut current = asking.iter().filter(|used| Some(used.at) >= self.changed_at());
+        if let Some(reason) = current.find_map(|used| self.excluded_by_rows(used)) {
             return Some(reason);
         }
-        let waits_for_time = |used: &&&UsedStatement<'_>| {
-            let is_time = matches!(trace.excluding_cell(self.row, [**used]), Some((_, Value::Time(_))));
-            let is_up = trace.trace.last.instance(used.instance).up;
-            let polls = trace.block_of_use(used).is_some_and(|block| block.polls(trace.program));
-            is_time && is_up && polls && used.unmet.len() == 1 && compares_time(used.statement, table)
+        if asking.is_empty()
+            && let Some(reason) = self.retried_in_vain()
+        {
+            return Some(reason);
+        }
+        if let Some(used) = asking.iter().find(|used| used.unmet.is_empty()) {
+            return self.no_longer_asked(used);
+        }
+        if let Some(reason) = asking
+            .iter()
+            .find_map(|used| trace.behind_reader_position(used, self.row))
+        {
+            return Some(reason);
+        }
+        if let Some(used) = asking.iter().find(|used| self.is_not_due_for(used)) {
+            let reason = say!(trace, self.last_change() => why_not_due(place(self.row.relation), who(used.instance)))?;
+            return Some(reason.and(trace.state(self.end_of_last_writer())));
+        }
+        if let Some((reason, write)) = trace.unwanted_state(self.row) {
+            return Some(self.with_fate_of_writer(reason, write));
+        }
+        if let Some(cell) = trace.excluding_cell(self.row, asking.iter().copied()) {
+            return self.missed_by_nearest(&asking, &cell);
+        }
+
+        // A table without a key is a log, which needs no reader.
+        if asking.is_empty() && trace.program.table_schema(self.row.relation)?.uniques.is_empty() {
+            return None;
+        }
+        self.without_reader()
+    }
+
+    /// Those of running processes come first, and among them those that the row nearly meets.
+    fn searching_statements(&self) -> Vec<&UsedStatement<'s>> {
+        let trace = self.trace;
+        let mut asking = Vec::from_iter(&self.statements);
+        asking.retain(|used| !is_by_key(trace.program, self.row.relation, used.statement));
+        asking.sort_shared_by_key(|used| (!trace.trace.last.instance(used.instance).up, used.unmet.len()));
+        asking
+    }
+
+    fn changed_at(&self) -> Option<Millis> {
+        Some(self.trace.left(self.row)?.stamp.at)
+    }
+
+    /// The incident that ended the pass of the last change.
+    fn end_of_last_writer(&self) -> Option<Incident> {
+        let change = self.last_change()?;
+        self.trace
+            .interruption_after(change)
+            .or_else(|| self.trace.failure(change))
+    }
+
+    /// True if only a time keeps the row from a poll that still runs.
+    fn is_not_due_for(&self, used: &UsedStatement<'_>) -> bool {
+        let trace = self.trace;
+        used.unmet.len() == 1
+            && matches!(trace.excluding_cell(self.row, [used]), Some((_, Value::Time(_))))
+            && compares_time(used.statement, self.row.relation)
+            && trace.trace.last.instance(used.instance).up
+            && trace.block_of_use(used).is_some_and(|block| block.polls(trace.program))
+    }
+
+    /// Adds that the writing pass ended early, or had failed before.
+    fn with_fate_of_writer(&self, mut reason: Reason, write: Option<DecidingWrite>) -> Reason {
+        let trace = self.trace;
+        let end = match &write {
+            Some(write) => trace.end_after(write),
+            None => self.end_of_last_writer(),
         };
-        if let Some(used) = asking.iter().find(waits_for_time) {
-            let reason = say!(trace, change => why_not_due(place(table), who(used.instance)))?;
-            return Some(reason.and(trace.state(end)));
+        if let Some(end) = end {
+            reason.events.insert(0, end.event);
+            return reason.and(trace.state(Some(end)));
         }
-        if let Some((mut reason, write)) = trace.unwanted_state(self.row) {
-            // The writing pass ended early, or had failed before.
-            let end = write.as_ref().map_or(end, |write| trace.end_after(write));
-            let written = write.and_then(|write| write.event);
-            let is_cause = |own: &Incident| Some(own.event) < written || trace.other_item(own.event).is_none();
-            let failure = || own_failure(trace, trace.pass_at(written?)?).filter(is_cause);
-            reason.events.splice(..0, end.map(|end| end.event));
-            let failure = trace.state(failure().filter(|_| end.is_none()));
-            return Some(reason.and(trace.state(end)).after(failure));
+
+        let Some(written) = write.and_then(|write| write.event) else {
+            return reason;
+        };
+        let failure = trace.pass_at(written).and_then(|pass| own_failure(trace, pass));
+        let cause = failure.filter(|failure| failure.event < written || trace.other_item(failure.event).is_none());
+        reason.after(trace.state(cause))
+    }
+
+    /// A statement does ask for rows with this cell. Another condition keeps this one out, or the statement did not run.
+    fn missed_by_nearest(&self, asking: &[&UsedStatement<'_>], cell: &(Name, Value)) -> Option<Reason> {
+        let trace = self.trace;
+        let nearest = asking.iter().rev().max_by_key(|used| {
+            let excluding = trace.excluding_cell(self.row, [**used])?;
+            let ran_after_change = Some(used.at) > self.changed_at();
+            let polls = trace.block_of_use(used)?.polls(trace.program);
+            let is_missed_since_update = !polls && trace.excluding_update(self.row, used).is_some();
+            Some((
+                ran_after_change,
+                is_missed_since_update,
+                rank_of_value(&excluding.1),
+                excluding != *cell,
+            ))
+        })?;
+
+        let reason = trace.condition_misses(nearest, self.row)?;
+        let write = trace.excluding_update(self.row, nearest);
+        Some(
+            reason
+                .and(trace.state_write(write))
+                .after(trace.state(self.end_of_last_writer())),
+        )
+    }
+
+    fn without_reader(&self) -> Option<Reason> {
+        let (trace, table) = (self.trace, self.row.relation);
+        if let Some(end) = self.end_of_last_writer() {
+            return say!(trace, [end.event, self.last_change()?] => why_no_recovery(clause(end), place(table)));
         }
-        match (&trace.excluding_cell(self.row, asking.iter().copied()), end) {
-            // A table without a key is a log, which needs no reader.
-            (None, _) if asking.is_empty() && trace.program.table_schema(table)?.uniques.is_empty() => None,
-            // A statement does ask for such rows. Another condition keeps this one out, or the statement did not run.
-            (Some(cell), _) => {
-                let nearness = |used: &&&UsedStatement<'_>| {
-                    let (own, is_later) = (trace.excluding_cell(self.row, [**used])?, Some(used.at) > changed_at);
-                    let polls = trace.block_of_use(used)?.polls(trace.program);
-                    let is_changed = !polls && trace.excluding_update(self.row, used).is_some();
-                    Some((is_later, is_changed, rank_of_value(&own.1), own != *cell))
-                };
-                let used = asking.iter().rev().max_by_key(nearness)?;
-                let reason = trace.condition_misses(used, self.row)?;
-                let write = trace.excluding_update(self.row, used);
-                Some(reason.and(trace.state_write(write)).after(trace.state(end)))
-            }
-            (None, Some(end)) => say!(trace, [end.event, change?] => why_no_recovery(clause(end), place(table))),
-            _ if TriggerBlock::all(trace.program).any(|block| block.inputs(trace.program).contains(&table)) => None,
-            (None, None) => Some(say!(trace, change => why_no_service(place(table)))?.showing(Sign::Unread)),
+        if TriggerBlock::all(trace.program).any(|block| block.inputs(trace.program).contains(&table)) {
+            return None;
         }
+
+        let reason = say!(trace, self.last_change() => why_no_service(place(table)))?;
+        Some(reason.showing(Sign::Unread))
     }
 
     /// The row meets the condition of a statement, which is not executed any more or skips it.
-    fn no_longer_asked(&self, used: &UsedStatement<'_>, change: Option<EventId>) -> Option<Reason> {
+    fn no_longer_asked(&self, used: &UsedStatement<'_>) -> Option<Reason> {
         let (trace, table) = (self.trace, self.row.relation);
         if let Some(end) = trace.final_end(used.instance) {
             return say!(trace, [end] => why_not_restarted(clause(trace.incident(end))));
         }
-        let is_interrupted = |pass: &Pass| pass.instance == used.instance && pass.end != PassOutcome::Done;
-        match used.statement {
-            _ if let Some(reason) = trace.written_too_late(used, self.row) => Some(reason),
-            Statement::Select(select) if select.offset.is_some() && !trace.passes().any(is_interrupted) => {
-                say!(trace, change => why_offset_skips(place(table), who(used.instance)))
-            }
-            // A recovery at the start can come before the row is old enough.
-            own if compares_time(own, table) => {
-                let is_recovery = |id: &EventId| trace.statement(*id) == Some(own) && !trace.is_poll(*id);
-                trace.mark_missed(trace.ids_from(change?).rfind(is_recovery)?, self.row)
-            }
-            _ => None,
+        if let Some(reason) = trace.written_too_late(used, self.row) {
+            return Some(reason);
         }
+
+        let was_interrupted = trace
+            .passes()
+            .any(|pass| pass.instance == used.instance && pass.end != PassOutcome::Done);
+        if has_offset(used) && !was_interrupted {
+            return say!(trace, self.last_change() => why_offset_skips(place(table), who(used.instance)));
+        }
+
+        // A recovery at the start can come before the row is old enough.
+        if !compares_time(used.statement, table) {
+            return None;
+        }
+        let mut later = trace.ids_from(self.last_change()?);
+        let recovery = later.rfind(|id| trace.statement(*id) == Some(used.statement) && !trace.is_poll(*id))?;
+        trace.mark_missed(recovery, self.row)
     }
 
     /// Each retry finds the row that an interrupted pass left, and ends without the work.
-    fn retried_in_vain(&self, end: Option<Incident>) -> Option<Reason> {
-        let (trace, table, end) = (self.trace, self.row.relation, end?);
+    fn retried_in_vain(&self) -> Option<Reason> {
+        let (trace, table) = (self.trace, self.row.relation);
+        let end = self.end_of_last_writer()?;
         let mut steps = trace.passes().rev().flat_map(|pass| &pass.steps).copied();
         let look = steps.find(|id| *id > end.event && trace.finds(*id, self.row))?;
+
         let (column, value) = &trace.excluding_cell(self.row, &self.statements)?;
-        say!(trace, [end.event, look] =>
-            why_retried_in_vain(clause(end), plain(column), place(table), value(value), who(look)))
+        say!(trace, [end.event, look] => why_retried_in_vain(clause(end), plain(column), place(table), value(value), who(look)))
     }
 
-    /// `not in (select …)` finds a row, or `exists (select …)` finds none.
-    fn excluded_by_rows(&self, used: &UsedStatement<'_>, change: Option<EventId>) -> Option<Reason> {
-        let (trace, who) = (self.trace, used.instance);
+    fn excluded_by_rows(&self, used: &UsedStatement<'_>) -> Option<Reason> {
         let Relation::Table { database, .. } = self.row.relation else {
             return None;
         };
         used.unmet.iter().find_map(|condition| match *condition {
             UnmetCondition::RowsInTheWay(table, ref rows) => {
-                let (relation, identity) = (Relation::Table { database, table }, *rows.first()?);
-                // A row that excludes itself is kept out by its state.
-                let row = Some(Entry { relation, identity }).filter(|row| *row != self.row)?;
-                Some(change.into_iter().fold(row_reason(trace, who, row)?, Reason::and_shows))
+                let relation = Relation::Table { database, table };
+                self.row_in_the_way(
+                    used,
+                    Entry {
+                        relation,
+                        identity: *rows.first()?,
+                    },
+                )
             }
-            UnmetCondition::NoRows(table) => {
-                let table = Relation::Table { database, table };
-                let mut changes = trace.written(table).filter(|fact| fact.change != Change::Insert);
-                let last = changes.next().filter(|_| changes.next().is_none());
-                let write = last.and_then(|fact| trace.last_write(entry_of(table, fact), &[], EventId::MAX));
-                let events = write.as_ref().and_then(|write| write.event).or(change);
-                let reason = say!(trace, events => why_needs_row(place(table), who(who)))?;
-                Some(reason.and(trace.state_write(write)))
-            }
+            UnmetCondition::NoRows(table) => self.needs_row(used, Relation::Table { database, table }),
             UnmetCondition::Columns(_) => None,
         })
+    }
+
+    /// `not in (select …)` finds a row.
+    fn row_in_the_way(&self, used: &UsedStatement<'_>, other: Entry) -> Option<Reason> {
+        // A row that excludes itself is kept out by its state.
+        if other == self.row {
+            return None;
+        }
+        let reason = row_reason(self.trace, used.instance, other)?;
+        Some(match self.last_change() {
+            Some(change) => reason.and_shows(change),
+            None => reason,
+        })
+    }
+
+    /// `exists (select …)` finds none. If the table was changed only once, that change took the row away.
+    fn needs_row(&self, used: &UsedStatement<'_>, table: Relation) -> Option<Reason> {
+        let trace = self.trace;
+        let changes = Vec::from_iter(trace.written(table).filter(|fact| fact.change != Change::Insert));
+        let write = match changes[..] {
+            [only] => trace.last_write(entry_of(table, only), &[], EventId::MAX),
+            _ => None,
+        };
+
+        let event = write.as_ref().and_then(|write| write.event).or(self.last_change());
+        let reason = say!(trace, event => why_needs_row(place(table), who(used.instance)))?;
+        Some(reason.and(trace.state_write(write)))
     }
 }

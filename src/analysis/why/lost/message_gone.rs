@@ -3,9 +3,10 @@
 use super::super::incident::Incident;
 use super::super::leftover;
 use super::super::reason::Reason;
-use super::super::trace_query::{MessageRef, TableAccess, is_end};
+use super::super::trace_query::{MessageRef, is_end};
 use super::LostItem;
 use crate::base::fact::EventId;
+use crate::engine::simulation::Pass;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::model::program::{Party, Relation};
 
@@ -33,18 +34,13 @@ impl LostItem<'_, '_> {
 
     fn fate(&self, message: MessageRef) -> Option<Reason> {
         let (trace, queue) = (self.trace, Relation::Queue(message.0));
-        let ends = trace.events_of(message).filter(|(id, kind)| match kind {
-            EventKind::Step { .. } => self.is_effective_ack(*id),
-            EventKind::Exhausted { dead, .. }
-            | EventKind::Expired { dead, .. }
-            | EventKind::Overflowed { dead, .. } => dead.is_none(),
-            kind => matches!(kind, EventKind::Dropped { .. }),
-        });
+        let ends = trace
+            .events_of(message)
+            .filter(|(id, kind)| self.removes_message(*id, kind));
         let Some((gone, kind)) = ends.last() else {
             return self.lost_by_broker(message).or_else(|| self.offset_passed(message));
         };
-        let cause = trace.event(gone)?.cause;
-        let last_end = || trace.interruption(trace.attempts(message).next_back()?.began_by?);
+
         match kind {
             EventKind::Expired { .. } if !trace.was_delivered(message, gone) => {
                 say!(trace, [gone] => why_expired_unread(place(queue)))
@@ -52,39 +48,76 @@ impl LostItem<'_, '_> {
             EventKind::Expired { .. } => say!(trace, [gone] => why_expired(place(queue))),
             EventKind::Overflowed { .. } => say!(trace, [gone] => why_overflowed(place(queue))),
             EventKind::Dropped { delivered: false, .. } => say!(trace, [gone] => why_nobody_listened(place(queue))),
-            EventKind::Dropped { .. } => {
-                // The message may have waited in the memory of its receiver.
-                let end = last_end().or_else(|| Some(trace.incident(trace.last_end_before(gone)?)))?;
-                say!(trace, [end.event] => why_only_copy_lost(clause(end), place(queue)))
-            }
-            EventKind::Exhausted { .. } if let Some(id) = cause.filter(|id| trace.is_rejection(*id)) => {
-                let reason = match trace.program.queues[usize::from(message.0)].rules.own_dead_letters {
-                    true => say!(trace, [id] => why_moved_to_dead(who(id))),
-                    false => say!(trace, [id] => why_rejected(place(queue), who(id))),
-                };
-                leftover::after_failure(trace, id, reason)
-            }
-            EventKind::Exhausted { .. } => match leftover::attempts_in_vain(trace, message) {
-                Some(failed) => {
-                    let events = failed.events.iter().copied().chain([gone]);
-                    say!(trace, events => why_given_up(place(queue), reason(&failed)))
-                }
-                None => Some(say!(trace, [gone] => why_exhausted(place(queue)))?.after(trace.state(last_end()))),
-            },
+            EventKind::Dropped { .. } => self.only_copy_lost(gone, message),
+            EventKind::Exhausted { .. } => self.given_up_by_queue(gone, message),
             _ => self.acknowledged(gone, message),
         }
     }
 
+    /// True if the message is in no queue after this event.
+    fn removes_message(&self, id: EventId, kind: &EventKind) -> bool {
+        match kind {
+            EventKind::Step { .. } => self.is_effective_ack(id),
+            EventKind::Exhausted { dead, .. }
+            | EventKind::Expired { dead, .. }
+            | EventKind::Overflowed { dead, .. } => dead.is_none(),
+            EventKind::Dropped { .. } => true,
+            _ => false,
+        }
+    }
+
+    fn end_of_last_attempt(&self, message: MessageRef) -> Option<Incident> {
+        let last = self.trace.attempts(message).next_back()?;
+        self.trace.interruption(last.began_by?)
+    }
+
+    fn only_copy_lost(&self, gone: EventId, message: MessageRef) -> Option<Reason> {
+        let trace = self.trace;
+        let end = match self.end_of_last_attempt(message) {
+            Some(end) => end,
+            // The message waited in the memory of its receiver.
+            None => trace.incident(trace.last_end_before(gone)?),
+        };
+        say!(trace, [end.event] => why_only_copy_lost(clause(end), place(Relation::Queue(message.0))))
+    }
+
+    fn given_up_by_queue(&self, gone: EventId, message: MessageRef) -> Option<Reason> {
+        let (trace, queue) = (self.trace, Relation::Queue(message.0));
+        if let Some(rejection) = trace.event(gone)?.cause.filter(|id| trace.is_rejection(*id)) {
+            let reason = if trace.program.queues[usize::from(message.0)].rules.own_dead_letters {
+                say!(trace, [rejection] => why_moved_to_dead(who(rejection)))
+            } else {
+                say!(trace, [rejection] => why_rejected(place(queue), who(rejection)))
+            };
+            return leftover::after_failure(trace, rejection, reason);
+        }
+
+        if let Some(failed) = leftover::attempts_in_vain(trace, message) {
+            let events = failed.events.iter().copied().chain([gone]);
+            return say!(trace, events => why_given_up(place(queue), reason(&failed)));
+        }
+
+        let reason = say!(trace, [gone] => why_exhausted(place(queue)))?;
+        Some(reason.after(trace.state(self.end_of_last_attempt(message))))
+    }
+
     /// True for an acknowledgement that the broker has accepted, even if its reply was lost.
     fn is_effective_ack(&self, id: EventId) -> bool {
-        let is_accepted = |own: &_| matches!(own, StepOutcome::Ok | StepOutcome::ReplyLost { .. } | StepOutcome::Held);
-        self.trace.is_ack(id) && self.trace.outcome(id).is_some_and(is_accepted)
+        self.trace.is_ack(id)
+            && matches!(
+                self.trace.outcome(id),
+                Some(StepOutcome::Ok | StepOutcome::ReplyLost { .. } | StepOutcome::Held)
+            )
     }
 
     /// A volatile queue lost the message in an outage of its broker.
     fn lost_by_broker(&self, message: MessageRef) -> Option<Reason> {
         let (trace, queue) = (self.trace, &self.trace.program.queues[usize::from(message.0)]);
-        let accepted = trace.message(message)?.0.filter(|_| queue.rules.volatile)?;
+        if !queue.rules.volatile {
+            return None;
+        }
+
+        let accepted = trace.message(message)?.0?;
         let down = trace.outage(Party::Broker(queue.broker), accepted, EventId::MAX)?;
         Some(say!(trace, [down] => why_volatile_queue(place(Relation::Queue(message.0))))?.naming(down))
     }
@@ -92,65 +125,128 @@ impl LostItem<'_, '_> {
     /// The acknowledgement of a later message moved the offset of its partition past this one.
     pub(super) fn offset_passed(&self, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
-        let attempt = trace.attempts(message).next_back();
-        let is_own_ack = |id| self.is_effective_ack(id) && trace.handled(id) == Some(message);
-        let attempt = attempt.filter(|own| trace.is_partitioned(message.0) && !own.has_step(is_own_ack))?;
-        let began = attempt.began_by?;
-        // The message stays if only offsets of other partitions have moved, or if another group has yet to read it.
-        let (queue, left) = (usize::from(message.0), trace.evidence.messages(message.0));
-        if trace.program.queues[queue].groups.len() == 1 && left.iter().any(|own| own.identity == message.1) {
+        let attempt = trace.attempts(message).next_back()?;
+        let is_acknowledged =
+            attempt.has_step(|step| self.is_effective_ack(step) && trace.handled(step) == Some(message));
+        if is_acknowledged || !trace.is_partitioned(message.0) || self.waits_for_only_group(message) {
             return None;
         }
-        let is_later = |id| trace.handled(id).is_some_and(|own| own.0 == message.0 && own > message);
-        let moves_offset = |id| is_later(id) && self.is_effective_ack(id) && trace.is_by(id, attempt.instance);
-        let (ack, _) = trace.since(began).find(|(id, _)| moves_offset(*id))?;
-        let incident = trace.failures(attempt).rfind(|own| trace.concerns(own.event, message));
-        let incident = incident.or_else(|| trace.interruption(began))?;
-        let is_beside = |later| trace.are_side_by_side(attempt, later);
-        if incident.event > ack && trace.pass_at(ack).is_some_and(is_beside) {
-            let passed = say!(trace, [ack] => why_offset_passed_side_by_side(who(ack)))?;
-            // The handler was in the middle of a step, so no place between two steps is named.
-            let is_crash = matches!(trace.kind(incident.event), Some(EventKind::Crash { .. }));
-            let pass = incident.pass.filter(|_| !is_crash);
-            return Some(passed.and(trace.state(Some(Incident { pass, ..incident }))));
+
+        let ack = self.ack_of_later_message(attempt, message)?;
+        let failure = trace
+            .failures(attempt)
+            .rfind(|failure| trace.concerns(failure.event, message));
+        let mut incident = failure.or_else(|| trace.interruption(attempt.began_by?))?;
+
+        let was_in_progress = incident.event > ack
+            && trace
+                .pass_at(ack)
+                .is_some_and(|later| trace.are_side_by_side(attempt, later));
+        if !was_in_progress {
+            let reason = say!(trace, [ack] => why_offset_passed(who(ack)))?;
+            return Some(reason.after(trace.state(Some(incident))));
         }
-        Some(say!(trace, [ack] => why_offset_passed(who(ack)))?.after(trace.state(Some(incident))))
+
+        // The handler was in the middle of a step, so no place between two steps is named.
+        if matches!(trace.kind(incident.event), Some(EventKind::Crash { .. })) {
+            incident.pass = None;
+        }
+        let reason = say!(trace, [ack] => why_offset_passed_side_by_side(who(ack)))?;
+        Some(reason.and(trace.state(Some(incident))))
+    }
+
+    /// Then only offsets of other partitions have moved. With several groups, a message also stays for another one.
+    fn waits_for_only_group(&self, (queue, identity): MessageRef) -> bool {
+        let trace = self.trace;
+        trace.program.queues[usize::from(queue)].groups.len() == 1
+            && trace
+                .evidence
+                .messages(queue)
+                .iter()
+                .any(|left| left.identity == identity)
+    }
+
+    fn ack_of_later_message(&self, attempt: &Pass, message: MessageRef) -> Option<EventId> {
+        let trace = self.trace;
+        trace.since(attempt.began_by?).map(|(id, _)| id).find(|&id| {
+            let is_later = trace
+                .handled(id)
+                .is_some_and(|other| other.0 == message.0 && other > message);
+            is_later && self.is_effective_ack(id) && trace.is_by(id, attempt.instance)
+        })
     }
 
     fn acknowledged(&self, ack: EventId, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
-        let before = || trace.before(ack).rev().filter(|id| trace.concerns(*id, message));
-        // A request without an answer may have done the work.
-        let has_failed = |id: &EventId| match trace.is_unanswered(*id) {
-            true => trace.trace.request(*id).is_some_and(|own| !self.routes.leads_on(own)),
-            false => trace.failure(*id).is_some() && !self.succeeded_on_retry(*id),
-        };
-        (!before().any(|id| self.is_kept_for_retry(id))).then_some(())?;
-        let mistaken = || before().find_map(|id| self.mistaken_for_duplicate(id, message));
-        if let Some(reason) = self.stale_ack(ack, message).or_else(mistaken) {
+        let earlier = Vec::from_iter(trace.before(ack).rev().filter(|step| trace.concerns(*step, message)));
+        if earlier.iter().any(|step| self.is_kept_for_retry(*step)) {
+            return None;
+        }
+
+        if let Some(reason) = self.stale_ack(ack, message) {
             return Some(reason);
         }
-        if let Some(failure) = before().find(has_failed).and_then(|id| trace.failure(id)) {
+        if let Some(reason) = earlier
+            .iter()
+            .find_map(|step| self.mistaken_for_duplicate(*step, message))
+        {
+            return Some(reason);
+        }
+        if let Some(failure) = earlier.iter().find_map(|step| self.lasting_failure(*step)) {
             return say!(trace, [failure.event, ack] => why_acked_after_failure(clause(failure)));
         }
-        let caught = || trace.failure(trace.after(ack).find(has_failed)?);
-        let end = trace.interruption_after(ack).or_else(caught);
-        if let Some(end) = end.filter(|end| {
-            !trace.event(end.event).is_some_and(is_end) || !trace.pass_at(ack).is_some_and(|own| trace.is_finished(own))
-        }) {
+
+        if let Some(end) = self.incident_after_ack(ack) {
             let reason = say!(trace, [end.event, ack] => why_acked_before(clause(end), who(ack)))?;
-            let has_given_up = matches!(trace.kind(end.event), Some(EventKind::PassFailed { .. }));
-            return Some(reason.led_by(self.read_too_early().filter(|_| has_given_up)));
+            if matches!(trace.kind(end.event), Some(EventKind::PassFailed { .. })) {
+                return Some(reason.led_by(self.read_too_early()));
+            }
+            return Some(reason);
         }
-        let (queue, block) = (Relation::Queue(message.0), trace.block_at(ack)?);
-        let is_taker = self.routes.takers(queue).any(|taker| taker == block);
-        if !trace.is_partitioned(message.0) && !is_taker && queue != self.effect {
-            return say!(trace, [trace.delivery(ack)?.0, ack] => why_other_receiver(place(queue), who(ack)));
+        self.acknowledged_without_incident(ack, message)
+    }
+
+    /// The failure of a step, unless a retry has made up for it. A request without an answer may have done the work.
+    fn lasting_failure(&self, step: EventId) -> Option<Incident> {
+        let failure = self.trace.failure(step)?;
+        let may_be_done = if self.trace.is_unanswered(step) {
+            self.routes.leads_on(self.trace.trace.request(step)?)
+        } else {
+            self.succeeded_on_retry(step)
+        };
+        (!may_be_done).then_some(failure)
+    }
+
+    /// The incident that prevented the work behind an acknowledgement.
+    fn incident_after_ack(&self, ack: EventId) -> Option<Incident> {
+        let trace = self.trace;
+        let incident = trace
+            .interruption_after(ack)
+            .or_else(|| trace.after(ack).find_map(|step| self.lasting_failure(step)))?;
+
+        let ends_process = trace.event(incident.event).is_some_and(is_end);
+        if ends_process && trace.pass_at(ack).is_some_and(|pass| trace.is_finished(pass)) {
+            return None;
         }
+        Some(incident)
+    }
+
+    /// The wrong receiver took the message, or a branch skipped its work.
+    fn acknowledged_without_incident(&self, ack: EventId, message: MessageRef) -> Option<Reason> {
+        let (trace, queue) = (self.trace, Relation::Queue(message.0));
+        let block = trace.block_at(ack)?;
+        let is_on_route = queue == self.effect || self.routes.takers(queue).any(|taker| taker == block);
+        if !is_on_route && !trace.is_partitioned(message.0) {
+            let (delivered, _) = trace.delivery(ack)?;
+            return say!(trace, [delivered, ack] => why_other_receiver(place(queue), who(ack)));
+        }
+
         // Only a write of another pass explains the skip. A write of this pass, such as a buffer count, is normal work.
         let skip = self.left_out_in(trace.pass_at(ack)?)?;
-        let is_earlier = skip.write?.event.is_none_or(|write| !trace.is_same_pass(write, ack));
-        Some(skip.reason).filter(|_| is_earlier)
+        if skip.write?.event.is_some_and(|write| trace.is_same_pass(write, ack)) {
+            return None;
+        }
+        Some(skip.reason)
     }
 
     /// The acknowledgement came after its delivery had ended, when another instance had the message.
@@ -162,57 +258,5 @@ impl LostItem<'_, '_> {
         let end = trace.interruption(again)?;
         let reason = say!(trace, [ack, again] => why_stale_ack(lease(), rival(again, ack), who(ack)))?;
         Some(reason.and(trace.state(Some(end))))
-    }
-
-    /// A statement found a row from which its handler concluded that the message was a duplicate.
-    fn mistaken_for_duplicate(&self, id: EventId, message: MessageRef) -> Option<Reason> {
-        let trace = self.trace;
-        let (table, access) = trace.touches(id)?;
-        // A block that inserts into the table, too, keeps a record of its work there.
-        let mut steps = trace.block_at(id)?.steps(trace.program);
-        let is_record = steps.any(|(.., request)| TableAccess::of(request) == Some((table, TableAccess::Inserts)));
-        let is_single =
-            || trace.rows(id) == Some(1) && trace.statement(id).is_some_and(|own| own.tables_read().len() == 1);
-        let row = match access {
-            TableAccess::Reads if is_record && is_single() => trace.found(id).find(|row| row.relation == table)?,
-            _ => trace.row_that_refused(id)?,
-        };
-        // A handler that went on to its work has not taken the message for a duplicate.
-        let works = |step| self.leads_on(step) && trace.rows(step) != Some(0) && trace.concerns(step, message);
-        if trace.after(id).any(works) || !trace.is_asked(id) && !self.reaches(id) {
-            return None;
-        }
-        let is_earlier = |commit: &EventId| *commit < id && !trace.is_same_pass(*commit, id);
-        let written = trace.commits(row).filter(is_earlier).last()?;
-        let first = trace.delivery(written).map(|(_, other)| other);
-        let twin = first.filter(|own| *own != message && own.0 == message.0);
-        let id_of = |own| trace.field(own, "id");
-        let shared_id = id_of(message).filter(|key| twin.and_then(id_of) == Some(*key));
-        if first == Some(message) || shared_id.is_some() {
-            let end = trace.interruption(written);
-            if trace.pass(written).iter().any(|later| *later > id) {
-                let reason = say!(trace, [id, written] => why_ack_of_duplicate(rival(written, id), who(id)))?;
-                return Some(reason.and(trace.state(end)));
-            }
-            let recorded = trace.commits(row).next()?;
-            let mut failures = trace.failures(trace.pass_at(written)?);
-            let failure = failures.rfind(|own| own.event > recorded);
-            let crash = end.filter(|end| trace.event(end.event).is_some_and(is_end));
-            if let Some(end) = crash.or(failure).or(end) {
-                return say!(trace, [end.event, written, id] => why_recorded_alone(clause(end), place(table), who(written)));
-            }
-        }
-        let changer = trace.changer(written, row);
-        let insert = changer.filter(|_| changer == trace.inserter(row))?;
-        let reason = match trace.is_same_service(trace.who(insert)?, trace.who(id)?) {
-            true if first.is_none_or(|first| first == message) => None,
-            true if trace.who(insert) == trace.who(id) => {
-                say!(trace, [insert, written, id] => why_key_of_other_message(place(table), who(id)))
-            }
-            _ => say!(trace, [insert, written, id] => why_key_taken(who(insert), place(table), who(id))),
-        };
-        let other = trace.state_write(trace.other_item(insert).and(trace.write_of_state(row, id)));
-        let same_id = shared_id.and_then(|key| say!(trace, [] => why_same_id(value(key))));
-        Some(reason?.and(other).and(same_id))
     }
 }
