@@ -2,7 +2,7 @@
 //!
 //! Each of the named [`EDITS`] proposes changes of the text. [`OfferSearch`] tries them and their combinations, the smallest first,
 //! then other values of the numbers, and judges each with a [`DesignCheck`](crate::analysis::search::DesignCheck).
-//! `harm` and `hazards` drop the edits that change what the design is for, and `judgement` has the rules for each [`OfferKind`].
+//! `vetoes` drops the edits that do harm, by the `facts` of the compiled program and by runs; `judgement` has the rules for each [`OfferKind`].
 //! `regressions` then runs each offer beside the original.
 //! A large design is searched in small `copies`, and each offer gets its `confirmation` in the user's text.
 //!
@@ -14,11 +14,10 @@ mod candidate;
 mod confirmation;
 mod copies;
 mod exploration;
+mod facts;
 mod fault_places;
 mod finalists;
 mod findings;
-mod harm;
-mod hazards;
 mod judgement;
 pub mod moves;
 mod offer;
@@ -32,11 +31,14 @@ mod side_effects;
 mod stated_results;
 pub mod switches;
 mod table;
+mod vetoes;
 
 pub use crate::language::outline::{DiffLine, LineChange, difference};
 pub use offer::{Caveat, Offer, OfferKind};
 pub use search::OfferSearch;
 pub use table::{EDITS, Edit, EditRole};
+#[cfg(feature = "test-app")]
+pub use vetoes::{veto_names, without_veto};
 
 use crate::analysis::load;
 use crate::base::texts::Language;

@@ -27,13 +27,13 @@ mod small_copy;
 mod spellings;
 mod timing;
 
-pub(crate) use comparison::{Change, Comparison, Difference};
+pub(crate) use comparison::{Change, Comparison, Difference, EditedEnd, compare_edited};
 pub(crate) use crash_sweep::{CheckOptions, EventLimit, RunFaults};
 pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use design_check::Unfinished;
 pub use design_check::{Assumption, CheckLimits, CheckState, Circumstance, DesignCheck, DesignFailure, PointCount};
-pub(crate) use design_check::{CrashOutcomes, DesignResult, causes, database_assumptions};
+pub(crate) use design_check::{CrashOutcomes, DesignResult, causes, database_assumptions, probe_faults};
 pub(crate) use doubt::Doubt;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use event_limit::SweepObstacle;

@@ -5,12 +5,14 @@
 mod difference;
 mod splice;
 mod statements;
+mod with;
 mod words;
 
 pub use difference::{DiffLine, LineChange, difference, unshared_lines};
 pub(crate) use difference::{has_same_code, without_comments};
 pub use splice::Splice;
 pub use statements::{Body, Statement, StatementKind, statements};
+pub(crate) use with::main_part;
 pub use words::{Word, WordKind, Words};
 
 use super::fault::FAULT_LINE_WORDS;

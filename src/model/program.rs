@@ -5,6 +5,7 @@
 pub use crate::former_names::program::*;
 
 pub(crate) mod conditions;
+pub(crate) mod control_flow;
 mod design;
 mod fault;
 mod finding;

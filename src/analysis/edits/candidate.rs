@@ -1,11 +1,12 @@
 //! The original text or an edited one, with what its runs show.
 
+use super::facts::shares_transaction;
 use super::offer::Offer;
-use super::own_faults::{OwnRun, StruckBlock, is_diverted, struck_blocks};
+use super::own_faults::{OwnRun, StruckBlock, struck_blocks};
 use super::settings::{ChangedSetting, NUMBER};
-use super::side_effects::{SideEffects, SlowLock};
+use super::side_effects::{SideEffects, SlowLock, Writes, called_parties, writes_of};
 use super::table::{ALL_EDITS, EditRole};
-use super::{difference, faults, harm, read};
+use super::{difference, faults, read};
 use crate::analysis::search::{CheckLimits, CheckOptions, CrashOutcomes, DesignCheck, PointCount, SmallCopy, causes};
 use crate::analysis::verdict::{self, Note, Verdict};
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
@@ -14,7 +15,7 @@ use crate::base::value::Name;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{self, Trace, World};
 use crate::language::outline::unshared_lines;
-use crate::model::program::{FaultKind, FindingKind, PromiseScope, Relation, Scenario};
+use crate::model::program::{FaultKind, FindingKind, Program, PromiseScope, Relation, Scenario};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -61,15 +62,16 @@ pub(super) struct Candidate {
     /// The verdict without any fault.
     pub undisturbed: Verdict,
     /// For each promise the number of its causes without any fault, or 1 if its query or its sequence has rows.
-    evidence: Vec<usize>,
-    side_effects: SideEffects,
+    pub evidence: Vec<usize>,
+    pub side_effects: SideEffects,
     /// The end of the run without faults.
     pub end: World,
-    writes: harm::Writes,
+    pub ended: Ended,
+    pub writes: Writes,
     /// The outside parties that carry out a call under the faults of the text.
-    called: Vec<u16>,
+    pub called: Vec<u16>,
     /// For each fault of the text, the block in which it strikes.
-    struck_blocks: Vec<Option<StruckBlock>>,
+    pub struck_blocks: Vec<Option<StruckBlock>>,
     /// The parties that are now called within a transaction, and were not in the original.
     pub parties_in_transaction: BTreeSet<Name>,
     /// Slow work that is now done with locks.
@@ -96,17 +98,17 @@ pub(super) struct Swept {
 }
 
 impl Proposal {
-    pub fn edited(&self, original: &str, edit: usize, text: String) -> Proposal {
+    pub fn edited(&self, original: &Candidate, edit: usize, text: String) -> Proposal {
         let lines = |text| str::lines(text).collect::<Vec<_>>();
-        let (removed, added) = unshared_lines(&lines(original), &lines(&text));
+        let (removed, added) = unshared_lines(&lines(&original.proposal.text), &lines(&text));
         let edits = [&*self.edits, &[edit]].concat();
         let blunt = edits
             .iter()
             .filter(|own| BLUNT.contains(&ALL_EDITS[**own].name))
             .count();
         // A transaction for each row comes before one for the whole loop.
-        let spans_loop =
-            ALL_EDITS[edit].name == "one-transaction" && super::hazards::shares_transaction(original, &text);
+        let spans_loop = ALL_EDITS[edit].name == "one-transaction"
+            && read(&text).is_some_and(|edited| shares_transaction(&original.run.scenario, &edited));
         Proposal {
             size: removed.len().max(added.len()) + edits.len() + blunt * BLUNT_SIZE + usize::from(spans_loop),
             edits,
@@ -174,33 +176,18 @@ impl Candidate {
         (candidate.undisturbed == self.undisturbed).then_some(candidate)
     }
 
-    /// `None` if the text is invalid or endless, has a word that its product ignores, has less evidence than the original, or
-    /// drops changes that the original kept: then it might hold for that reason, and not for the one that its offer gives.
-    /// Also if it does `harm`.
-    pub fn of(proposal: Proposal, original: &Candidate) -> Option<Candidate> {
-        if harm::misplaces_statement(&original.proposal.text, &proposal.text) {
-            return None;
-        }
-        let text = original
-            .copy
-            .as_ref()
-            .map_or_else(|| proposal.text.clone(), |copy| copy.of(&proposal.text));
-        let scenario = read(&text).filter(|changed| changed.notes.len() <= original.run.scenario.notes.len())?;
+    /// An edited text with the inputs and instances that this one runs with.
+    pub fn at_same_size(&self, text: &str) -> String {
+        self.copy.as_ref().map_or_else(|| text.to_owned(), |copy| copy.of(text))
+    }
+
+    /// Runs the text of a proposal. `None` if it is endless, or if its faults no longer strike.
+    pub fn edited(proposal: Proposal, text: String, scenario: Rc<Scenario>, original: &Candidate) -> Option<Candidate> {
         let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
-        let changes_outcome = || !harm::keeps_outcome((&original.run.scenario.program, &original.end), &trace);
-        // Where something was missing, a further entry can be the cure, even if it looks like an earlier one.
-        let is_complete = !matches!(
-            original.undisturbed.kind(),
-            Some(FindingKind::Lost | FindingKind::WrongValue)
-        );
-        if trace.ended == Ended::Bound
-            || is_complete && harm::adds_copies((&original.run.scenario.program, &original.end), &trace)
-            || harm::merges_actions(&original.run.scenario.program, &scenario.program)
-            || harm::swaps_calls((&original.run.scenario.program, &original.end), &trace)
-            || original.undisturbed.is_healthy() && changes_outcome()
-        {
+        if trace.ended == Ended::Bound {
             return None;
         }
+
         let run = OwnRun::of(text, scenario).with_faults_placed(&trace)?;
         // No edit follows a number, so one that leaves the failure as it is needs no sweep.
         let failure = original.run.assessment.verdict.kind();
@@ -208,32 +195,19 @@ impl Candidate {
         if is_in_vain || run.events > EVENTS_ADDED_MAX + original.run.events * GROWTH_MAX {
             return None;
         }
+
         let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace);
         candidate.copy.clone_from(&original.copy);
-        if is_diverted(&original.struck_blocks, &candidate.struck_blocks) || candidate.drops_calls_of(original) {
-            return None;
-        }
         let (before, now) = (&original.side_effects, &candidate.side_effects);
-        // The one write that a guard prevents can be the failure itself.
-        let is_guard = matches!(candidate.proposal.names()[..], ["recheck" | "keep-state"])
-            && original.undisturbed.kind().is_some();
-        if now.misuses_transaction && !before.misuses_transaction
-            || now.hidden.iter().any(|table| !before.hidden.contains(table))
-            || now.can_deadlock() && !before.can_deadlock()
-            || !is_guard && harm::disables_write(&original.writes, &candidate.writes)
-        {
-            return None;
-        }
         let spanned = now.spanned.iter().filter(|party| !before.spanned.contains(party));
         candidate.parties_in_transaction = spanned.cloned().inserted();
         let held_before = before.slow_lock.as_ref().map_or(0, |lock| lock.time);
         candidate.slow_lock = now.slow_lock.clone().filter(|lock| lock.time > held_before);
-        let is_wider = candidate.holds_locks_longer() && !candidate.proposal.only_locks();
-        if is_wider && harm::hides_state((&original.run.scenario.program, &original.end), &trace) {
-            return None;
-        }
-        let mut evidence = candidate.evidence.iter().zip(&original.evidence);
-        evidence.all(|(now, before)| now >= before).then_some(candidate)
+        Some(candidate)
+    }
+
+    pub fn program(&self) -> &Program {
+        &self.run.scenario.program
     }
 
     fn new(proposal: Proposal, run: OwnRun, undisturbed: &Trace) -> Candidate {
@@ -254,9 +228,10 @@ impl Candidate {
         Candidate {
             side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
             end: undisturbed.last.clone(),
+            ended: undisturbed.ended,
             struck_blocks: disturbed.as_ref().map_or_else(Vec::new, struck_blocks),
-            writes: harm::writes_of(undisturbed),
-            called: disturbed.as_ref().map_or_else(Vec::new, harm::called_parties),
+            writes: writes_of(undisturbed),
+            called: disturbed.as_ref().map_or_else(Vec::new, called_parties),
             parties_in_transaction: BTreeSet::new(),
             slow_lock: None,
             copy: None,
@@ -265,15 +240,6 @@ impl Candidate {
             proposal,
             run,
         }
-    }
-
-    /// True if a party gets no call any more under the faults of the text, although its calls were wanted. A crash can have moved.
-    fn drops_calls_of(&self, original: &Candidate) -> bool {
-        let are_wanted = matches!(
-            original.run.assessment.verdict.kind(),
-            Some(FindingKind::Duplicate | FindingKind::WrongValue | FindingKind::OutOfOrder)
-        );
-        are_wanted && !original.has_fault(FaultKind::Crash) && !is_included(&original.called, &self.called)
     }
 
     /// Gives an offer this text, its difference from the `original`, and its slow lock.

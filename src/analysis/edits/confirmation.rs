@@ -1,6 +1,7 @@
 //! Confirms an offer that was found in a small copy: sweeps the same edit of the user's text, and takes text and counts from there.
 
 use super::candidate::{Candidate, Swept};
+use super::vetoes;
 
 use super::finalists::OfferSlot;
 use super::offer::{Caveat, Offer};
@@ -25,7 +26,7 @@ impl Confirmation {
 
         let mut sweeps = Vec::new();
         for proposal in proposals {
-            let candidate = Candidate::of(proposal, &whole.candidate)?;
+            let candidate = vetoes::admitted(proposal, &whole.candidate)?;
             let check = candidate.whole_check();
             sweeps.push((candidate, check));
         }

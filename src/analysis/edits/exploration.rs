@@ -75,7 +75,7 @@ impl Exploration {
         if self.is_full() || design.is_no_known_cure(original) {
             return;
         }
-        let (proposal, original) = (design.proposal(), &original.proposal().text);
+        let (proposal, original) = (design.proposal(), &original.candidate);
         self.seen.insert(proposal.text.clone());
         let scenario = design.written();
         let editable = Editable::new(&proposal.text, &scenario);

@@ -4,6 +4,7 @@ use super::candidate::{Candidate, Proposal, Swept};
 use super::judgement::is_progress;
 use super::read;
 use super::table::{EditRole, Editable, Weaker, exactly_once_at, is_once_in_unread_queue, takes_no_key, weakened};
+use super::vetoes;
 use crate::analysis::search::DesignCheck;
 use crate::analysis::verdict::Verdict;
 use crate::base::sorting::SharedSort;
@@ -97,7 +98,7 @@ impl Finalist {
                 return Some((sibling, check));
             }
         };
-        let candidate = Candidate::of(place.offered(design), &original.candidate)?;
+        let candidate = vetoes::admitted(place.offered(design), &original.candidate)?;
         let check = candidate
             .check()
             .with_variations_of(&candidate.run.text, &original.candidate.run.text);

@@ -8,7 +8,7 @@ use super::offer::{Caveat, Offer, OfferKind};
 use super::rank::{OfferRank, rank};
 use super::table::inbox::{is_message_id, stored_field};
 use super::table::{EditRole, REPEATING, Weaker, takes_no_key};
-use super::{LineChange, hazards, judgement};
+use super::{LineChange, facts, judgement, vetoes};
 use crate::analysis::search::{Assumption, DesignCheck};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
@@ -208,7 +208,7 @@ impl Findings {
         let may_skip = place == OfferSlot::Choice(Weaker::AtMostOne);
         let Some(baseline) = &self.baseline else { return false };
         is_good
-            && !hazards::skips_work(&self.original.proposal().text, &design.proposal().text, may_skip)
+            && !vetoes::forbids_offer(self.original.scenario(), design.scenario(), may_skip)
             && !(is_at_queue && self.offers.iter().any(|offer| offer.kind == OfferKind::Repair))
             && (is_partial || is_number || !is_lucky)
             && !judgement::adds_harm(&baseline.failures, check, is_partial && !design.holds())
@@ -296,7 +296,7 @@ impl Findings {
         };
         offer.may_repeat = self.original.scenario().promises.iter().any(allows_repeats)
             && offer.edits.iter().any(|edit| REPEATING.contains(edit));
-        offer.shares_transaction = hazards::shares_transaction(&self.original.proposal().text, &offer.text);
+        offer.shares_transaction = facts::shares_transaction(self.original.scenario(), design.scenario());
         offer.relayed_call = called_by_new_service(&self.original.scenario().program, &offered.run.scenario.program);
         offer
     }

@@ -1,7 +1,7 @@
-//! Questions about the statements of a service.
+//! Finds the lines and words that an edit changes. What a program does is for `facts` to say.
 
 use super::table::editable::{Editable, is_on};
-use crate::language::outline::{Block, Body, Outline, Statement, StatementKind, Word, Words};
+use crate::language::outline::{Block, Body, Outline, Statement, StatementKind, Word, Words, main_part};
 use crate::model::program::{Request, Service};
 
 /// Words that begin a line with a block, or with one statement in its place.
@@ -9,16 +9,21 @@ const WITH_BLOCK: [&str; 13] = [
     "if", "else", "on", "for", "try", "repeat", "at", "every", "start", "stop", "receive", "follow", "handle",
 ];
 
-const VERBS: [&str; 16] = [
-    "ack", "nack", "extend", "done", "fail", "return", "break", "publish", "call", "sleep", "select", "insert",
+const VERBS: [&str; 17] = [
+    "ack", "nack", "extend", "done", "fail", "return", "break", "publish", "call", "sleep", "with", "select", "insert",
     "update", "delete", "commit", "rollback",
 ];
 
 /// Length of a chain of calls that is followed.
 const CALLERS_MAX: usize = 8;
 
-/// The statement of a line without label and variable, also behind `if known` or a trigger. Empty for the head of a block.
+/// The statement of a line; of a `with`, the part that does its work.
 pub fn action<'b>(block: &'b Block<'b>) -> &'b [Word<'b>] {
+    main_part(whole_action(block))
+}
+
+/// The statement of a line without label and variable, also behind `if known` or a trigger. Empty for the head of a block.
+pub fn whole_action<'b>(block: &'b Block<'b>) -> &'b [Word<'b>] {
     let words = block.words.request();
     if !words
         .first()
@@ -72,7 +77,7 @@ pub fn ends_pass(block: &Block<'_>) -> bool {
 
 /// True if the statement shares its line with an `if`, an `on` or a trigger.
 pub fn is_inline(block: &Block<'_>) -> bool {
-    action(block).len() < block.words.request().len()
+    whole_action(block).len() < block.words.request().len()
 }
 
 /// The variable that takes the result.
@@ -88,7 +93,7 @@ pub fn table<'w>(words: &[Word<'w>]) -> Option<&'w str> {
     match words.first()? {
         verb if verb.is("update") || verb.is("follow") => name(&words[1..]),
         verb if verb.is("insert") => name(words.get(2..)?),
-        verb if verb.is("select") || verb.is("delete") || verb.is("with") => name(words.behind("from")?),
+        verb if verb.is("select") || verb.is("delete") => name(words.behind("from")?),
         _ => None,
     }
 }
@@ -160,12 +165,6 @@ pub fn borders<'b>(trigger: &'b Block<'b>, database: &Block<'_>) -> Vec<&'b Bloc
     all_borders(trigger).into_iter().filter(is_own).collect()
 }
 
-/// The `begin` of the transaction that is open at a line.
-pub fn transaction_at<'b>(borders: &[&'b Block<'b>], line: u32) -> Option<&'b Block<'b>> {
-    let last = borders.iter().copied().rfind(|border| border.line < line);
-    last.filter(|border| does(border, &["begin"]))
-}
-
 pub fn service<'d>(editable: &'d Editable<'d>, block: &Block<'_>) -> Option<&'d Service> {
     let mut services = editable.scenario.program.services.iter();
     services.find(|service| service.line == block.line)
@@ -205,15 +204,6 @@ pub fn inlined<'b>(service: &'b Block<'b>, block: &'b Block<'b>) -> Option<(&'b 
     let mut calls = handles.filter_map(|handle| Some((handle, words.locate(&format!("{} (", handle.name()))?)));
     let (handle, call) = calls.next()?;
     Some((handle, words[call.start..].inside()?.items()))
-}
-
-/// True for a handler that its own service runs within a transaction of this database.
-pub fn is_run_in_transaction(body: &Body<'_>, database: &Block<'_>) -> bool {
-    let runs_it = |line: &&Block<'_>| inlined(body.service, line).is_some_and(|(own, _)| own.line == body.trigger.line);
-    body.service.children.iter().any(|caller| {
-        let mut calls = caller.descendants().into_iter().filter(runs_it);
-        calls.any(|call| transaction_at(&borders(caller, database), call.line).is_some())
-    })
 }
 
 /// True if another service can call this handler more than once: from two places, in a loop, or in a pass that can itself come again.
@@ -303,24 +293,8 @@ pub(super) fn counted_columns<'w>(write: &'w [Word<'w>]) -> Vec<Option<&'w str>>
     changes.into_iter().map(counted).collect()
 }
 
-/// True if a line counts any column up or down.
-pub(super) fn has_count(line: &Block<'_>) -> bool {
-    counted_columns(action(line)).iter().any(Option::is_some)
-}
-
 /// True for the `begin` or `commit` of a broker's transaction, which does not cover SQL.
 pub(super) fn is_of_broker(outline: &Outline<'_>, border: &Block<'_>) -> bool {
     let party = action(border).behind("on").unwrap_or_default();
     outline.declared("broker").any(|broker| party.begins(broker.name()))
-}
-
-/// True if a line counts a column that its trigger compares with a limit.
-pub(super) fn counts_attempts(trigger: &Block<'_>, line: &Block<'_>) -> bool {
-    let is_compared = |words: String| trigger.descendants().iter().any(|own| own.words.has(&words));
-    let mut counted = counted_columns(&line.words).into_iter().flatten();
-    counted.any(|column| {
-        ["<", "<=", ">", ">="]
-            .iter()
-            .any(|sign| is_compared(format!("{column} {sign}")))
-    })
 }

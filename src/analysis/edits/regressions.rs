@@ -7,6 +7,7 @@ use super::candidate::Candidate;
 use super::switches::{SwitchKind, set_to};
 use super::table::Editable;
 use super::{faults, read};
+use crate::analysis::search::probe_faults;
 
 use crate::analysis::verdict::{self, Finding, OtherRuns, Tolerance};
 use crate::base::limits::REPAIR_EVENTS;
@@ -140,6 +141,12 @@ impl SideBySide {
                 open.push_back((Situation::SecondInstance(service), [one, Rc::clone(other)], Vec::new()));
             }
         }
+        let probes = probe_faults(&designs[1].run.text, offered, REPAIR_EVENTS).into_iter();
+        open.extend(
+            probes
+                .filter(|fault| !singles.contains(fault))
+                .map(|fault| replaced(vec![fault])),
+        );
         open.extend(own_lasting.map(replaced));
         let refusals = singles.iter().filter(|fault| fault.kind() == FaultKind::Refuse);
         open.extend(refusals.map(|fault| replaced(vec![lasting(fault)])));

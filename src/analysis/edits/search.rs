@@ -10,6 +10,7 @@ use super::judgement::Baseline;
 use super::offer::{Offer, OfferKind, OfferRemark};
 use super::regressions::SideBySide;
 use super::table::{EditRole, takes_no_key};
+use super::vetoes;
 use crate::analysis::search::{CheckOptions, CheckState, DesignCheck};
 use crate::base::limits::REPAIR_EXPLORATION_WORK;
 use crate::base::meter::WorkMeter;
@@ -213,7 +214,7 @@ impl OfferSearch {
                 Finalist::Edited(slot, design)
                     if design.is_estimate && (!design.holds() || slot == OfferSlot::PartialFix) =>
                 {
-                    let candidate = Candidate::of(design.proposal().clone(), &findings.original.candidate);
+                    let candidate = vetoes::admitted(design.proposal().clone(), &findings.original.candidate);
                     candidate.map(|own| {
                         let check = own.check();
                         SearchStep::Check(CheckSubject::Recount(slot, own), check)
@@ -235,7 +236,7 @@ impl OfferSearch {
                     findings.tried_edits.push(name);
                 }
             }
-            let Some(candidate) = Candidate::of(proposal, &findings.original.candidate) else {
+            let Some(candidate) = vetoes::admitted(proposal, &findings.original.candidate) else {
                 return;
             };
             self.examined = candidate.proposal.names();

@@ -1,14 +1,15 @@
-//! Effects of a wider transaction that no promise detects: it spans a call or other slow work, leaves changes uncommitted, or can deadlock.
+//! What runs show and no promise detects: a transaction spans a call or other slow work, leaves changes uncommitted, or can deadlock.
 
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Name};
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::engine::simulation::{Pass, PassOutcome, Trace};
 use crate::model::expression::ErrorClass;
-use crate::model::program::routes::{TriggerBlock, is_begun_before};
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::table_access::TableAccess;
 use crate::model::program::{Party, Program, Relation, Request, Service};
 use crate::model::sql::Statement;
+use std::collections::BTreeMap;
 
 /// Work that takes at least this long is slow.
 const SLOW: Millis = 1_000;
@@ -81,7 +82,7 @@ impl SideEffects {
         };
         // `None` outside a transaction; else whether it has changed a row.
         let first = pass.steps.first().and_then(|step| trace.history().step(*step));
-        let mut has_changed = first.filter(|first| is_begun_before(service, first.pc)).map(|_| false);
+        let mut has_changed = first.filter(|first| service.is_in_transaction(first.pc)).map(|_| false);
         let (mut has_locks, mut time, mut locked) = (false, 0, Vec::new());
         let block =
             first.and_then(|step| TriggerBlock::at(&trace.program, trace.program.process(pass.instance)?.0, step.pc));
@@ -156,10 +157,10 @@ impl SideEffects {
 fn calls_in_transaction(program: &Program) -> impl Iterator<Item = Name> {
     TriggerBlock::all(program).flat_map(move |block| {
         block.steps(program).filter_map(move |(pc, _, request)| match *request {
-            Request::CallOutside { outside, .. } if is_begun_before(block.service(program), pc) => {
+            Request::CallOutside { outside, .. } if block.service(program).is_in_transaction(pc) => {
                 Some(program.party_name(Party::Outside(outside)).clone())
             }
-            Request::CallService { service, .. } if is_begun_before(block.service(program), pc) => {
+            Request::CallService { service, .. } if block.service(program).is_in_transaction(pc) => {
                 Some(program.party_name(Party::Service(service)).clone())
             }
             _ => None,
@@ -169,5 +170,31 @@ fn calls_in_transaction(program: &Program) -> impl Iterator<Item = Name> {
 
 /// True for a statement that locks the rows that it finds.
 fn locks(statement: &Statement) -> bool {
-    statement.writes() || matches!(statement, Statement::Select(select) if select.lock.is_some())
+    statement.writes() || statement.has_lock_clause()
+}
+
+/// The outside parties that have carried out a call.
+pub(super) fn called_parties(trace: &Trace) -> Vec<u16> {
+    let parties = 0..trace.program.outsides.len() as u16;
+    Vec::from_iter(parties.filter(|party| trace.last.facts(Relation::Outside(*party)).get(0).is_some()))
+}
+
+/// The writes of a run by service and step, and whether they ever changed a row.
+pub(super) type Writes = BTreeMap<(Name, Name), bool>;
+
+pub(super) fn writes_of(trace: &Trace) -> Writes {
+    let mut found = Writes::new();
+    for event in &trace.events {
+        if let EventKind::Step {
+            step, line, outcome, ..
+        } = &event.kind
+            && let Some(service) = event.instance.and_then(|instance| trace.program.service_of(instance))
+            && let Some((_, statement)) = service.request(*step, *line).and_then(Request::sql)
+            && statement.writes()
+        {
+            let name = (service.name.clone(), service.steps[usize::from(*step)].clone());
+            *found.entry(name).or_default() |= matches!(outcome, StepOutcome::Rows(1..));
+        }
+    }
+    found
 }

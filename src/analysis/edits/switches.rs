@@ -143,6 +143,17 @@ pub(super) fn set_to(editable: &Editable<'_>, kind: SwitchKind, choice: &str) ->
     changed.map(|version| version.text.to_string()).collect()
 }
 
+/// Returns a text for each inbox that commits apart from its work, in which the two commit together.
+pub(super) fn with_joined_inbox(editable: &Editable<'_>) -> Vec<String> {
+    let bodies = editable.bodies();
+    let sites = sites::sites(SwitchKind::Inbox, editable, &bodies);
+    let joined = sites
+        .iter()
+        .filter(|site| site.current != site::OFF)
+        .filter_map(|site| Version::changed(site, SAME));
+    joined.map(|version| version.text.to_string()).collect()
+}
+
 /// Finds a switch by its key (`ack:Payment`), or the first one of a kind (`ack`).
 pub fn find<'s>(switches: &'s [Switch], key: &str) -> Option<&'s Switch> {
     let mut switches = switches.iter();

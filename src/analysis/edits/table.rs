@@ -78,7 +78,7 @@ pub const EDITS: [Edit; 29] = [
     plain(
         "one-transaction",
         &[Phantom, Lost, Duplicate, WrongValue, Stuck],
-        transactions::one_transaction,
+        switched::one_transaction,
     ),
     plain("acknowledge-last", MISSING, switched::acknowledge_last),
     plain("mark-after-sending", MISSING, switched::mark_after_sending),

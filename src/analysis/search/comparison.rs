@@ -5,7 +5,7 @@
 mod inputs;
 mod outcome;
 
-pub(crate) use outcome::{Change, Difference};
+pub(crate) use outcome::{Change, Difference, EditedEnd, compare_edited};
 
 use crate::analysis::verdict::missing_effects;
 use crate::engine::simulation::trace::Ended;

@@ -31,6 +31,7 @@ mod variant;
 pub use assumption::Assumption;
 pub(crate) use database_rules::{database_assumptions, database_rules};
 pub(crate) use outcomes::CrashOutcomes;
+pub(crate) use probe_plan::probe_faults;
 pub(crate) use second_item::causes;
 pub(crate) use summary::DesignResult;
 #[cfg(not(target_arch = "wasm32"))]

@@ -11,7 +11,6 @@ use crate::engine::simulation::trace::EventKind;
 use crate::engine::simulation::{ChangedRow, Pass, PassOutcome, UsedStatement};
 use crate::model::expression::{ErrorClass, Expr, is_true};
 use crate::model::program::conditions::condition_columns;
-use crate::model::program::routes::is_begun_before;
 use crate::model::program::{CAUSE, Destination, EFFECT, Relation, Request, TransactionAction, TriggerKind};
 use crate::model::sql::Statement;
 
@@ -219,7 +218,7 @@ impl<'a> TraceQuery<'a> {
     pub fn is_begun_in_code(&self, id: EventId) -> bool {
         let service = self.who(id).and_then(|who| self.service(who));
         let place = service.zip(self.history.step(id));
-        place.is_some_and(|(service, step)| is_begun_before(service, step.pc))
+        place.is_some_and(|(service, step)| service.is_in_transaction(step.pc))
     }
 
     /// See [`crate::engine::simulation::RunHistory::statements_on`].

@@ -1,5 +1,6 @@
 //! The statements of services. A statement with its deeper lines and its `on` and `else` lines is one unit.
 
+use super::with::main_part;
 use super::{Block, Outline, Word, WordKind, Words};
 use std::ops::Range;
 
@@ -38,7 +39,7 @@ pub enum StatementKind {
 pub fn statements<'o>(outline: &Outline<'_>, blocks: &'o [Block<'o>]) -> Vec<Statement<'o>> {
     let units = blocks.chunk_by(|_, next| next.is("on") || next.is("else"));
     let statement = |(block, handlers): (&'o Block<'o>, &'o [Block<'o>])| Statement {
-        kind: StatementKind::of(block.words.request()),
+        kind: StatementKind::of(main_part(block.words.request())),
         block,
         handlers,
         lines: outline.lines(block).start..outline.lines(handlers.last().unwrap_or(block)).end,
@@ -117,6 +118,11 @@ impl<'o> Statement<'o> {
     /// Its words without label and variable.
     pub fn request(&self) -> &'o [Word<'o>] {
         self.block.words.request()
+    }
+
+    /// The same; of a `with`, the part that does its work.
+    pub(crate) fn main_part(&self) -> &'o [Word<'o>] {
+        main_part(self.request())
     }
 }
 

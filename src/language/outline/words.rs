@@ -57,7 +57,7 @@ impl<'t> Word<'t> {
         self.at..self.at + self.text.len()
     }
 
-    fn nesting(&self) -> i32 {
+    pub(super) fn nesting(&self) -> i32 {
         i32::from(self.is("(")) - i32::from(self.is(")"))
     }
 }

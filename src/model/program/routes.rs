@@ -218,25 +218,6 @@ impl<'a> Routes<'a> {
     }
 }
 
-/// True if a transaction of the trigger is open at this instruction. A poll records no step until it has found a row.
-pub(crate) fn is_begun_before(service: &Service, pc: Pc) -> bool {
-    let entries = service.triggers.iter().map(|trigger| trigger.entry);
-    let entry = entries.filter(|entry| *entry <= pc).max().unwrap_or(pc);
-    let mut earlier = service.code[entry as usize..pc as usize].iter().rev();
-    let is_begin = earlier.find_map(|instruction| match instruction {
-        Instruction::Step {
-            request: Request::Sql { statement, .. },
-            ..
-        } => match statement {
-            Statement::Begin(_) => Some(true),
-            Statement::Commit => Some(false),
-            _ => None,
-        },
-        _ => None,
-    });
-    is_begin == Some(true)
-}
-
 /// True if `wanted` can follow `from` without an error and without another round of a loop.
 pub(crate) fn leads_to(service: &Service, from: Pc, wanted: Pc) -> bool {
     let mut is_reached = vec![false; wanted as usize + 1];

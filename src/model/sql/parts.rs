@@ -162,6 +162,27 @@ impl Statement {
         exprs
     }
 
+    /// The statement itself if it is a select, and its selects at any depth.
+    pub(crate) fn nested_selects(&self) -> Vec<&Select> {
+        let mut found = Vec::new();
+        for step in self.steps() {
+            if let Statement::Select(select) = step {
+                found.push(&**select);
+            }
+        }
+        let mut open = self.selects();
+        while let Some(select) = open.pop() {
+            found.push(select);
+            open.extend(select.selects());
+        }
+        found
+    }
+
+    /// True if one of its selects has `for update`, or a lock of another strength.
+    pub(crate) fn has_lock_clause(&self) -> bool {
+        self.nested_selects().iter().any(|select| select.lock.is_some())
+    }
+
     /// True for an insert with `on conflict`, which no unique key can make fail.
     pub(crate) fn ignores_conflict(&self) -> bool {
         matches!(self.main(), Statement::Insert(insert) if insert.on_conflict.is_some())

@@ -3,7 +3,9 @@
 use super::SwitchKind;
 use super::consumer::{Consumer, MessageScope, consumers};
 use super::site::Site;
-use crate::analysis::edits::reading::{action, does, exits, is_inline, leaves_pass, lines_of, main_path, statements};
+use crate::analysis::edits::reading::{
+    action, does, exits, is_inline, leaves_pass, lines_of, main_path, statements, whole_action,
+};
 use crate::analysis::edits::table::Editable;
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
 
@@ -217,7 +219,7 @@ fn before_exit(editable: &Editable<'_>, exit: &Block<'_>, line: &str) -> Splice 
     if !is_inline(exit) {
         return editable.new_lines(lines.start, lines.start, line);
     }
-    let (head, exit_words) = exit.words.split_at(exit.words.len() - action(exit).len());
+    let (head, exit_words) = exit.words.split_at(exit.words.len() - whole_action(exit).len());
     let block = format!("{}\n  {line}\n  {}", editable.code(head), editable.code(exit_words));
     (lines.clone(), editable.new_lines(lines.start, lines.start, &block).1)
 }

@@ -4,7 +4,7 @@ use super::consumer::MessageScope;
 use super::removal::Removal;
 use crate::analysis::edits::reading::{
     action, borders, database_at, does, exits, is_about, is_inline, lines_of, located, main_path, statements, table,
-    transaction_at, variable, writes,
+    variable, whole_action, writes,
 };
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::editable::on_database;
@@ -47,7 +47,7 @@ impl<'d> Guard<'d> {
 
     /// True if the `if` block runs for a new message, false if for a known one. `None` if the line is not such a test.
     fn is_then_new(&self, block: &Block<'_>) -> Option<bool> {
-        let condition = block.words.get(1..block.words.len() - action(block).len());
+        let condition = block.words.get(1..block.words.len() - whole_action(block).len());
         let condition = condition.filter(|_| block.is("if"))?;
         let is_lookup = match condition.locate("select") {
             Some(select) => is_about(&condition[select.start..], self.table).then_some(true)?,
@@ -87,14 +87,17 @@ impl<'d> Guard<'d> {
         !writes(work) || database.is_some_and(|database| database.line == self.database.line)
     }
 
+    fn transaction_at(&self, line: &Block<'_>) -> Option<&'d Block<'d>> {
+        self.editable.transaction_at(line, Some(self.database))
+    }
+
     fn borders(&self) -> Vec<&'d Block<'d>> {
         borders(self.place.body().trigger, self.database)
     }
 
     /// The work that commits together with the insert.
     pub fn shared_work(&self) -> Vec<&'d Block<'d>> {
-        let borders = self.borders();
-        let transaction = |block: &Block<'_>| transaction_at(&borders, block.line).map(|begin| begin.line);
+        let transaction = |block: &Block<'_>| self.transaction_at(block).map(|begin| begin.line);
         let of_insert = transaction(self.insert);
         let mut work = self.work();
         work.retain(|block| of_insert.is_some() && transaction(block) == of_insert && self.is_in_database(block));
@@ -134,7 +137,7 @@ impl<'d> Guard<'d> {
 
     /// Returns the text in which the insert and the work commit separately.
     pub fn split(&self) -> Option<String> {
-        let begin = transaction_at(&self.borders(), self.insert.line)?;
+        let begin = self.transaction_at(self.insert)?;
         let lines = &self.statement(self.insert)?.lines;
         let is_first = self.shared_work().first()?.line > self.insert.line;
         let border = format!("commit{}\n{}", self.on(), self.editable.code(action(begin)));
@@ -171,21 +174,21 @@ impl<'d> Guard<'d> {
         }
         let borders = self.borders();
         let inner: Vec<&Block<'_>> = borders.iter().copied().filter(is_between).collect();
-        let mut splices = self.opened(around(body, first)?, transaction_at(&borders, first.line), &inner);
+        let mut splices = self.opened(around(body, first)?, self.transaction_at(first), &inner);
         for border in inner {
             splices.push((self.statement(border)?.lines.clone(), String::new()));
         }
         let outer = around(body, last)?;
         let is_in_branch =
             |border: &&&Block<'_>| border.line > last.line && outer.lines.contains(&border.words.span().start);
-        if transaction_at(&borders, last.line).is_none() {
+        if self.transaction_at(last).is_none() {
             splices.push(self.closed(outer, last, &span)?);
         } else if let Some(commit) = borders.iter().find(is_in_branch) {
             splices.extend(self.moved_behind(outer, commit)?);
         }
         let joining =
             statements(self.place.bodies).filter(|statement| (first.line..=last.line).contains(&statement.block.line));
-        for statement in joining.filter(|statement| transaction_at(&borders, statement.block.line).is_none()) {
+        for statement in joining.filter(|statement| self.transaction_at(statement.block).is_none()) {
             splices.extend(statement.handlers.iter().filter_map(|handler| self.committed(handler)));
         }
         Some(self.editable.spliced(splices))

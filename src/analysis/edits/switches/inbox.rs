@@ -74,7 +74,7 @@ fn is_handed_on(editable: &Editable<'_>, consumer: &Consumer<'_>, name: &str) ->
         !is_own && !trigger.is("receive") && !trigger.is("handle")
     };
     let takes = |block: &Block<'_>| {
-        let reads = does(block, &["select", "with"]) || action(block).has("returning");
+        let reads = does(block, &["select"]) || action(block).has("returning");
         reads && is_about(action(block), name) || block.is("follow") && is_about(&block.words, name)
     };
     triggers.filter(is_worker).flat_map(Block::descendants).any(takes)

@@ -4,7 +4,7 @@ use super::SwitchKind;
 use super::site::Site;
 use crate::analysis::edits::reading::{
     action, borders, database_at, does, is_about, is_inline, leaves_pass, lines_of, located, main_path, sends, table,
-    transaction_at,
+    whole_action,
 };
 use crate::analysis::edits::table::Editable;
 use crate::analysis::edits::table::editable::on_database;
@@ -30,16 +30,12 @@ fn site<'d>(
     block: &'d Block<'d>,
     path: &[&'d Block<'d>],
 ) -> Option<Site<'d>> {
-    let select = select(action(block))?;
+    let select = select(block)?;
     let name = table(select)?;
     let changes = |other: &&Block<'_>| {
         other.line >= block.line && does(other, &["update", "delete"]) && is_about(action(other), name)
     };
-    let last_change = path
-        .iter()
-        .copied()
-        .rfind(changes)
-        .or(Some(block).filter(|block| does(block, &["with"])))?;
+    let last_change = path.iter().copied().rfind(changes)?;
     let (body, _) = located(bodies, block)?;
     let (query, lock) = select.split_at(lock_start(select));
     let current = match lock {
@@ -66,15 +62,19 @@ fn site<'d>(
 }
 
 /// The select of a statement: itself, or the one in parentheses by which an update or delete chooses its rows.
-fn select<'w>(request: &'w [Word<'w>]) -> Option<&'w [Word<'w>]> {
+fn select<'b>(line: &'b Block<'b>) -> Option<&'b [Word<'b>]> {
+    let request = action(line);
     if request.begins("select") {
         let end = request.iter().position(|word| word.is("within") || word.is(";"));
         return Some(&request[..end.unwrap_or(request.len())]);
     }
-    let inner = request[request.locate("( select")?.start..].inside()?;
-    let is_claim =
-        request.begins("with") && request.has("set") || !request.begins("insert") && is_about(request, table(inner)?);
-    is_claim.then_some(inner)
+
+    let changed = table(request).filter(|_| !request.begins("insert"))?;
+    let words = whole_action(line);
+    let starts = (0..words.len()).filter(|start| words[*start..].begins("( select"));
+    starts
+        .filter_map(|start| words[start..].inside())
+        .find(|inner| is_about(inner, changed))
 }
 
 /// Start of `for update …` outside parentheses; without that clause, the end.
@@ -91,7 +91,7 @@ fn lock_start(select: &[Word<'_>]) -> usize {
 fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, change: &Block<'_>) -> Option<Vec<Splice>> {
     let database = database_at(editable, body, select.line)?;
     let borders = borders(body.trigger, database);
-    if transaction_at(&borders, select.line).is_some() {
+    if editable.transaction_at(select, Some(database)).is_some() {
         return Some(Vec::new());
     }
     let index = |block: &Block<'_>| {

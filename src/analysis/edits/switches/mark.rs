@@ -39,7 +39,7 @@ fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> 
     let last = statements[..end].iter().rposition(is_sending)?;
     let requests = statements[first].lines.start..statements[last].lines.end;
     let at = (body.service.name(), body.trigger.line);
-    let marked = table(statements[marks[0]].request())?;
+    let marked = table(statements[marks[0]].main_part())?;
     let change = move |choice: &str| {
         let splices = match transaction(body, marks[0]).filter(|marking| !marking.contains(&requests.start)) {
             Some(marking) => editable.moved(&requests, if choice == BEFORE { marking.end } else { marking.start }),

@@ -199,7 +199,7 @@ fn sent_directly<'d>(
     for (body, insert) in producers {
         let mut sending = body.trigger.descendants().into_iter().filter(|block| sends(block));
         let sends_already = sending.any(|block| target(block) == target(relay.sends[0]));
-        let rows = Some(inserted_rows(database, outbox, insert.request())?).filter(|_| !sends_already)?;
+        let rows = Some(inserted_rows(database, outbox, insert.main_part())?).filter(|_| !sends_already)?;
         let requests = rows
             .iter()
             .flat_map(|row| relay.sends.iter().map(move |send| relay.request(editable, send, row)));

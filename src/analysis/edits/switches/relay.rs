@@ -36,10 +36,11 @@ impl<'d> Relay<'d> {
         blocks.iter().copied().find_map(|source| {
             let (table, row) = rows(source, &blocks)?;
             let field = format!("{row} .");
+            let of_row = |name: &Word<'_>| assigned_value(&blocks, name).is_some_and(|value| value.has(&field));
             let sending = blocks
                 .iter()
                 .copied()
-                .filter(|block| sends(block) && action(block).has(&field));
+                .filter(|block| sends(block) && (action(block).has(&field) || action(block).iter().any(of_row)));
             Some(Relay {
                 service,
                 trigger,
@@ -62,6 +63,17 @@ impl<'d> Relay<'d> {
         let words = action(send);
         // Nothing would wait for the confirmation.
         let words = &words[..words.locate("async").map_or(words.len(), |found| found.start)];
+        self.with_values(editable, words, row, &self.trigger.descendants())
+    }
+
+    /// Also replaces each variable that one of these lines takes from the row.
+    fn with_values(
+        &self,
+        editable: &Editable<'_>,
+        words: &[Word<'_>],
+        row: &[(&str, &[Word<'_>])],
+        lines: &[&Block<'_>],
+    ) -> String {
         let (mut text, mut index) = (String::new(), 0);
         while let Some(word) = words.get(index) {
             text.push_str(gap(words, index));
@@ -71,6 +83,14 @@ impl<'d> Relay<'d> {
                         && (rest.begins(",") || rest.begins(")"));
                     text.push_str(&value(editable, row, self.column(field.text), is_alone));
                     index += 3;
+                }
+                [name, next, ..]
+                    if text.trim_end().ends_with('=')
+                        && (next.is(",") || next.is(")"))
+                        && let Some(value) = assigned_value(lines, name) =>
+                {
+                    text.push_str(&self.with_values(editable, value, row, &[]));
+                    index += 1;
                 }
                 _ => {
                     text.push_str(word.text);
@@ -90,6 +110,12 @@ impl<'d> Relay<'d> {
         let renamed = words.find(|words| words[1].is("as") && words[2].is(field));
         renamed.map_or(field, |words| words[0].text)
     }
+}
+
+/// The expression that one of these lines assigns to a variable. `None` for the result of a request.
+fn assigned_value<'b>(lines: &[&'b Block<'b>], name: &Word<'_>) -> Option<&'b [Word<'b>]> {
+    let line = lines.iter().find(|line| variable(line) == Some(name.text))?;
+    Some(action(line)).filter(|value| table(value).is_none() && !sends(line))
 }
 
 /// The table whose rows a line gives, and the variable that has one of them.

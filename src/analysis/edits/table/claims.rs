@@ -1,9 +1,7 @@
 //! The edit that takes back the claim of a worker which does not finish its row.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{
-    action, all_borders, assignments, does, has_count, inlined, is_about, mentions, name, sends, transaction_at, writes,
-};
+use crate::analysis::edits::reading::{action, assignments, does, inlined, is_about, mentions, name, sends, writes};
 use crate::base::value::Millis;
 use crate::language::outline::{Block, Body, Splice, Word, WordKind, Words};
 
@@ -50,7 +48,7 @@ pub fn reclaim(editable: &Editable<'_>) -> Vec<String> {
         let mut claims = lines
             .iter()
             .take_while(|line| !sends(line) && !does(line, &["sleep"]))
-            .filter(|line| does(line, &["update", "with"]) && is_followed(line) && !is_handling(line));
+            .filter(|line| does(line, &["update"]) && is_followed(line) && !is_handling(line));
         let database = body.database();
         changes.extend(claims.find_map(|claim| with_sweeper(editable, (body.service, database?), &lines, claim)));
     }
@@ -98,10 +96,11 @@ fn with_sweeper(
     let reads_state = |own: &&Block<'_>| own.line > claim.line && own.words.has(&format!(". {column}"));
     let loses_state = asking.iter().any(|own| own.has(&format!("{column} in"))) && lines.iter().any(reads_state);
     // Each new claim would repeat a count that is committed before the end of the work, such as a debit.
-    let borders = all_borders(lines[0]);
     let counts_again = lines.iter().any(|line| {
-        let is_early = transaction_at(&borders, line.line).is_none_or(|begin| begin.line < claim.line);
-        is_early && !is_about(action(line), table) && has_count(line)
+        let is_early = editable
+            .transaction_at(line, None)
+            .is_none_or(|begin| begin.line < claim.line);
+        is_early && !is_about(action(line), table) && editable.steps_at(line).any(|step| step.counts())
     });
     if loses_state || counts_again || triggers.any(ends_there) || editable.service_blocks().map(action).any(sweeps) {
         return None;

@@ -1,10 +1,12 @@
 //! A valid text as the edits see it: its outline and its compiled scenario.
 
+use crate::analysis::edits::facts::{BlockFacts, StepFacts};
 use crate::base::limits::REPAIR_EVENTS;
 use crate::base::value::Value;
 use crate::engine::simulation::{World, end_of};
 use crate::language::outline::{Block, Body, Outline, Splice, Word, Words};
-use crate::model::program::{QueueSchema, Relation, Scenario};
+use crate::model::program::control_flow::Transactions;
+use crate::model::program::{Party, QueueSchema, Relation, Scenario};
 use std::cell::OnceCell;
 use std::ops::Deref;
 
@@ -13,6 +15,7 @@ pub struct Editable<'t> {
     pub scenario: &'t Scenario,
     /// The end of the run without faults.
     end: OnceCell<World>,
+    facts: Vec<BlockFacts<'t>>,
 }
 
 impl<'t> Deref for Editable<'t> {
@@ -29,7 +32,53 @@ impl<'t> Editable<'t> {
             outline: Outline::new(text),
             scenario,
             end: OnceCell::new(),
+            facts: BlockFacts::all(scenario),
         }
+    }
+
+    /// The facts about the trigger that this line belongs to.
+    pub(in crate::analysis::edits) fn facts_of(&self, line: &Block<'_>) -> Option<&BlockFacts<'t>> {
+        let earlier = self
+            .facts
+            .iter()
+            .filter(|facts| facts.code().next().is_some() && facts.line() <= line.line);
+        earlier.max_by_key(|facts| facts.line())
+    }
+
+    /// The steps of a line, in its trigger and in each one that runs its handler.
+    pub(in crate::analysis::edits) fn steps_at(&self, line: &Block<'_>) -> impl Iterator<Item = &StepFacts<'t>> {
+        self.facts
+            .iter()
+            .flat_map(|facts| &facts.steps)
+            .filter(|step| step.line == line.line)
+    }
+
+    pub(crate) fn has_lock_clause(&self, line: &Block<'_>) -> bool {
+        self.steps_at(line).any(StepFacts::has_lock_clause)
+    }
+
+    /// The `begin` of the transaction that the trigger of a line has open there, in this database or in any.
+    pub(crate) fn transaction_at(&self, line: &Block<'_>, database: Option<&Block<'_>>) -> Option<&Block<'t>> {
+        let facts = self.facts_of(line)?;
+        // A line such as `try` has no instruction, so the next one counts.
+        let places = facts
+            .code()
+            .filter_map(|(pc, instruction)| Some((instruction.line()?, pc)));
+        let (_, pc) = places.filter(|(number, _)| *number >= line.line).min()?;
+
+        let transactions = Transactions::around(facts.service, pc);
+        let open = transactions.at(pc).find(|open| match open.party {
+            Party::Database(index) => database.is_none_or(|wanted| self.is_database(index, wanted)),
+            _ => false,
+        })?;
+        let begin = facts.instruction(open.begin).line()?;
+        self.service_blocks().find(|block| block.line == begin)
+    }
+
+    pub(crate) fn is_database(&self, index: u16, database: &Block<'_>) -> bool {
+        self.declared("database")
+            .nth(usize::from(index))
+            .is_some_and(|declared| declared.line == database.line)
     }
 
     /// One text for each of these changes.

@@ -2,10 +2,10 @@
 
 use super::editable::{Editable, free};
 use super::loops::{indented, replaced};
-use crate::analysis::edits::hazards::guards_call;
+use crate::analysis::edits::facts::WriteKind;
 use crate::analysis::edits::reading::{
     action, assignments, does, exits, inlined, is_about, is_inline, lines_of, main_path, mentions, sends, table,
-    variable, writes,
+    variable, whole_action, writes,
 };
 use crate::language::outline::{Block, Body, Splice, StatementKind, Word, WordKind, Words};
 
@@ -17,7 +17,7 @@ pub fn check_claim(editable: &Editable<'_>) -> Vec<String> {
 
 fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
     let (at, claim) = body.of_kind(StatementKind::Write).next()?;
-    let (words, later) = (claim.request(), &body.statements[at + 1..]);
+    let (words, later) = (claim.main_part(), &body.statements[at + 1..]);
     let is_plain = words.begins("update") && !words.has("returning") && variable(claim.block).is_none();
     let has_border = later
         .iter()
@@ -56,15 +56,21 @@ fn checked_claim(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>
         .iter()
         .rposition(|own| lines_of(own).any(|line| sends(line) || writes(line)))?;
     // The pass that loses the claim must still release its lock and answer its message.
-    let releases =
-        |line: &Block<'_>| line.words.iter().any(|word| word.text.contains("advisory_unlock")) || does(line, &["ack"]);
-    if later[..=work].iter().flat_map(lines_of).any(releases) || guards_call(body.trigger, "insert", "delete") {
+    let releases = |line: &Block<'_>| {
+        editable
+            .steps_at(line)
+            .any(|step| step.uses_advisory_lock() || step.acknowledges())
+    };
+    let has_lock_row = editable
+        .facts_of(body.trigger)?
+        .holds_row_during_work(WriteKind::Insert, WriteKind::Delete);
+    if has_lock_row || later[..=work].iter().flat_map(lines_of).any(releases) {
         return None;
     }
     let count = free("claimed", |name| {
         body.service.descendants().iter().any(|line| line.words.has(name))
     });
-    let (work, first) = (&later[..=work], words.first()?.at);
+    let (work, first) = (&later[..=work], claim.request().first()?.at);
     let mut splices = vec![
         (first..first, format!("{count} = ")),
         replaced(
@@ -100,7 +106,7 @@ fn tested_state(
         .children
         .last()
         .map_or(exits(branch), |last| exits(last) && !is_inline(last));
-    let test = &branch.words[1..branch.words.len() - action(branch).len()];
+    let test = &branch.words[1..branch.words.len() - whole_action(branch).len()];
     let field = test
         .locate(&format!("{row} . {column}"))
         .filter(|_| encloses || leaves)?;

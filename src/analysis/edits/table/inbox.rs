@@ -72,7 +72,7 @@ pub fn unique_index(editable: &Editable<'_>) -> Vec<String> {
 }
 
 fn with_unique_index(editable: &Editable<'_>, body: &Body<'_>, insert: &Statement<'_>) -> Option<Vec<Splice>> {
-    let request = Some(insert.request()).filter(|request| request.begins("insert into"))?;
+    let request = Some(insert.main_part()).filter(|request| request.begins("insert into"))?;
     // The handler of a duplicate ends the pass, and with it the work on the other messages or entries.
     if body.takes_batch() || request.has("for each") {
         return None;

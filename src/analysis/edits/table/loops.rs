@@ -149,11 +149,11 @@ pub fn park_row(editable: &Editable<'_>) -> Vec<String> {
 }
 
 fn with_parking(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let is_mark = |own: &Statement<'_>| own.kind == StatementKind::Write && !own.request().begins("insert");
+    let is_mark = |own: &Statement<'_>| own.kind == StatementKind::Write && !own.main_part().begins("insert");
     let mark = body.statements.iter().rposition(is_mark)?;
     let (name, row) = (
-        table(body.statements[mark].request())?,
-        body.statements[mark].request().behind("where")?,
+        table(body.statements[mark].main_part())?,
+        body.statements[mark].main_part().behind("where")?,
     );
     let (line, select) = body.trigger.descendants().into_iter().find_map(|line| {
         let words = &line.words[line.words.locate("select")?.start..];

@@ -4,7 +4,7 @@ use super::editable::{Editable, name_before_columns};
 use crate::analysis::edits::reading::{action, does};
 use crate::base::value::Value;
 use crate::language::outline::{Body, Splice, Word, Words};
-use crate::model::program::Relation;
+use crate::model::program::{CAUSE, OWN, Promise, PromiseKind, Relation};
 
 /// Makes an id from the fields of a `publish` and its old id.
 type NewId<'f> = dyn Fn(&[Word<'_>], &[Word<'_>]) -> Option<String> + 'f;
@@ -31,9 +31,7 @@ pub(super) fn field<'w>(fields: &'w [Word<'w>], name: &str) -> Option<&'w [Word<
 
 /// Messages get the key by which a promise orders them, and a queue without partitions has one message of each key in flight.
 pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
-    let ordered_by = editable
-        .declared("promise")
-        .find_map(|promise| Some(promise.words.behind("per")?.last()?.text));
+    let ordered_by = editable.scenario.promises.iter().find_map(ordering_key);
     let grouped = editable.queues().flat_map(|(block, queue)| {
         let sent = publishes(editable, block.name());
         let keyed = |fields: &&[Word<'_>]| {
@@ -53,6 +51,16 @@ pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
         variants.into_iter().flatten().map(with_group)
     });
     editable.texts(grouped.filter(|splices| !splices.is_empty()))
+}
+
+/// The field whose messages must stay in order for a promise to hold.
+fn ordering_key(promise: &Promise) -> Option<&str> {
+    let fields = match &promise.kind {
+        PromiseKind::InOrder { per, .. } => per.as_ref()?.fields_of(OWN),
+        PromiseKind::Agree { matching, .. } => matching.fields_of(CAUSE),
+        _ => return None,
+    };
+    Some(fields.last()?)
 }
 
 /// Different messages that share an id get ids of their own: with the value of another field, or new ones.

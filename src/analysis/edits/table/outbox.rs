@@ -1,7 +1,7 @@
 //! The outbox: the message is stored in the transaction of the work, and a relay sends it.
 
 use super::editable::{Editable, free, is_on, name_before_columns, on_database};
-use crate::analysis::edits::reading::{does, ends_pass, is_of_broker, is_run_in_transaction, lines_of, variable};
+use crate::analysis::edits::reading::{does, ends_pass, inlined, is_of_broker, lines_of, sends, variable};
 use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Word, WordKind, Words};
 
 /// Columns that every outbox has.
@@ -32,7 +32,7 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
     let listed = |each: &dyn Fn(&OutboxColumn<'_>) -> String| columns.iter().map(each).collect::<Vec<_>>().join(", ");
     let names = listed(&|column| column.name.clone());
     let typed = listed(&|column| format!("{} {}", column.name, column.kind));
-    let values = listed(&|column| in_sql(column.value));
+
     let create = format!("table {table} (position serial primary key, {typed}, sent boolean not null default false)");
     let relay = [
         format!("\nservice {} on {}", editable.unused("Relay"), database.name()),
@@ -42,8 +42,26 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
         format!("      mark: update {table} set sent = true where position = :row.position"),
     ];
     let service = editable.lines(body.service);
-    let insert = format!("insert into {table} ({names}) values ({values})");
-    let mut splices = replaced(editable, body, database, sends, at, &insert)?;
+    let first = start_of_preparation(editable, body, at);
+    let mut insert = Vec::from_iter(
+        body.statements[first..at]
+            .iter()
+            .map(|line| editable.code(&line.block.words)),
+    );
+    let values = Vec::from_iter(
+        columns
+            .iter()
+            .map(|column| stored_value(editable, body, column, &mut insert)),
+    );
+    insert.push(format!("insert into {table} ({names}) values ({})", values.join(", ")));
+    let mut splices = replaced(
+        editable,
+        body,
+        database,
+        &body.statements[first..at + count],
+        first,
+        &insert.join("\n"),
+    )?;
     // A transaction of the broker around a single request would be empty now, and still fail in an outage.
     if let Some([begin, _, commit]) = at
         .checked_sub(1)
@@ -59,6 +77,37 @@ pub fn with_relay(editable: &Editable<'_>, body: &Body<'_>, database: &Block<'_>
     splices.push(editable.with_table(database, &create)?);
     splices.push(editable.new_lines(service.end, service.start, &relay.join("\n")));
     Some(splices)
+}
+
+/// Assignments between a commit and the request at this index move into the transaction with it. Returns the index of the first.
+fn start_of_preparation(editable: &Editable<'_>, body: &Body<'_>, at: usize) -> usize {
+    let only_assigns = |line: &Block<'_>| {
+        variable(line).is_some() && editable.steps_at(line).next().is_none() && inlined(body.service, line).is_none()
+    };
+    match body.statements[..at]
+        .iter()
+        .rposition(|statement| !only_assigns(statement.block))
+    {
+        Some(commit) if body.statements[commit].kind == StatementKind::Commit => commit + 1,
+        _ => at,
+    }
+}
+
+/// The value of a column in SQL. That lacks `fresh`, so such a value is assigned in one more of the `lines` before.
+fn stored_value(
+    editable: &Editable<'_>,
+    body: &Body<'_>,
+    column: &OutboxColumn<'_>,
+    lines: &mut Vec<String>,
+) -> String {
+    if !column.value.has("fresh (") {
+        return in_sql(column.value);
+    }
+    let name = free(&format!("new_{}", column.name), |name| {
+        body.service.descendants().iter().any(|line| line.words.has(name))
+    });
+    lines.push(format!("{name} = {}", editable.code(column.value)));
+    format!(":{name}")
 }
 
 /// Replaces the requests by the insert. An `if` or `for` that contains only these requests moves into the transaction too.
@@ -82,7 +131,11 @@ fn replaced(
     let (outer, at) = bodies
         .iter()
         .find_map(|outer| Some((outer, outer.statements.iter().position(is_owner)?)))?;
-    let insert = format!("{}\n  {insert}", editable.code(&body.owner.words));
+    let insert = format!(
+        "{}\n  {}",
+        editable.code(&body.owner.words),
+        insert.replace('\n', "\n  ")
+    );
     replaced(editable, outer, database, &outer.statements[at..=at], at, &insert)
 }
 
@@ -98,14 +151,13 @@ fn stored(
     let send = &body.statements[at];
     let lines = |place: usize, text: &str| editable.new_lines(place, send.lines.start, text);
     let is_of_database = |block: &Block<'_>| is_on(&block.words, database);
-    let is_border = |block: &&Block<'_>| (block.is("begin") || block.is("commit")) && is_of_database(block);
-    let earlier = body
-        .trigger
-        .descendants()
-        .into_iter()
-        .filter(|block| block.line < send.block.line);
-    let border = earlier.rev().find(is_border);
-    let is_open = border.map_or_else(|| is_run_in_transaction(body, database), |own| own.is("begin"));
+    let mut steps = body.statements[at..]
+        .iter()
+        .flat_map(lines_of)
+        .filter(|line| sends(line))
+        .take(1)
+        .flat_map(|line| editable.steps_at(line));
+    let is_open = steps.any(|step| step.open_databases().any(|open| editable.is_database(open, database)));
     let commits = || {
         body.of_kind(StatementKind::Commit)
             .filter(|(_, commit)| is_of_database(commit.block))

@@ -32,14 +32,16 @@ pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
         // A write that another one of its table follows after the request is a claim. It keeps rivals out, and must stay first.
         let is_claim = |write: &Statement<'_>| {
             let mut later = near_writes(body.statements[at..].iter());
-            later.any(|own| table(own.request()) == table(write.request()))
+            later.any(|own| table(own.main_part()) == table(write.main_part()))
         };
         let marks = near_writes(body.statements[..at].iter().rev()).filter(|write| is_mark(write) && !is_claim(write));
         let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
         let begin = body.of_kind(StatementKind::Begin).rfind(|(begin, _)| *begin < at);
         let is_marked = near_writes(body.statements.iter().skip(begin.map_or(at, |(index, _)| index + 1))).any(is_mark);
         // A request must not leave the lock that keeps its rivals out.
-        let is_locked = body.statements[..at].iter().any(|own| own.request().has("for update"));
+        let is_locked = body.statements[..at]
+            .iter()
+            .any(|statement| editable.has_lock_clause(statement.block));
         moves.extend(
             begin
                 .filter(|_| is_marked && !is_locked)
@@ -61,14 +63,14 @@ pub fn send_after_commit(editable: &Editable<'_>) -> Vec<String> {
         let is_recorded = body.next(StatementKind::Begin, at).is_some() || body.owner.is("try");
         let commit = body.next(StatementKind::Commit, at);
         let commit = commit
-            .filter(|_| !is_recorded || send.request().begins("publish"))
+            .filter(|_| !is_recorded || send.main_part().begins("publish"))
             .into_iter();
         // Without a transaction, each write commits by itself.
         let writes = body.statements[at + 1..]
             .iter()
             .take_while(|own| own.kind == StatementKind::Write);
         let is_alone =
-            all_borders(body.trigger).is_empty() && body.trigger.is("at") && send.request().begins("publish");
+            all_borders(body.trigger).is_empty() && body.trigger.is("at") && send.main_part().begins("publish");
         let ends = commit.chain(writes.last().filter(|_| is_alone));
         ends.map(|end| (send.lines.clone(), end.lines.end)).collect()
     })
@@ -83,10 +85,10 @@ fn near_writes<'s>(statements: impl Iterator<Item = &'s Statement<'s>>) -> impl 
 
 /// True for a change of an existing row. An insert is the work itself, not its mark, and so is a count.
 fn is_mark(write: &Statement<'_>) -> bool {
-    !write.request().begins("insert") && !counts(write)
+    !write.main_part().begins("insert") && !counts(write)
 }
 
 fn counts(write: &Statement<'_>) -> bool {
-    let counted = counted_columns(write.request());
+    let counted = counted_columns(write.main_part());
     !counted.is_empty() && !counted.contains(&None)
 }

@@ -2,7 +2,9 @@
 
 use super::editable::Editable;
 use super::{loops, sequence, transactions};
-use crate::analysis::edits::switches::{AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to};
+use crate::analysis::edits::switches::{
+    AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to, with_joined_inbox,
+};
 
 /// Stores the request in the transaction of the work; a relay sends it.
 pub fn outbox(editable: &Editable<'_>) -> Vec<String> {
@@ -16,6 +18,10 @@ pub fn inbox(editable: &Editable<'_>) -> Vec<String> {
         loops::inbox_for_each(editable),
     ]
     .concat()
+}
+
+pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
+    [transactions::one_transaction(editable), with_joined_inbox(editable)].concat()
 }
 
 pub fn acknowledge_last(editable: &Editable<'_>) -> Vec<String> {

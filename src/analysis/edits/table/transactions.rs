@@ -1,21 +1,24 @@
 //! Edits that widen a transaction.
 
 use super::editable::Editable;
-use crate::analysis::edits::hazards::guards_call;
+use crate::analysis::edits::facts::WriteKind;
 use crate::analysis::edits::reading::{
-    action, all_borders, does, inlined, is_of_broker, lines_of, name, sends, transaction_at, writes,
+    action, does, inlined, is_of_broker, lines_of, name, sends, whole_action, writes,
 };
-use crate::language::outline::{Block, Body, Outline, Splice, Statement, StatementKind, Words};
+use crate::language::outline::{Block, Body, Splice, Statement, StatementKind, Words};
+use crate::language::parse_if_valid;
 
 /// Merges separately committed statements into one transaction.
 pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     // A poller commits its claim first so that others see it, and so that a failure does not undo it.
     let is_claimed = |body: &Body<'_>| {
-        body.trigger.is("every")
-            && ["update", "delete"]
-                .iter()
-                .any(|end| guards_call(body.trigger, "update", end))
+        let Some(poller) = editable.facts_of(body.trigger).filter(|facts| facts.polls()) else {
+            return false;
+        };
+        [WriteKind::Update, WriteKind::Delete]
+            .into_iter()
+            .any(|end| poller.holds_row_during_work(WriteKind::Update, end))
     };
     for body in editable.bodies().into_iter().filter(|body| !is_claimed(body)) {
         let is_sql = |statement: &&Statement<'_>| matches!(statement.kind, StatementKind::Read | StatementKind::Write);
@@ -47,7 +50,10 @@ pub fn one_transaction(editable: &Editable<'_>) -> Vec<String> {
             }
         }
         // A transaction that only makes a lock last is the edit "lock rows".
-        let has_lock = body.statements.iter().any(|own| own.request().has("for update"));
+        let has_lock = body
+            .statements
+            .iter()
+            .any(|statement| editable.has_lock_clause(statement.block));
         if has_several_sql(&body) && !records_call(&body) && !has_lock {
             changes.extend(enclosed(editable, &body).map(Vec::from));
         }
@@ -81,7 +87,7 @@ fn claim_with_work(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splic
         && body.statements.len() > 1
         && !body.owner.is("on")
         && first.kind == StatementKind::Write
-        && !first.request().begins("insert");
+        && !first.main_part().begins("insert");
     let [begin, _] = enclosed(editable, body).filter(|_| is_claim)?;
     Some(vec![
         begin,
@@ -95,7 +101,8 @@ pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
     // A lock protects nothing if the transaction ends with its select.
     for body in editable.bodies().into_iter().filter(has_several_sql) {
         for (_, read) in body.of_kind(StatementKind::Read) {
-            let lock = (!read.request().has("for update")).then(|| editable.appended(read.request(), " for update"));
+            let lock =
+                (!editable.has_lock_clause(read.block)).then(|| editable.appended(read.main_part(), " for update"));
             let splices = Vec::from_iter(lock.into_iter().chain(enclosed(editable, &body).into_iter().flatten()));
             changes.extend(Some(splices).filter(|own| !own.is_empty()));
         }
@@ -105,13 +112,16 @@ pub fn lock_any_read(editable: &Editable<'_>) -> Vec<String> {
 
 /// Adds `rollback` to each branch that returns behind a lock, before its transaction has written anything. The caller would otherwise keep that lock.
 pub fn with_locks_released(text: &str) -> String {
-    let (outline, mut splices) = (Outline::new(text), Vec::new());
+    let Some(scenario) = parse_if_valid(text) else {
+        return text.to_owned();
+    };
+    let (outline, mut splices) = (Editable::new(text, &scenario), Vec::new());
     for body in outline.bodies().iter().filter(|body| body.is_outermost()) {
-        let (borders, lines) = (all_borders(body.trigger), body.trigger.descendants());
-        let may_write = |line| writes(line) || does(line, &["with"]) || inlined(body.service, line).is_some();
-        let locked = lines.iter().skip_while(|line| !line.words.has("for update"));
+        let lines = body.trigger.descendants();
+        let may_write = |line| writes(line) || inlined(body.service, line).is_some();
+        let locked = lines.iter().skip_while(|line| !outline.has_lock_clause(line));
         for branch in locked.filter(|line| line.is("if")) {
-            let Some(begin) = transaction_at(&borders, branch.line) else {
+            let Some(begin) = outline.transaction_at(branch, None) else {
                 continue;
             };
             let mut earlier = lines
@@ -129,7 +139,7 @@ pub fn with_locks_released(text: &str) -> String {
                     splices.push(outline.new_lines(start, start, &rollback));
                 }
                 [] if does(branch, &["return"]) => {
-                    let (test, exit) = branch.words.split_at(branch.words.len() - action(branch).len());
+                    let (test, exit) = branch.words.split_at(branch.words.len() - whole_action(branch).len());
                     let (place, block) = (outline.lines(branch), format!("  {rollback}\n  {}", outline.code(exit)));
                     splices.push((test.span().end..exit.span().end, String::new()));
                     splices.push(outline.new_lines(place.end, place.start, &block));

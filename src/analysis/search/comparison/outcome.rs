@@ -2,13 +2,14 @@
 
 use crate::analysis::verdict::Evidence;
 use crate::base::sorting::SharedSort;
-use crate::base::value::{Millis, Row, Value};
+use crate::base::value::{Millis, Name, Row, Value};
 use crate::engine::simulation::World;
 use crate::model::program::routes::TriggerBlock;
 use crate::model::program::settings::AllowedDifference;
 use crate::model::program::value_flow::{Holder, ValueFlow};
 use crate::model::program::{EffectCount, PromiseKind, Relation, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
+use std::rc::Rc;
 
 /// Stands for any value of bookkeeping, except null. No row can hold it.
 const HIDDEN: Value = Value::Handle(0);
@@ -109,6 +110,20 @@ impl OutcomeRules {
         }
     }
 
+    /// Without what the promises allow, and with the messages that were taken.
+    fn strict(scenario: &Scenario) -> OutcomeRules {
+        let rule = |relation| RelationRule {
+            relation,
+            is_read: false,
+            allows_copies: false,
+            allows_any_count: false,
+        };
+        OutcomeRules {
+            relations: scenario.program.relations().map(rule).collect(),
+            ..OutcomeRules::of(scenario)
+        }
+    }
+
     pub fn outcome(&self, world: &World) -> Outcome {
         let entries = |rule: &RelationRule| {
             let rows: Vec<Row> = match rule.relation {
@@ -161,6 +176,83 @@ impl OutcomeRules {
         });
         differences.collect()
     }
+}
+
+/// The end of one relation in an edited text, beside that in its original.
+pub(crate) struct EditedEnd {
+    pub original: Relation,
+    pub edited: Relation,
+    pub lacks_entries: bool,
+    pub has_further_entries: bool,
+    pub has_more_copies: bool,
+}
+
+/// Compares the ends of two programs in the relations and columns that both have. Their promises excuse nothing.
+pub(crate) fn compare_edited(original: (&Scenario, &World), edited: (&Scenario, &World)) -> Vec<EditedEnd> {
+    let [before, after] = [original, edited].map(|(scenario, world)| {
+        let rules = OutcomeRules::strict(scenario);
+        let relations = rules.relations.iter().map(|rule| rule.relation);
+        Vec::from_iter(relations.zip(rules.outcome(world).0))
+    });
+
+    let mut ends = Vec::new();
+    for (relation, usual) in &before {
+        let name = original.0.program.relation_name(*relation);
+        let Some((same, found)) = after
+            .iter()
+            .find(|(other, _)| edited.0.program.relation_name(*other) == name)
+        else {
+            continue;
+        };
+
+        let columns = compared_columns(*relation, usual, found);
+        let [usual, found] = [usual, found].map(|entries| projected(entries, &columns));
+        ends.push(EditedEnd {
+            original: *relation,
+            edited: *same,
+            lacks_entries: !surplus(&usual, &found, false).is_empty(),
+            has_further_entries: !surplus(&found, &usual, false).is_empty(),
+            has_more_copies: !columns.is_empty() && copies(&found) > copies(&usual),
+        });
+    }
+    ends
+}
+
+/// The columns of the original that are bookkeeping in neither program. The key of a message only decides its order.
+fn compared_columns(relation: Relation, usual: &[OutcomeEntry], found: &[OutcomeEntry]) -> Rc<[Name]> {
+    let mut columns = usual.first().map_or_else(Vec::new, |entry| entry.row.names().to_vec());
+    columns.retain(|name| {
+        usual
+            .iter()
+            .chain(found)
+            .all(|entry| entry.compared.get(name) != Some(&HIDDEN))
+    });
+    if matches!(relation, Relation::Queue(_)) {
+        columns.retain(|name| &**name != "key");
+    }
+    columns.into()
+}
+
+fn projected(entries: &[OutcomeEntry], columns: &Rc<[Name]>) -> Vec<OutcomeEntry> {
+    let mut projected = Vec::new();
+    for entry in entries {
+        let values = columns
+            .iter()
+            .map(|name| entry.compared.get(name).cloned().unwrap_or(Value::Null));
+        projected.push(OutcomeEntry {
+            compared: Row::new(Rc::clone(columns), values.collect()),
+            row: entry.row.clone(),
+        });
+    }
+    projected.sort_shared_by(|one, other| one.compared.cmp(&other.compared));
+    projected
+}
+
+fn copies(sorted: &[OutcomeEntry]) -> usize {
+    sorted
+        .windows(2)
+        .filter(|two| two[0].compared == two[1].compared)
+        .count()
 }
 
 impl Difference {

@@ -6,7 +6,7 @@
 use crate::base::texts::{self, Language};
 use crate::language::outline::{Block, Outline, WordKind};
 use crate::model::expression::ErrorClass;
-use crate::model::program::routes::{TriggerBlock, is_begun_before};
+use crate::model::program::routes::TriggerBlock;
 use crate::model::program::{Instruction, Pc, Program, Request, Service};
 use crate::model::sql::{Isolation, Statement};
 use std::collections::BTreeMap;
@@ -129,7 +129,7 @@ fn catches_duplicate_in_transaction(placed: &PlacedStatement<'_>) -> bool {
             .any(|class| matches!(class, ErrorClass::Duplicate | ErrorClass::Error))
     });
     matches!(placed.statement, Statement::Insert(_))
-        && is_begun_before(service, placed.pc)
+        && service.is_in_transaction(placed.pc)
         && handler.is_some_and(|handler| statement_at(service, handler.pc) != Some(&Statement::Rollback))
 }
 
@@ -142,7 +142,7 @@ fn locks_before_insert(placed: &PlacedStatement<'_>) -> bool {
         _ => return false,
     };
     let mut later = (placed.pc..placed.block.range(placed.program).end).filter_map(|pc| statement_at(service, pc));
-    is_begun_before(service, placed.pc)
+    service.is_in_transaction(placed.pc)
         && later.any(|statement| matches!(statement, Statement::Insert(insert) if insert.table == table))
 }
 

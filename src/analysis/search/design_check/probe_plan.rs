@@ -3,6 +3,7 @@
 use super::probe::{Probe, ProbeStandard, ProbedText};
 use super::slow_step::slow_steps;
 use crate::analysis::search::comparison::Comparison;
+use crate::engine::simulation::run;
 use crate::engine::simulation::trace::{EventKind, StepOutcome};
 use crate::model::expression::ErrorClass;
 use crate::model::program::{Fault, Scenario};
@@ -21,6 +22,16 @@ pub(super) fn all(text: &Rc<str>, scenario: &Rc<Scenario>, comparison: &Rc<Compa
         has_second_item: false,
     });
     TABLE.iter().flat_map(|row| row(&subject)).collect()
+}
+
+/// The faults of the probes that need no second item, for a run without other faults.
+pub(crate) fn probe_faults(text: &str, scenario: &Rc<Scenario>, events_max: u32) -> Vec<Fault> {
+    let comparison = Comparison::new(scenario, run(&scenario.program, &[], events_max), events_max);
+    let probes = all(&text.into(), scenario, &Rc::new(comparison)).into_iter();
+    probes
+        .filter(|probe| !probe.subject.has_second_item)
+        .map(|probe| probe.fault)
+        .collect()
 }
 
 /// For a standard queue of SQS, which can deliver a message twice without any failure.
@@ -55,10 +66,7 @@ fn refusals(subject: &Rc<ProbedText>) -> Vec<Probe> {
         let Some((number, service, _)) = event.instance.and_then(|instance| program.process(instance)) else {
             continue;
         };
-        let mut around = service
-            .handlers
-            .iter()
-            .filter(|handler| (handler.from..handler.to).contains(&step.pc));
+        let mut around = service.handlers_of(step.pc);
         let Some(handler) = around.find(|handler| handler.classes.contains(&ErrorClass::Error)) else {
             continue;
         };

@@ -1,0 +1,165 @@
+//! The table of vetoes. An edit can keep every promise and still do harm: with other data or timing than those of the text, or at a
+//! place that nothing is promised about.
+//!
+//! Each veto has a text in `tests/offers/vetoes.rs` whose offers change without it.
+
+mod inboxes;
+mod locks;
+mod moves;
+mod requests;
+mod runs;
+mod transactions;
+
+use super::candidate::{Candidate, Proposal};
+use super::facts::{BlockFacts, StepFacts};
+use super::read;
+use crate::model::program::Scenario;
+use moves::EditedBlock;
+
+/// Asks about one step of a block. The last argument has all blocks of the program.
+type StepTest = for<'p> fn(&StepFacts<'p>, &BlockFacts<'p>, &[BlockFacts<'p>]) -> bool;
+
+#[derive(Clone, Copy)]
+enum Veto {
+    /// An edit may add no such step.
+    Hazard(StepTest),
+    /// An edit may remove no such step.
+    Safeguard(StepTest),
+    /// Compares a block with its edited version.
+    Move(fn(&EditedBlock<'_>) -> bool),
+    /// Compares the runs of the original with those of the edited text.
+    Run(fn(&Candidate, &Candidate) -> bool),
+    /// A hazard that a further edit may remove, so that only a finished offer is asked. The choice "perhaps never" is not.
+    InOffer(StepTest),
+    /// The same for that choice alone. Its weaker promise does not see work that is left undone.
+    InLossyChoice(StepTest),
+}
+
+const VETOES: &[(&str, Veto)] = &[
+    ("inbox-drops-retry", Veto::Hazard(inboxes::drops_retry)),
+    ("inbox-answers-wrongly", Veto::Hazard(inboxes::answers_wrongly)),
+    ("inbox-stores-no-id", Veto::Hazard(inboxes::stores_no_id)),
+    ("inbox-before-work", Veto::InOffer(inboxes::is_committed_before_work)),
+    (
+        "inbox-before-answer",
+        Veto::InLossyChoice(inboxes::is_committed_before_answer),
+    ),
+    ("lock-ends-at-once", Veto::Hazard(locks::ends_at_once)),
+    ("lock-of-derived-rows", Veto::Hazard(locks::is_of_derived_rows)),
+    ("lock-without-rival", Veto::Hazard(locks::has_no_rival)),
+    ("hidden-lock-row", Veto::Hazard(locks::is_hidden_lock_row)),
+    ("hidden-marker", Veto::Hazard(locks::is_hidden_marker)),
+    ("nested-transaction", Veto::Hazard(transactions::is_nested)),
+    ("uncommitted-write", Veto::Hazard(transactions::can_stay_uncommitted)),
+    ("aborted-transaction", Veto::Hazard(transactions::goes_on_after_abort)),
+    (
+        "count-outlives-rollback",
+        Veto::Hazard(transactions::counts_beside_transaction),
+    ),
+    ("attempt-rolled-back", Veto::Hazard(transactions::rolls_back_attempt)),
+    (
+        "total-misses-rival",
+        Veto::Hazard(transactions::adds_up_uncommitted_rows),
+    ),
+    (
+        "read-misses-rival",
+        Veto::InLossyChoice(transactions::reads_uncommitted_rows),
+    ),
+    (
+        "publish-before-commit",
+        Veto::Hazard(requests::is_published_before_commit),
+    ),
+    ("publish-before-state", Veto::Hazard(requests::sets_state_after_publish)),
+    ("second-outbox", Veto::Safeguard(requests::is_backed_by_outbox)),
+    ("call-leaves-handler", Veto::Safeguard(requests::is_handled_call)),
+    (
+        "call-leaves-lock-row",
+        Veto::Safeguard(requests::is_call_under_lock_row),
+    ),
+    ("call-leaves-record", Veto::Move(moves::relays_recorded_call)),
+    ("crossed-branch", Veto::Move(moves::crosses_branch)),
+    ("swapped-steps", Veto::Move(moves::swaps_dependent_steps)),
+    ("ack-before-exit", Veto::Move(moves::acknowledges_before_exit)),
+    ("step-leaves-transaction", Veto::Move(moves::leaves_transaction)),
+    ("key-merges-actions", Veto::Run(runs::merges_actions)),
+    ("other-outcome", Veto::Run(runs::changes_outcome)),
+    ("swapped-calls", Veto::Run(runs::swaps_calls)),
+    ("dropped-calls", Veto::Run(runs::drops_calls)),
+    ("disabled-write", Veto::Run(runs::disables_write)),
+    ("misused-transaction", Veto::Run(runs::misuses_transaction)),
+    ("hidden-progress", Veto::Run(runs::hides_progress)),
+    ("deadlock", Veto::Run(runs::adds_deadlock)),
+    ("diverted-fault", Veto::Run(runs::diverts_fault)),
+    ("fewer-causes", Veto::Run(runs::removes_causes)),
+];
+
+/// Runs a proposal. `None` if it is invalid, has a word that its product ignores, or meets a veto.
+pub(super) fn admitted(proposal: Proposal, original: &Candidate) -> Option<Candidate> {
+    let text = original.at_same_size(&proposal.text);
+    let scenario = read(&text).filter(|edited| edited.notes.len() <= original.run.scenario.notes.len())?;
+    if forbids_code(original, &text, &scenario) {
+        return None;
+    }
+
+    let edited = Candidate::edited(proposal, text, scenario, original)?;
+    let is_forbidden = any_veto(&|veto| matches!(veto, Veto::Run(applies) if applies(original, &edited)));
+    (!is_forbidden).then_some(edited)
+}
+
+fn forbids_code(original: &Candidate, text: &str, edited: &Scenario) -> bool {
+    let (before, after) = (BlockFacts::all(&original.run.scenario), BlockFacts::all(edited));
+    let blocks = EditedBlock::all((&original.run.text, &before), (text, &after));
+    any_veto(&|veto| match veto {
+        Veto::Hazard(test) => has_more(&after, &before, test),
+        Veto::Safeguard(test) => has_more(&before, &after, test),
+        Veto::Move(applies) => blocks.iter().any(applies),
+        Veto::Run(_) | Veto::InOffer(_) | Veto::InLossyChoice(_) => false,
+    })
+}
+
+pub(super) fn forbids_offer(original: &Scenario, offered: &Scenario, is_lossy_choice: bool) -> bool {
+    let (before, after) = (BlockFacts::all(original), BlockFacts::all(offered));
+    any_veto(&|veto| match (veto, is_lossy_choice) {
+        (Veto::InOffer(test), false) | (Veto::InLossyChoice(test), true) => has_more(&after, &before, test),
+        _ => false,
+    })
+}
+
+fn has_more(blocks: &[BlockFacts<'_>], than: &[BlockFacts<'_>], test: StepTest) -> bool {
+    let found = count(blocks, test);
+    found > 0 && found > count(than, test)
+}
+
+fn count(blocks: &[BlockFacts<'_>], test: StepTest) -> usize {
+    blocks
+        .iter()
+        .map(|block| block.steps.iter().filter(|step| test(step, block, blocks)).count())
+        .sum()
+}
+
+fn any_veto(applies: &dyn Fn(Veto) -> bool) -> bool {
+    let vetoes = VETOES.iter();
+    #[cfg(feature = "test-app")]
+    let vetoes = vetoes.filter(|(name, _)| *name != SUSPENDED.get());
+    vetoes.map(|(_, veto)| *veto).any(applies)
+}
+
+#[cfg(feature = "test-app")]
+thread_local! {
+    static SUSPENDED: std::cell::Cell<&'static str> = const { std::cell::Cell::new("") };
+}
+
+/// For tests: the names of all vetoes.
+#[cfg(feature = "test-app")]
+pub fn veto_names() -> Vec<&'static str> {
+    VETOES.iter().map(|(name, _)| *name).collect()
+}
+
+/// For tests: searches on this thread without one veto.
+#[cfg(feature = "test-app")]
+pub fn without_veto<T>(name: &'static str, search: impl FnOnce() -> T) -> T {
+    SUSPENDED.set(name);
+    let found = search();
+    SUSPENDED.set("");
+    found
+}

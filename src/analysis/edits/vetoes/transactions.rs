@@ -1,0 +1,78 @@
+//! Transactions that undo or hide more than they should.
+
+use super::inboxes::is_inbox;
+use crate::analysis::edits::facts::{BlockFacts, StepFacts};
+use crate::model::program::Instruction;
+use crate::model::program::control_flow::TransactionBorder;
+use crate::model::sql::Statement;
+
+/// A `begin` within a transaction, as in a handler and its caller. The first commit ends both.
+pub(super) fn is_nested<'p>(step: &StepFacts<'p>, _: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
+    matches!(step.border, Some((_, TransactionBorder::Begin))) && step.transaction().is_some()
+}
+
+/// The pass can end without the commit of this write: by an early exit, or in a branch that notes a failure.
+pub(super) fn can_stay_uncommitted<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
+    let Some(transaction) = step.transaction().filter(|_| step.writes()) else {
+        return false;
+    };
+    let rest = block.up_to_border(step.pc, transaction.party);
+    if !block.steps_in(&rest).any(|other| other.border.is_some()) {
+        return true;
+    }
+
+    // The exit behind a write that only guards the work has nothing to commit.
+    let is_guard = step.has_result || is_inbox(step, block);
+    !is_guard
+        && rest
+            .iter()
+            .any(|pc| matches!(block.instruction(*pc), Instruction::Done | Instruction::Return { .. }))
+}
+
+/// The pass goes on after this write has failed. PostgreSQL refuses the rest of its transaction.
+pub(super) fn goes_on_after_abort<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
+    let Some(transaction) = step.transaction().filter(|_| step.writes()) else {
+        return false;
+    };
+    block.service.handlers_of(step.pc).any(|handler| {
+        let rest = block.up_to_border(handler.pc, transaction.party);
+        let next = block
+            .steps_in(&rest)
+            .filter(|other| other.pc >= handler.pc)
+            .find_map(StepFacts::statement);
+        next.is_some_and(|statement| !matches!(statement, Statement::Rollback | Statement::RollbackTo(_)))
+    })
+}
+
+/// It counts in one database while a transaction of another is open. That rollback leaves the count, and the next try adds again.
+pub(super) fn counts_beside_transaction<'p>(step: &StepFacts<'p>, _: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
+    let Some((database, _)) = step.request.sql() else {
+        return false;
+    };
+    step.counts() && step.open_databases().any(|open| open != database)
+}
+
+/// Each failure would undo a poller's count of attempts, so that its limit is never reached.
+pub(super) fn rolls_back_attempt<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
+    // A count that ends the work advances a position, such as the next day of a schedule.
+    let ends_work = step.is_usual && !block.behind(step).iter().any(|other| other.is_usual && other.is_work());
+    block.polls() && !ends_work && step.transaction().is_some() && block.counts_attempts(step)
+}
+
+/// It reads a table that its transaction has changed. Two rivals miss each other's change, so each can leave the work to the other.
+pub(super) fn reads_uncommitted_rows<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
+    step.selected_tables()
+        .iter()
+        .any(|table| block.uncommitted_at(step).contains(table))
+}
+
+/// Such a read adds rows up, and no lock keeps rivals out. Each total would lack the row of the other.
+pub(super) fn adds_up_uncommitted_rows<'p>(
+    step: &StepFacts<'p>,
+    block: &BlockFacts<'p>,
+    all: &[BlockFacts<'p>],
+) -> bool {
+    step.selects().iter().any(|select| select.items.aggregates)
+        && reads_uncommitted_rows(step, block, all)
+        && !block.steps.iter().any(StepFacts::has_lock_clause)
+}
