@@ -91,3 +91,5 @@ doubt-if-refusal = { $who } { $place } einen Fehler bekommt und sein `on error` 
 
 allow-difference = Das ist gewollt
 forbid-difference = Verbieten
+doubt-also-race = { $doubt } Auch ohne Absturz geht es schief, wenn { $condition }.
+doubt-broken-promise = ein Versprechen wird verletzt ({ $place }: „{ $verdict }“)

@@ -88,7 +88,7 @@ edit-clause = { $edit ->
     [perhaps-never] das Versprechen lautet dann „höchstens einmal“
     [raise-error] eine Ablehnung, ein Ausfall oder ein Timeout beendet den Durchlauf, sodass die Nachricht oder Zeile erneut an die Reihe kommt
     [fetch-one] der Consumer holt die Nachrichten einzeln ab
-   *[other] Nachricht oder Aufruf wird in der Transaktion der Arbeit in einer Outbox gespeichert und von einem Relay gesendet
+   *[other] der Service speichert den Auftrag mit seinen Daten in einer Transaktion, und ein Relay sendet ihn aus der Outbox
 }
 edit-cost = { $edit ->
     [resend-failed] Ein dauerhaft abgelehnter Eintrag hält alle spätere Arbeit auf; wenn das vorkommen kann, braucht die Schleife ein Limit.
@@ -169,7 +169,7 @@ assumes-client = { $rule ->
 }
 assumes-without-fault = Gezählt ohne `{ $fault }`, das in diesem Entwurf nicht eintritt.
 
-offer-weaker-promise = Der Entwurf hält nur, weil das schwächere Versprechen einen Fehler zulässt.
+offer-weaker-promise = Der Fehler bleibt möglich: Das schwächere Versprechen nimmt ihn hin.
 offer-holds-without-crash = Der Lauf ohne Absturz bricht jetzt kein Versprechen mehr.
 offer-points-fail = { $points ->
     [one] 1 Absturzstelle führt

@@ -116,3 +116,7 @@ doubt-if-refusal = { $who } gets an error { $place }, and its `on error` runs
 
 allow-difference = That is intended
 forbid-difference = Forbid it
+# Arguments: $condition, $doubt
+doubt-also-race = { $doubt } It also goes wrong without a crash if { $condition }.
+# Arguments: $place, $verdict
+doubt-broken-promise = a promise breaks in { $place } (“{ $verdict }”)

@@ -1,6 +1,6 @@
 ## Page: search for the smallest failure
 
-search-about = Finds the smallest combination of faults that breaks a promise. The crashes and pauses of the program are left out, its other faults happen in every run.
+search-about = Finds the smallest combination of faults that breaks a promise. They replace the crashes and pauses on the timeline; its other faults stay.
 search-kinds = Faults to try
 search-up-to = Number of simultaneous faults
 search-interleavings = Try all interleavings
@@ -36,8 +36,8 @@ search-parts = { $faults ->
    *[other] { $runs } runs
 }.
 search-known-states = { $runs ->
-    [one] 1 more run was cut short: its state had been checked before.
-   *[other] { $runs } more runs were cut short: their states had been checked before.
+    [one] 1 more run was not needed: its state had been checked before.
+   *[other] { $runs } more runs were not needed: their states had been checked before.
 }
 # Arguments: $count, $faults
 search-broken = { $count ->
@@ -49,16 +49,16 @@ search-broken = { $count ->
 search-order = Simultaneous events must also happen in another order, for example through these delays: { $delays }.
 # Arguments: $count, $runs
 search-none = { $count ->
-    [one] None of these faults breaks a promise on its own
-   *[other] No combination of up to { $count } of these faults breaks a promise
+    [one] None of the chosen faults breaks a promise on its own
+   *[other] No combination of up to { $count } of the chosen faults breaks a promise
 } ({ $runs ->
     [one] 1 run
    *[other] { $runs } runs
 }).
 # Arguments: $count, $runs
 search-none-interleavings = { $count ->
-    [one] None of these faults breaks a promise on its own
-   *[other] No combination of up to { $count } of these faults breaks a promise
+    [one] None of the chosen faults breaks a promise on its own
+   *[other] No combination of up to { $count } of the chosen faults breaks a promise
 }, in any interleaving ({ $runs ->
     [one] 1 run
    *[other] { $runs } runs

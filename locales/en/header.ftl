@@ -79,8 +79,8 @@ pattern-name = { $folder ->
 basic-stories = Basic stories of this pattern
 # The short name of a basic story; `$id` is its scenario.
 tour-introduction = { $folder ->
-    [outbox] A shop saves orders and sends an event for each. An outbox, which it still lacks, commits the event together with the order.
-    [inbox] An insurer opens one case for each reported claim. An inbox, which it still lacks, stores each message id with the work and skips copies.
+    [outbox] A shop saves orders and sends an event for each. It has no outbox yet, which would commit the two together.
+    [inbox] An insurer opens one case for each reported claim. It has no inbox yet, which would store each message id and skip copies.
    *[other] An insurer pays claims from a queue. A point-to-point channel gives each message to one consumer, and again until it is acknowledged.
 }
 open-design-that-holds = Open the design that holds

@@ -90,7 +90,7 @@ edit-clause = { $edit ->
     [perhaps-never] the promise becomes “at most one”
     [raise-error] a refusal, an outage or a timeout ends the pass, so the message or row is tried again
     [fetch-one] the consumer fetches one message at a time
-   *[other] the transaction of the work stores the message or call in an outbox, and a relay sends it
+   *[other] the service saves its request in an outbox, in one transaction with its data, and a relay sends it
 }
 edit-cost = { $edit ->
     [resend-failed] An entry that is refused for good holds up all later work; give the loop a limit if that can happen.
@@ -175,7 +175,7 @@ assumes-client = { $rule ->
 }
 assumes-without-fault = Counted without `{ $fault }`, which does not happen in this design.
 
-offer-weaker-promise = The design holds only because the weaker promise accepts a failure.
+offer-weaker-promise = The failure can still happen: the weaker promise accepts it.
 offer-holds-without-crash = The run without a crash breaks no promise now.
 # Arguments: $points, $verdict
 offer-points-fail = { $points ->

@@ -159,7 +159,7 @@ fn print(out: &mut impl Write, scenario: &Scenario, check: &DesignCheck, search:
     if !result.doubts.is_empty() && search.offers().is_empty() {
         writeln!(
             out,
-            "A repair needs a run that breaks a promise: add the promise that forbids the difference or, for a doubt without one, give `repair` its link."
+            "A repair needs a run that breaks a promise: `crashpoint repair 'LINK'` takes the link of a doubt. If that finds nothing to repair, first add the promise that forbids the difference."
         )?;
     }
     for sentence in result

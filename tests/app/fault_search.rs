@@ -166,7 +166,7 @@ fn two_faults_are_found_if_no_single_one_breaks_a_promise() {
     run_to_the_end(&mut model, FaultSearchMessage::Begin);
     let said = shown(&model).answer;
     assert!(
-        said.starts_with("None of these faults breaks a promise on its own"),
+        said.starts_with("None of the chosen faults breaks a promise on its own"),
         "{said}"
     );
 }

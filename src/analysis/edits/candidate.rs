@@ -1,12 +1,11 @@
 //! The original text or an edited one, with what its runs show.
 
 use super::facts::shares_transaction;
-use super::offer::Offer;
 use super::own_faults::{OwnRun, StruckBlock, struck_blocks};
 use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock, Writes, called_parties, writes_of};
 use super::table::{ALL_EDITS, EditRole};
-use super::{difference, faults, read};
+use super::{faults, read};
 use crate::analysis::search::{CheckLimits, CheckOptions, CrashOutcomes, DesignCheck, PointCount, SmallCopy, causes};
 use crate::analysis::verdict::{self, Note, Verdict};
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
@@ -240,16 +239,6 @@ impl Candidate {
             proposal,
             run,
         }
-    }
-
-    /// Gives an offer this text, its difference from the `original`, and its slow lock.
-    pub fn fill_in(&self, offer: &mut Offer, original: &str) {
-        offer.text = self.run.text_with_expectation();
-        offer.difference = difference(original, &offer.text);
-        offer.slow_lock = self
-            .slow_lock
-            .clone()
-            .filter(|_| self.parties_in_transaction.is_empty());
     }
 
     pub fn has_fault(&self, kind: FaultKind) -> bool {

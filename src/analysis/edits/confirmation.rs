@@ -69,7 +69,7 @@ impl Confirmation {
         }
         offer.after = offered.count;
         offer.outcomes = design.outcomes.clone();
-        offered.candidate.fill_in(&mut offer, &self.whole.proposal().text);
+        offer.take_text(&offered.candidate, &self.whole.proposal().text);
         Some(offer)
     }
 }

@@ -279,7 +279,7 @@ impl Findings {
                 .filter(|own| !before.contains(own) && !offer.assumptions.contains(own)),
         );
         offer.assumptions.extend(unnamed);
-        offered.fill_in(&mut offer, &self.original.proposal().text);
+        offer.take_text(offered, &self.original.proposal().text);
         let added = offer.difference.iter().filter(|line| line.change == LineChange::Added);
         let borrowed = added
             .filter_map(|line| stored_field(&line.text))

@@ -1,6 +1,7 @@
 //! An offer and its texts for the user.
 
 use super::DiffLine;
+use super::candidate::Candidate;
 use super::regressions::Regression;
 use super::settings::ChangedSetting;
 use super::side_effects::SlowLock;
@@ -112,6 +113,16 @@ pub enum Caveat {
 }
 
 impl Offer {
+    /// Takes the text of a candidate, its difference from the `original`, and its slow lock.
+    pub(super) fn take_text(&mut self, offered: &Candidate, original: &str) {
+        self.text = offered.run.text_with_expectation();
+        self.difference = super::difference(original, &self.text);
+        self.slow_lock = offered
+            .slow_lock
+            .clone()
+            .filter(|_| offered.parties_in_transaction.is_empty());
+    }
+
     pub(super) fn holds(&self) -> bool {
         self.after.holding == self.after.points
     }

@@ -30,6 +30,8 @@ pub(crate) struct Doubt {
     /// Empty unless it is about a difference. Its subject is then the list of their places.
     pub differences: Vec<Difference>,
     sentence: Translated,
+    /// The conditions of a run with a slow step that shows this harm.
+    race: Option<Translated>,
 }
 
 /// The way in which the text of a run differs from that of the design, apart from its crash.
@@ -83,6 +85,7 @@ impl Doubt {
             line,
             fault: None,
             text: None,
+            race: None,
             differences: Vec::new(),
             sentence: Translated::new(sentence),
         }
@@ -96,15 +99,18 @@ impl Doubt {
         (line, holds): (u32, bool),
     ) -> Doubt {
         let program = &scenario.program;
-        let sentence = |language| {
+        let condition = |language| {
             let conditions = [
                 case.clause(language),
                 fault.and_then(|fault| fault_clause(fault, case, program, language)),
             ];
-            let condition = match conditions {
+            match conditions {
                 [Some(one), Some(other)] => texts::doubt_both(language, &one, &other),
                 [one, other] => one.or(other).unwrap_or_default(),
-            };
+            }
+        };
+        let sentence = |language| {
+            let condition = condition(language);
             match holds {
                 true => texts::doubt_run(language, &condition, &harm.clause(scenario, language)),
                 false => texts::doubt_without_promise(language, &condition, &harm.clause(scenario, language)),
@@ -112,6 +118,7 @@ impl Doubt {
         };
         Doubt {
             kind: case.name(),
+            race: matches!(case, Case::SlowStep { .. }).then(|| Translated::new(condition)),
             subject: harm.subject(scenario),
             line,
             fault: fault.cloned(),
@@ -130,6 +137,16 @@ impl Doubt {
             self.fault,
             Some(Fault::Delay(..) | Fault::DeliverAgain(_) | Fault::Refuse(_))
         )
+    }
+
+    /// Says that a race does the same harm. The crash of this doubt then only brings the two passes together.
+    pub(super) fn add_race(&mut self, other: &Doubt) {
+        let (None, Some(race)) = (&self.race, &other.race) else {
+            return;
+        };
+        self.sentence =
+            Translated::new(|language| texts::doubt_also_race(language, &race.get(language), &self.sentence(language)));
+        self.race = Some(race.clone());
     }
 
     /// True if each of its places has one of these doubts already. A table stands for its columns.
@@ -250,6 +267,10 @@ impl Harm<'_> {
     fn clause(&self, scenario: &Scenario, language: Language) -> String {
         let program = &scenario.program;
         match self {
+            Harm::Breach(finding) if finding.subject.row.is_none() => {
+                let place = describe::relation(program, finding.subject.relation, language);
+                texts::doubt_broken_promise(language, &place, &Verdict::Broken(finding.kind).word(language))
+            }
             Harm::Breach(finding) => {
                 let item = verdict::item_name(&finding.subject, scenario, language);
                 texts::doubt_breach(language, &item, &Verdict::Broken(finding.kind).word(language))

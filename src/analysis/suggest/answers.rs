@@ -54,6 +54,7 @@ fn forbidding_promise(doubt: &Doubt) -> Option<String> {
     faults.retain(|fault| Some(fault) != doubt.fault.as_ref());
     let trace = run(program, &faults, UNDISTURBED_EVENTS);
     let usual = trace.last.clone();
+    let (undisturbed, _) = end_of(program, &[], UNDISTURBED_EVENTS);
     let (flow, sound) = (Flow::of(program, &usual), sound_ends(&scenario, trace));
 
     let mut fallback = None;
@@ -66,7 +67,7 @@ fn forbidding_promise(doubt: &Doubt) -> Option<String> {
             continue;
         };
         let holds = |end: &World| judge(&promised, end).is_empty();
-        if !holds(&usual) || holds(&found) {
+        if !holds(&usual) || !holds(&undisturbed) || holds(&found) {
             continue;
         }
         // The sentences below a promise would make it several lines.

@@ -167,10 +167,13 @@ fn balances(program: &Program, end: &World, relation: Relation, row: &Row, colum
             if step < 0 { '+' } else { '-' },
             format!("(select count(*) from {})", program.short_relation_name(other)),
         );
+        let total = match step.unsigned_abs() {
+            1 => count,
+            factor => format!("{factor} * {count}"),
+        };
         Some(format!(
-            "value (select {} {sign} {} * {count} from {rows}) = {first}",
-            row.names()[column],
-            step.unsigned_abs()
+            "value (select {} {sign} {total} from {rows}) = {first}",
+            row.names()[column]
         ))
     };
     let is_beside = |other: &Relation| {

@@ -330,7 +330,7 @@ mod tests {
         };
         assert_eq!(
             progress(&pairs, false, Language::En),
-            "Pairs of faults: 412 of 1,225 starting points tried, 3,310 runs. 240 more runs were cut short: their states had been checked before."
+            "Pairs of faults: 412 of 1,225 starting points tried, 3,310 runs. 240 more runs were not needed: their states had been checked before."
         );
         assert_eq!(
             progress(&pairs, true, Language::De),

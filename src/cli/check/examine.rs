@@ -354,7 +354,8 @@ impl<'a> Examination<'a> {
                 problem.why = format!("When {place}, another of its steps is under way. {}", problem.why);
             }
             if group.later > 0 {
-                problem.message += &format!(" The same at {} later executions of this step.", group.later);
+                let noun = if group.later == 1 { "execution" } else { "executions" };
+                problem.message += &format!(" The same at {} later {noun} of this step.", group.later);
             }
             self.seen.insert(group.breach);
             self.add(group.first.line, problem);

@@ -297,7 +297,8 @@ fn fails_in_batch(_: &Scenario, outline: &Outline<'_>, trace: &Trace) -> bool {
     statements(trace).any(|(_, line, outcome)| batches.contains(&line) && matches!(outcome, StepOutcome::Failed(_)))
 }
 
-/// A block publishes to RabbitMQ, and then marks, deletes, commits or acknowledges what would let it publish again.
+/// A block publishes to RabbitMQ, and then marks, deletes, commits or acknowledges what would let it publish again. Or it handles
+/// the error of that publish.
 fn relies_on_confirms(design: &Scenario) -> bool {
     let program = &design.program;
     let is_publish = |request: &Request| match (request, program.party_of(request)) {
@@ -315,7 +316,10 @@ fn relies_on_confirms(design: &Scenario) -> bool {
         let requests = || block.steps(program).map(|(.., request)| request);
         let has_transaction = requests().any(|request| matches!(request, Request::Transaction { .. }));
         let mut later = requests().skip_while(|request| !is_publish(request));
-        !has_transaction && later.any(|request| matches!(request, Request::Sql { .. } | Request::Ack(_)))
+        let mut publishes = block.steps(program).filter(|(.., request)| is_publish(request));
+        let handles_error = publishes.any(|(pc, ..)| block.service(program).handlers_of(pc).next().is_some());
+        !has_transaction
+            && (handles_error || later.any(|request| matches!(request, Request::Sql { .. } | Request::Ack(_))))
     })
 }
 

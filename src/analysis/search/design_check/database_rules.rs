@@ -136,7 +136,12 @@ fn catches_duplicate_in_transaction(placed: &PlacedStatement<'_>) -> bool {
 fn locks_before_insert(placed: &PlacedStatement<'_>) -> bool {
     let service = placed.block.service(placed.program);
     let table = match placed.statement {
-        Statement::Select(select) if select.lock.is_some() => select.table,
+        Statement::Select(select)
+            if select.lock.is_some()
+                && let Some(table) = select.first_table() =>
+        {
+            table
+        }
         Statement::Update(update) => update.table,
         Statement::Delete(delete) => delete.table,
         _ => return false,

@@ -252,6 +252,11 @@ impl DesignCheck {
         for doubt in last {
             if !doubt.is_covered_by(&doubts) {
                 doubts.push(doubt.clone());
+            } else if let Some(known) = doubts
+                .iter_mut()
+                .find(|known| known.subject == doubt.subject && !known.is_without_crash())
+            {
+                known.add_race(doubt);
             }
         }
         doubts

@@ -363,8 +363,10 @@ fn long_restart(source: &TrialSource<'_>) -> Vec<Trial> {
     let compares = program.services.iter().any(Service::reads_clock) && ValueFlow::of(program).compares_times();
 
     let usual = (expires || compares).then_some(LONG_RESTART);
-    let longer = (compares || !windows.is_empty())
-        .then(|| outlasting_restart(source, windows, compares))
+    // Some restart outlasts any window for deduplication, and the result names that window as an assumption.
+    let retentions = Vec::from_iter(program.queues.iter().filter_map(|queue| queue.rules.expires));
+    let longer = (compares || !retentions.is_empty())
+        .then(|| outlasting_restart(source, retentions, compares))
         .flatten();
     let trial = |restart| {
         let text = Timing::LONGER.applied(&source.outline, &Horizon::of(source.outline.text, restart, 0));
