@@ -44,7 +44,7 @@ doubt-if-without-faults = die Störungen des Textes ausbleiben
 
 ## Schreibweisen, die etwas anderes bedeuten, als es scheint
 
-spelling-first-row-in-sql = `:{ $name }.{ $field }` in Zeile { $line } ist nur die erste Ergebniszeile; für alle wähle nur `{ $field }` aus und schreibe `= any(:{ $name })`.
+spelling-first-row-in-sql = `:{ $name }.{ $field }` in Zeile { $line } ist nur die erste Zeile; schreibe für alle Zeilen `= any(:{ $name }.{ $field })`.
 spelling-first-row = `{ $name }.{ $field }` in Zeile { $line } ist nur die erste Ergebniszeile; für alle wähle nur `{ $field }` aus und schreibe `in { $name }`.
 spelling-list-in-loop = `{ $name }.{ $field }` in Zeile { $line } ist in jedem Durchlauf der Schleife die erste Ergebniszeile; die aktuelle ist `{ $item }.{ $field }`.
 spelling-one-row = `{ $name }` in Zeile { $line } ist eine Liste mit immer genau einem Eintrag, egal was darin steht; prüfe den Wert, `{ $name }.{ $field }`.
@@ -93,3 +93,4 @@ allow-difference = Das ist gewollt
 forbid-difference = Verbieten
 doubt-also-race = { $doubt } Auch ohne Absturz geht es schief, wenn { $condition }.
 doubt-broken-promise = ein Versprechen wird verletzt ({ $place }: „{ $verdict }“)
+correct-null-test = „{ $condition }“ schreiben

@@ -57,7 +57,7 @@ doubt-if-without-faults = the faults of the text do not happen
 ## Spellings that do not mean what they seem to mean
 
 # Arguments: $field, $line, $name
-spelling-first-row-in-sql = `:{ $name }.{ $field }` in line { $line } is only the first row; for all rows, select just `{ $field }` and write `= any(:{ $name })`.
+spelling-first-row-in-sql = `:{ $name }.{ $field }` in line { $line } is only the first row; for all rows, write `= any(:{ $name }.{ $field })`.
 # Arguments: $field, $line, $name
 spelling-first-row = `{ $name }.{ $field }` in line { $line } is only the first row; for all rows, select just `{ $field }` and write `in { $name }`.
 # Arguments: $field, $item, $line, $name
@@ -120,3 +120,4 @@ forbid-difference = Forbid it
 doubt-also-race = { $doubt } It also goes wrong without a crash if { $condition }.
 # Arguments: $place, $verdict
 doubt-broken-promise = a promise breaks in { $place } (“{ $verdict }”)
+correct-null-test = Write “{ $condition }”

@@ -137,7 +137,7 @@ mistake-unit = A time needs a unit, such as `{ $wanted }`. The units are `ms`, `
 mistake-whole-number = Only whole numbers are possible here. Count cents instead of euros, for example.
 mistake-division = There is no `{ $operator }` outside SQL.
 mistake-comment = A comment begins with `--`.
-mistake-continue = There is no `continue`. Put the rest of the block under an `if`.
+mistake-continue = `continue` begins the next round of a `for` or `repeat`, but this line is in neither. `done` ends the whole pass; to ignore an error, write `ignored = true`.
 mistake-while = There is no `while`. Write `repeat`, and leave it with `break`.
 mistake-braces = A block has no braces. Its lines are indented.
 mistake-print = Nothing is printed. The log shows every step.
@@ -156,7 +156,7 @@ mistake-needs-step = A crash happens at a step, as in `{ $step }`. At a time, wr
 mistake-no-sql-for = Crashpoint's SQL has no `{ $construct }`. Write `{ $wanted }`.
 mistake-no-sql-clause = Crashpoint's SQL has no `{ $construct }`. Leave it out.
 mistake-routine = Crashpoint's SQL has no `{ $construct }`. Write its statements in the service, between `begin` and `commit`, at the place where they would run.
-mistake-no-json = Crashpoint's SQL has no `{ $construct }`: JSON is stored as a text. Give the field a column of its own.
+mistake-no-json = Crashpoint's SQL has no `{ $construct }`. For JSON it has `->`, `->>` and `jsonb_build_object`.
 # Arguments: $found, $wanted
 mistake-not-postgres = `{ $found }` is not PostgreSQL. Write `{ $wanted }`.
 mistake-other-dialect = These tables are not PostgreSQL, as `{ $found }` shows. `crashpoint import` translates such a script.
@@ -233,3 +233,5 @@ name-clause = clause
 name-product = product
 name-party = name
 name-constraint = index or constraint
+mistake-computed-column = Crashpoint's SQL has no computed columns. Leave the clause out; if the column is read, set it in each insert and update.
+mistake-notifying-trigger = This trigger only notifies, and Crashpoint has no `listen`. Leave it out with its function, and let the listener poll.

@@ -382,3 +382,7 @@ impl Problem {
         )
     }
 }
+
+/// Constructs of [`Mistake::NoSqlClause`] that have a sentence of their own.
+pub(crate) const COMPUTED_COLUMN: &str = "generated always as (…) stored";
+pub(crate) const NOTIFYING_TRIGGER: &str = "create trigger";

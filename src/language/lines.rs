@@ -80,7 +80,7 @@ pub fn tree<'t>(text: &'t str, diagnostics: &mut Vec<Diagnostic>) -> Vec<SourceL
             broken: false,
         }));
     }
-    let mut flat = continuation::joined(routines::without(flat, diagnostics));
+    let mut flat = continuation::joined(routines::without(text, flat, diagnostics));
     for line in &mut flat {
         let parts = line.tokens.chunk_by(|one, next| one.span.line == next.span.line);
         let errors = Vec::from_iter(parts.filter_map(|part| part.iter().find_map(Token::diagnostic)));

@@ -11,11 +11,13 @@ use std::rc::Rc;
 
 pub(super) mod constraint;
 mod evaluate;
+mod further;
 pub(super) mod statement;
 mod visit;
 
 pub use evaluate::{aggregate, evaluate, is_true};
 pub(crate) use evaluate::{array_items, cast, parse_interval, several_rows, type_name};
+pub(crate) use further::{FurtherFunction, UUID_PREFIXES};
 
 /// Position of a variable of a task or of an instance, or of a parameter of a statement.
 pub type Slot = u16;

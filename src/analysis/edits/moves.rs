@@ -89,7 +89,7 @@ fn lines(statement: &Statement<'_>) -> Range<u32> {
 fn exit<'s>(statement: &Statement<'s>) -> Option<&'s str> {
     let word = statement.block.words.first()?;
     let is_whole = statement.request().len() == statement.block.words.len();
-    let leaves = ["done", "fail", "break", "return", "exit"]
+    let leaves = ["done", "fail", "break", "continue", "return", "exit"]
         .iter()
         .any(|exit| word.is(exit));
     (is_whole && leaves).then_some(word.text)

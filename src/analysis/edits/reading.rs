@@ -9,9 +9,9 @@ const WITH_BLOCK: [&str; 13] = [
     "if", "else", "on", "for", "try", "repeat", "at", "every", "start", "stop", "receive", "follow", "handle",
 ];
 
-const VERBS: [&str; 17] = [
-    "ack", "nack", "extend", "done", "fail", "return", "break", "publish", "call", "sleep", "with", "select", "insert",
-    "update", "delete", "commit", "rollback",
+const VERBS: [&str; 18] = [
+    "ack", "nack", "extend", "done", "fail", "return", "break", "continue", "publish", "call", "sleep", "with",
+    "select", "insert", "update", "delete", "commit", "rollback",
 ];
 
 /// Length of a chain of calls that is followed.
@@ -71,7 +71,7 @@ pub fn leaves_pass(block: &Block<'_>) -> bool {
 /// True for a branch on data that leaves the pass or its loop. The handler of another error belongs to its statement, and moves with it.
 pub fn ends_pass(block: &Block<'_>) -> bool {
     let is_branch = block.is("if") || block.is("else") || block.words.begins("on duplicate");
-    let leaves = |line: &&Block<'_>| leaves_pass(line) || does(line, &["break"]);
+    let leaves = |line: &&Block<'_>| leaves_pass(line) || does(line, &["break", "continue"]);
     is_branch && block.descendants().iter().any(leaves)
 }
 

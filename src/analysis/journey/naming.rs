@@ -44,7 +44,7 @@ pub(super) fn label(journeys: &Journeys, relation: Relation, row: &Row, items: &
             .find(|(_, value)| mentions(value, item))
             .map(|(_, value)| value.to_string());
         named
-            .filter(|text| text.chars().count() <= VALUE_MAX && !item.words.contains(text))
+            .filter(|text| text.chars().count() <= VALUE_MAX && !item.words.contains(text) && !text.starts_with('{'))
             .map_or(item.key.clone(), |text| shortened(&text))
     };
     let key = own_key(&journeys.program, relation, row).or_else(|| item.map(of_item));

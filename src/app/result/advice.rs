@@ -1,6 +1,7 @@
 //! Advice on the open scenario: missing promises, promises that were probably meant otherwise, and the weak place of a design
 //! that the fault did not hit. Computed in slices after the page has shown the verdict.
 
+use super::null_test::NullTest;
 use crate::analysis::search::{CheckLimits, DesignCheck, Doubt, misleading_spellings};
 use crate::analysis::suggest;
 use crate::analysis::suggest::{BrokenPromise, CatchingSearch, Suggestion};
@@ -24,6 +25,7 @@ pub struct Advice {
     /// Result of a crash at each crash point, if the fault did not hit this design.
     pub weak_place: Option<WeakPlace>,
     pub(crate) spellings: Vec<Doubt>,
+    pub(crate) null_test: Option<NullTest>,
 }
 
 #[derive(Clone, Debug)]
@@ -41,6 +43,8 @@ pub enum AdviceAction {
     AddPromise(usize),
     /// Corrects a promise: index into `Advice::broken`.
     CorrectPromise(usize),
+    /// Corrects `Advice::null_test`.
+    CorrectNullTest,
     /// Moves the fault that did not hit to the weak place.
     HitWeakPlace,
     /// Shows the changes of the design that were found.
@@ -113,6 +117,7 @@ impl AdviceState {
         match offer {
             AdviceAction::AddPromise(index) => Some(edit::insert_promise(text, &advice.promises.get(index)?.text)),
             AdviceAction::CorrectPromise(index) => advice.broken.get(index)?.corrected(text),
+            AdviceAction::CorrectNullTest => advice.null_test.as_ref()?.corrected(text),
             AdviceAction::HitWeakPlace => {
                 let WeakPlace::At(point, _) = advice.weak_place.as_ref()? else {
                     return None;
@@ -176,6 +181,7 @@ impl Advice {
                 Note::NoPromise | Note::Unmentioned(_) | Note::Repeated { .. } | Note::Outdated(_)
             )
         };
+        let spellings = misleading_spellings(&scenario.program);
         let guesses = || suggest::suggestions(scenario, &assessment.notes);
 
         Advice {
@@ -184,7 +190,8 @@ impl Advice {
                 None if assessment.notes.iter().any(is_uncovered) => guesses(),
                 None => Vec::new(),
             },
-            spellings: misleading_spellings(&scenario.program),
+            null_test: spellings.iter().find_map(|doubt| NullTest::of(doubt, &loaded.text)),
+            spellings,
             broken: match assessment.verdict {
                 // A fault can hide that a promise is wrong.
                 Verdict::Broken(_) | Verdict::Healthy => suggest::broken_without_fault(&loaded.text),

@@ -211,18 +211,20 @@ impl<'a> Proposer<'a> {
             .any(|(_, title)| meanings(title).has(Meaning::Every))
     }
 
-    /// Returns the interval of `loop every 5 s`, or a usual one.
+    /// Returns the interval of `poll every 1s` or `loop every 5 s`, or a usual one.
     fn interval(&self) -> String {
-        let interval = self.around(FragmentKind::Loop).find_map(|(_, title)| {
-            let start = title.trim_start_matches(|sign: char| !sign.is_ascii_digit());
-            let rest = start.trim_start_matches(|sign: char| sign.is_ascii_digit());
-            let number: std::num::NonZeroU16 = start[..start.len() - rest.len()].parse().ok()?;
-            let unit = ["ms", "min", "s"]
-                .into_iter()
-                .find(|unit| rest.trim_start().to_lowercase().starts_with(unit))?;
-            Some(format!("{number}{unit}"))
-        });
-        interval.unwrap_or_else(|| "10s".to_owned())
+        let every = words(self.text)
+            .into_iter()
+            .rev()
+            .filter(|word| word.is(Meaning::Every));
+        let of_arrow = every.map(|word| self.text[word.end()..].trim_start());
+        let of_loops = self
+            .around(FragmentKind::Loop)
+            .map(|(_, title)| title.trim_start_matches(|sign: char| !sign.is_ascii_digit()));
+        of_arrow
+            .chain(of_loops)
+            .find_map(leading_time)
+            .unwrap_or_else(|| "10s".to_owned())
     }
 
     /// True if the first word, fillers aside, has one of these meanings.
@@ -244,4 +246,29 @@ fn is_writing(text: &str) -> bool {
         .into_iter()
         .find(|word| word.is_any(&WRITES) || word.is_any(&[Meaning::Read, Meaning::Compute]));
     verb.is_some_and(|verb| verb.is_any(&WRITES))
+}
+
+/// `5s` for a text that begins with `5 seconds`, and `1s` for `second`.
+fn leading_time(text: &str) -> Option<String> {
+    const UNITS: [(&str, &str); 6] = [
+        ("ms", "ms"),
+        ("milli", "ms"),
+        ("min", "min"),
+        ("stund", "h"),
+        ("s", "s"),
+        ("h", "h"),
+    ];
+    let rest = text.trim_start_matches(|sign: char| sign.is_ascii_digit());
+    let unit = rest.trim_start().to_lowercase();
+    let number: std::num::NonZeroU16 = match &text[..text.len() - rest.len()] {
+        "" if ["second", "sekunde", "minute"]
+            .iter()
+            .any(|word| unit.starts_with(word)) =>
+        {
+            std::num::NonZeroU16::MIN
+        }
+        digits => digits.parse().ok()?,
+    };
+    let (_, unit) = UNITS.into_iter().find(|(start, _)| unit.starts_with(start))?;
+    Some(format!("{number}{unit}"))
 }

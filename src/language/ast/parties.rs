@@ -48,6 +48,7 @@ pub struct ForeignKeySyntax {
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct ColumnSyntax {
+    pub is_array: bool,
     pub name: Ident,
     pub kind: SqlType,
     /// The name of an enum type.

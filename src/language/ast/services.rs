@@ -105,6 +105,7 @@ pub enum StatementKindSyntax {
     Done,
     Fail,
     Break,
+    Continue,
     Return(Option<Expression>),
     Exit(Option<Millis>),
     Try(Vec<StatementSyntax>),

@@ -2,10 +2,12 @@
 
 mod extent;
 mod functions;
+mod further;
 mod names;
 mod operands;
 mod sql_only;
 
+pub use further::is_further_function;
 pub use operands::in_order_of;
 
 use super::symbols::{Symbols, table_shape};
@@ -223,9 +225,10 @@ impl<'a> Compiler<'a> {
             ExpressionKind::Exists(select) => self.exists(select, span),
             ExpressionKind::Scalar(select) => self.scalar(select, span),
             ExpressionKind::Cast(operand, kind) => self.cast(operand, *kind, span),
-            ExpressionKind::ArrayCast(operand, _) => {
-                self.builtin(Function::ToArray, std::slice::from_ref(operand), span)
-            }
+            ExpressionKind::ArrayCast(operand, _) => match self.field_of_each(operand) {
+                Some(list) => typed(Expr::Call(Function::ToArray, vec![list.expr]), Type::Text),
+                None => self.builtin(Function::ToArray, std::slice::from_ref(operand), span),
+            },
             ExpressionKind::Call(name, arguments) => self.call(name, arguments, span),
             ExpressionKind::CountAll => self.aggregate(Aggregate::Count, None, span),
             ExpressionKind::Case(branches, otherwise) => self.case(branches, otherwise.as_ref()),

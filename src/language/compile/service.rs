@@ -23,8 +23,8 @@ pub(super) struct ServiceCompiler<'a> {
     pub inferred: &'a mut Inferred,
     pub code: Code,
     pub variables: Variables,
-    /// `break` jumps of each loop around the current statement.
-    pub loops: Vec<Vec<JumpPlaceholder>>,
+    /// The open loops, the innermost last.
+    pub loops: Vec<LoopJumps>,
     /// Handlers that are being inlined, innermost last.
     pub frames: Vec<BlockFrame>,
     /// Triggers of the `keep` blocks so far, numbered after those of the text.
@@ -33,6 +33,13 @@ pub(super) struct ServiceCompiler<'a> {
     pub role: ServiceRole,
     /// Blocks around the current statement, those of inlined handlers included.
     pub levels: usize,
+}
+
+/// The jumps that wait for the end of their loop.
+#[derive(Default)]
+pub struct LoopJumps {
+    pub breaks: Vec<JumpPlaceholder>,
+    pub continues: Vec<JumpPlaceholder>,
 }
 
 /// A handler that is being inlined, or a `keep` block.

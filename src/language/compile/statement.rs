@@ -87,6 +87,7 @@ impl ServiceCompiler<'_> {
                 self.code.emit(Instruction::Fail { line });
             }
             StatementKindSyntax::Break => self.leave_loop(statement.span),
+            StatementKindSyntax::Continue => self.skip_round(statement.span),
             StatementKindSyntax::Return(value) => self.leave_handler(value.as_ref(), statement.span),
             StatementKindSyntax::Exit(restart) => {
                 let restart = *restart;

@@ -19,6 +19,8 @@ use std::rc::Rc;
 
 #[derive(Default)]
 pub struct Symbols {
+    /// The names of the columns of all tables that are declared as arrays.
+    pub array_columns: Vec<Name>,
     pub databases: Vec<DatabaseSchema>,
     pub brokers: Vec<BrokerSchema>,
     pub queues: Vec<QueueSchema>,

@@ -164,6 +164,12 @@ impl Mistake {
             Index(name) => texts::mistake_index(language, name),
             NeedsStep { step, time } => texts::mistake_needs_step(language, step, time),
             NoSqlFor { construct, wanted } => texts::mistake_no_sql_for(language, construct, wanted),
+            NoSqlClause(construct) if construct == super::COMPUTED_COLUMN => {
+                texts::mistake_computed_column(language).into()
+            }
+            NoSqlClause(construct) if construct == super::NOTIFYING_TRIGGER => {
+                texts::mistake_notifying_trigger(language).into()
+            }
             NoSqlClause(construct) => texts::mistake_no_sql_clause(language, construct),
             Routine(construct) => texts::mistake_routine(language, construct),
             NoJson(construct) => texts::mistake_no_json(language, construct),

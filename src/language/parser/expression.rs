@@ -9,12 +9,12 @@ pub use order::order_keys;
 pub use primary::text_or_variable;
 pub use types::type_name;
 
-use super::unsupported::refused;
 use super::{at_select, sub_select};
 use crate::base::value::Value;
 use crate::language::ast::{Expression, ExpressionKind, Ident};
 use crate::language::cursor::{Cursor, Parsed};
 use crate::language::diagnostics::Span;
+use crate::language::lexer::TokenKind;
 use crate::model::expression::{Function, Operator};
 use primary::primary;
 use std::rc::Rc;
@@ -137,20 +137,49 @@ pub fn arguments(cursor: &mut Cursor<'_>) -> Parsed<Vec<Expression>> {
     }
 }
 
+/// `||`, `->` and `->>` have the same precedence.
 fn concatenation(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
     let mut left = sum(cursor)?;
-    while cursor.symbol("||") {
-        let right = sum(cursor)?;
-        left = binary(cursor, Operator::Concatenate, left, right)?;
+    loop {
+        if at_arrow(cursor) {
+            left = json_part(cursor, left)?;
+        } else if cursor.symbol("||") {
+            let right = sum(cursor)?;
+            left = binary(cursor, Operator::Concatenate, left, right)?;
+        } else {
+            return Ok(left);
+        }
     }
-    Ok(left)
+}
+
+/// Outside SQL, `m->id` is taken for a field in another language, and gets that correction.
+fn at_arrow(cursor: &Cursor<'_>) -> bool {
+    let is_field = !cursor.in_sql() && cursor.peek_at(2).is_some_and(|token| token.kind == TokenKind::Word);
+    cursor.at_symbol("-") && cursor.peek_second().is_some_and(|next| next.is_symbol(">")) && !is_field
+}
+
+/// At `->` or `->>`, which are compiled as calls.
+fn json_part(cursor: &mut Cursor<'_>, document: Expression) -> Parsed<Expression> {
+    let place = cursor.span();
+    cursor.require_symbol("-")?;
+    cursor.require_symbol(">")?;
+    let operator = Ident::new(if cursor.symbol(">") { "->>" } else { "->" }, place);
+
+    let key = sum(cursor)?;
+    let (start, levels) = (document.span, document.levels.max(key.levels) + 1);
+    node(
+        cursor,
+        start,
+        levels,
+        ExpressionKind::Call(operator, vec![document, key]),
+    )
 }
 
 fn sum(cursor: &mut Cursor<'_>) -> Parsed<Expression> {
     let mut left = product(cursor)?;
     loop {
-        if cursor.in_sql() && cursor.at_symbol("-") && cursor.peek_second().is_some_and(|next| next.is_symbol(">")) {
-            return Err(refused(cursor, "->"));
+        if at_arrow(cursor) {
+            return Ok(left);
         }
         let operator = if cursor.symbol("+") {
             Operator::Add

@@ -9,6 +9,8 @@ mod arithmetic;
 mod array;
 mod cast;
 mod function;
+mod further_function;
+mod json;
 
 mod sql_function;
 
@@ -16,7 +18,7 @@ pub(crate) use array::array_items;
 pub(crate) use cast::{cast, parse_interval, type_name};
 pub use function::aggregate;
 
-use super::{ErrorClass, Expr, Failure, Operator, Scope};
+use super::{ErrorClass, Expr, Failure, FurtherFunction, Operator, Scope};
 use crate::base::limits;
 use crate::base::value::{Name, Row, Value};
 use std::cmp::Ordering;
@@ -89,7 +91,10 @@ fn value_of(expr: &Expr, scope: &dyn Scope) -> Result<Value, Failure> {
             _ => return Err(several_rows()),
         },
         Expr::Cast(of, kind) => cast(&evaluate(of, scope)?, *kind)?,
-        Expr::Call(function, arguments) => function::call(*function, arguments, scope)?,
+        Expr::Call(function, arguments) => match FurtherFunction::of(expr) {
+            Some((further, arguments)) => further_function::call(further, arguments, scope)?,
+            None => function::call(*function, arguments, scope)?,
+        },
         Expr::Aggregate(kind, of) => function::aggregate_of_list(*kind, of.as_deref(), scope)?,
         Expr::EmptyList => Value::List(Default::default()),
         Expr::Case(branches, otherwise) => {

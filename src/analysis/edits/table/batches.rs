@@ -1,7 +1,7 @@
 //! Edits for batches, partly failed requests and parallel handlers.
 
 use super::editable::{Editable, free};
-use crate::analysis::edits::reading::does;
+use crate::analysis::edits::reading::{action, does};
 use crate::language::outline::{Block, Splice, Word, Words};
 
 /// A failure ends the loop over a batch, so that no later message overtakes.
@@ -32,6 +32,10 @@ fn with_break(editable: &Editable<'_>, handler: &Block<'_>) -> Option<Splice> {
     let leaves = |line: &&Block<'_>| ["break", "done", "fail"].iter().any(|word| line.words.has(word));
     if handler.descendants().iter().any(leaves) || handler.words.begins("on duplicate") {
         return None;
+    }
+    let last = handler.children.last().unwrap_or(handler);
+    if does(last, &["continue"]) {
+        return Some((action(last).span(), "break".to_owned()));
     }
     let lines = editable.lines(handler);
     if let Some(first) = handler.children.first() {

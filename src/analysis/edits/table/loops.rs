@@ -98,7 +98,8 @@ pub fn acknowledge_each(editable: &Editable<'_>) -> Vec<String> {
             true => does(line, &["fail", "nack"]) && !line.is("on"),
             false => line.line > body.owner.line && line.is("on") && !line.words.begins("on duplicate"),
         });
-        let Some(ack) = ack.filter(|_| !commits_later && !notes_failures) else {
+        let skips_rounds = lines.iter().any(|line| does(line, &["continue"]));
+        let Some(ack) = ack.filter(|_| !commits_later && !notes_failures && !skips_rounds) else {
             continue;
         };
         let removed = (editable.lines(ack), String::new());

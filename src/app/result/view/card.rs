@@ -131,6 +131,12 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     let doubt = doubts
         .first()
         .filter(|_| matches!(verdict, Verdict::Healthy | Verdict::NothingPromised));
+    // A condition that is never true changes every result, so it comes before all else.
+    let null_test = state
+        .advice
+        .current(session)
+        .and_then(|advice| advice.null_test.as_ref());
+    let doubt = null_test.map(|test| &test.doubt).or(doubt);
     let reason = match outdated {
         true => Some(texts::program_has_errors(language).to_owned()),
         false if let Some(doubt) = doubt => Some(doubt.sentence(language).to_owned()),
@@ -151,6 +157,11 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         .find(is_answer);
     let action = match offer {
         _ if is_covered || session.is_outdated() => CardAction::None,
+        _ if let Some(test) = null_test => CardAction::Accept(OfferView {
+            offer: AdviceAction::CorrectNullTest,
+            label: texts::correct_null_test(language, &test.condition),
+            text: test.condition.clone(),
+        }),
         // Without a promise, the first step is to add one.
         _ if let Some(doubt) = doubt.filter(|_| verdict.is_healthy() || offer.is_none()) => {
             let shown = doubt_offer(0, doubt, context).or(offer.cloned());

@@ -125,12 +125,13 @@ fn sql_statement(text: &str, (sql, verb, completion): SqlVerb) -> DrawnStatement
 /// Reads ordinary words: `Verify stock & create order rows`, `保存订单`.
 fn in_prose(text: &str) -> Vec<DrawnStatement> {
     let signs = [("+=", " increase "), ("-=", " decrease "), ("→", "="), ("->", "=")];
-    let text = signs
-        .iter()
-        .fold(text.to_owned(), |text, (sign, plain)| text.replace(sign, plain));
+    let text = signs.iter().fold(without_lock_clause(text), |text, (sign, plain)| {
+        text.replace(sign, plain)
+    });
     let (main, detail) = without_brackets(&text);
     // `local transaction (create the order)` has its verb in the brackets.
-    let is_title = verb_of(&main).is_none() && !main.contains('=') && verb_of(&detail).is_some();
+    let is_title =
+        verb_of(&main).is_none() && !meanings(&main).has(Every) && !main.contains('=') && verb_of(&detail).is_some();
     let parts = parts(if is_title { detail.as_str() } else { main.as_str() });
     let is_single = parts.len() == 1;
     let read = |&(verb, part): &(Option<Meaning>, &str)| {
@@ -162,6 +163,21 @@ fn in_prose(text: &str) -> Vec<DrawnStatement> {
         statement
     };
     parts.iter().take(STEPS_MAX).map(read).collect()
+}
+
+/// `FOR UPDATE SKIP LOCKED` says how rows are read. Its words are neither a verb nor a status.
+fn without_lock_clause(text: &str) -> String {
+    let mut text = text.to_owned();
+    for clause in ["for no key update", "for update", "for share", "skip locked", "nowait"] {
+        let Some(start) = text.to_ascii_lowercase().find(clause) else {
+            continue;
+        };
+        let end = start + clause.len();
+        if !text[end..].starts_with(char::is_alphanumeric) {
+            text.replace_range(start..end, "");
+        }
+    }
+    text
 }
 
 /// Splits prose into its statements, each with its verb. One without a verb has that of the one before, or of the next one:

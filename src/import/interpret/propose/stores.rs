@@ -178,7 +178,21 @@ impl Proposer<'_> {
         let waiting = written
             .clone()
             .find(|table| outline.tables[*table].is_named_outbox() && !outline.is_polled(*table));
-        let table = known.filter(is_written).or(waiting).or(written.clone().next());
+        let in_title = written
+            .clone()
+            .filter(|table| outline.tables[*table].is_named_outbox() && !outline.is_polled(*table))
+            .find(|table| {
+                self.around(FragmentKind::Loop)
+                    .any(|(_, title)| title.contains(&outline.tables[*table].name))
+            });
+        let table = known
+            .filter(is_written)
+            .or(in_title)
+            .or(waiting)
+            .or(written.clone().next());
+        let begins_second_relay = waiting.is_some()
+            && self.pass().is_some_and(|pass| pass.polled().is_some())
+            && (in_title.is_some() || self.said.has(Unsent));
         let is_free = |pass: &OutlinePass| {
             let is_job = pass.start == PassStart::Every || pass.caller == from;
             is_job && pass.has_only_begun() || self.is_timed() && pass.every.is_none()
@@ -197,7 +211,9 @@ impl Proposer<'_> {
         let takes_rows = self.said.has_any(&[Unsent, Claims])
             || table.is_some() && (passes_on || is_repeated)
             || is_repeated && marks;
-        let polls = drawn.is_outbox || takes_rows && (self.is_idle() || self.pass().is_some_and(is_free));
+        let polls = drawn.is_outbox
+            || begins_second_relay
+            || takes_rows && (self.is_idle() || self.pass().is_some_and(is_free));
         polls.then(|| {
             Verb::Read
                 .of(&self.table_name(table.or(known), drawn))
@@ -264,9 +280,13 @@ impl Proposer<'_> {
     /// Finds a table by its name, an outbox or an inbox also by another one.
     fn known(&self, database: usize, drawn: &DrawnStatement) -> Option<usize> {
         let tables = &self.outline.tables;
-        let outbox = self
+        let outboxes = self
             .tables_of(database)
-            .find(|table| drawn.is_outbox && tables[*table].is_named_outbox());
+            .filter(|table| drawn.is_outbox && tables[*table].is_named_outbox());
+        let polled = self.pass().and_then(OutlinePass::polled);
+        let outbox = outboxes
+            .filter(|table| !are_different_outboxes(&tables[*table].name, &drawn.table))
+            .min_by_key(|table| Some(*table) != polled);
         let inbox = self
             .pass()
             .and_then(OutlinePass::looked_up)
@@ -327,4 +347,19 @@ pub(super) fn plural(name: &str) -> String {
         Some(start) if !start.ends_with(['a', 'e', 'o', 'u']) => format!("{start}ies"),
         _ => format!("{name}s"),
     }
+}
+
+/// True if each name says whose outbox it is, and the owners differ: `order_outbox`, `refund_outbox`.
+fn are_different_outboxes(one: &str, other: &str) -> bool {
+    const GENERAL: [&str; 8] = ["outbox", "event", "message", "row", "record", "entr", "table", "item"];
+    let [one, other] = [one, other].map(|name| {
+        let name = Some(name.to_lowercase()).filter(|name| name.contains("outbox"))?;
+        let mut parts = name
+            .split('_')
+            .filter(|part| part.starts_with(char::is_alphabetic) && !meanings(part).has_any(&[Unsent, Processed]));
+        parts
+            .find(|part| !GENERAL.iter().any(|word| part.starts_with(word)))
+            .map(stem)
+    });
+    one.is_some() && other.is_some() && one != other
 }

@@ -18,7 +18,10 @@ impl Compiler<'_> {
                 _ => self.argument_count(name, 1, arguments.len()),
             },
             None => {
-                if let Some(found) = self.sql_call(name, arguments) {
+                if let Some(found) = self
+                    .further_call(name, arguments)
+                    .or_else(|| self.sql_call(name, arguments))
+                {
                     return found;
                 }
                 let handlers = self.symbols.services.iter().flat_map(|service| &service.handlers);

@@ -206,7 +206,7 @@ impl Compiler<'_> {
     pub(super) fn in_value(&mut self, item: &Expression, list: &Expression) -> Typed {
         let item = self.any(item);
         let place = list.span;
-        let list = self.any(list);
+        let list = self.field_of_each(list).unwrap_or_else(|| self.any(list));
         // In SQL an array is a text.
         let is_array = self.sql.is_some() && list.kind == Type::Text;
         if !is_array && !matches!(list.kind, Type::List(_) | Type::Any | Type::Nothing) {

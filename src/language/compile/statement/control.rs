@@ -1,12 +1,12 @@
 //! Branches and loops.
 
 use super::super::code::JumpPlaceholder;
-use super::super::service::{BlockFrame, ServiceCompiler, ServiceRole};
+use super::super::service::{BlockFrame, LoopJumps, ServiceCompiler, ServiceRole};
 use super::super::symbols::number;
 use super::super::types::Type;
 use crate::base::value::{Millis, Name, Value};
 use crate::language::ast::{Expression, ExpressionKind, Ident, SelectSyntax, StatementSyntax};
-use crate::language::diagnostics::{Problem, Span};
+use crate::language::diagnostics::{Mistake, Problem, Span};
 use crate::model::expression::{Expr, Function, Operator, Slot};
 use crate::model::program::{AssignTarget, Instruction, Trigger, TriggerKind};
 
@@ -37,17 +37,29 @@ impl ServiceCompiler<'_> {
         }
         let jump = self.code.jump();
         if let Some(jumps) = self.loops.last_mut() {
-            jumps.push(jump);
+            jumps.breaks.push(jump);
+        }
+    }
+
+    pub(super) fn skip_round(&mut self, span: Span) {
+        match self.loops.last_mut() {
+            Some(jumps) => jumps.continues.push(self.code.jump()),
+            None => self.report(span, Problem::Mistake(Mistake::Continue)),
         }
     }
 
     /// The body of a loop that starts at `start`. `end` and each `break` jump to the instruction after it.
     pub(super) fn body(&mut self, block: &[StatementSyntax], start: u32, end: Option<JumpPlaceholder>) {
-        self.loops.push(Vec::new());
+        self.loops.push(LoopJumps::default());
         self.block(block);
-        self.code.jump_to(start);
         let jumps = self.loops.pop().unwrap_or_default();
-        for jump in jumps.into_iter().chain(end) {
+
+        // A loop keeps its single jump back, by which the analyses know it.
+        for jump in jumps.continues {
+            self.code.patch(jump);
+        }
+        self.code.jump_to(start);
+        for jump in jumps.breaks.into_iter().chain(end) {
             self.code.patch(jump);
         }
     }

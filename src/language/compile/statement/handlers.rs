@@ -1,5 +1,6 @@
 //! Assignments, and calls of handlers within their service.
 
+use super::super::expression::is_further_function;
 use super::super::service::{BlockFrame, ServiceCompiler, ServiceRole};
 use super::super::signatures;
 use super::super::symbols::unknown;
@@ -13,6 +14,7 @@ impl ServiceCompiler<'_> {
     pub(super) fn assign(&mut self, name: &Ident, value: &Expression, line: u32) {
         if let ExpressionKind::Call(callee, arguments) = &*value.node
             && signatures::function(&callee.text).is_none()
+            && (self.has_handler(callee) || !is_further_function(&callee.text))
         {
             return self.inline(callee, arguments, Some(name), line);
         }
@@ -20,6 +22,13 @@ impl ServiceCompiler<'_> {
         let place = self.variables.place(name);
         self.variables.learn(place, kind);
         self.code.emit(Instruction::Set { place, value, line });
+    }
+
+    fn has_handler(&self, wanted: &Ident) -> bool {
+        let mut triggers = self.service.triggers.iter();
+        triggers.any(
+            |trigger| matches!(&trigger.kind, ast::TriggerKindSyntax::Handle { name, .. } if name.text == wanted.text),
+        )
     }
 
     pub(super) fn append(&mut self, value: &Expression, list: &Ident, line: u32) {

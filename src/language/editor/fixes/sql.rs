@@ -1,7 +1,7 @@
 //! SQL that the engine lacks: what to write instead, or the clause to leave out. Habits of MySQL.
 
 use super::{Correction, ErrorContext, FixAction, among, insert, is_one_of, replace, words};
-use crate::language::diagnostics::{Fix, Mistake, Problem};
+use crate::language::diagnostics::{COMPUTED_COLUMN, Fix, Mistake, Problem};
 use std::ops::Range;
 
 /// Clauses of a column or table.
@@ -40,7 +40,7 @@ fn unsupported(context: &ErrorContext<'_, '_>, construct: &str) -> Option<Correc
         let fix: Fix = replace(range, "", FixAction::Remove(removed));
         Some(Correction::known(Mistake::NoSqlClause(construct.to_owned()), [fix]))
     };
-    if among(&key, CLAUSES) || among(&key, ENTRIES) {
+    if construct == COMPUTED_COLUMN || among(&key, CLAUSES) || among(&key, ENTRIES) {
         return left_out(clause(context, among(&key, ENTRIES))?);
     }
     // Leaving this statement out would lose the change.

@@ -155,7 +155,6 @@ pub fn left_out(context: &ErrorContext<'_, '_>, first: &Token<'_>, last: &Token<
 fn without_equivalent(context: &ErrorContext<'_, '_>, found: &Token<'_>, mistake: &str) -> Correction {
     let mistake = match mistake {
         "catch" => return catch(context, found),
-        "continue" => Mistake::Continue,
         "while" => return Correction::known(Mistake::While, while_loop(context, found)),
         "print" => Mistake::Print,
         "finally" => Mistake::Finally,

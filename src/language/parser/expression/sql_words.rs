@@ -228,6 +228,9 @@ pub fn primary(cursor: &mut Cursor<'_>, start: Span) -> Parsed<Option<Expression
         cursor.require_symbol(")")?;
         return builtin(cursor, start, Function::Epoch, vec![of]).map(Some);
     }
+    if cursor.sql_words("date_part") {
+        return date_part(cursor, start).map(Some);
+    }
     if cursor.sql_words("timezone") {
         // Every session has the time zone UTC.
         cursor.require_symbol("(")?;
@@ -247,6 +250,24 @@ pub fn primary(cursor: &mut Cursor<'_>, start: Span) -> Parsed<Option<Expression
         return Err(refused(start, "distinct"));
     }
     Ok(None)
+}
+
+/// After `date_part`. Like `extract`, it knows only `epoch`.
+fn date_part(cursor: &mut Cursor<'_>, start: Span) -> Parsed<Expression> {
+    cursor.require_symbol("(")?;
+    let field = cursor.text()?;
+    if !field.eq_ignore_ascii_case("epoch") {
+        return Err(refused(cursor.last_span(), &format!("date_part('{field}', …)")));
+    }
+    // A dump writes `'epoch'::text`.
+    if cursor.symbol("::") {
+        super::type_name(cursor)?;
+    }
+
+    cursor.require_symbol(",")?;
+    let of = expression(cursor)?;
+    cursor.require_symbol(")")?;
+    builtin(cursor, start, Function::Epoch, vec![of])
 }
 
 /// `case` is a name, unless `when` follows somewhere and the next word can start an expression.

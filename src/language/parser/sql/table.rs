@@ -8,7 +8,7 @@ use crate::language::ast::{
     TableUnique,
 };
 use crate::language::cursor::{Cursor, Parsed};
-use crate::language::diagnostics::{Diagnostic, TokenClass};
+use crate::language::diagnostics::{COMPUTED_COLUMN, Diagnostic, TokenClass};
 use crate::language::lexer::TokenKind;
 use crate::language::parser::expression::{expression, type_name};
 use crate::language::parser::once;
@@ -85,12 +85,26 @@ const WITHOUT_EFFECT: [&str; 10] = [
 pub fn skip_statement(cursor: &mut Cursor<'_>) -> bool {
     let before = cursor.set_sql(true);
     let is_word = cursor.peek().is_some_and(|token| token.kind == TokenKind::Word);
-    let found = is_word && WITHOUT_EFFECT.iter().any(|words| cursor.sql_words(words));
+    let found = is_word && (declares_partition(cursor) || WITHOUT_EFFECT.iter().any(|words| cursor.sql_words(words)));
     if found {
         cursor.skip_rest();
     }
     cursor.set_sql(before);
     found
+}
+
+/// True for `create table … partition of` and `alter table … attach partition`. The rows stay in the whole table.
+fn declares_partition(cursor: &Cursor<'_>) -> bool {
+    let head = Vec::from_iter(
+        (0..)
+            .map_while(|distance| cursor.peek_at(distance))
+            .take_while(|token| !token.is_symbol("(")),
+    );
+    let has = |first, second| {
+        head.windows(2)
+            .any(|two| two[0].is_word(first) && two[1].is_word(second))
+    };
+    has("partition", "of") || has("attach", "partition")
 }
 
 /// Columns and constraints in parentheses.
@@ -197,7 +211,7 @@ fn check(cursor: &mut Cursor<'_>, table: &mut TableSyntax, name: Option<Ident>, 
 
 fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
     let name = cursor.name_as(TokenClass::Column)?;
-    let mut enum_type = None;
+    let (mut enum_type, mut is_array) = (None, false);
     let (kind, mut serial) = if cursor.eat("serial") || cursor.sql_words("smallserial") {
         (SqlType::Int, true)
     } else if cursor.eat("bigserial") {
@@ -207,6 +221,7 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
         if let Some(limit) = kind.limit {
             table.checks.push(limit.check(cursor, &name)?);
         }
+        is_array = kind.is_array;
         enum_type = kind.enum_type.filter(|_| !kind.is_array);
         (if kind.is_array { SqlType::Text } else { kind.kind }, false)
     };
@@ -233,7 +248,7 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
         } else if identity(cursor) {
             (serial, not_null) = (true, true);
         } else if cursor.at_word("generated") {
-            return Err(refused(cursor, "generated always as (…) stored"));
+            return Err(refused(cursor, COMPUTED_COLUMN));
         } else if cursor.sql_eat("references") {
             references(cursor, table, constraint, vec![name.clone()])?;
         } else if cursor.sql_words("collate") {
@@ -243,6 +258,7 @@ fn column(cursor: &mut Cursor<'_>, table: &mut TableSyntax) -> Parsed<()> {
         }
     }
     let mut column = ColumnSyntax {
+        is_array,
         name,
         kind,
         enum_type,

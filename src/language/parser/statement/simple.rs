@@ -88,6 +88,8 @@ fn control(cursor: &mut Cursor<'_>) -> Parsed<StatementKindSyntax> {
         Ok(StatementKindSyntax::Fail)
     } else if cursor.eat("break") {
         Ok(StatementKindSyntax::Break)
+    } else if !calls_a_handler(cursor) && cursor.eat("continue") {
+        Ok(StatementKindSyntax::Continue)
     } else if cursor.eat("return") {
         let value = if cursor.at_end() {
             None

@@ -3,7 +3,7 @@
 use super::arguments::{count, no_function, values_of};
 use super::{error, evaluate};
 use crate::base::value::Value;
-use crate::model::expression::{Aggregate, Expr, Failure, Function, Scope};
+use crate::model::expression::{Aggregate, Expr, Failure, Function, Scope, UUID_PREFIXES};
 
 pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) -> Result<Value, Failure> {
     match function {
@@ -29,6 +29,9 @@ pub(super) fn call(function: Function, arguments: &[Expr], scope: &dyn Scope) ->
         Function::Fresh => {
             let values = values_of(arguments, scope)?;
             match values.as_slice() {
+                [Value::Text(prefix)] if UUID_PREFIXES.contains(&&**prefix) => {
+                    Ok(Value::text(format!("{prefix}-{:012}", scope.fresh(prefix))))
+                }
                 [Value::Text(prefix)] => Ok(Value::text(format!("{prefix}-{}", scope.fresh(prefix)))),
                 _ => Err(no_function("fresh", &values)),
             }

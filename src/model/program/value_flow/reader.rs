@@ -2,6 +2,7 @@
 
 use super::{Assignment, Decision, Holder, Transfer, ValueFlow};
 use crate::base::value::Value;
+use crate::model::expression::FurtherFunction;
 use crate::model::expression::{Aggregate, Expr, Function, Operator};
 use crate::model::program::{AssignTarget, FollowStart, Instruction, Program, Relation, Request, TriggerKind};
 use crate::model::sql::{self, Insert, Items, Join, RowSource, Select, Statement};
@@ -409,6 +410,11 @@ impl<'p> Reader<'p> {
             Expr::Field(_, name) => Holder::Field(name.clone()),
             Expr::Call(Function::Now | Function::Clock, _) => Holder::Clock,
             Expr::Call(Function::Uuid, _) => Holder::Uuid,
+            Expr::Call(..) if let Some(further) = FurtherFunction::of(expr) => match further {
+                (FurtherFunction::OrderedUuid | FurtherFunction::Random, _) => Holder::Generator,
+                (FurtherFunction::FieldOfEach, [_, Expr::Literal(Value::Text(name))]) => Holder::Field(name.clone()),
+                _ => return inner,
+            },
             Expr::Me | Expr::Call(Function::Fresh, _) => Holder::Generator,
             Expr::Call(function, _) if function.reads_transaction_ids() => Holder::Generator,
             Expr::Binary(sign @ (Equal | NotEqual | Less | LessOrEqual | Greater | GreaterOrEqual), left, right) => {

@@ -1,0 +1,44 @@
+//! Evaluation of each [`FurtherFunction`].
+
+use super::arguments::{no_function, values_of};
+use super::{array, field, json};
+use crate::base::value::{Name, Value};
+use crate::model::expression::{Expr, Failure, FurtherFunction, Scope};
+use md5::{Digest, Md5};
+use std::rc::Rc;
+
+pub(super) fn call(function: FurtherFunction, arguments: &[Expr], scope: &dyn Scope) -> Result<Value, Failure> {
+    let values = values_of(arguments, scope)?;
+    match (function, values.as_slice()) {
+        (FurtherFunction::JsonObject, _) => json::object(arguments, &values),
+        _ if values.contains(&Value::Null) => Ok(Value::Null),
+        (FurtherFunction::JsonPart, [document, key]) => json::part(document, key),
+        (FurtherFunction::JsonText, [document, key]) => json::part_as_text(document, key),
+        (FurtherFunction::OrderedUuid, [Value::Text(uuid)]) => Ok(Value::text(uuid.replacen("-4", "-7", 1))),
+        (FurtherFunction::Random, [Value::Text(seed)]) => Ok(fraction(seed)),
+        (FurtherFunction::FieldOfEach, [Value::List(rows), Value::Text(name)]) => field_of_each(rows, name),
+        (FurtherFunction::FieldOfEach, [row, Value::Text(name)]) => field(row.clone(), name),
+        _ => Err(no_function(&format!("{function:?}").to_lowercase(), &values)),
+    }
+}
+
+/// A number from 0 up to 1, without 1.
+fn fraction(seed: &str) -> Value {
+    let digest = Md5::digest(seed.as_bytes());
+    Value::Numeric(i64::from(
+        u32::from_le_bytes([digest[0], digest[1], digest[2], digest[3]]) % 1000,
+    ))
+}
+
+/// A field that holds arrays stands for the array of the first row, as a field does everywhere else.
+fn field_of_each(rows: &[Value], name: &Name) -> Result<Value, Failure> {
+    let values: Vec<Value> = rows
+        .iter()
+        .map(|row| field(row.clone(), name))
+        .collect::<Result<_, _>>()?;
+    match values.iter().find(|value| **value != Value::Null) {
+        Some(Value::Text(text)) if array::items(text).is_ok() => Ok(values[0].clone()),
+        Some(Value::List(_)) => Ok(values[0].clone()),
+        _ => Ok(Value::List(Rc::new(values))),
+    }
+}

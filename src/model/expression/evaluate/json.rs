@@ -1,0 +1,101 @@
+//! JSON, which is stored as a text. It is parsed only when a part of it is asked for, and written as PostgreSQL writes `jsonb`.
+
+use super::{error, type_name};
+use crate::base::sorting::SharedSort;
+use crate::base::value::Value;
+use crate::model::expression::{Expr, Failure, FurtherFunction};
+use serde_json::Value as Json;
+
+/// `document -> key`.
+pub(super) fn part(document: &Value, key: &Value) -> Result<Value, Failure> {
+    Ok(find(document, key)?.map_or(Value::Null, |found| Value::text(written(&found))))
+}
+
+/// `document ->> key`.
+pub(super) fn part_as_text(document: &Value, key: &Value) -> Result<Value, Failure> {
+    Ok(match find(document, key)? {
+        None | Some(Json::Null) => Value::Null,
+        Some(Json::String(text)) => Value::text(text),
+        Some(other) => Value::text(written(&other)),
+    })
+}
+
+/// A text names the field of an object. A number is a position in an array: from 0, or from its end if it is negative.
+fn find(document: &Value, key: &Value) -> Result<Option<Json>, Failure> {
+    let (Value::Text(text), Value::Text(_) | Value::Int(_)) = (document, key) else {
+        return Err(error(format!(
+            "operator does not exist: {} -> {}",
+            type_name(document),
+            type_name(key)
+        )));
+    };
+    Ok(match (parsed(text)?, key) {
+        (Json::Object(fields), Value::Text(name)) => fields.get(&**name).cloned(),
+        (Json::Array(items), Value::Int(position)) => {
+            let from_start = if *position < 0 {
+                position + items.len() as i64
+            } else {
+                *position
+            };
+            usize::try_from(from_start)
+                .ok()
+                .and_then(|index| items.into_iter().nth(index))
+        }
+        _ => None,
+    })
+}
+
+fn parsed(text: &str) -> Result<Json, Failure> {
+    serde_json::from_str(text).map_err(|_| error("invalid input syntax for type json"))
+}
+
+/// `jsonb_build_object`, with the values of its arguments.
+pub(super) fn object(arguments: &[Expr], values: &[Value]) -> Result<Value, Failure> {
+    let mut fields = serde_json::Map::new();
+    for (pair, exprs) in values.chunks_exact(2).zip(arguments.chunks_exact(2)) {
+        if pair[0] == Value::Null {
+            return Err(error("key must not be null"));
+        }
+        let value = match (FurtherFunction::of(&exprs[1]), &pair[1]) {
+            (Some((FurtherFunction::JsonPart, _)), Value::Text(text)) => parsed(text)?,
+            (_, Value::Text(text)) if matches!(exprs[1], Expr::Literal(_)) => Json::from(&**text),
+            (_, other) => converted(other),
+        };
+        fields.insert(pair[0].to_string(), value);
+    }
+    Ok(Value::text(written(&Json::Object(fields))))
+}
+
+/// No type tells JSON from another text, so a text that is an object or an array counts as JSON.
+fn converted(value: &Value) -> Json {
+    match value {
+        Value::Null => Json::Null,
+        Value::Bool(truth) => Json::Bool(*truth),
+        Value::Int(number) => Json::from(*number),
+        Value::Numeric(_) => parsed(&value.to_string()).unwrap_or_default(),
+        Value::Text(text) if let Ok(json @ (Json::Object(_) | Json::Array(_))) = parsed(text) => json,
+        Value::List(items) => Json::Array(items.iter().map(converted).collect()),
+        Value::Row(row) => {
+            let mut fields = serde_json::Map::new();
+            fields.extend(row.fields().map(|(name, value)| (name.to_string(), converted(value))));
+            Json::Object(fields)
+        }
+        other => Json::String(other.to_string()),
+    }
+}
+
+/// `jsonb` has a space behind each comma and colon, and the shorter keys first.
+fn written(json: &Json) -> String {
+    match json {
+        Json::Array(items) => format!("[{}]", Vec::from_iter(items.iter().map(written)).join(", ")),
+        Json::Object(fields) => {
+            let mut sorted = Vec::from_iter(fields);
+            sorted.sort_shared_by_key(|(name, _)| (name.len(), name.as_str()));
+            let pairs = sorted
+                .into_iter()
+                .map(|(name, value)| format!("{}: {}", Json::from(name.as_str()), written(value)));
+            format!("{{{}}}", Vec::from_iter(pairs).join(", "))
+        }
+        scalar => scalar.to_string(),
+    }
+}

@@ -1,0 +1,51 @@
+//! Functions that came after the release of [`Function`], which gains no variant.
+//!
+//! Each is a call of [`Function::JsonType`] with its number in front of its arguments. That function itself takes only one text.
+
+use super::{Expr, Function};
+use crate::base::value::Value;
+
+/// Prefixes with which [`Function::Fresh`] gives a uuid of version 4 or 7. The databases have other ones.
+pub(crate) const UUID_PREFIXES: [&str; 2] = ["00000000-0000-4000-9000", "00000000-0000-7000-9000"];
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum FurtherFunction {
+    /// `json -> key`.
+    JsonPart,
+    /// `json ->> key`.
+    JsonText,
+    /// `jsonb_build_object(key, value, …)`.
+    JsonObject,
+    /// `uuidv7()`, from a new uuid of the database.
+    OrderedUuid,
+    /// `random()`, from a new id.
+    Random,
+    /// `:rows.id` in `any(…)`, from the rows and the name of the field.
+    FieldOfEach,
+}
+
+impl FurtherFunction {
+    const ALL: [FurtherFunction; 6] = {
+        use FurtherFunction::*;
+        [JsonPart, JsonText, JsonObject, OrderedUuid, Random, FieldOfEach]
+    };
+
+    pub fn call(self, mut arguments: Vec<Expr>) -> Expr {
+        arguments.insert(0, Expr::Literal(Value::Int(self as i64)));
+        Expr::Call(Function::JsonType, arguments)
+    }
+
+    /// The function that an expression calls, and its arguments.
+    pub fn of(expr: &Expr) -> Option<(FurtherFunction, &[Expr])> {
+        let Expr::Call(Function::JsonType, arguments) = expr else {
+            return None;
+        };
+        let (Expr::Literal(Value::Int(number)), rest) = arguments.split_first()? else {
+            return None;
+        };
+        Some((
+            Self::ALL.into_iter().find(|function| *function as i64 == *number)?,
+            rest,
+        ))
+    }
+}
