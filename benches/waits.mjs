@@ -17,7 +17,7 @@ const FAILING = [
   'tests/fixtures/size/spring-kafka-stripe',
   ...['orders', 'jobs', 'ledger'].map((name) => `src/app/saved/templates/${name}`),
 ];
-const ENDLESS = [`${WAITS}/sqs-no-ack`, `${WAITS}/no-commit`, 'tests/fixtures/public-reports/127'];
+const ENDLESS = [`${WAITS}/sqs-no-ack`, `${WAITS}/no-commit`, 'tests/fixtures/public-reports/fetch-outlasts-visibility'];
 
 /** @param {string} path */
 const textOf = (path) => readFileSync(`${path}.crash`, 'utf8');

@@ -14,14 +14,14 @@ fn folder() -> PathBuf {
     Path::new(ROOT).join("tests/fixtures/public-reports")
 }
 
-/// The names of all reports, in the order of their numbers.
+/// The names of all reports, sorted.
 fn names() -> Vec<String> {
     let mut names = Vec::new();
     for entry in std::fs::read_dir(folder()).expect("the folder of the reports") {
         let file = entry.expect("an entry").file_name();
         names.extend(file.to_string_lossy().strip_suffix(".crash").map(str::to_owned));
     }
-    names.sort_by_key(|name| (name.len(), name.clone()));
+    names.sort();
     names
 }
 
@@ -77,5 +77,12 @@ fn verdict_offers_and_cause_are_as_recorded() {
             expected,
             "`UPDATE_GOLDEN=1 make test-reports` records a change"
         );
+    }
+}
+
+#[test]
+fn each_report_begins_with_its_source() {
+    for (name, text) in crate::texts::all_in("public-reports") {
+        assert!(text.starts_with("-- Retold from https://"), "{name}");
     }
 }

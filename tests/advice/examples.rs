@@ -190,8 +190,8 @@ fn what_is_not_simulated_is_called_so_and_gets_no_edit() {
         ),
         ("    select top 1 id from orders", "Write `select … limit 1`."),
         (
-            "    on refused continue",
-            "There is no `continue`. After an `on` block the next statement runs",
+            "    on refused ignore",
+            "There is no `ignore`. After an `on` block the next statement runs",
         ),
         ("    on refused retry", "There is no `retry`."),
     ];

@@ -63,3 +63,18 @@ fn the_card_names_a_default_only_if_another_value_changes_the_result() {
         "Assumes a visibility timeout of 30 s."
     );
 }
+
+#[test]
+fn a_test_for_null_that_is_never_true_is_corrected_from_the_card() {
+    let mut model = checked(include_str!("../fixtures/own-text/is-null.crash"));
+    let card = view(&model).verdict;
+    assert!(
+        card.reason.contains("is a list and never null") && format!("{:?}", card.action).contains("Write “not first”"),
+        "{card:?}"
+    );
+
+    update(&mut model, ResultMessage::Accept(AdviceAction::CorrectNullTest));
+    finish(&mut model);
+    update(&mut model, ResultMessage::Accept(AdviceAction::ShowFailure));
+    assert_eq!(verdict(&model), Verdict::Broken(FindingKind::Lost));
+}

@@ -216,7 +216,7 @@ fn checks_of_runs_without_an_end_and_of_many_orders_are_bounded() {
             2_000_000,
         ),
         (
-            include_str!("../fixtures/public-reports/127.crash"),
+            include_str!("../fixtures/public-reports/fetch-outlasts-visibility.crash"),
             Verdict::Broken(FindingKind::Duplicate),
             2_000_000,
         ),

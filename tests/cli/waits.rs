@@ -9,7 +9,11 @@ fn fixture(name: &str) -> String {
 
 #[test]
 fn no_command_tries_the_crashes_of_work_that_only_an_expiry_ends() {
-    for name in ["waits/sqs-no-ack", "waits/sqs-slow-call", "public-reports/127"] {
+    for name in [
+        "waits/sqs-no-ack",
+        "waits/sqs-slow-call",
+        "public-reports/fetch-outlasts-visibility",
+    ] {
         let file = &fixture(name);
         let swept = json(&["sweep", file, "--json"]);
         assert_eq!(swept["verdict"], "duplicate", "{name}");

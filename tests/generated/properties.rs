@@ -4,8 +4,8 @@
 
 use super::EVENTS_MAX;
 use super::transactions::no_write_leaves_its_transaction;
+use crate::causes::claims;
 use crate::support::{self, random::Random};
-use crate::verdict::claims;
 use crashpoint::analysis::journey::{ItemId, Journeys};
 use crashpoint::analysis::search::{FaultFilter, Search, SearchAnswer, SearchQuery, TriedSet};
 use crashpoint::analysis::story::{Story, breaches};

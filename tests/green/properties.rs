@@ -1,8 +1,8 @@
 //! The conditions of *healthy*, for presets and for generated scenarios, which have batches, parallel handlers and client settings.
 
-use super::offers::offers;
 use super::{assessed, command};
 use crate::generated;
+use crate::offers::offers;
 use crate::support::{self, sample};
 use crashpoint::analysis::edits::OfferKind;
 use crashpoint::analysis::search::{CheckLimits, DesignCheck};
@@ -157,7 +157,7 @@ fn an_offered_repair_holds_with_a_much_later_until() {
             compared += 1;
         }
     }
-    assert!(compared > 4 || !sample::is_whole(), "{compared}");
+    assert!(compared > if sample::is_whole() { 4 } else { 0 }, "{compared}");
 }
 
 #[test]

@@ -112,3 +112,30 @@ fn wishes_and_notes_give_no_key() {
     let noted = "sequenceDiagram\nKafka->>Worker: Sold\nNote over Worker: idempotent\nWorker->>DB: insert ticket";
     assert_eq!(imported(noted).outcome.verdict.name(), "duplicate");
 }
+
+#[test]
+fn a_poll_in_words_writes_nothing_and_keeps_its_interval() {
+    let import = super::imported(&super::fault("poll-in-words"));
+    assert_eq!(super::meaning_at(&import, 5), "read outbox every 1s");
+    assert!(
+        !import.text.contains("table pods") && !import.text.contains("update orders"),
+        "{}",
+        import.text
+    );
+}
+
+#[test]
+fn two_outboxes_have_a_poll_and_a_promise_each() {
+    let text = super::imported(&super::fault("two-outboxes")).text;
+    assert_eq!(
+        (text.matches("\n  table ").count(), text.matches("\n  every ").count()),
+        (2, 2),
+        "{text}"
+    );
+    for promise in [
+        "OrderPlaced for each Postgres.order_outbox",
+        "RefundAsked for each Postgres.refund_outbox",
+    ] {
+        assert!(text.contains(promise), "{text}");
+    }
+}

@@ -1,17 +1,8 @@
 //! Verdicts on whole scenarios: they do not depend on names, every finding has a sentence, and the JSON has its documented shape.
 
-mod causes;
-pub mod claims;
-mod deciding;
 mod excuses;
-mod facts;
 mod gaps;
-mod incidental;
-mod incidents;
 mod kinds;
-mod near_causes;
-mod plain_words;
-mod reasons;
 
 use crate::support::sample;
 use crashpoint::analysis::search::CrashSweep;
@@ -25,7 +16,7 @@ use program::{Fault, FindingKind, Scenario};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-fn judged(text: &str) -> (Scenario, Trace, Vec<Finding>) {
+pub fn judged(text: &str) -> (Scenario, Trace, Vec<Finding>) {
     let scenario = language::parse(text).unwrap_or_else(|errors| panic!("{errors:?} in\n{text}"));
     let faults: Vec<Fault> = scenario.faults.iter().map(|line| line.fault.clone()).collect();
     let trace = simulation::run(&scenario.program, &faults, EVENTS_MAX);

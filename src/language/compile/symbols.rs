@@ -72,7 +72,12 @@ impl Inferred {
 /// Checks the names of the parties, and returns a table without declarations.
 pub fn empty(file: &File, diagnostics: &mut Vec<Diagnostic>) -> Symbols {
     check_parties(file, diagnostics);
-    Symbols::default()
+    let tables = file.databases.iter().flat_map(|database| &database.tables);
+    let arrays = tables.flat_map(|table| &table.columns).filter(|column| column.is_array);
+    Symbols {
+        array_columns: arrays.map(|column| column.name.text.clone()).collect(),
+        ..Symbols::default()
+    }
 }
 
 /// Declares the brokers and services.

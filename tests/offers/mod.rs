@@ -1,0 +1,45 @@
+//! What *Fix it* and `repair` offer. The expected results are model-labelled.
+
+mod costs;
+mod cures;
+mod harms;
+mod kinds;
+mod patches;
+mod regressions;
+mod respellings;
+mod vetoes;
+
+use crate::support;
+use crate::texts::*;
+use crashpoint::analysis::edits::{Caveat, Offer, OfferKind, OfferSearch, switches};
+use crashpoint::base::texts::Language;
+
+pub fn offers(text: &str) -> Vec<Offer> {
+    let mut search = OfferSearch::new(text, &support::read(text));
+    while !search.advance(u64::MAX) {}
+    search.into_offers()
+}
+
+fn repairs(text: &str) -> Vec<String> {
+    let repairs = offers(text).into_iter().filter(|offer| offer.kind == OfferKind::Repair);
+    repairs.map(|offer| offer.name(Language::En)).collect()
+}
+
+fn named(offer: &Offer) -> String {
+    format!("{} {}", offer.kind.name(), offer.edits.join(" + "))
+}
+
+fn first(text: &str) -> Offer {
+    offers(text)
+        .into_iter()
+        .next()
+        .unwrap_or_else(|| panic!("no offer for\n{text}"))
+}
+
+fn with_edit(text: &str, edit: &str) -> Option<Offer> {
+    offers(text).into_iter().find(|offer| offer.edits.contains(&edit))
+}
+
+fn offers_for(name: &str) -> Vec<Offer> {
+    offers(&fixture(&format!("../offers/{name}")))
+}
