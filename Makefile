@@ -25,7 +25,7 @@ test: format ## formatter and native tests, on a sample of the presets; needs on
 # The lanes of a phase run side by side. The first has the stages that wait for browsers and servers or use one core; the second fills
 # the idle time. The Java clients run in real time, and so alone. The page is built once, optimised, as users get it.
 test-all: export CRASHPOINT_ALL := 1
-test-all: ## all tests and linters, on all presets (slow loops: every fifth); first names the browsers, servers and tools that it will install
+test-all: ## all tests and linters, on more presets; first names the browsers, servers and tools that it will install
 	@tools/setup --announce page $(TEST_JOBS)
 	@tools/stages format 'install-tools build-optimised-page | build-tests oracle action library check-native' \
 		'$(RELEASE_STAGES) conformance | native scripts test-tools diagrams parts check-wasm' \

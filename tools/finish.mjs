@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { brotliCompressSync, constants } from 'node:zlib';
+import { brotliCompressSync, constants, gzipSync } from 'node:zlib';
 
 const folder = process.argv[2];
 
@@ -25,23 +25,29 @@ function brotli(bytes) {
   return brotliCompressSync(bytes, { params: { [constants.BROTLI_PARAM_QUALITY]: constants.BROTLI_MAX_QUALITY } }).length;
 }
 
+/** @param {Buffer} bytes */
+function gzip(bytes) {
+  return gzipSync(bytes).length;
+}
+
 const page = join(folder, 'index.html');
 writeFileSync(page, restrictPolicy(readFileSync(page, 'utf8')));
 
-const sum = { raw: 0, brotli: 0 };
-const row = (name, raw, packed) => console.log(name.padEnd(44), String(raw).padStart(9), String(packed).padStart(9));
-row('file', 'bytes', 'brotli');
+const sum = { raw: 0, brotli: 0, gzip: 0 };
+const row = (name, ...sizes) => console.log(name.padEnd(44), ...sizes.map((size) => String(size).padStart(9)));
+row('file', 'bytes', 'brotli', 'gzip');
 for (const name of readdirSync(folder).sort()) {
   if (!/\.(wasm|js|css)$/.test(name)) continue;
   const bytes = readFileSync(join(folder, name));
   const packed = brotli(bytes);
   sum.raw += bytes.length;
   sum.brotli += packed;
-  row(name, bytes.length, packed);
+  sum.gzip += gzip(bytes);
+  row(name, bytes.length, packed, gzip(bytes));
 }
-row('total of Wasm, scripts and styles', sum.raw, sum.brotli);
+row('total of Wasm, scripts and styles', sum.raw, sum.brotli, sum.gzip);
 
 // Styles and `boot.js` are inside the page by now.
 const first = readdirSync(folder).filter((name) => /^(index\.html|crashpoint-.*)$/.test(name)).map((name) => readFileSync(join(folder, name)));
 const total = (size) => first.reduce((bytes, file) => bytes + size(file), 0);
-row('before the first drag: page and first part', total((file) => file.length), total(brotli));
+row('before the first drag: page and first part', total((file) => file.length), total(brotli), total(gzip));

@@ -84,7 +84,7 @@ async fn compare_all(server: &Postgres, options: &Options) -> Result<Summary, Pl
         options.seed,
         options.histories
     );
-    let mut cases = harness.run_written_out(options).await?;
+    let mut cases = harness.run_written_out(server, options).await?;
     if options.only.is_none() {
         // In parallel: while one database waits for a deadlock check, the others continue.
         let all = (0..DATABASES).map(|number| run_generated(server, number, options));
@@ -103,6 +103,13 @@ async fn compare_all(server: &Postgres, options: &Options) -> Result<Summary, Pl
         cases,
         not_checked: NOT_CHECKED.iter().map(|item| item.to_string()).collect(),
     })
+}
+
+/// The name of a case can end with "since PostgreSQL 18".
+fn needs_later_version(history: &History, version: &str) -> bool {
+    let major = |version: &str| version.split('.').next()?.parse::<u32>().ok();
+    let needed = history.name.split_once("since PostgreSQL ");
+    needed.is_some_and(|(_, needed)| major(needed) > major(version))
 }
 
 /// Runs the share of one database and returns the cases with their numbers.
@@ -157,12 +164,16 @@ impl<'s> Harness<'s> {
         })
     }
 
-    async fn run_written_out(&mut self, options: &Options) -> Result<Vec<Case>, PlayError> {
+    async fn run_written_out(&mut self, server: &Postgres, options: &Options) -> Result<Vec<Case>, PlayError> {
         let wanted = |history: &History| options.only.as_ref().is_none_or(|only| history.name.contains(only));
         self.real.be_patient();
         let mut cases = Vec::new();
         for text in CASES {
             for history in History::read(text)?.into_iter().filter(wanted) {
+                if needs_later_version(&history, server.version()) {
+                    println!("not run: {}", history.name);
+                    continue;
+                }
                 let verdict = self.compare_written_out(&history).await?;
                 cases.push(case("model-written", &history, verdict));
             }
