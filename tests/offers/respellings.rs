@@ -219,6 +219,22 @@ fn a_textbook_fault_gets_its_cure_and_its_switches_in_each_spelling() {
     assert_eq!((faults.len(), used.len()), (10, RESPELLINGS.len() + 1));
 }
 
+#[test]
+fn a_key_or_state_is_found_through_variables_and_other_names() {
+    for (name, cure) in [
+        ("uuid-as-key", "stable-key"),
+        ("uuid-within-key", "stable-key"),
+        ("key-under-another-name", "group-by-key"),
+        ("claimed-state-in-variable", "reclaim"),
+    ] {
+        assert_eq!(
+            offers(&text(name)).first().map(named),
+            Some(format!("repair {cure}")),
+            "{name}"
+        );
+    }
+}
+
 /// CI takes every third spelling; `CRASHPOINT_EXHAUSTIVE=1` all.
 #[test]
 #[ignore = "slow: make test-all"]

@@ -1,12 +1,12 @@
 //! The original text or an edited one, with what its runs show.
 
 use super::facts::shares_transaction;
-use super::own_faults::{OwnRun, StruckBlock, struck_blocks};
+use super::own_faults::OwnRun;
 use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock, Writes, called_parties, writes_of};
 use super::table::{ALL_EDITS, EditRole};
 use super::{faults, read};
-use crate::analysis::search::{CheckLimits, CheckOptions, CrashOutcomes, DesignCheck, PointCount, SmallCopy, causes};
+use crate::analysis::search::{CheckLimits, CheckOptions, CrashOutcomes, DesignCheck, PointCount, SmallCopy};
 use crate::analysis::verdict::{self, Note, Verdict};
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
 use crate::base::sorting::Inserting;
@@ -14,7 +14,7 @@ use crate::base::value::Name;
 use crate::engine::simulation::trace::Ended;
 use crate::engine::simulation::{self, Trace, World};
 use crate::language::outline::unshared_lines;
-use crate::model::program::{FaultKind, FindingKind, Program, PromiseScope, Relation, Scenario};
+use crate::model::program::{FaultKind, FindingKind, Program, Relation, Scenario};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
@@ -60,8 +60,6 @@ pub(super) struct Candidate {
     pub run: OwnRun,
     /// The verdict without any fault.
     pub undisturbed: Verdict,
-    /// For each promise the number of its causes without any fault, or 1 if its query or its sequence has rows.
-    pub evidence: Vec<usize>,
     pub side_effects: SideEffects,
     /// The end of the run without faults.
     pub end: World,
@@ -69,8 +67,6 @@ pub(super) struct Candidate {
     pub writes: Writes,
     /// The outside parties that carry out a call under the faults of the text.
     pub called: Vec<u16>,
-    /// For each fault of the text, the block in which it strikes.
-    pub struck_blocks: Vec<Option<StruckBlock>>,
     /// The parties that are now called within a transaction, and were not in the original.
     pub parties_in_transaction: BTreeSet<Name>,
     /// Slow work that is now done with locks.
@@ -211,30 +207,17 @@ impl Candidate {
 
     fn new(proposal: Proposal, run: OwnRun, undisturbed: &Trace) -> Candidate {
         let assessment = verdict::assess(&run.scenario, &[], &undisturbed.last, undisturbed.ended);
-        let promises = run.scenario.promises.iter().zip(&assessment.counts);
-        let evidence = promises.map(|(promise, count)| match promise.scope() {
-            PromiseScope::Query { database, select } => usize::from(
-                select
-                    .source_table()
-                    .is_some_and(|table| !undisturbed.last.rows(database, table).is_empty()),
-            ),
-            // The items of a history include duplicates, which an edit may remove. So only their presence counts.
-            PromiseScope::History(_) => causes(count).min(1),
-            _ => causes(count),
-        });
         let disturbed = Some(faults(&run.scenario)).filter(|faults| !faults.is_empty());
         let disturbed = disturbed.map(|faults| simulation::run(&run.scenario.program, &faults, REPAIR_EVENTS));
         Candidate {
             side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
             end: undisturbed.last.clone(),
             ended: undisturbed.ended,
-            struck_blocks: disturbed.as_ref().map_or_else(Vec::new, struck_blocks),
             writes: writes_of(undisturbed),
             called: disturbed.as_ref().map_or_else(Vec::new, called_parties),
             parties_in_transaction: BTreeSet::new(),
             slow_lock: None,
             copy: None,
-            evidence: evidence.collect(),
             undisturbed: assessment.verdict,
             proposal,
             run,

@@ -3,14 +3,11 @@
 use super::{faults, read};
 use crate::analysis::search::causes;
 use crate::analysis::verdict::{self, Assessment, Note, Verdict};
-use crate::base::fact::EventId;
 use crate::base::limits::REPAIR_EVENTS;
-use crate::base::value::Name;
-use crate::engine::simulation::trace::{Event, EventKind};
 use crate::engine::simulation::{self, Trace};
 use crate::language::edit;
 use crate::language::outline::Outline;
-use crate::model::program::{Fault, FaultKind, FaultLocation, MissingSite, Point, Scenario, TriggerKind};
+use crate::model::program::{Fault, FaultKind, FaultLocation, MissingSite, Point, Scenario};
 use std::rc::Rc;
 
 /// Limit of events of a run with the faults of the text.
@@ -102,48 +99,6 @@ impl OwnRun {
 pub(super) fn assessed(scenario: &Scenario, faults: &[Fault]) -> (Assessment, u32) {
     let (world, ended) = simulation::end_of(&scenario.program, faults, FAULTY_EVENTS_MAX);
     (verdict::assess(scenario, faults, &world, ended), world.event_count())
-}
-
-/// A service, and the position of one of its blocks. A `keep` counts as a part of its block.
-pub(super) struct StruckBlock {
-    service: Name,
-    position: usize,
-}
-
-/// True if a fault now strikes in another block of its service. Steps are counted by name, so a new step can catch it.
-pub(super) fn is_diverted(before: &[Option<StruckBlock>], now: &[Option<StruckBlock>]) -> bool {
-    let mut pairs = before
-        .iter()
-        .zip(now)
-        .filter_map(|(one, other)| one.as_ref().zip(other.as_ref()));
-    pairs.any(|(one, other)| one.service == other.service && one.position != other.position)
-}
-
-/// For each fault at a step, the block that runs this step.
-pub(super) fn struck_blocks(trace: &Trace) -> Vec<Option<StruckBlock>> {
-    let block = |fault: &Fault| {
-        let id = trace.program.step_id(fault.location().step()?)?;
-        let is_it = |event: &Event| match event.kind {
-            EventKind::Step { step, visit, .. } => {
-                event.instance == Some(id.instance) && (step, visit) == (id.step, id.visit)
-            }
-            _ => false,
-        };
-        let pc = trace
-            .history()
-            .step(trace.events.iter().position(is_it)? as EventId)?
-            .pc;
-        let service = trace.program.service_of(id.instance)?;
-        let earlier = service
-            .triggers
-            .iter()
-            .filter(|own| own.entry <= pc && !matches!(own.kind, TriggerKind::Keep { .. }));
-        Some(StruckBlock {
-            service: service.name.clone(),
-            position: earlier.count(),
-        })
-    };
-    trace.faults().iter().map(block).collect()
 }
 
 /// Returns the same step in any service. A crash falls back to the last step of its service, and so does a pause whose step is gone.

@@ -88,6 +88,29 @@ pub fn variable<'b>(block: &Block<'b>) -> Option<&'b str> {
     }
 }
 
+/// The expression of a variable that one of these lines assigns, and no other. Any other value is returned as it is.
+pub(super) fn resolved<'w>(value: &'w [Word<'w>], lines: &[&'w Block<'w>]) -> &'w [Word<'w>] {
+    let name = match value {
+        [name] => name,
+        [colon, name] if colon.is(":") => name,
+        _ => return value,
+    };
+    match Vec::from_iter(lines.iter().filter(|line| variable(line) == Some(name.text)))[..] {
+        [assignment] => assignment.words.request(),
+        _ => value,
+    }
+}
+
+/// The first call that gives a new id each time, with its arguments.
+pub(super) fn id_generator<'w>(words: &'w [Word<'w>]) -> Option<&'w [Word<'w>]> {
+    const GENERATORS: [&str; 5] = ["fresh", "gen_random_uuid", "uuid_generate_v4", "uuidv4", "uuidv7"];
+    let start = words
+        .windows(2)
+        .position(|pair| pair[1].is("(") && GENERATORS.iter().any(|name| pair[0].is(name)))?;
+    let call = &words[start..];
+    call.get(..call.inside()?.len() + 3)
+}
+
 /// The table that a statement changes, the first one that it reads, or the one that a trigger follows.
 pub fn table<'w>(words: &[Word<'w>]) -> Option<&'w str> {
     match words.first()? {

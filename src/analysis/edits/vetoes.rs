@@ -1,7 +1,7 @@
 //! The table of vetoes. An edit can keep every promise and still do harm: with other data or timing than those of the text, or at a
 //! place that nothing is promised about.
 //!
-//! Each veto has a text in `tests/offers/vetoes.rs` whose offers change without it.
+//! Each veto has a text in `tests/fixtures/offers/vetoes.tsv` whose offers change without it.
 
 mod inboxes;
 mod locks;
@@ -37,7 +37,6 @@ enum Veto {
 
 const VETOES: &[(&str, Veto)] = &[
     ("inbox-drops-retry", Veto::Hazard(inboxes::drops_retry)),
-    ("inbox-answers-wrongly", Veto::Hazard(inboxes::answers_wrongly)),
     ("inbox-stores-no-id", Veto::Hazard(inboxes::stores_no_id)),
     ("inbox-before-work", Veto::InOffer(inboxes::is_committed_before_work)),
     (
@@ -47,15 +46,9 @@ const VETOES: &[(&str, Veto)] = &[
     ("lock-ends-at-once", Veto::Hazard(locks::ends_at_once)),
     ("lock-of-derived-rows", Veto::Hazard(locks::is_of_derived_rows)),
     ("lock-without-rival", Veto::Hazard(locks::has_no_rival)),
-    ("hidden-lock-row", Veto::Hazard(locks::is_hidden_lock_row)),
     ("hidden-marker", Veto::Hazard(locks::is_hidden_marker)),
-    ("nested-transaction", Veto::Hazard(transactions::is_nested)),
     ("uncommitted-write", Veto::Hazard(transactions::can_stay_uncommitted)),
     ("aborted-transaction", Veto::Hazard(transactions::goes_on_after_abort)),
-    (
-        "count-outlives-rollback",
-        Veto::Hazard(transactions::counts_beside_transaction),
-    ),
     ("attempt-rolled-back", Veto::Hazard(transactions::rolls_back_attempt)),
     (
         "total-misses-rival",
@@ -79,18 +72,14 @@ const VETOES: &[(&str, Veto)] = &[
     ("call-leaves-record", Veto::Move(moves::relays_recorded_call)),
     ("crossed-branch", Veto::Move(moves::crosses_branch)),
     ("swapped-steps", Veto::Move(moves::swaps_dependent_steps)),
-    ("ack-before-exit", Veto::Move(moves::acknowledges_before_exit)),
     ("step-leaves-transaction", Veto::Move(moves::leaves_transaction)),
     ("key-merges-actions", Veto::Run(runs::merges_actions)),
     ("other-outcome", Veto::Run(runs::changes_outcome)),
-    ("swapped-calls", Veto::Run(runs::swaps_calls)),
     ("dropped-calls", Veto::Run(runs::drops_calls)),
     ("disabled-write", Veto::Run(runs::disables_write)),
     ("misused-transaction", Veto::Run(runs::misuses_transaction)),
     ("hidden-progress", Veto::Run(runs::hides_progress)),
     ("deadlock", Veto::Run(runs::adds_deadlock)),
-    ("diverted-fault", Veto::Run(runs::diverts_fault)),
-    ("fewer-causes", Veto::Run(runs::removes_causes)),
 ];
 
 /// Runs a proposal. `None` if it is invalid, has a word that its product ignores, or meets a veto.

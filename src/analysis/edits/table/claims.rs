@@ -1,7 +1,9 @@
 //! The edit that takes back the claim of a worker which does not finish its row.
 
 use super::editable::Editable;
-use crate::analysis::edits::reading::{action, assignments, does, inlined, is_about, mentions, name, sends, writes};
+use crate::analysis::edits::reading::{
+    action, assignments, does, inlined, is_about, mentions, name, resolved, sends, writes,
+};
 use crate::base::value::Millis;
 use crate::language::outline::{Block, Body, Splice, Word, WordKind, Words};
 
@@ -68,7 +70,7 @@ fn with_sweeper(
     let earlier = lines.iter().filter(|line| line.line <= claim.line);
     let asking = Vec::from_iter(earlier.filter_map(|line| line.words.behind("where")));
     let (column, value, open) = changes.items().into_iter().find_map(|item| {
-        let (column, value) = (item[0].text, item.get(2..)?);
+        let (column, value) = (item[0].text, resolved(item.get(2..)?, lines));
         let open = asking
             .iter()
             .find_map(|condition| open_value(condition, column, value))?;

@@ -1,6 +1,8 @@
 //! Edits that change a few words of a declaration or of a request.
 
-use super::super::reading::{action, counted_columns, does, exits, main_path, table, variable, writes};
+use super::super::reading::{
+    action, counted_columns, does, exits, id_generator, main_path, resolved, table, variable, writes,
+};
 use super::editable::{Editable, name_before_columns};
 use super::inbox::{identity, is_message_id};
 use super::messages::field;
@@ -157,7 +159,10 @@ fn key_per_message(editable: &Editable<'_>, index: u16, party: &Block<'_>) -> Op
     let sent = editable.appended(action(call).inside()?, &format!(", message_key = {id}"));
     // An id that a promise matches is in the key already, and a fresh one changes when the sender tries again.
     let matched = format!("cause.{}", id.split_once('.')?.1);
-    (!editable.text.contains(&matched) && !editable.text.contains("fresh(")).then(|| vec![declared, sent])
+    let generates_ids = editable
+        .service_blocks()
+        .any(|line| id_generator(&line.words).is_some());
+    (!editable.text.contains(&matched) && !generates_ids).then(|| vec![declared, sent])
 }
 
 /// Adds a unique key to the outside party at this index. `None` if it already has one or accepts no idempotency key.
@@ -196,7 +201,10 @@ fn identifying_columns<'p>(editable: &Editable<'_>, index: u16, party: &'p Block
 pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
     let mut changes = Vec::new();
     for block in editable.service_blocks() {
-        let made = block.children.iter().find(|child| child.words.has("= fresh ("));
+        let made = block
+            .children
+            .iter()
+            .find(|child| child.words.behind("=").and_then(id_generator).is_some());
         // Another assignment in the loop would still give a retry another key, or none.
         let is_only = |made: &&Block<'_>| {
             let sets = |line: &&Block<'_>| variable(line) == variable(made);
@@ -227,10 +235,9 @@ pub fn stable_key(editable: &Editable<'_>) -> Vec<String> {
     editable.texts(changes)
 }
 
-/// Replaces `fresh(…)` by an `x.id` of the same statement.
+/// Replaces a generated id by an `x.id` of the same statement.
 fn known_id_for_fresh(editable: &Editable<'_>, words: &[Word<'_>]) -> Option<Splice> {
-    let call = &words[words.locate("fresh (")?.start..];
-    let call = call.get(..call.inside()?.len() + 3)?;
+    let call = id_generator(words)?;
     let field = words.locate(". id")?;
     let start = field.start.checked_sub(1)?;
     let colon = start.checked_sub(1).filter(|before| words[*before].is(":"));
@@ -244,7 +251,7 @@ fn message_id(editable: &Editable<'_>, body: &Body<'_>) -> Option<String> {
     is_message_id(id).then(|| format!("{message}.{id}"))
 }
 
-/// Replaces the `fresh(…)` that a call sends as its unique key, directly or in a variable, by the call's values for these columns.
+/// Replaces the generated id that a call sends as its unique key, directly or in a variable, by the call's values for these columns.
 fn promised_fields_for_fresh(
     editable: &Editable<'_>,
     trigger: &Block<'_>,
@@ -261,21 +268,17 @@ fn promised_fields_for_fresh(
         .inside()?;
     let declared = party.words.inside()?.items();
     let key = field(fields, declared.iter().find(|column| column.has("unique"))?[0].text)?;
-    let made = match key {
-        [name] => lines
-            .iter()
-            .find(|line| variable(line) == Some(name.text))?
-            .words
-            .behind("=")?,
-        _ => key,
-    };
+    let made = id_generator(resolved(key, &lines))?;
     let values = columns
         .iter()
         .map(|column| Some(editable.code(field(fields, column[0].text)?)));
     let values: Vec<String> = values.collect::<Option<_>>()?;
     // The prefix keeps the key apart from those of other calls for the same item.
-    let prefix = editable.code(made.inside().filter(|inside| made.len() == inside.len() + 3)?);
-    let is_new_key = made.begins("fresh (") && !values.is_empty() && !values.contains(&editable.code(key));
+    let prefix = match made.inside()? {
+        [] => format!("'{}'", party.name()),
+        written => editable.code(written),
+    };
+    let is_new_key = !values.is_empty() && !values.contains(&editable.code(key));
     is_new_key.then(|| (made.span(), [vec![prefix], values].concat().join(" || '-' || ")))
 }
 

@@ -1,7 +1,7 @@
 //! Edits of the `key` and the `id` of messages.
 
 use super::editable::{Editable, name_before_columns};
-use crate::analysis::edits::reading::{action, does};
+use crate::analysis::edits::reading::{action, does, resolved};
 use crate::base::value::Value;
 use crate::language::outline::{Body, Splice, Word, Words};
 use crate::model::program::{CAUSE, OWN, Promise, PromiseKind, Relation};
@@ -35,7 +35,8 @@ pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
     let grouped = editable.queues().flat_map(|(block, queue)| {
         let sent = publishes(editable, block.name());
         let keyed = |fields: &&[Word<'_>]| {
-            let value = editable.code(field(fields, ordered_by?)?);
+            let value = editable
+                .code(field(fields, ordered_by?).or_else(|| field(fields, field_stored_in(editable, ordered_by?)?))?);
             Some(match field(fields, "key") {
                 Some(key) => (key.span(), value),
                 None => editable.appended(fields, &format!(", key = {value}")),
@@ -51,6 +52,17 @@ pub fn group_by_key(editable: &Editable<'_>) -> Vec<String> {
         variants.into_iter().flatten().map(with_group)
     });
     editable.texts(grouped.filter(|splices| !splices.is_empty()))
+}
+
+/// The field of a message that an insert writes into a column of this name.
+fn field_stored_in<'e>(editable: &'e Editable<'e>, column: &str) -> Option<&'e str> {
+    let lines = Vec::from_iter(editable.service_blocks());
+    lines.iter().filter(|line| does(line, &["insert"])).find_map(|line| {
+        let insert = action(line);
+        let position = insert.inside()?.items().iter().position(|item| item.begins(column))?;
+        let value = *insert.behind("values")?.inside()?.items().get(position)?;
+        Some(resolved(value, &lines).behind(".")?.first()?.text)
+    })
 }
 
 /// The field whose messages must stay in order for a promise to hold.

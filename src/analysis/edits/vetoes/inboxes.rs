@@ -2,7 +2,7 @@
 
 use crate::analysis::edits::facts::{BlockFacts, StepFacts, WriteKind, operands, terms};
 use crate::analysis::edits::table::inbox::is_message_id;
-use crate::base::value::{Name, Value};
+use crate::base::value::Name;
 use crate::model::expression::{ErrorClass, Expr, Operator};
 use crate::model::program::{CAUSE, Instruction, PromiseKind, Relation, Request, TriggerKind};
 
@@ -23,28 +23,6 @@ pub(super) fn drops_retry<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &
             .steps
             .iter()
             .any(|other| other.targets().contains(&Relation::Queue(*queue)))
-}
-
-/// The handler owes a value. For a repeated request it would return none, or let its own service do the work again.
-pub(super) fn answers_wrongly<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, all: &[BlockFacts<'p>]) -> bool {
-    if !is_inbox(step, block) {
-        return false;
-    }
-    let answers = Vec::from_iter(block.code().filter_map(|(_, instruction)| match instruction {
-        Instruction::Return { value, .. } => Some(value),
-        _ => None,
-    }));
-    let no_value = &Expr::Literal(Value::Null);
-    if answers.iter().all(|answer| *answer == no_value) {
-        return false;
-    }
-
-    let mut other_steps = all
-        .iter()
-        .filter(|other| other.block != block.block)
-        .flat_map(|other| &other.steps);
-    let is_run_by_its_service = other_steps.any(|other| other.line == step.line);
-    is_run_by_its_service || answers.contains(&no_value)
 }
 
 /// It stores an amount, a part of a promise's key, or the argument by which a handler finds its row. Different requests share those.

@@ -40,21 +40,6 @@ fn tables_with_changed_rows(step: &StepFacts<'_>) -> Vec<Relation> {
     updated.chain(step.tables_with(WriteKind::Delete)).collect()
 }
 
-/// One transaction inserts a row and deletes it again. A rival never sees it, and only waits for the commit.
-pub(super) fn is_hidden_lock_row<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
-    let Some(transaction) = step.transaction() else {
-        return false;
-    };
-    let inserted = step.tables_with(WriteKind::Insert);
-    let later = block
-        .behind(step)
-        .iter()
-        .filter(|other| other.transaction() == Some(transaction));
-    later
-        .flat_map(|other| other.tables_with(WriteKind::Delete))
-        .any(|table| inserted.contains(&table))
-}
-
 /// An insert behind a look-up of its table ignores a conflict, in a transaction with further work. Until the commit a rival finds no
 /// row, and then goes on with the same work.
 pub(super) fn is_hidden_marker<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {

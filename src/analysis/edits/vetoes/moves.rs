@@ -140,24 +140,6 @@ fn must_stay_in_order(first: &StepFacts<'_>, second: &StepFacts<'_>) -> bool {
         .all(|step| step.sends() || step.writes() && !step.selected_tables().is_empty())
 }
 
-/// A branch ended the pass before any request, and left the message in its queue. Behind the acknowledgement, it would drop the message.
-pub(super) fn acknowledges_before_exit(edit: &EditedBlock<'_>) -> bool {
-    let first_request = edit
-        .before
-        .steps
-        .iter()
-        .find(|step| step.sends() || step.acknowledges());
-    let Some(first_request) = first_request else {
-        return false;
-    };
-
-    edit.kept.range(..first_request.pc).any(|(old_branch, new_branch)| {
-        let decided = decided_by(edit.before, *old_branch).unwrap_or_default();
-        edit.kept_steps()
-            .any(|(old, new)| old.acknowledges() && decided.contains(&old.pc) && new.pc < *new_branch)
-    })
-}
-
 /// A call has left its block, and an update came behind it. That update would report a call that is not made yet.
 pub(super) fn relays_recorded_call(edit: &EditedBlock<'_>) -> bool {
     let [before, after] = [edit.before, edit.after].map(|block| block.steps.iter().filter(|step| step.calls()).count());

@@ -1,10 +1,8 @@
 //! Harm that the runs of an edited text show beside those of its original, and that no promise sees.
 
 use crate::analysis::edits::candidate::Candidate;
-use crate::analysis::edits::own_faults::is_diverted;
 use crate::analysis::search::{EditedEnd, compare_edited};
 use crate::base::fact::Change;
-use crate::base::sorting::SharedSort;
 use crate::base::value::{Name, Value};
 use crate::engine::simulation::trace::Ended;
 use crate::model::expression::Expr;
@@ -51,22 +49,6 @@ fn never_rests(design: &Candidate, relation: Relation) -> bool {
         .iter()
         .last()
         .is_some_and(|fact| fact.stamp.at > until / 4 * 3)
-}
-
-/// Two outside parties get their first calls in another order. The later call may need the earlier one to have succeeded.
-pub(super) fn swaps_calls(original: &Candidate, edited: &Candidate) -> bool {
-    let (mut before, mut after) = (parties_by_first_call(original), parties_by_first_call(edited));
-    before.retain(|party| after.contains(party));
-    after.retain(|party| before.contains(party));
-    before != after
-}
-
-fn parties_by_first_call(design: &Candidate) -> Vec<u16> {
-    let first_call = |party: &u16| Some(design.end.facts(Relation::Outside(*party)).get(0)?.stamp.event);
-    let mut parties =
-        Vec::from_iter((0..design.program().outsides.len() as u16).filter(|party| first_call(party).is_some()));
-    parties.sort_shared_by_key(first_call);
-    parties
 }
 
 /// Under the faults of the text a party gets no call any more, although its calls were wanted. A crash can have moved, and is exempt.
@@ -164,18 +146,4 @@ fn committed_states(design: &Candidate) -> Vec<(&Name, &Value)> {
 
 pub(super) fn adds_deadlock(original: &Candidate, edited: &Candidate) -> bool {
     edited.side_effects.can_deadlock() && !original.side_effects.can_deadlock()
-}
-
-/// The text might hold only because a fault strikes in another block.
-pub(super) fn diverts_fault(original: &Candidate, edited: &Candidate) -> bool {
-    is_diverted(&original.struck_blocks, &edited.struck_blocks)
-}
-
-/// A promise might hold only because it has fewer causes.
-pub(super) fn removes_causes(original: &Candidate, edited: &Candidate) -> bool {
-    edited
-        .evidence
-        .iter()
-        .zip(&original.evidence)
-        .any(|(now, before)| now < before)
 }

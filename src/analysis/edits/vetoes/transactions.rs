@@ -3,13 +3,7 @@
 use super::inboxes::is_inbox;
 use crate::analysis::edits::facts::{BlockFacts, StepFacts};
 use crate::model::program::Instruction;
-use crate::model::program::control_flow::TransactionBorder;
 use crate::model::sql::Statement;
-
-/// A `begin` within a transaction, as in a handler and its caller. The first commit ends both.
-pub(super) fn is_nested<'p>(step: &StepFacts<'p>, _: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
-    matches!(step.border, Some((_, TransactionBorder::Begin))) && step.transaction().is_some()
-}
 
 /// The pass can end without the commit of this write: by an early exit, or in a branch that notes a failure.
 pub(super) fn can_stay_uncommitted<'p>(step: &StepFacts<'p>, block: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
@@ -42,14 +36,6 @@ pub(super) fn goes_on_after_abort<'p>(step: &StepFacts<'p>, block: &BlockFacts<'
             .find_map(StepFacts::statement);
         next.is_some_and(|statement| !matches!(statement, Statement::Rollback | Statement::RollbackTo(_)))
     })
-}
-
-/// It counts in one database while a transaction of another is open. That rollback leaves the count, and the next try adds again.
-pub(super) fn counts_beside_transaction<'p>(step: &StepFacts<'p>, _: &BlockFacts<'p>, _: &[BlockFacts<'p>]) -> bool {
-    let Some((database, _)) = step.request.sql() else {
-        return false;
-    };
-    step.counts() && step.open_databases().any(|open| open != database)
 }
 
 /// Each failure would undo a poller's count of attempts, so that its limit is never reached.
