@@ -2,7 +2,7 @@
 
 use crate::offers::offers;
 use crate::support;
-use crate::texts::{command, fixture, swept};
+use crate::texts::{command, fixture, headline, swept};
 use crashpoint::language::parse;
 use crashpoint::model::program::Relation;
 
@@ -151,4 +151,17 @@ fn only_a_trigger_that_changes_nothing_is_offered_for_removal() {
             "{change}"
         );
     }
+}
+
+#[test]
+fn a_cause_is_named_by_the_field_of_its_payload_that_the_promise_matches() {
+    let told = headline(&example("payload-as-cause"));
+    assert!(told.contains(" 1001 ") && !told.contains('{'), "{told}");
+}
+
+#[test]
+fn a_built_object_is_merged_with_json_and_joined_with_other_text() {
+    let lines =
+        ["'{\"a\":1,\"v\":0}'", "'v='"].map(|left| format!("call log (line = {left} || jsonb_build_object('v', 2))"));
+    assert_eq!(logged(&lines.join("\n")), [r#"{"a": 1, "v": 2}"#, r#"v={"v": 2}"#]);
 }

@@ -103,7 +103,7 @@ mistake-single-quotes = Ein Text steht hier in einfachen Anführungszeichen: { $
 mistake-double-quotes = Dieser Text braucht doppelte Anführungszeichen: { $wanted }.
 mistake-quoted-name = Ein Name steht nicht in Anführungszeichen: `{ $name }`.
 mistake-unit = Eine Zeit braucht eine Einheit, zum Beispiel `{ $wanted }`. Es gibt `ms`, `s`, `min`, `h` und `d`.
-mistake-whole-number = Hier gehen nur ganze Zahlen. Rechne zum Beispiel in Cent statt in Euro.
+mistake-whole-number = Hier gehen nur ganze Zahlen. Rechne zum Beispiel in Cent statt in Euro. Eine Wahrscheinlichkeit: `random() * 100 < 50`.
 mistake-division = `{ $operator }` gibt es außerhalb von SQL nicht.
 mistake-comment = Ein Kommentar beginnt mit `--`.
 mistake-continue = `continue` beginnt die nächste Runde von `for` oder `repeat`, aber diese Zeile steht in keinem. `done` beendet den ganzen Durchlauf; `ignored = true` ignoriert einen Fehler.

@@ -134,7 +134,7 @@ mistake-single-quotes = A text has single quotes here: { $wanted }.
 mistake-double-quotes = This text needs double quotes: { $wanted }.
 mistake-quoted-name = A name has no quotes: `{ $name }`.
 mistake-unit = A time needs a unit, such as `{ $wanted }`. The units are `ms`, `s`, `min`, `h` and `d`.
-mistake-whole-number = Only whole numbers are possible here. Count cents instead of euros, for example.
+mistake-whole-number = Only whole numbers are possible here. Count cents instead of euros, for example. For a chance, write `random() * 100 < 50`.
 mistake-division = There is no `{ $operator }` outside SQL.
 mistake-comment = A comment begins with `--`.
 mistake-continue = `continue` begins the next round of a `for` or `repeat`, but this line is in neither. `done` ends the whole pass; to ignore an error, write `ignored = true`.

@@ -165,7 +165,7 @@ fn tables_of_another_dialect_are_one_error() {
 #[test]
 fn each_construct_that_the_sql_lacks_is_one_error() {
     for tables in [
-        "create table p (id uuid default uuidv7())",
+        "create table p (id uuid default uuid_generate_v1mc())",
         "create table p (a int, b int, check (num_nonnulls(a, b) = 1))",
         "create table p (a int, b int, unique nulls not distinct (a, b))",
         "create type r as (a text, b text)",
@@ -176,8 +176,8 @@ fn each_construct_that_the_sql_lacks_is_one_error() {
     }
     for block in [
         "listen c",
-        "select a ->> 'k' from items",
-        "select jsonb_build_object('a', 1)",
+        "select a @> 'k' from items",
+        "select jsonb_build_array('a', 1)",
         "select 1 << a from items",
         "insert ignore into items (id) values (1)",
     ] {

@@ -33,7 +33,7 @@ const DOUBTS: [[&str; 4]; 13] = [
         "update outbox",
         "ends as “Lost” if there is a second item and Relay crashes",
     ],
-    ["in-first-row", "spelling", ":rows.id", "write `= any(:rows)`"],
+    ["in-first-row", "spelling", ":rows.id", "write `= any(:rows.id)`"],
     [
         "reads-before-start",
         "spelling",

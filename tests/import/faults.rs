@@ -139,3 +139,29 @@ fn two_outboxes_have_a_poll_and_a_promise_each() {
         assert!(text.contains(promise), "{text}");
     }
 }
+
+#[test]
+fn the_begin_of_a_relay_belongs_to_the_outbox_that_it_reads() {
+    let relays = [("order", "2s"), ("email", "7s")];
+    let mut diagram =
+        String::from("sequenceDiagram\nShop->>DB: INSERT INTO order_outbox\nShop->>DB: INSERT INTO email_outbox\n");
+    for (name, time) in relays {
+        diagram += &format!(
+            "loop every {time}\nRelay->>DB: BEGIN\nRelay->>DB: SELECT * FROM {name}_outbox FOR UPDATE SKIP LOCKED\n\
+             Relay->>Kafka: publish {name}s\nRelay->>DB: UPDATE {name}_outbox SET sent = true\nRelay->>DB: COMMIT\nend\n"
+        );
+    }
+
+    let text = super::imported(&diagram).text;
+    for (name, time) in relays {
+        assert!(
+            text.contains(&format!("every {time}\n    rows = select id from {name}_outbox")),
+            "{text}"
+        );
+    }
+    assert_eq!(
+        [" begin\n", " commit\n"].map(|word| text.matches(word).count()),
+        [2, 2],
+        "{text}"
+    );
+}

@@ -1,10 +1,11 @@
 //! The value that names the cause of a promise. Verdict, explanation, player, timeline and picture all take it from here.
 
+use super::promise_rows::PromiseRows;
 use super::subject::shown_key;
 use crate::analysis::describe::key_or_first_value;
 use crate::base::short_names::is_uuid;
 use crate::base::value::{Name, Row, Value};
-use crate::model::expression::Expr;
+use crate::model::expression::{Expr, FurtherFunction, evaluate};
 use crate::model::program::{CAUSE, Program, Promise, PromiseKind, Relation};
 
 /// Returns the columns of the cause that a condition reads.
@@ -20,12 +21,17 @@ pub(crate) fn cause_columns(condition: &Expr) -> Vec<Name> {
 /// Returns the key that the program has given a cause. If it has none, or a generated one, the value that the promise matches
 /// says more. `None` if no promise pairs the rows of this relation by a column.
 pub(crate) fn item_key(program: &Program, promises: &[Promise], relation: Relation, row: &Row) -> Option<Value> {
-    let matched = promises.iter().find_map(|promise| matched_columns(promise, relation))?;
+    let matching = promises.iter().find_map(|promise| matching_of(promise, relation))?;
     let key = shown_key(program, relation, row);
     if key != Value::Null && !is_uuid(&key.to_string()) && has_written_key(program, relation) {
         return Some(key);
     }
 
+    if let Some(field) = payload_field(matching, row) {
+        return Some(field);
+    }
+
+    let matched = cause_columns(matching);
     let values = row
         .fields()
         .filter(|(name, _)| matched.contains(name))
@@ -38,12 +44,24 @@ pub(crate) fn item_key(program: &Program, promises: &[Promise], relation: Relati
     })
 }
 
-fn matched_columns(promise: &Promise, relation: Relation) -> Option<Vec<Name>> {
+fn matching_of(promise: &Promise, relation: Relation) -> Option<&Expr> {
     let PromiseKind::Each { cause, matching, .. } = &promise.kind else {
         return None;
     };
-    let columns = cause_columns(matching);
-    (cause.relation.source() == relation.source() && !columns.is_empty()).then_some(columns)
+    (cause.relation.source() == relation.source() && !cause_columns(matching).is_empty()).then_some(matching)
+}
+
+/// The first value that a condition takes out of the cause's JSON.
+fn payload_field(condition: &Expr, cause: &Row) -> Option<Value> {
+    let mut values = Vec::new();
+    condition.visit(&mut |part| {
+        if let Some((FurtherFunction::JsonText | FurtherFunction::JsonPart, _)) = FurtherFunction::of(part) {
+            values.extend(evaluate(part, &PromiseRows::at(0).with(CAUSE, cause)));
+        }
+    });
+    values
+        .into_iter()
+        .find(|value| matches!(value, Value::Text(text) if !text.starts_with(['{', '['])))
 }
 
 /// True for a queue, and for a table with a key that the database does not number.

@@ -16,6 +16,8 @@ pub(crate) enum FurtherFunction {
     JsonText,
     /// `jsonb_build_object(key, value, …)`.
     JsonObject,
+    /// `json || jsonb_build_object(…)`.
+    JsonMerge,
     /// `uuidv7()`, from a new uuid of the database.
     OrderedUuid,
     /// `random()`, from a new id.
@@ -25,14 +27,27 @@ pub(crate) enum FurtherFunction {
 }
 
 impl FurtherFunction {
-    const ALL: [FurtherFunction; 6] = {
+    const ALL: [FurtherFunction; 7] = {
         use FurtherFunction::*;
-        [JsonPart, JsonText, JsonObject, OrderedUuid, Random, FieldOfEach]
+        [
+            JsonPart,
+            JsonText,
+            JsonObject,
+            JsonMerge,
+            OrderedUuid,
+            Random,
+            FieldOfEach,
+        ]
     };
 
     pub fn call(self, mut arguments: Vec<Expr>) -> Expr {
         arguments.insert(0, Expr::Literal(Value::Int(self as i64)));
         Expr::Call(Function::JsonType, arguments)
+    }
+
+    /// True for an expression that is JSON by its form. The type of any other says only that it is a text.
+    pub fn builds_json(expr: &Expr) -> bool {
+        matches!(Self::of(expr), Some((Self::JsonObject | Self::JsonMerge, _)))
     }
 
     /// The function that an expression calls, and its arguments.

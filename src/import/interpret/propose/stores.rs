@@ -23,12 +23,36 @@ impl Proposer<'_> {
             }
         }
         self.add_borders(database, &mut steps);
+        if matches!(&steps[..], [step] if step.verb == Verb::Begin) {
+            steps.extend(self.poll_of_next_arrow(database));
+        }
         // `BEGIN; SELECT … FOR UPDATE` of a relay.
         if let Some(poll) = steps.iter().position(|step| step.every.is_some()) {
             steps[..=poll].rotate_right(1);
         }
         let is_certain = self.is_plain_sql(database, &steps);
         StepProposal::of(steps).certain_if(is_certain)
+    }
+
+    /// Among several outboxes, the read behind a `BEGIN` says whose relay begins.
+    fn poll_of_next_arrow(&self, database: usize) -> Option<ArrowStep> {
+        let tables = &self.outline.tables;
+        let outboxes = Vec::from_iter(
+            self.tables_of(database)
+                .filter(|table| tables[*table].is_named_outbox()),
+        );
+        let next = self
+            .later()
+            .find(|next| next.from == self.message.from)
+            .filter(|next| next.to == self.message.to)?;
+        let read = statements(&next.text)
+            .into_iter()
+            .next()
+            .filter(|drawn| drawn.verb == Some(Read))?;
+        let table = self.known(database, &read)?;
+
+        let begins_relay = outboxes.len() > 1 && outboxes.contains(&table) && !self.outline.is_polled(table);
+        begins_relay.then(|| Verb::Read.of(&tables[table].name).every(&self.interval()))
     }
 
     /// `commit payment + outbox row` names the rows that it writes, unless earlier arrows have written them.

@@ -6,7 +6,7 @@ use super::{Compiler, Typed, typed};
 use crate::base::value::{Name, Value};
 use crate::language::ast::{Expression, ExpressionKind};
 use crate::language::diagnostics::{Problem, Span};
-use crate::model::expression::{Expr, Function, Operator, SqlType};
+use crate::model::expression::{Expr, Function, FurtherFunction, Operator, SqlType};
 use crate::model::sql::EnumType;
 use std::rc::Rc;
 
@@ -90,6 +90,9 @@ impl Compiler<'_> {
         if operators::is_comparison(operator) && !matches!(operator, Operator::Equal | Operator::NotEqual) {
             let kind = a.kind.enum_type().or(b.kind.enum_type());
             (a.expr, b.expr) = (in_enum_order(a.expr, kind), in_enum_order(b.expr, kind));
+        }
+        if operator == Operator::Concatenate && [&a.expr, &b.expr].into_iter().any(FurtherFunction::builds_json) {
+            return typed(FurtherFunction::JsonMerge.call(vec![a.expr, b.expr]), kind);
         }
         typed(Expr::Binary(operator, Box::new(a.expr), Box::new(b.expr)), kind)
     }

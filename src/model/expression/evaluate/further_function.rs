@@ -14,6 +14,7 @@ pub(super) fn call(function: FurtherFunction, arguments: &[Expr], scope: &dyn Sc
         _ if values.contains(&Value::Null) => Ok(Value::Null),
         (FurtherFunction::JsonPart, [document, key]) => json::part(document, key),
         (FurtherFunction::JsonText, [document, key]) => json::part_as_text(document, key),
+        (FurtherFunction::JsonMerge, [left, right]) => Ok(json::merged(left, right)),
         (FurtherFunction::OrderedUuid, [Value::Text(uuid)]) => Ok(Value::text(uuid.replacen("-4", "-7", 1))),
         (FurtherFunction::Random, [Value::Text(seed)]) => Ok(fraction(seed)),
         (FurtherFunction::FieldOfEach, [Value::List(rows), Value::Text(name)]) => field_of_each(rows, name),

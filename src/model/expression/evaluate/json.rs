@@ -66,6 +66,21 @@ pub(super) fn object(arguments: &[Expr], values: &[Value]) -> Result<Value, Fail
     Ok(Value::text(written(&Json::Object(fields))))
 }
 
+/// `left || right`. Of two objects, the right one's fields win; an array gains an item. Anything else is joined as text.
+pub(super) fn merged(left: &Value, right: &Value) -> Value {
+    let merged = match (converted(left), converted(right)) {
+        (Json::Object(mut fields), Json::Object(further)) => {
+            fields.extend(further);
+            Json::Object(fields)
+        }
+        (Json::Array(items), Json::Array(further)) => Json::Array([items, further].concat()),
+        (Json::Array(items), last @ Json::Object(_)) => Json::Array([items, vec![last]].concat()),
+        (first @ Json::Object(_), Json::Array(items)) => Json::Array([vec![first], items].concat()),
+        _ => return Value::text(format!("{left}{right}")),
+    };
+    Value::text(written(&merged))
+}
+
 /// No type tells JSON from another text, so a text that is an object or an array counts as JSON.
 fn converted(value: &Value) -> Json {
     match value {
