@@ -149,7 +149,7 @@ fn each_part_that_is_left_out_has_a_note() {
     );
     assert_gives(
         "create table a (id int generated always as identity (start with 100), \"order\" text not null default random_name() unique,
-           at timestamptz default '2020-01-01'::timestamptz, owner int references owners, data jsonb check (data->>'id' is not null));
+           at timestamptz default '2020-01-01'::timestamptz, owner int references owners, data jsonb check (data#>'{id}' is not null));
          create unique index names on a (lower(\"order\"));
          create function f() returns trigger as $body$ begin; create table b (id int); end $body$ language plpgsql;
          create trigger t after insert on a for each row execute function f();
@@ -160,7 +160,7 @@ fn each_part_that_is_left_out_has_a_note() {
             "a.id: generated always as identity (start with 100)",
             "a.order default random_name()",
             "a.at default '2020-01-01'::timestamptz",
-            "a: check (data->>'id' is not null)",
+            "a: check (data#>'{id}' is not null)",
             "a: foreign key (owner) references owners",
             "create unique index names on a (lower(\"order\"))",
             "create function f()",

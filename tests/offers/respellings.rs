@@ -28,7 +28,8 @@ type StatementChange = fn(&Outline<'_>, &Body<'_>, &Statement<'_>) -> Option<Vec
 fn each_statement(text: &str, change: StatementChange) -> String {
     let outline = Outline::new(text);
     let mut splices = Vec::new();
-    for body in outline.bodies() {
+    // Inner blocks come first, so that their last new line precedes a new line behind them.
+    for body in outline.bodies().into_iter().rev() {
         splices.extend(
             body.statements
                 .iter()

@@ -215,6 +215,22 @@ impl<'p> BlockFacts<'p> {
         value
     }
 
+    /// The constants that a value can be: itself, or those that its variable is given.
+    pub fn constants(&self, value: &'p Expr) -> Vec<&'p Value> {
+        let origin = self.origin(value);
+        let assigned = self.code().filter_map(|(_, instruction)| match (instruction, origin) {
+            (Instruction::Set { place, value, .. }, Expr::Local(slot)) if *place == AssignTarget::Local(*slot) => {
+                Some(value)
+            }
+            _ => None,
+        });
+        let constant = |expr: &'p Expr| match expr {
+            Expr::Literal(value) => Some(value),
+            _ => None,
+        };
+        assigned.chain([origin]).filter_map(constant).collect()
+    }
+
     /// The name of the field or variable that a value comes from.
     pub fn name_of(&self, value: &'p Expr) -> Option<&'p Name> {
         match self.origin(value) {

@@ -96,6 +96,13 @@ impl Findings {
     /// Adds an offer with its doubts. A repair is only a partial fix if a run shows a doubt, and the search goes on from it.
     pub fn accept(&mut self, finalist: &Finalist, mut offer: Offer) {
         let place = finalist.place();
+        // The choice "perhaps never" pays with a loss for "never twice", so a mere race must not repeat the work.
+        if place == OfferSlot::Choice(Weaker::AtMostOne)
+            && offer.doubts.iter().any(|doubt| doubt.breaks_promise_by_race())
+        {
+            return;
+        }
+
         let is_doubtful = offer.kind == OfferKind::Repair && offer.doubts.iter().any(|doubt| doubt.text.is_some());
         if let Finalist::Edited(_, design) = finalist {
             if matches!(place, OfferSlot::Choice(_)) {

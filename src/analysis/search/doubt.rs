@@ -139,6 +139,11 @@ impl Doubt {
         )
     }
 
+    /// True if a slow step is enough to break a promise.
+    pub fn breaks_promise_by_race(&self) -> bool {
+        self.race.is_some() && self.differences.is_empty()
+    }
+
     /// Says that a race does the same harm. The crash of this doubt then only brings the two passes together.
     pub(super) fn add_race(&mut self, other: &Doubt) {
         let (None, Some(race)) = (&self.race, &other.race) else {

@@ -100,9 +100,12 @@ fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, chan
     };
     let (first, last) = (&body.statements[index(select)?], &body.statements[index(change)?]);
     let is_between = |border: &&&Block<'_>| (first.lines.start..last.lines.end).contains(&border.words.span().start);
-    let between: Vec<&&Block<'_>> = borders.iter().filter(is_between).collect();
+    let mut between: Vec<&&Block<'_>> = borders.iter().filter(is_between).collect();
+    let needless = around_one_statement(body.trigger, &between);
+    between.retain(|border| needless.iter().all(|other| other.line != border.line));
+
     let (start, on) = (first.lines.start, on_database(body, database));
-    match between[..] {
+    let mut splices = match between[..] {
         [] => Some(vec![
             editable.new_lines(start, start, &format!("begin{on}")),
             editable.new_lines(last.lines.end, start, &format!("commit{on}")),
@@ -133,5 +136,24 @@ fn held_until(editable: &Editable<'_>, body: &Body<'_>, select: &Block<'_>, chan
             })
         }
         _ => None,
-    }
+    }?;
+    splices.extend(
+        needless
+            .into_iter()
+            .map(|border| (editable.lines(border), String::new())),
+    );
+    Some(splices)
+}
+
+/// The `begin` and `commit` of each transaction with a single statement, which would commit by itself.
+fn around_one_statement<'b>(trigger: &'b Block<'b>, borders: &[&&Block<'_>]) -> Vec<&'b Block<'b>> {
+    let is_plain = |line: &Block<'_>, word: &str| {
+        let has_no_options = line.words.len() == 1 || line.words.len() == 3 && line.words[1].is("on");
+        line.is(word) && has_no_options && borders.iter().any(|border| border.line == line.line)
+    };
+    let lines = trigger.descendants();
+    let single = lines
+        .windows(3)
+        .filter(|lines| is_plain(lines[0], "begin") && is_plain(lines[2], "commit"));
+    single.flat_map(|lines| [lines[0], lines[2]]).collect()
 }

@@ -2,7 +2,9 @@
 
 use super::SwitchKind;
 use super::site::Site;
-use crate::analysis::edits::reading::{action, bodies_of, does, is_about, is_inline, lines_of, sends, table, variable};
+use crate::analysis::edits::reading::{
+    action, bodies_of, does, is_about, is_inline, lines_of, mentions, sends, table, variable,
+};
 use crate::analysis::edits::table::Editable;
 use crate::language::outline::{Block, Body, Statement, StatementKind};
 use std::ops::Range;
@@ -45,13 +47,26 @@ fn site<'d>(editable: &'d Editable<'d>, body: &'d Body<'d>) -> Option<Site<'d>> 
             Some(marking) => editable.moved(&requests, if choice == BEFORE { marking.end } else { marking.start }),
             None => {
                 let to = if choice == BEFORE { requests.start } else { requests.end };
-                let marks = marks.iter().map(|mark| &statements[*mark].lines);
-                marks.flat_map(|lines| editable.moved(lines, to)).collect()
+                let lines = marks.iter().map(|mark| match choice {
+                    BEFORE => with_assignments(editable, &statements[..*mark], &statements[*mark]),
+                    _ => statements[*mark].lines.clone(),
+                });
+                lines.flat_map(|lines| editable.moved(&lines, to)).collect()
             }
         };
         Some(editable.spliced(splices))
     };
     Some(Site::new(SwitchKind::Mark, at, (current, &[BEFORE, AFTER]), change).about(marked))
+}
+
+/// The lines of a mark, and of the assignments right above it that compute its values.
+fn with_assignments(editable: &Editable<'_>, earlier: &[Statement<'_>], mark: &Statement<'_>) -> Range<usize> {
+    let prepares = |statement: &&Statement<'_>| {
+        let is_read = variable(statement.block).is_some_and(|name| mentions(&mark.block.words, name));
+        is_read && editable.steps_at(statement.block).next().is_none()
+    };
+    let first = earlier.iter().rev().take_while(prepares).last();
+    first.map_or(mark.lines.start, |first| first.lines.start)..mark.lines.end
 }
 
 /// True for an update or delete that marks a polled or followed row as done. A claim, whose result is used, does not count.

@@ -1,11 +1,11 @@
 //! Harm that the runs of an edited text show beside those of its original, and that no promise sees.
 
 use crate::analysis::edits::candidate::Candidate;
+use crate::analysis::edits::facts::BlockFacts;
 use crate::analysis::search::{EditedEnd, compare_edited};
 use crate::base::fact::Change;
 use crate::base::value::{Name, Value};
 use crate::engine::simulation::trace::Ended;
-use crate::model::expression::Expr;
 use crate::model::program::FindingKind::{Duplicate, Lost, OutOfOrder, WrongValue};
 use crate::model::program::{FaultKind, Program, Relation, Request, Service};
 use std::collections::BTreeMap;
@@ -67,26 +67,28 @@ pub(super) fn drops_calls(original: &Candidate, edited: &Candidate) -> bool {
 pub(super) fn merges_actions(original: &Candidate, edited: &Candidate) -> bool {
     let mut parties = (0..).zip(original.program().outsides.iter().zip(&edited.program().outsides));
     parties.any(|(party, (before, after))| {
-        after.record.uniques.len() > before.record.uniques.len() && has_several_actions(original.program(), party)
+        after.record.uniques.len() > before.record.uniques.len() && has_several_actions(original, party)
     })
 }
 
-fn has_several_actions(program: &Program, party: u16) -> bool {
-    let mut words = BTreeMap::new();
-    for (.., request) in program.services.iter().flat_map(Service::requests) {
-        let Request::CallOutside { outside, fields } = request else {
-            continue;
-        };
-        for (column, field) in fields.iter().enumerate() {
-            if *outside == party
-                && let Expr::Literal(Value::Text(word)) = field
-                && *words.entry(column).or_insert(word) != word
+fn has_several_actions(design: &Candidate, party: u16) -> bool {
+    let mut words = Vec::new();
+    for block in BlockFacts::all(&design.run.scenario) {
+        for step in &block.steps {
+            if let Request::CallOutside { outside, fields } = step.request
+                && *outside == party
             {
-                return true;
+                for (column, field) in fields.iter().enumerate() {
+                    words.extend(block.constants(field).into_iter().map(|word| (column, word)));
+                }
             }
         }
     }
-    false
+
+    words.retain(|(_, word)| matches!(word, Value::Text(_)));
+    words
+        .iter()
+        .any(|(column, word)| words.iter().any(|other| other.0 == *column && other.1 != *word))
 }
 
 /// A write that changed rows still runs, and never changes one. The edit has then switched a part of the design off.

@@ -33,8 +33,12 @@ pub(super) fn goes_on_after_abort<'p>(step: &StepFacts<'p>, block: &BlockFacts<'
         let next = block
             .steps_in(&rest)
             .filter(|other| other.pc >= handler.pc)
-            .find_map(StepFacts::statement);
-        next.is_some_and(|statement| !matches!(statement, Statement::Rollback | Statement::RollbackTo(_)))
+            .find(|other| other.statement().is_some());
+        next.is_some_and(|next| {
+            // A commit then rolls back, which misleads only the steps behind it.
+            let ends_pass = next.commits() && block.behind(next).is_empty();
+            !ends_pass && !matches!(next.statement(), Some(Statement::Rollback | Statement::RollbackTo(_)))
+        })
     })
 }
 
