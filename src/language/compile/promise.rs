@@ -51,7 +51,7 @@ fn allowed_difference(path: &[Ident], symbols: &Symbols) -> Result<AllowedDiffer
     }
     Ok(AllowedDifference {
         relation: relation.source(),
-        column: Some(column.text.clone()),
+        column: Some(column.text.to_string()),
     })
 }
 

@@ -8,7 +8,7 @@ mod timers;
 
 use super::product::ProductDefault;
 use super::{Intake, Program, QueueSchema, Relation};
-use crate::base::value::{Millis, Name};
+use crate::base::value::Millis;
 pub(crate) use assumed::caveats;
 pub use assumed::{AssumedSetting, assumed};
 use std::collections::BTreeMap;
@@ -40,7 +40,7 @@ pub struct Settings {
 pub(crate) struct AllowedDifference {
     pub relation: Relation,
     /// `None`: all columns, and the number of entries.
-    pub column: Option<Name>,
+    pub column: Option<String>,
 }
 
 /// A behaviour of some real clients that differs from the simulation's default.

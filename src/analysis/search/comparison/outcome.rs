@@ -147,7 +147,7 @@ impl OutcomeRules {
             _ if self
                 .allowed
                 .iter()
-                .any(|place| place.relation == relation && place.column.as_ref() == Some(name)) =>
+                .any(|place| place.relation == relation && place.column.as_deref() == Some(&**name)) =>
             {
                 Value::Null
             }
