@@ -255,6 +255,7 @@ fn an_offer_is_read_in_its_dialog_and_the_comparison_keeps_the_design_before_it(
         page.click(".verdict-action .offer").await;
         page.wait_for_text(".changes-now", "can lose an event").await;
         page.wait_for_text(".change", "loses nothing; can send twice").await;
+        page.click(".change summary").await;
         page.wait_for_text(".difference", "table outbox").await;
         page.becomes(VERDICT, LOST).await;
         page.click(".change-take").await;

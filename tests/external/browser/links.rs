@@ -198,8 +198,8 @@ fn a_notice_about_a_link_ends_when_something_else_is_opened() {
         ))
         .await;
         page.click(".header-scenario").await;
-        page.click("[data-basic=O2]").await;
-        page.becomes(SCENARIO, "O2").await;
+        page.click("[data-basic=C01]").await;
+        page.becomes(SCENARIO, "C01").await;
         page.becomes(NOTICES, json!([])).await;
     });
 }

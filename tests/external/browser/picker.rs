@@ -80,10 +80,10 @@ fn the_picker_begins_with_the_failures_and_says_when_nothing_fits_well() {
         let in_sight = "[...document.querySelectorAll('.picker-failures h4 button')].filter((failure) =>
             failure.getBoundingClientRect().bottom <= document.querySelector('dialog').getBoundingClientRect().bottom).length >= 9";
         page.becomes(in_sight, true).await;
-        page.type_text("consumer without an inbox").await;
+        page.type_text("web hook processed twice").await;
         page.wait_for_text(".preset-failure", "Cure: ").await;
-        page.click(".preset-failure [data-basic=I2]").await;
-        page.becomes(SCENARIO, "I2").await;
+        page.click(".preset-failure [data-basic=webhook-ok]").await;
+        page.becomes(SCENARIO, "webhook-ok").await;
         page.click(".header-scenario").await;
         page.becomes(FOCUSED, "picker-search").await;
         page.type_text("postgres vacuum is slow").await;

@@ -46,7 +46,7 @@ fn a_choice_is_read_and_taken_by_keys() {
         page.keys(&["Enter"]).await;
         page.becomes("document.activeElement.dataset.choice", "same-transaction")
             .await;
-        page.wait_for_text("[data-choice=off]", "Duplicate").await;
+        page.wait_for_text("[data-choice=off]", "can do the work twice").await;
         assert_eq!(axe_violations(page).await, json!([]));
         page.keys(&["ArrowLeft", "ArrowLeft", "Enter"]).await;
         verdict_becomes(page, "Duplicate").await;
