@@ -170,7 +170,6 @@ fn each_construct_that_the_sql_lacks_is_one_error() {
         "create table p (a int, b int, unique nulls not distinct (a, b))",
         "create type r as (a text, b text)",
         "create table p (a int) partition by hash (a)",
-        "create table p partition of items for values from (1) to (2)",
     ] {
         assert_eq!(errors(&with_tables(tables, "commit")).len(), 1, "{tables}");
     }

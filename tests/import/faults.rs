@@ -159,8 +159,9 @@ fn the_begin_of_a_relay_belongs_to_the_outbox_that_it_reads() {
             "{text}"
         );
     }
+    let (_, relay) = text.split_once("service Relay").expect("a relay");
     assert_eq!(
-        [" begin\n", " commit\n"].map(|word| text.matches(word).count()),
+        [" begin\n", " commit\n"].map(|word| relay.matches(word).count()),
         [2, 2],
         "{text}"
     );

@@ -54,7 +54,7 @@ fn the_cure_of_the_report_comes_first() {
         ("retry-without-key", &["idempotency-key"]),
         ("write-in-own-handler", &["one-transaction"]),
         ("publish-before-state", &["send-after-commit"]),
-        ("publish-before-commit", &["send-after-commit"]),
+        ("publish-before-commit", &["outbox", "inbox", "more-attempts"]),
         ("transaction-in-branch", &["lock-rows"]),
         ("error-swallowed-in-handler", &["raise-error"]),
         ("expiry-of-claimed-job", &["recheck"]),

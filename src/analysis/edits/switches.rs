@@ -154,6 +154,21 @@ pub(super) fn with_joined_inbox(editable: &Editable<'_>) -> Vec<String> {
     joined.map(|version| version.text.to_string()).collect()
 }
 
+/// Returns a text for each lock that ends with its select, in which it lasts until its rows are changed.
+pub(super) fn with_lasting_lock(editable: &Editable<'_>) -> Vec<String> {
+    let bodies = editable.bodies();
+    let sites = sites::sites(SwitchKind::Locks, editable, &bodies);
+    let locked = sites
+        .iter()
+        .filter(|site| [WAIT, locks::SKIP].contains(&&*site.current));
+    let ending = locked.filter(|site| {
+        let mut lines = editable.service_blocks();
+        lines.any(|line| line.line == site.line && editable.transaction_at(line, None).is_none())
+    });
+    let texts = ending.filter_map(|site| (site.change)(&site.current));
+    texts.filter(|text| text != editable.text).collect()
+}
+
 /// Finds a switch by its key (`ack:Payment`), or the first one of a kind (`ack`).
 pub fn find<'s>(switches: &'s [Switch], key: &str) -> Option<&'s Switch> {
     let mut switches = switches.iter();

@@ -12,7 +12,7 @@ use crate::language::outline::{Block, Body, Splice, StatementKind, Word, Words};
 
 const NONE: &str = "none";
 pub const WAIT: &str = "wait";
-const SKIP: &str = "skip";
+pub(super) const SKIP: &str = "skip";
 
 /// At most one for each trigger: its first select of rows that it changes later.
 pub fn sites<'d>(editable: &'d Editable<'d>, bodies: &'d [Body<'d>]) -> Vec<Site<'d>> {

@@ -3,7 +3,7 @@
 use super::editable::Editable;
 use super::{loops, sequence, transactions};
 use crate::analysis::edits::switches::{
-    AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to, with_joined_inbox,
+    AFTER, BEFORE, FIRST, LAST, ON, SAME, SwitchKind, WAIT, set_to, with_joined_inbox, with_lasting_lock,
 };
 
 /// Stores the request in the transaction of the work; a relay sends it.
@@ -51,6 +51,9 @@ pub fn lock_rows(editable: &Editable<'_>) -> Vec<String> {
     // A select that skips locked rows only lacks its transaction.
     let skips = |text: &str| text.matches("skip locked").count();
     waiting.retain(|text| skips(text) >= skips(editable.text));
-    let texts = waiting.into_iter().chain(transactions::lock_any_read(editable));
+    let texts = waiting
+        .into_iter()
+        .chain(transactions::lock_any_read(editable))
+        .chain(with_lasting_lock(editable));
     texts.map(|text| transactions::with_locks_released(&text)).collect()
 }

@@ -49,7 +49,7 @@ pub fn Title(props: &TitleProps) -> Html {
                 <h2 class="scenario-title">{ &header.title }</h2>
                 <span class="scenario-edited" hidden={header.change != PresetChange::Program}>{ texts::edited(language) }</span>
             </div>
-            <p class="scenario-place">{ subtitle(language, header) }</p>
+            <p class="scenario-place">{ subtitle(header) }</p>
             { props.children.clone() }
             <div class="scenario-about">
                 <p class="scenario-greeting" hidden={greeting.is_none()}>{ greeting.clone() }</p>
@@ -109,7 +109,7 @@ pub fn cure_link(language: Language, header: &view::Header, ask: &Callback<Comma
 }
 
 /// The line below the title on a phone: the name of the page, and the place in a tour.
-fn subtitle(language: Language, header: &view::Header) -> String {
+fn subtitle(header: &view::Header) -> String {
     let stories = &header.stories;
     let pattern = stories.patterns.iter().find(|pattern| pattern.is_current);
     let number = stories.list.iter().position(|story| story.is_current);
