@@ -159,3 +159,16 @@ fn a_shared_inbox_gets_its_consumer_in_the_check_too() {
     let all = offers(&text("shared-inbox-checked-first"));
     assert_eq!(all.first().map(|offer| &*offer.edits), Some(&["inbox-key"][..]));
 }
+
+#[test]
+fn an_inbox_that_commits_early_gets_one_transaction_around_all_its_work() {
+    for name in ["early-inbox", "../public-reports/unfinished-marker-answers-500"] {
+        let all = offers(&text(name));
+        assert_eq!(
+            Vec::from_iter(all.iter().map(named)),
+            ["repair one-transaction"],
+            "{name}"
+        );
+        assert!(all[0].text.contains("\n    commit\n    ack "), "{}", all[0].text);
+    }
+}

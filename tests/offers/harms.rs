@@ -333,7 +333,6 @@ fn an_edit_is_offered_only_for_the_shape_that_its_sentence_names() {
         ("slots-are-no-inbox", "inbox-key"),
         ("receiver-asks-for-mark", "mark-after-sending"),
         ("update-is-no-mark", "mark-after-sending"),
-        ("../public-reports/unfinished-marker-answers-500", "one-transaction"),
     ] {
         let all = Vec::from_iter(offers(&text(name)).into_iter().map(|offer| offer.edits));
         assert!(!all.concat().contains(&edit), "{name}: {all:?}");

@@ -115,6 +115,12 @@ impl Findings {
         if is_doubtful {
             offer.kind = OfferKind::Step;
         }
+        if offer.kind == OfferKind::Repair {
+            // It replaces a partial fix of the same name.
+            let mut open = self.offers.split_off(self.settled);
+            open.retain(|known| known.kind != OfferKind::Step || known.edits != offer.edits);
+            self.offers.append(&mut open);
+        }
         let is_extension = |known: &Offer| known.edits.iter().all(|edit| offer.edits.contains(edit));
         let is_needless =
             |known: &Offer| known.kind == OfferKind::Step && known.holds() && (is_doubtful || is_extension(known));

@@ -119,12 +119,14 @@ fn add_at(state: &TimelineState, session: &Session, lane: usize, point: usize) -
     fault.map_or_else(Vec::new, |fault| add(session, fault))
 }
 
-/// The snap points of an instance for a kind of fault at which the text has no fault of that kind.
+/// The snap points of an instance for a kind of fault at which the run has no fault of that kind, and the text not this very fault.
 fn free_points(session: &Session, run: &JudgedRun, filter: &FaultFilter, instance: InstanceId) -> Vec<SnapPoint> {
     let loaded = &session.loaded;
     let mut points = snap_points::of_instance(filter, instance, loaded.program(), &run.trace, &run.columns);
-    let same = || loaded.faults.iter().filter(|line| line.fault.kind() == filter.kind);
-    points.retain(|point| same().all(|line| line.fault.location() != point.location));
+    let same = || run.trace.faults().iter().filter(|fault| fault.kind() == filter.kind);
+    let is_written = |fault: Fault| loaded.faults.iter().any(|line| line.fault == fault);
+    points.retain(|point| same().all(|fault| fault.location() != point.location));
+    points.retain(|point| !filter.fault_at(&point.location).is_some_and(is_written));
     points
 }
 

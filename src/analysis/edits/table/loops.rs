@@ -150,7 +150,8 @@ pub fn park_row(editable: &Editable<'_>) -> Vec<String> {
 }
 
 fn with_parking(editable: &Editable<'_>, body: &Body<'_>) -> Option<Vec<Splice>> {
-    let is_mark = |own: &Statement<'_>| own.kind == StatementKind::Write && !own.main_part().begins("insert");
+    let is_mark =
+        |statement: &Statement<'_>| statement.kind == StatementKind::Write && !statement.main_part().begins("insert");
     let mark = body.statements.iter().rposition(is_mark)?;
     let (name, row) = (
         table(body.statements[mark].main_part())?,

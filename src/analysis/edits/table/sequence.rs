@@ -32,7 +32,7 @@ pub fn write_after_sending(editable: &Editable<'_>) -> Vec<String> {
         // A write that another one of its table follows after the request is a claim. It keeps rivals out, and must stay first.
         let is_claim = |write: &Statement<'_>| {
             let mut later = near_writes(body.statements[at..].iter());
-            later.any(|own| table(own.main_part()) == table(write.main_part()))
+            later.any(|other| table(other.main_part()) == table(write.main_part()))
         };
         let marks = near_writes(body.statements[..at].iter().rev()).filter(|write| is_mark(write) && !is_claim(write));
         let mut moves: Vec<Move> = marks.map(|mark| (mark.lines.clone(), send.lines.end)).collect();
