@@ -136,9 +136,11 @@ fn reason(props: &VerdictProps, more: Html) -> Html {
         Some(_) => ("", ""),
         None => split_first(&verdict.reason),
     };
-    // It gives way to the headline in a small window only.
+    // It gives way to the headline in a small window only, unless the button makes no sense without it.
+    let explains_button =
+        matches!(&verdict.action, CardAction::Accept(button) if button.offer == AdviceAction::CorrectNullTest);
     let cause = |text: &str| {
-        let optional = (!text.is_empty() && !verdict.outdated).then_some("cause");
+        let optional = (!text.is_empty() && !verdict.outdated && !explains_button).then_some("cause");
         html! { <span key={optional.unwrap_or_default()} data-optional={optional}>{ " " }{ with_code(text) }{ answers(props) }</span> }
     };
     // The story of a healthy run ends with what saved it, so its earlier sentences give way.
