@@ -26,7 +26,7 @@ fn repaired() -> Model {
     switch(&mut model, "key:Stripe", "on");
     let twice = changes(&mut model)
         .iter()
-        .position(|offer| offer.name == "perhaps twice");
+        .position(|offer| offer.name == "Perhaps twice");
     update(&mut model, result::ResultMessage::TakeChange(twice.expect("a choice")));
     finish(&mut model);
     model
