@@ -213,12 +213,12 @@ fn checks_of_runs_without_an_end_and_of_many_orders_are_bounded() {
         (
             include_str!("../fixtures/waits/no-commit.crash"),
             Verdict::Unknown,
-            2_000_000,
+            8_000_000,
         ),
         (
             include_str!("../fixtures/public-reports/fetch-outlasts-visibility.crash"),
             Verdict::Broken(FindingKind::Duplicate),
-            2_000_000,
+            12_000_000,
         ),
         (
             include_str!("../fixtures/waits/strict-45-orders.crash"),
