@@ -67,6 +67,11 @@ async function visit(openTab) {
     await visitFront(tab, languageOf(widthIndex), width);
     await visitPresets(tab, widthIndex);
     await tab.close();
+
+    // A link can also be the first visit, with nothing stored and the hints still shown.
+    const newcomer = await openTab(width, 860);
+    for (const id of ownPresets(widthIndex)) await open(newcomer, `?lang=${languageOf(widthIndex)}#${id}`);
+    await newcomer.close();
   }
 }
 
