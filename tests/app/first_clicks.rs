@@ -1,4 +1,4 @@
-//! What each button beside the timeline shows first.
+//! The first view behind each button beside the timeline.
 
 use super::titles::{apply, switched};
 use super::*;

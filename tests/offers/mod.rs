@@ -1,4 +1,4 @@
-//! What *Fix it* and `repair` offer. The expected results are model-labelled.
+//! The offers of *Fix it* and `repair`. The expected results are model-labelled.
 
 mod costs;
 mod cures;

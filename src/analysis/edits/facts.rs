@@ -1,4 +1,4 @@
-//! What the steps of a block do: write, lock, send, within a transaction or not. The facts come from the compiled program, so they
+//! Facts about the steps of a block: their writes, locks, requests and transactions. The facts come from the compiled program, so they
 //! are the same for every spelling, and include the handlers that the block runs.
 
 use crate::base::value::{Name, Value};

@@ -1,4 +1,4 @@
-//! What runs show and no promise detects: a transaction spans a call or other slow work, leaves changes uncommitted, or can deadlock.
+//! Side effects that no promise detects: a transaction spans a call or other slow work, leaves changes uncommitted, or can deadlock.
 
 use crate::base::texts::{self, Language};
 use crate::base::value::{Millis, Name};

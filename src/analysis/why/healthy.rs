@@ -26,7 +26,7 @@ struct SurvivalStory {
     fault: Option<Reason>,
     /// How the work went on.
     recovery: Option<Reason>,
-    /// What prevented the damage.
+    /// The protection that prevented the damage.
     protection: Option<Reason>,
 }
 

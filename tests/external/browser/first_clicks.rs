@@ -1,4 +1,4 @@
-//! What is in sight after a first click, on a laptop and on a phone.
+//! The visible parts of the page after a first click, on a laptop and on a phone.
 
 use crate::gestures::Pointer;
 use crate::page::{Page, with_page};

@@ -5,7 +5,7 @@ use crate::analysis::edits::reading::{does, inlined, sends, writes};
 use crate::language::outline::{Block, Words};
 
 /// Before a handler that swallows every error, another one lets the pass fail at those that a later attempt may not meet.
-/// One that only notes the error ends with `fail`.
+/// A handler that only records the error ends with `fail`.
 pub fn raise_error(editable: &Editable<'_>) -> Vec<String> {
     // A message that fails at one of its entries would never get to the others, and a `repeat` is the author's own retry.
     let has_entries = |own: &Block<'_>| own.descendants().iter().any(|line| line.is("for") || line.is("repeat"));

@@ -1,4 +1,4 @@
-//! What a crash can do to a design, as far as a list of designs tells it.
+//! The outcomes of a design's crashes, summarised for a list of designs.
 
 use super::DesignCheck;
 use crate::analysis::verdict::Verdict;

@@ -26,7 +26,7 @@ pub(super) struct Probe {
     pub standard: ProbeStandard,
 }
 
-/// What a run is measured against.
+/// The reference for the comparison of a run.
 #[derive(Clone)]
 pub(super) enum ProbeStandard {
     Promises,
