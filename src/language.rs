@@ -30,6 +30,7 @@ mod lines;
 pub mod outline;
 mod parser;
 
+pub(crate) use compile::is_uuid_function;
 pub use diagnostics::{Diagnostic, Expected, Fix, FixAction, Mistake, NameKind, Problem, Span, TokenClass, nearest};
 pub use editor::completion::{Completions, Suggestion, completions, opens_block};
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]

@@ -18,6 +18,8 @@ mod tables;
 mod types;
 mod variables;
 
+pub(crate) use expression::is_uuid_function;
+
 use super::ast::File;
 use super::diagnostics::Diagnostic;
 use crate::base::sorting::SharedSort;

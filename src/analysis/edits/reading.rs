@@ -1,6 +1,7 @@
 //! Finds the lines and words that an edit changes. What a program does is for `facts` to say.
 
 use super::table::editable::{Editable, is_on};
+use crate::language::is_uuid_function;
 use crate::language::outline::{Block, Body, Outline, Statement, StatementKind, Word, Words, main_part};
 use crate::model::program::{Request, Service};
 
@@ -103,10 +104,9 @@ pub(super) fn resolved<'w>(value: &'w [Word<'w>], lines: &[&'w Block<'w>]) -> &'
 
 /// The first call that gives a new id each time, with its arguments.
 pub(super) fn id_generator<'w>(words: &'w [Word<'w>]) -> Option<&'w [Word<'w>]> {
-    const GENERATORS: [&str; 5] = ["fresh", "gen_random_uuid", "uuid_generate_v4", "uuidv4", "uuidv7"];
     let start = words
         .windows(2)
-        .position(|pair| pair[1].is("(") && GENERATORS.iter().any(|name| pair[0].is(name)))?;
+        .position(|pair| pair[1].is("(") && (pair[0].is("fresh") || is_uuid_function(pair[0].text)))?;
     let call = &words[start..];
     call.get(..call.inside()?.len() + 3)
 }

@@ -133,25 +133,26 @@ pub(crate) fn settings(text: &str, scenario: &Scenario) -> Vec<Setting> {
 
 /// Returns a text for each switch of a kind that can be set to this choice. Faults and `expect` are not adapted.
 pub(super) fn set_to(editable: &Editable<'_>, kind: SwitchKind, choice: &str) -> Vec<String> {
-    let bodies = editable.bodies();
-    let sites = sites::sites(kind, editable, &bodies);
     // Joining the transactions of an inbox is the edit "one transaction".
-    let sites = sites
-        .iter()
-        .filter(|site| kind != SwitchKind::Inbox || site.current == site::OFF);
-    let changed = sites.filter_map(|site| Version::changed(site, choice));
-    changed.map(|version| version.text.to_string()).collect()
+    set_where(editable, kind, choice, |current| {
+        kind != SwitchKind::Inbox || current == site::OFF
+    })
 }
 
 /// Returns a text for each inbox that commits apart from its work, in which the two commit together.
 pub(super) fn with_joined_inbox(editable: &Editable<'_>) -> Vec<String> {
+    set_where(editable, SwitchKind::Inbox, SAME, |current| current != site::OFF)
+}
+
+/// Returns a text for each switch of a kind whose current choice passes `accepts`, with that switch set to `choice`.
+fn set_where(editable: &Editable<'_>, kind: SwitchKind, choice: &str, accepts: impl Fn(&str) -> bool) -> Vec<String> {
     let bodies = editable.bodies();
-    let sites = sites::sites(SwitchKind::Inbox, editable, &bodies);
-    let joined = sites
+    sites::sites(kind, editable, &bodies)
         .iter()
-        .filter(|site| site.current != site::OFF)
-        .filter_map(|site| Version::changed(site, SAME));
-    joined.map(|version| version.text.to_string()).collect()
+        .filter(|site| accepts(&site.current))
+        .filter_map(|site| Version::changed(site, choice))
+        .map(|version| version.text.to_string())
+        .collect()
 }
 
 /// Returns a text for each lock that ends with its select, in which it lasts until its rows are changed.

@@ -76,10 +76,16 @@ fn of_value(program: &Program, relation: Relation, (usual, found): (&Row, &Row),
     let literal = |value: &Value| expr_text(&Expr::Literal(value.clone()));
     let (schema, name) = (program.table_schema(relation)?, &usual.names()[column]);
     let key = schema.uniques.first().into_iter().flat_map(|unique| &unique.columns);
-    let key = key.map(|own| usize::from(*own)).filter(|own| {
-        usual.values()[*own] == found.values()[*own] && schema.columns[*own].default == sql::Default::Null
+    let key = key.map(|index| usize::from(*index)).filter(|index| {
+        usual.values()[*index] == found.values()[*index] && schema.columns[*index].default == sql::Default::Null
     });
-    let key = key.filter_map(|own| Some(format!("{} = {}", usual.names()[own], literal(&usual.values()[own])?)));
+    let key = key.filter_map(|index| {
+        Some(format!(
+            "{} = {}",
+            usual.names()[index],
+            literal(&usual.values()[index])?
+        ))
+    });
     let key = Vec::from_iter(key);
     let (usual, found) = (&usual.values()[column], &found.values()[column]);
     let (sign, side, value) = match (usual, found) {

@@ -8,6 +8,7 @@ mod operands;
 mod sql_only;
 
 pub use further::is_further_function;
+pub(crate) use further::is_uuid_function;
 pub use operands::in_order_of;
 
 use super::symbols::{Symbols, table_shape};

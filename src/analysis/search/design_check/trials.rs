@@ -38,7 +38,7 @@ pub(super) struct Trial {
     /// The fault that is added at each of its places, or only at those `among`.
     pub filter: FaultFilter,
     pub among: Option<Rc<BTreeSet<FaultLocation>>>,
-    /// A broken `at most N` is a doubt. Mostly it is none, since the limit is one for the items and the length of the written run.
+    /// Whether to report an exceeded `at most N`. Most trials do not: the author chose N for the inputs and duration of the written run.
     pub counts_growth: bool,
 }
 

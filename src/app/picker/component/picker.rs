@@ -156,7 +156,7 @@ fn own_designs(group: &PickerGroup, chosen: &Callback<Opening>) -> Html {
         <div class="picker-groups">
             <section>
                 <h3>{ &group.title }</h3>
-                <ul>{ for group.presets.iter().map(|own| entry(own, None, true, chosen)) }</ul>
+                <ul>{ for group.presets.iter().map(|preset| entry(preset, None, true, chosen)) }</ul>
             </section>
         </div>
     }
@@ -223,7 +223,7 @@ fn preset_link(preset: &PresetEntry, content: Html, adds: bool, chosen: &Callbac
     }
 }
 
-/// The failure that a found preset shows or cures, and the cure if that is another preset.
+/// Draws the question of the example that a search result belongs to. A broken preset also gets a link to its repaired version.
 fn question_and_cure(props: &PickerProps, examples: &[Example], id: &str) -> Option<Html> {
     let shown = examples
         .iter()

@@ -33,16 +33,30 @@ const CALLS: [(&str, FurtherCall); 9] = [
     ("random", FurtherCall::Generated(GeneratedValue::Random)),
 ];
 
+impl FurtherCall {
+    fn named(name: &str) -> Option<FurtherCall> {
+        let (_, call) = CALLS.into_iter().find(|(known, _)| known.eq_ignore_ascii_case(name))?;
+        Some(call)
+    }
+}
+
 pub fn is_further_function(name: &str) -> bool {
-    CALLS.iter().any(|(known, _)| known.eq_ignore_ascii_case(name))
+    FurtherCall::named(name).is_some()
+}
+
+pub(crate) fn is_uuid_function(name: &str) -> bool {
+    matches!(
+        FurtherCall::named(name),
+        Some(FurtherCall::Generated(
+            GeneratedValue::Uuid | GeneratedValue::OrderedUuid
+        ))
+    )
 }
 
 impl Compiler<'_> {
     /// `None` for other names.
     pub(super) fn further_call(&mut self, name: &Ident, arguments: &[Expression]) -> Option<Typed> {
-        let (_, call) = CALLS
-            .into_iter()
-            .find(|(known, _)| known.eq_ignore_ascii_case(&name.text))?;
+        let call = FurtherCall::named(&name.text)?;
         let count = arguments.len();
         Some(match (call, arguments) {
             (FurtherCall::JsonOperator(function), [document, key]) => self.json_part(function, document, key),
