@@ -8,7 +8,8 @@ import { calledFunctions, writeParts } from './two-parts.mjs';
 
 const folder = process.argv[2];
 const LANGUAGES = readdirSync('locales');
-const WIDTHS = [390, 1280, 1920];
+/** Windows of a phone, a laptop, a monitor and a tablet. The height matters, too: a low window gets a more compact timeline. */
+const WINDOWS = [[390, 664], [1366, 680], [1920, 950], [820, 1100]];
 /** Links to the stories of the tours start with the first part alone. All basic presets would add over 100 kB to each first visit. */
 const PRESETS = [...readFileSync('src/app/picker/patterns.rs', 'utf8').matchAll(/stories: &(\[".*"\])/g)].flatMap(([, ids]) => JSON.parse(ids));
 if (!PRESETS.length) throw new Error('src/app/picker/patterns.rs names no stories');
@@ -22,7 +23,7 @@ const PLAY_MS = 3000;
 const address = (tab) => tab.run(() => location.search + location.hash);
 
 /** The first seconds on the front page: point at things, drag the crash, use keys, play, turn the phone, follow the links that result. */
-async function visitFront(tab, language, width) {
+async function visitFront(tab, language, [width, height]) {
   await open(tab, `?lang=${language}`);
   for (const point of await centres(tab, '.cell, [data-item]')) await mouse(tab, 'mouseMoved', point, 0);
   await drag(tab, (cells) => [...cells.toReversed(), ...cells]);
@@ -33,7 +34,7 @@ async function visitFront(tab, language, width) {
   for (const key of ['p', 'PageDown', 'PageUp']) await press(tab, key);
   await tab.send('Emulation.setDeviceMetricsOverride', { width: width + 400, height: 600, deviceScaleFactor: 1, mobile: false });
   await rest(tab);
-  await tab.send('Emulation.setDeviceMetricsOverride', { width, height: 860, deviceScaleFactor: 1, mobile: false });
+  await tab.send('Emulation.setDeviceMetricsOverride', { width, height, deviceScaleFactor: 1, mobile: false });
   const links = [await address(tab)];
   for (const button of ['.pattern', '.story-next']) {
     if (!(await centres(tab, button)).length) continue;
@@ -46,13 +47,13 @@ async function visitFront(tab, language, width) {
   await touchMarker(tab);
 }
 
-/** Each width opens a third of the presets by their links and drags there, and looks at all the others. */
-const ownPresets = (widthIndex) => PRESETS.filter((_, index) => index % WIDTHS.length === widthIndex);
-const languageOf = (widthIndex) => LANGUAGES[widthIndex % LANGUAGES.length];
+/** Each window opens its share of the presets by their links and drags there, and looks at all the others. */
+const ownPresets = (windowIndex) => PRESETS.filter((_, index) => index % WINDOWS.length === windowIndex);
+const languageOf = (index) => LANGUAGES[index % LANGUAGES.length];
 
-async function visitPresets(tab, widthIndex) {
-  for (const id of ownPresets(widthIndex)) {
-    await open(tab, `?lang=${languageOf(widthIndex)}#${id}`);
+async function visitPresets(tab, windowIndex) {
+  for (const id of ownPresets(windowIndex)) {
+    await open(tab, `?lang=${languageOf(windowIndex)}#${id}`);
     await drag(tab, (cells) => cells.filter((_, index) => index % Math.ceil(cells.length / STOPS_MAX) === 0), 0);
   }
   for (const id of PRESETS) {
@@ -61,18 +62,33 @@ async function visitPresets(tab, widthIndex) {
   }
 }
 
-async function visit(openTab) {
-  for (const [widthIndex, width] of WIDTHS.entries()) {
-    const tab = await openTab(width, 860);
-    await visitFront(tab, languageOf(widthIndex), width);
-    await visitPresets(tab, widthIndex);
-    await tab.close();
-
-    // A link can also be the first visit, with nothing stored and the hints still shown.
-    const newcomer = await openTab(width, 860);
-    for (const id of ownPresets(widthIndex)) await open(newcomer, `?lang=${languageOf(widthIndex)}#${id}`);
-    await newcomer.close();
+/**
+ * Opens each preset by its link, in each window, with nothing stored. A first visit runs other code than a later one.
+ * The recording and the check share this function, so that the check asks for no visit that was not recorded.
+ * @param {(width: number, height: number) => Promise<object>} openTab
+ */
+async function visitAsNewcomer(openTab) {
+  for (const [windowIndex, [width, height]] of WINDOWS.entries()) {
+    for (const [presetIndex, id] of PRESETS.entries()) {
+      const tab = await openTab(width, height);
+      await tab.load(`?lang=${languageOf(windowIndex + presetIndex)}#${id}`);
+      await tab.started().catch((cause) => {
+        throw new Error(`at ${width} × ${height}, a link to ${id} does not start without the second part`, { cause });
+      });
+      await rest(tab, 30);
+      await tab.close();
+    }
   }
+}
+
+async function visit(openTab) {
+  for (const [windowIndex, size] of WINDOWS.entries()) {
+    const tab = await openTab(...size);
+    await visitFront(tab, languageOf(windowIndex), size);
+    await visitPresets(tab, windowIndex);
+    await tab.close();
+  }
+  await visitAsNewcomer(openTab);
 }
 
 /** Fails if the first drag or a preset's link waits for the second part, or if a click that waits is not carried out later. */
@@ -80,11 +96,9 @@ async function check() {
   let isBlocked = true;
   const answer = (request, response, sendFile) => (isBlocked && request.url.includes('/second-') ? response.writeHead(503).end() : sendFile());
   await withChromium(folder, async (openTab) => {
-    const tab = await openTab(WIDTHS[1], 860);
-    for (const id of ownPresets(1)) {
-      await tab.load(`?lang=${languageOf(1)}#${id}`);
-      await tab.started().catch(() => Promise.reject(new Error(`a link to ${id} needs the second part`)));
-    }
+    await visitAsNewcomer(openTab);
+
+    const tab = await openTab(...WINDOWS[1]);
     await open(tab, '');
     await drag(tab, (cells) => cells);
     if ((await centres(tab, '.boot-waiting p')).length) throw new Error('the first drag needs the second part');
