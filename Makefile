@@ -37,6 +37,8 @@ test-browser: tools-browser build-program $(PAGE)/index.html ## the page in Chro
 test-reports: tools-cargo ## compare verdict, offers and cause of all public reports with their golden file
 	ALL_REPORTS=1 cargo test --locked --test main public_reports:: -- --ignored --nocapture
 
+# The browser tests always serve a page, although these two visit only that of the installed program.
+test-install: export CRASHPOINT_DIST := $(OPTIMISED_PAGE)
 test-install: package tools-browser ## install the package and the last commit outside the checkout, and drag a crash in each
 	tools/installs package
 	tools/installs git

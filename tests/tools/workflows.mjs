@@ -1,7 +1,7 @@
 // The jobs of GitHub that test and deploy, with a mock of make: `make test-tools`.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { chownSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chownSync, copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -53,6 +53,19 @@ test('the deployment waits for the tests of the page, and not for real servers',
   const awaited = needs.flatMap((name) => stagesOf(job(name)));
   for (const stage of ['native', 'loading', 'shipped', 'safari', 'browser-optimised']) assert.ok(awaited.includes(stage), stage);
   assert.deepEqual(awaited.filter((stage) => stage.startsWith('conformance')), []);
+});
+
+test('the test of an installation gets the page that the package was built from, since a clone has no other', () => {
+  const checkout = join(folder, 'checkout');
+  mkdirSync(join(checkout, 'tools'), { recursive: true });
+  for (const file of ['Makefile', 'tools/internal.mk']) copyFileSync(file, join(checkout, file));
+  writeFileSync(join(checkout, 'tools/with'), '#!/bin/sh\necho "$2"\n', { mode: 0o755 });
+  writeFileSync(join(checkout, 'tools/installs'), '#!/bin/sh\necho "$CRASHPOINT_DIST"\n', { mode: 0o755 });
+
+  const withoutBuilds = ['--silent', '--old-file=build-optimised-page', '--old-file=tools-browser', 'PAGE_SOURCES='];
+  const options = { cwd: checkout, env: { PATH: process.env.PATH }, encoding: 'utf8', stdio: 'pipe' };
+  const [packaged, ...served] = execFileSync('make', [...withoutBuilds, 'test-install'], options).trim().split('\n');
+  assert.deepEqual(served, [packaged, packaged]);
 });
 
 function homeOfAnotherUser() {
