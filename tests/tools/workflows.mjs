@@ -63,6 +63,7 @@ test('the test of an installation gets the page that the package was built from,
   writeFileSync(join(checkout, 'tools/installs'), '#!/bin/sh\necho "$CRASHPOINT_DIST"\n', { mode: 0o755 });
 
   const withoutBuilds = ['--silent', '--old-file=build-optimised-page', '--old-file=tools-browser', 'PAGE_SOURCES='];
+  /** @type {import('node:child_process').ExecFileSyncOptionsWithStringEncoding} */
   const options = { cwd: checkout, env: { PATH: process.env.PATH }, encoding: 'utf8', stdio: 'pipe' };
   const [packaged, ...served] = execFileSync('make', [...withoutBuilds, 'test-install'], options).trim().split('\n');
   assert.deepEqual(served, [packaged, packaged]);
