@@ -9,5 +9,5 @@ mod state;
 mod update;
 pub mod view;
 
-pub use state::{ComparisonState, TAB, unmarked};
+pub use state::{ComparisonState, TAB};
 pub use update::{ComparisonMessage, update};

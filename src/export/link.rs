@@ -77,6 +77,14 @@ pub struct SharedComparison {
     pub head: PlayHead,
 }
 
+/// In a comparison, ends the text of the design before a change. Released links have it, so it must not change.
+pub(crate) const BEFORE_MARK: &str = "\n-- [before the change]\n";
+
+/// Returns a text of a comparison as its author wrote it, without [`BEFORE_MARK`].
+pub(crate) fn unmarked(text: &str) -> &str {
+    text.strip_suffix(BEFORE_MARK).unwrap_or(text)
+}
+
 /// Place of the play head.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum PlayHead {
@@ -214,9 +222,9 @@ pub fn read_among(received: &str, presets: &[Preset]) -> Result<Decoded<Link>, L
 pub fn decode_among(received: &str, presets: &[Preset]) -> Result<Decoded<SharedScenario>, LinkError> {
     Ok(read_among(received, presets)?.map(|link| match link {
         Link::Scenario(shared) => shared,
-        Link::Comparison(mut compared) => SharedScenario {
+        Link::Comparison(compared) => SharedScenario {
             // `v2::decode` has checked the index.
-            text: compared.texts.swap_remove(compared.open),
+            text: unmarked(&compared.texts[compared.open]).to_owned(),
             view: SharedView::default(),
         },
     }))

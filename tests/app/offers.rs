@@ -5,6 +5,7 @@ use crashpoint::analysis::edits::{LineChange, OfferKind};
 use crashpoint::app::result::{self, ChangeView, view::CardAction};
 use crashpoint::app::{comparison, share_menu};
 use crashpoint::catalog::{challenges, scenarios};
+use crashpoint::export::link;
 use std::collections::BTreeSet;
 
 /// A payment that is made again if its message is delivered again.
@@ -203,6 +204,25 @@ fn the_comparison_has_the_design_before_a_repair_until_the_reader_removes_it() {
     );
     update(&mut model, comparison::ComparisonMessage::RemoveDesign(0));
     assert_eq!(rows(&mut model).len(), shown.len() - 1);
+}
+
+#[test]
+fn the_link_to_a_comparison_has_the_open_text_after_a_repair_is_undone() {
+    let original = consumer();
+    let mut model = text(&original);
+    take_first(&mut model);
+    update(&mut model, Command::SelectTab(comparison::TAB));
+    update(&mut model, Command::Undo);
+    let sent = rows(&mut model);
+    let fragment = view(&model).share.fragment.clone();
+
+    let mut receiver = open_at(&fragment);
+    assert_eq!(*receiver.session.text, *original);
+    assert_eq!(rows(&mut receiver), sent);
+    assert!(sent[0].0.starts_with("Before: "), "{sent:?}");
+
+    let decoded = link::decode(&fragment).expect("a link of the page");
+    assert_eq!(decoded.content.text, original);
 }
 
 #[test]

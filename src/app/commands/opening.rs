@@ -97,7 +97,7 @@ fn open_now(model: &mut Model, opening: Opening, effects: &mut Vec<Effect>) {
             if let Some(text) = compared.texts.get(compared.open) {
                 session.overlay = None;
                 session.tab = comparison::TAB;
-                session.open_shared(comparison::unmarked(text), Some(compared.head));
+                session.open_shared(link::unmarked(text), Some(compared.head));
                 model.comparison = comparison::ComparisonState::linked(&compared);
             }
         }

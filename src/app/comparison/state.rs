@@ -15,7 +15,7 @@ use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::{Session, Tab};
 use crate::app::core::slices::Sliced;
 use crate::base::texts::{self, Language};
-use crate::export::link::SharedComparison;
+use crate::export::link::{BEFORE_MARK, SharedComparison, unmarked};
 use crate::export::title::Title;
 use std::rc::Rc;
 
@@ -23,14 +23,6 @@ pub const TAB: Tab = Tab("designs");
 
 /// Designs that can be compared at once.
 pub const DESIGNS_MAX: usize = crate::base::limits::COMPARED_DESIGNS;
-
-/// Ends the text of the design before a change in a link, unless that is a preset. Links keep it, so it must not change.
-const BEFORE: &str = "\n-- [before the change]\n";
-
-/// Returns a text of a link without the mark of the design before a change.
-pub fn unmarked(text: &str) -> &str {
-    text.strip_suffix(BEFORE).unwrap_or(text)
-}
 
 #[derive(Clone, Debug, Default)]
 pub struct ComparisonState {
@@ -67,7 +59,7 @@ impl ComparisonState {
         ComparisonState {
             texts: compared.texts.iter().map(|text| unmarked(text).into()).collect(),
             before: (compared.texts.iter())
-                .find_map(|text| text.strip_suffix(BEFORE))
+                .find_map(|text| text.strip_suffix(BEFORE_MARK))
                 .map(Rc::from),
             open: compared.open,
             chosen: true,
@@ -181,7 +173,7 @@ impl ComparisonState {
             .filter(|index| Some(*index) != self.released_before());
         let shared = |(index, text): (usize, &Rc<str>)| {
             let text = if index == self.open { &session.text } else { text };
-            format!("{text}{}", if marked == Some(index) { BEFORE } else { "" })
+            format!("{text}{}", if marked == Some(index) { BEFORE_MARK } else { "" })
         };
         SharedComparison {
             texts: self.texts.iter().enumerate().map(shared).collect(),
