@@ -1,7 +1,7 @@
 //! Command lines keep their exit status and their JSON keys. Keys may be added, and wording may change.
 
 use crate::{RELEASES, folder, read, rows};
-use serde_json::Value;
+use serde_json::{Value, json};
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Output};
@@ -11,10 +11,21 @@ const OUT: &str = "$OUT";
 /// Stands for a copy of the folder `inputs`, which the commands of a release change one after the other.
 const COPY: &str = "$COPY";
 
-/// Runs a command line in the folder of a release. No argument has a space.
+/// Splits a command line at the spaces outside single quotes.
+fn arguments(line: &str) -> impl Iterator<Item = &str> {
+    let mut is_quoted = false;
+    line.split(move |character| {
+        if character == '\'' {
+            is_quoted = !is_quoted;
+        }
+        character == ' ' && !is_quoted
+    })
+}
+
+/// Runs a command line in the folder of a release.
 fn crashpoint(release: &str, line: &str, out: &Path) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_crashpoint"));
-    for word in line.split(' ') {
+    for word in arguments(line) {
         match word.split_once('/') {
             Some((COPY, name)) => command.arg(out.join(name)),
             _ if word == OUT => command.arg(out),
@@ -89,7 +100,7 @@ fn copy_of_inputs(release: &str) -> PathBuf {
 #[test]
 fn each_command_line_keeps_its_exit_status_and_json_keys() {
     let mut failures = Vec::new();
-    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15];
+    let counts: [usize; RELEASES.len()] = [40, 42, 13, 15, 13];
     for (release, count) in RELEASES.into_iter().zip(counts) {
         let commands = rows::<3>(&format!("{release}/commands.txt"));
         assert_eq!(commands.len(), count);
@@ -145,9 +156,11 @@ fn the_baseline_covers_exactly_the_findings_of_its_designs() {
             (output.status.code(), facts(&report))
         };
         let baseline: Value = serde_json::from_str(&read(&format!("{release}/baseline.json"))).expect("JSON");
+        // Doubts alone do not fail a check without `--strict`.
+        let expected_status = if baseline["findings"] == json!([]) { 0 } else { 1 };
         assert_eq!(
             report("check designs --format json"),
-            (Some(1), facts(&baseline)),
+            (Some(expected_status), facts(&baseline)),
             "{release}"
         );
         let (status, _) = report("check designs --baseline baseline.json --format json");
@@ -180,8 +193,13 @@ fn each_doubt_of_a_baseline_keeps_its_kind_and_subject() {
             .map(|doubt| ["file", "kind", "subject"].map(|key| doubt[key].clone()))
             .collect()
     };
-    let known = doubts(read("837fcbb/baseline.json").as_bytes());
-    assert_eq!(known.len(), 4);
-    let output = crashpoint("837fcbb", "check designs --format json", Path::new(""));
-    assert_eq!(doubts(&output.stdout), known);
+    for (release, line) in [
+        ("837fcbb", "check designs --format json"),
+        ("60d20b0", "check designs --strict --format json"),
+    ] {
+        let known = doubts(read(&format!("{release}/baseline.json")).as_bytes());
+        assert_eq!(known.len(), 4, "{release}");
+        let output = crashpoint(release, line, Path::new(""));
+        assert_eq!(doubts(&output.stdout), known, "{release}");
+    }
 }

@@ -6,7 +6,7 @@ use crashpoint::{app, language, link, scenarios};
 #[test]
 fn each_link_opens_its_scenario_with_the_same_verdict() {
     let links = RELEASES.map(|release| rows::<6>(&format!("{release}/links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3, 9]);
+    assert_eq!(links.each_ref().map(Vec::len), [12, 8, 3, 9, 11]);
     for [kind, _, verdict, id, lines, address] in links.concat() {
         let (model, _) = app::open(&start_at(&address));
         let (session, is_prediction) = (&model.session, kind.starts_with("prediction"));
@@ -64,7 +64,7 @@ fn link_as_preset(preset: &scenarios::Preset, shared: &link::SharedScenario) -> 
 #[test]
 fn the_link_of_each_preset_opens_its_released_program() {
     let links = RELEASES.map(|release| rows::<2>(&format!("{release}/preset-links.txt")));
-    assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261, 271]);
+    assert_eq!(links.each_ref().map(Vec::len), [203, 261, 261, 271, 271]);
     for [id, address] in links.concat() {
         let preset = scenarios::find(&id).unwrap_or_else(|| panic!("{id} is gone"));
         let decoded = link::decode(&address).unwrap_or_else(|error| panic!("{id}: {error:?}"));
@@ -93,6 +93,22 @@ fn a_link_to_an_earlier_program_keeps_its_verdict_and_offers_the_current_one() {
     app::update(&mut model, offer.message.clone());
     assert_eq!(&*model.session.text, scenarios::find("C10").expect("a preset").text);
     assert!(model.session.notices.is_empty());
+}
+
+#[test]
+fn each_link_to_an_earlier_text_offers_the_current_preset() {
+    let mut links = rows::<6>("60d20b0/links.txt");
+    links.retain(|[kind, ..]| kind.starts_with("earlier text"));
+    assert_eq!(links.len(), 2);
+    for [_, _, _, id, _, address] in links {
+        let current = scenarios::find(&id).expect("a preset").text;
+        let (mut model, _) = app::open(&start_at(&address));
+        assert_ne!(&*model.session.text, current, "{id}");
+
+        let offer = app::view(&model).notices[0].actions[0].message.clone();
+        app::update(&mut model, offer);
+        assert_eq!(&*model.session.text, current, "{id}");
+    }
 }
 
 #[test]

@@ -7,7 +7,7 @@
 //! | `user.rs` | compiles unchanged against the library, and its assertions hold | `library` |
 //! | `items.rs` | names every public item, method, field and variant, and compiles; since 77e6abb not with a new variant or field | `library` |
 //! | `commands.txt`, `inputs/` | each command line keeps its exit status and JSON keys | `command_line` |
-//! | `baseline.json`, `designs/` | the baseline covers the findings of these designs | `command_line` |
+//! | `baseline.json`, `designs/` | the baseline covers the findings and doubts of these designs | `command_line` |
 //! | `links.txt` | each link opens the same scenario or step with the same verdict | `links` |
 //! | `preset-links.txt` | the link of each preset opens without the notice that the preset has changed | `links` |
 //! | `presets.txt` | each preset keeps its verdict and the names of its steps | `links` |
@@ -30,7 +30,7 @@ mod links;
 mod paths;
 mod storage;
 
-const RELEASES: [&str; 4] = ["7147834", "fc2d028", "77e6abb", "837fcbb"];
+const RELEASES: [&str; 5] = ["7147834", "fc2d028", "77e6abb", "837fcbb", "60d20b0"];
 
 fn folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("tests/released")

@@ -173,15 +173,16 @@ fn the_stored_progress_marks_its_steps_in_a_built_in_and_an_own_lesson() {
     );
 }
 
-#[test]
-fn a_changed_preset_and_a_text_with_pasted_sql_open_as_stored() {
-    let texts = [1, 2].map(|key| (key, stored("837fcbb/page", "localStorage", &format!("own.{key}"))));
-    let storage = OwnScenarios(texts.clone().into());
+/// Opens each stored scenario from the list of the page, checks that it is as stored, and returns the verdicts.
+fn open_each_as_stored(folder: &str, keys: &[KeptKey]) -> Vec<&'static str> {
+    let scenario = |&key| (key, stored(folder, "localStorage", &format!("own.{key}")));
+    let storage = OwnScenarios(keys.iter().map(scenario).collect());
     let mut page = Page::open(&start_at("#"), storage.clone());
-    for (key, text) in texts {
+    let mut verdicts = Vec::new();
+    for (key, text) in storage.0.clone() {
         page.send(Command::Show(Some(Overlay::Picker)));
         let saved = app::view(&page.model).saved.clone();
-        assert_eq!(saved.scenarios.len(), 2);
+        assert_eq!(saved.scenarios.len(), keys.len());
 
         let entry = saved
             .scenarios
@@ -191,6 +192,19 @@ fn a_changed_preset_and_a_text_with_pasted_sql_open_as_stored() {
         page.send(Command::Open(Opening::Design(entry.text.clone())));
         assert_eq!(*page.model.session.text, text);
         assert!(!page.model.session.is_outdated(), "{key}");
+        verdicts.push(app::view(&page.model).verdict.verdict.name());
     }
     assert_eq!(page.storage, storage);
+    verdicts
+}
+
+#[test]
+fn a_changed_preset_and_a_text_with_pasted_sql_open_as_stored() {
+    open_each_as_stored("837fcbb/page", &[1, 2]);
+}
+
+#[test]
+fn an_allowed_difference_an_edited_template_and_a_json_payload_open_as_stored() {
+    let verdicts = open_each_as_stored("60d20b0/page", &[1, 2, 3]);
+    assert_eq!(verdicts, ["healthy", "lost", "healthy"]);
 }
