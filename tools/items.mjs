@@ -1,6 +1,7 @@
-// Prints a Rust file that compiles only while the library keeps all that is public today: `node tools/items.mjs RUSTDOC.json COMMIT`.
+// Extends a Rust file that compiles only while the library keeps all that was public: `node tools/items.mjs RUSTDOC.json LIST.rs COMMIT`.
+// Each line is one check that needs no other. The tool appends those that the list lacks, and changes no line.
 // `make list-items` calls it. Tools such as cargo-semver-checks pass over hidden items, but ours are promised too.
-import { readFileSync } from 'node:fs';
+import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { publicPaths } from './items/paths.mjs';
 import { Syntax, Unnameable } from './items/syntax.mjs';
 
@@ -10,9 +11,9 @@ const FORMAT_VERSION = 57;
 /** Users cannot name the first two, and the others are not promised. */
 const IGNORED_TRAITS = ['StructuralPartialEq', 'TrivialClone', 'Freeze', 'Unpin', 'UnsafeUnpin', 'UnwindSafe', 'RefUnwindSafe'];
 
-const [file, commit] = process.argv.slice(2);
+const [file, listFile, commit] = process.argv.slice(2);
 if (!commit) {
-  console.error('usage: node tools/items.mjs RUSTDOC.json COMMIT');
+  console.error('usage: node tools/items.mjs RUSTDOC.json LIST.rs COMMIT');
   process.exit(2);
 }
 /** @type {Json} */
@@ -70,7 +71,7 @@ function matchOf(path, item) {
   const syntax = plain.with({ self });
   const cases = variants ? items(variants).map((one) => pattern(`${path}::${one.name}`, one, one.inner.variant.kind, syntax)) : [pattern(path, item, kind, syntax)];
   if (variants && isOpen(item)) cases.push(['_', '']);
-  const arms = cases.map(([left, right]) => `${left} => { ${right}}`).join(variants ? '\n    ' : ' ');
+  const arms = cases.map(([left, right]) => `${left} => { ${right}}`).join(' ');
   return `${syntax.generics([generics])}(value: &${self})${syntax.where([generics])} { match value { ${arms} } }`;
 }
 
@@ -121,7 +122,7 @@ function membersOf(ids) {
       found.push(constant ? constantOf(constant.type, path, syntax) : callOf(path, member, syntax, [impl.generics], /'inner\b/.test(self) ? ["'inner"] : []));
     }
   }
-  return [...found, ...[...traits].map(([self, list]) => `() { fn has<T: ?Sized + ${list.join(' + ')}>() {} has::<${self}>(); }`)];
+  return [...found, ...[...traits].map(([self, list]) => `() { fn has<T: ?Sized + ${list.sort().join(' + ')}>() {} has::<${self}>(); }`)];
 }
 
 /** @type {(path: string, item: Json) => string[]} Calls of a trait's methods, and an implementation, which stops a new required method. */
@@ -134,7 +135,7 @@ function usesOfTrait(path, item) {
     const parameters = sig.inputs.map(([parameter, type]) => `${parameter === 'self' ? 'self' : '_'}: ${plain.type(type)}`);
     return `fn ${name}${plain.generics([own])}(${parameters.join(', ')})${sig.output ? ` -> ${plain.type(sig.output)}` : ''}${plain.where([own])} { any() }`;
   });
-  const implementation = bounds.length > 0 ? '' : or(() => `() { struct User; impl${plain.generics([generics])} ${trait} for User { ${required().join('\n    ')} } }`);
+  const implementation = bounds.length > 0 ? '' : or(() => `() { struct User; impl${plain.generics([generics])} ${trait} for User { ${required().join(' ')} } }`);
   return [...calls, implementation, ...membersOf(implementations.filter((id) => !shortest.has(crate.index[id].inner.impl.for.resolved_path?.id)))];
 }
 
@@ -150,17 +151,30 @@ function usesOf(path, item) {
   return [or(() => `${plain.generics([generics])}(value: ${path}${plain.parameterNames(generics)}) -> ${plain.type(type)} { value }`)];
 }
 
-const { name } = crate.index[crate.root];
-const sorted = [...shortest].filter(([id]) => crate.index[id]).sort(([, one], [, other]) => (one < other ? -1 : 1));
-const functions = sorted.flatMap(([id, path]) => usesOf(path, crate.index[id])).filter(Boolean);
-console.log(`// All that is public at ${commit}, except the page's view types and the generated texts; written by \`make list-items\`.
+/** @type {string} */
+const crateName = crate.index[crate.root].name;
+
+/** @returns {string[]} An import of each path, then the uses of each item. */
+function checks() {
+  const paths = [...byModule].flatMap(([module, names]) => names.map((name) => (module ? `${module}::${name}` : name)));
+  const sorted = [...shortest].filter(([id]) => crate.index[id]).sort(([, one], [, other]) => (one < other ? -1 : 1));
+  const functions = sorted.flatMap(([id, path]) => usesOf(path, crate.index[id])).filter(Boolean);
+  // An unnamed constant is a scope, so all functions can have the same name.
+  return [...paths.map((path) => `use ${crateName}::${path} as _;`), ...functions.map((text) => `const _: () = { fn check${text} };`)];
+}
+
+const HEADER = `// All that was public in a release, except the page's view types and the generated texts. \`make list-items\` adds lines; never remove one.
 // It does not compile if a path, signature, field or trait is gone, if an enum has a new variant, or a struct that users build a new field.
 
-use ${name}::*;
-${[...byModule].map(([module, names]) => `use ${name}${module && '::'}${module}::{${names.map((one) => `${one} as _`).join(', ')}};`).join('\n')}
+use ${crateName}::*;
 
 fn any<T>() -> T {
     unreachable!("never called")
 }
+`;
 
-${functions.map((text, number) => `fn item_${number}${text}`).join('\n')}`);
+if (!existsSync(listFile)) writeFileSync(listFile, HEADER);
+const listed = new Set(readFileSync(listFile, 'utf8').split('\n'));
+const added = [...new Set(checks())].filter((line) => !listed.has(line));
+if (added.length > 0) appendFileSync(listFile, `\n// Added for ${commit}.\n${added.join('\n')}\n`);
+console.log(`new checks in ${listFile}: ${added.length}`);

@@ -33,16 +33,7 @@ mod of_fc2d028 {
     #[rustfmt::skip]
     #[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
     mod user;
-
-    #[rustfmt::skip]
-    #[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
-    mod items;
 }
-
-#[rustfmt::skip]
-#[path = "77e6abb/items.rs"]
-#[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
-mod items_of_77e6abb;
 
 #[path = "837fcbb"]
 mod of_837fcbb {
@@ -50,10 +41,6 @@ mod of_837fcbb {
     #[rustfmt::skip]
     #[allow(clippy::all, deprecated, non_local_definitions, reason = "the released file must stay as it is")]
     mod user;
-
-    #[rustfmt::skip]
-    #[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
-    mod items;
 }
 
 #[test]

@@ -5,7 +5,6 @@
 //! | file | promise | test |
 //! |---|---|---|
 //! | `user.rs` | compiles unchanged against the library, and its assertions hold | `library` |
-//! | `items.rs` | names every public item, method, field and variant, and compiles; since 77e6abb not with a new variant or field | `library` |
 //! | `commands.txt`, `inputs/` | each command line keeps its exit status and JSON keys | `command_line` |
 //! | `baseline.json`, `designs/` | the baseline covers the findings and doubts of these designs | `command_line` |
 //! | `links.txt` | each link opens the same scenario or step with the same verdict | `links` |
@@ -13,7 +12,8 @@
 //! | `presets.txt` | each preset keeps its verdict and the names of its steps | `links` |
 //! | `storage.json`, `saved-all.crash` | own scenarios, an invalid edit, best results and lesson progress are found again | `storage` |
 //!
-//! `paths` imports every public item of 7147834. `former_names` tests the deprecated names of the library before that.
+//! `items` names every public item, method, field and variant of all releases, and must compile. `make list-items` extends it.
+//! `former_names` tests the deprecated names of the library before 7147834.
 //!
 //! Only a browser reads the names of the storage keys: `tests/external/browser/released.rs`.
 #![forbid(unsafe_code)]
@@ -25,9 +25,11 @@ use std::path::{Path, PathBuf};
 
 mod command_line;
 mod former_names;
+#[rustfmt::skip]
+#[allow(clippy::all, deprecated, unused, reason = "the test is that it compiles")]
+mod items;
 mod library;
 mod links;
-mod paths;
 mod storage;
 
 const RELEASES: [&str; 5] = ["7147834", "fc2d028", "77e6abb", "837fcbb", "60d20b0"];

@@ -1,7 +1,7 @@
 // The list of tools/items.mjs compiles against the library that it was made from, and against no library that breaks a user's program.
 import assert from 'node:assert/strict';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { after, test } from 'node:test';
@@ -31,18 +31,34 @@ after(() => rmSync(folder, { recursive: true }));
 const [source, list] = [join(folder, 'sample.rs'), join(folder, 'items.rs')];
 const COMMON = ['--edition=2024', '--crate-type=lib', '--cap-lints=allow', '--out-dir', folder];
 
-writeFileSync(source, LIBRARY);
-const env = { ...process.env, RUSTC_BOOTSTRAP: '1' };
-execFileSync('rustdoc', [...COMMON, '-Zunstable-options', '--output-format=json', '--document-hidden-items', source], { env });
-writeFileSync(list, execFileSync('node', ['tools/items.mjs', join(folder, 'sample.json'), 'test']));
+/**
+ * Adds the items of a library to a list, and returns the text of the list.
+ * @param {string} file
+ * @param {string} library
+ * @param {string} commit
+ */
+function extend(file, library, commit) {
+  writeFileSync(source, library);
+  const env = { ...process.env, RUSTC_BOOTSTRAP: '1' };
+  execFileSync('rustdoc', [...COMMON, '-Zunstable-options', '--output-format=json', '--document-hidden-items', source], { env });
+  execFileSync('node', ['tools/items.mjs', join(folder, 'sample.json'), file, commit]);
+  return readFileSync(file, 'utf8');
+}
 
-/** Returns the compiler's errors for the list, after a change to the library. */
-function errorsAfter(old, changed) {
+const firstList = extend(list, LIBRARY, 'first');
+
+/**
+ * Returns the compiler's errors for a list, after a change to the library.
+ * @param {string} old
+ * @param {string} changed
+ * @param {string} file
+ */
+function errorsAfter(old, changed, file = list) {
   assert.ok(LIBRARY.includes(old), old);
   writeFileSync(source, LIBRARY.replace(old, changed));
   execFileSync('rustc', [...COMMON, '--emit=metadata', source]);
   const library = `--extern=sample=${join(folder, 'libsample.rmeta')}`;
-  return spawnSync('rustc', [...COMMON, '--emit=metadata', library, list], { encoding: 'utf8' }).stderr;
+  return spawnSync('rustc', [...COMMON, '--emit=metadata', library, file], { encoding: 'utf8' }).stderr;
 }
 
 for (const [name, old, changed] of [
@@ -67,3 +83,32 @@ for (const [name, old, changed, error] of [
 ]) {
   test(`the list does not compile after ${name}`, () => assert.match(errorsAfter(old, changed), new RegExp(error)));
 }
+
+const laterList = join(folder, 'later.rs');
+
+/** @type {(old: string, changed: string) => string} Extends a copy of the list for a release with this change, and returns its text. */
+function listAfter(old, changed) {
+  assert.ok(LIBRARY.includes(old), old);
+  copyFileSync(list, laterList);
+  return extend(laterList, LIBRARY.replace(old, changed), 'second');
+}
+
+test('a release without new items leaves the list as it is', () => assert.equal(listAfter('', ''), firstList));
+
+test('a new item adds only its own lines, although it sorts first', () => {
+  const [old, changed] = ['pub const LIMIT', 'pub const AGE: u8 = 1; pub const LIMIT'];
+  const added = `
+// Added for second.
+use sample::hidden::AGE as _;
+const _: () = { fn check() { let _: &u8 = &hidden::AGE; } };
+`;
+  assert.equal(listAfter(old, changed), firstList + added);
+  assert.equal(errorsAfter(old, changed, laterList), '');
+});
+
+test('a removed item stays in the list', () => assert.equal(listAfter('pub const LIMIT: usize = 1;', ''), firstList));
+
+test('to extend the list does not permit a new variant', () => {
+  listAfter('Lost,', 'Lost, Doubt,');
+  assert.match(errorsAfter('Lost,', 'Lost, Doubt,', laterList), /E0004/);
+});
