@@ -25,6 +25,7 @@ use crate::engine::simulation::Trace;
 use crate::model::program::{Fault, Scenario};
 
 pub use drawing::{Travel, svg};
+pub(crate) use layout::SMALLEST_PERCENT;
 pub use layout::{Frame, Layout};
 pub use palette::Palette;
 pub use room::Room;
@@ -103,7 +104,7 @@ impl<'a> PicturedRun<'a> {
         excerpt::is_followed(self.followed.as_deref(), items)
     }
 
-    fn shows(&self, event: EventId) -> bool {
+    pub(crate) fn shows(&self, event: EventId) -> bool {
         self.shown.get(event as usize).copied().unwrap_or(true)
     }
 }

@@ -1,9 +1,9 @@
 //! The events that decide a run, and the places where its promises break.
 
 use crate::analysis::journey::{Entry, ItemId, Journeys};
-use crate::analysis::verdict::{Assessment, Finding, FindingDetails, Subject};
+use crate::analysis::verdict::{Assessment, Finding, FindingDetails, PromiseCount, Subject};
 use crate::analysis::why::{Explainer, Explanation};
-use crate::base::fact::EventId;
+use crate::base::fact::{Change, EventId, INITIAL};
 use crate::base::texts::{self, Language};
 use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::EventKind;
@@ -19,7 +19,7 @@ pub struct Decisive {
     pub cause: Option<EventId>,
     /// The event that breaks the promise, such as a second effect. None if nothing breaks, or only the end of the run shows it.
     pub breach: Option<EventId>,
-    /// The event after which the run is shown when it opens; none for its end.
+    /// The event after which the run is shown when it opens; none for its end. All effects that the result counts have happened by then.
     pub opening: Option<EventId>,
     /// All events of the explanation.
     pub events: Vec<EventId>,
@@ -45,24 +45,71 @@ impl Decisive {
         let events = why.map(|why| why.events.clone()).unwrap_or_default();
         let breach = worst.and_then(|finding| breaking(finding).first()?.made);
         let cause = events.first().copied();
-        let is_fault = |event: &EventId| {
-            let kind = &trace.events[*event as usize].kind;
-            matches!(
-                kind,
-                EventKind::Crash { .. } | EventKind::Pause { .. } | EventKind::Restart | EventKind::Down { .. }
-            )
-        };
-        Decisive {
+        let mut decisive = Decisive {
             cause,
             breach,
-            // A fault that did no harm says less than the end of the run.
-            opening: if worst.is_some() {
-                breach
-            } else {
-                cause.filter(|event| !is_fault(event))
-            },
+            opening: None,
             events,
+        };
+        decisive.opening = decisive.opening_among(trace, assessment, &|_| true);
+        decisive
+    }
+
+    /// As [`Decisive::opening`], for an excerpt that `shows` only some events.
+    pub(crate) fn opening_among(
+        &self,
+        trace: &Trace,
+        assessment: &Assessment,
+        shows: &dyn Fn(EventId) -> bool,
+    ) -> Option<EventId> {
+        // Only the end of the run shows that something is missing.
+        if assessment
+            .findings
+            .iter()
+            .any(|finding| finding.kind == FindingKind::Lost)
+        {
+            return None;
         }
+        let mut opening = match assessment.findings.is_empty() {
+            // A fault that did no harm says less than the end of the run.
+            true => self
+                .cause
+                .filter(|event| !is_fault(&trace.events[*event as usize].kind))?,
+            false => self.breach?,
+        };
+
+        for (relation, counts_updates) in assessment.counts.iter().flat_map(counted_relations) {
+            let counts = |change| match change {
+                Change::Insert => true,
+                Change::Update => counts_updates,
+                Change::Delete => matches!(relation, Relation::Changes { .. }),
+            };
+            let facts = trace.last.facts(relation).iter();
+            let counted = facts.filter(|fact| fact.stamp != INITIAL && counts(fact.change));
+            let mut events = counted.map(|fact| fact.stamp.event).peekable();
+            if events.peek().is_some() {
+                // If only other items have such effects, the end of the run has their number.
+                opening = opening.max(events.filter(|event| shows(*event)).max()?);
+            }
+        }
+        Some(opening)
+    }
+}
+
+fn is_fault(kind: &EventKind) -> bool {
+    matches!(
+        kind,
+        EventKind::Crash { .. } | EventKind::Pause { .. } | EventKind::Restart | EventKind::Down { .. }
+    )
+}
+
+/// Returns the relations whose entries a result counts, each with whether an update can be such an entry.
+fn counted_relations(count: &PromiseCount) -> Vec<(Relation, bool)> {
+    match *count {
+        PromiseCount::Each { cause, effect, .. } => vec![(cause, false), (effect, true)],
+        PromiseCount::Ends { cause, effect, .. } => vec![(cause, true), (effect, true)],
+        PromiseCount::InOrder { relation, .. } => vec![(relation, true)],
+        PromiseCount::Left { .. } | PromiseCount::Value => Vec::new(),
     }
 }
 

@@ -11,6 +11,7 @@ use crate::app::core::play_head::{PlayHead, Speed, step_line};
 use crate::app::core::presets::{self, PresetListing};
 use crate::app::core::revision::Revision;
 use crate::app::core::scenario::LoadedScenario;
+use crate::base::fact::EventId;
 use crate::base::texts::Language;
 use crate::export::columns::HalfColumns;
 use std::collections::BTreeMap;
@@ -200,13 +201,19 @@ impl Session {
         })
     }
 
-    /// The play head with which the run opens: after its decisive step or, for a loss, at its end.
-    fn opening(&self) -> PlayHead {
+    /// The event after which the run opens: its decisive step or the last effect of the items shown. None for its end.
+    pub fn opening_event(&self) -> Option<EventId> {
         let run = &self.loaded.run;
-        let event = run.decisive(&self.loaded.scenario).opening;
-        event
-            .map_or(PlayHead::End, PlayHead::after_event)
-            .within(&run.trace.events)
+        let decisive = run.decisive(&self.loaded.scenario);
+        match self.loaded.excerpt() {
+            Some(_) => decisive.opening_among(&run.trace, &run.assessment, &|event| run.columns.shows(event)),
+            None => decisive.opening,
+        }
+    }
+
+    fn opening(&self) -> PlayHead {
+        let head = self.opening_event().map_or(PlayHead::End, PlayHead::after_event);
+        head.within(&self.loaded.run.trace.events)
     }
 
     /// Compared designs have no common decisive step: they open at their end.

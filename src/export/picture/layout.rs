@@ -15,6 +15,8 @@ pub(super) use sizes::instance_number_width;
 
 /// Height that a picture in columns keeps by folding rows, as far as they may fold.
 const HEIGHT_MAX: i32 = 256;
+/// The size at which the type of a zigzag is still 9 pixels high.
+pub(crate) const SMALLEST_PERCENT: i32 = 75;
 /// A phone has the zigzag for each program: it is lower.
 const COLUMNS_WIDTH_MIN: i32 = 500;
 /// Above the boxes, where their tags stand, and below them.

@@ -42,7 +42,10 @@ pub fn picture(answer: &Answer, theme: Theme, language: Language) -> String {
         &Explainer::new(scenario, trace).with_journeys(&journeys),
         &answer.assessment,
     );
-    let (moment, caption) = match Decisive::explained(trace, &answer.assessment, why.as_ref()).opening {
+    let run = PicturedRun::new((scenario, &faults), (trace, &answer.assessment), &journeys, language);
+    let run = run.within(excerpt(answer, &journeys, why.as_ref()).as_ref());
+    let decisive = Decisive::explained(trace, &answer.assessment, why.as_ref());
+    let (moment, caption) = match decisive.opening_among(trace, &answer.assessment, &|event| run.shows(event)) {
         Some(event) => (Moment::After(event), story.sentence(event)),
         None => {
             let breaches = story::breaches(scenario, trace, &answer.assessment, &journeys, language);
@@ -58,8 +61,6 @@ pub fn picture(answer: &Answer, theme: Theme, language: Language) -> String {
     let (font, lines) = fitted(&caption.to_string(), Font::bold(22), 2);
     let bottom = bottom - line_height(font) * lines.len() as i32 - 16;
     paragraph(&mut drawing, (font, &lines), bottom + 8, theme.colours().text);
-    let run = PicturedRun::new((scenario, &faults), (trace, &answer.assessment), &journeys, language);
-    let run = run.within(excerpt(answer, &journeys, why.as_ref()).as_ref());
     system(&mut drawing, &run, (moment, theme), (top, bottom), language);
     drawing.finish()
 }

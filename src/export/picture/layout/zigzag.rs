@@ -1,7 +1,7 @@
 //! The layout for programs whose columns are too wide: the services in one row, their stores in a row below, and the wires in a zigzag
 //! between them. It is wider than its room if the boxes cannot be narrower.
 
-use super::{Frame, Layout, MARGIN, PlacedNode, Route};
+use super::{Frame, Layout, MARGIN, PlacedNode, Route, SMALLEST_PERCENT};
 use crate::base::sorting::SharedSort;
 use crate::export::picture::room::{LINE_PADDING, ROWS_MAX, RelationRoom, Room, ServiceRoom, VALUE_GAP};
 use crate::export::picture::wiring::{Node, WireTarget, Wiring};
@@ -72,7 +72,8 @@ pub(super) fn layout(wiring: &Wiring, room: &Room, width: i32, height: i32) -> L
     }
     for (node, (x, width)) in stores.iter().zip(spread(&below, width)) {
         let lowest = height.min(HEIGHT_MAX) - top - INSET;
-        nodes[*node] = folded_store(&wiring.nodes[*node], &mut rooms, width, lowest).moved(x, top);
+        let highest = height.saturating_mul(100) / SMALLEST_PERCENT - top - 2 * INSET;
+        nodes[*node] = folded_store(&wiring.nodes[*node], &mut rooms, width, (lowest, highest)).moved(x, top);
     }
     let bottom = nodes.iter().map(|node| node.frame.bottom()).max().unwrap_or(0);
     Layout {
@@ -156,8 +157,8 @@ pub(in crate::export::picture) fn fits_one_line(key: &str, value: &str, is_bold:
     2 * TEXT_INSET + bold(key) + VALUE_GAP / 2 + value <= width
 }
 
-/// Returns a store at the origin, with as many rows as fit its height.
-fn folded_store(node: &Node, rooms: &mut Rooms, width: i32, height: i32) -> PlacedNode {
+/// Returns a store at the origin, with as many rows as fit its `height`. Beyond `highest`, the picture would scroll even in its smallest type.
+fn folded_store(node: &Node, rooms: &mut Rooms, width: i32, (height, highest): (i32, i32)) -> PlacedNode {
     let used: Vec<bool> = node.relations.iter().map(|(own, _)| rooms[own].rows > 0).collect();
     let mut placed = PlacedNode::default();
     for rows in (0..=ROWS_MAX).rev() {
@@ -174,6 +175,14 @@ fn folded_store(node: &Node, rooms: &mut Rooms, width: i32, height: i32) -> Plac
         placed = store(node, rooms, &used, width);
         if placed.frame.height <= height {
             break;
+        }
+    }
+
+    // A count is better than a row that is out of sight. Earlier tables give way first: the effect is mostly the last.
+    for (relation, _) in &node.relations {
+        if placed.frame.height > highest {
+            rooms.entry(*relation).and_modify(|room| room.rows = room.rows.min(1));
+            placed = store(node, rooms, &used, width);
         }
     }
     placed
