@@ -2,4 +2,5 @@
 
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+pub mod fit;
 pub mod view;

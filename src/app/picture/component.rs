@@ -1,5 +1,6 @@
 //! Draws the system picture, and moves one thing along its wire when the play head steps.
 
+use super::fit;
 use super::view::PictureView;
 use crate::analysis::journey::ItemId;
 use crate::app::core::design_text::same_design;
@@ -9,20 +10,6 @@ use crate::export::picture::{self, Layout, Motion, Palette, Travel};
 use gloo::events::EventListener;
 use std::rc::Rc;
 use yew::prelude::*;
-
-/// The type is still 9 pixels high.
-const SMALLEST_PERCENT: i32 = 75;
-/// The type is 8 pixels high. That is worth it only if the picture is then whole.
-const WHOLE_PERCENT: i32 = 66;
-
-/// The size in per cent at which a picture is drawn, given the one at which it would fit.
-fn scale(fitting: i32) -> i32 {
-    if fitting >= WHOLE_PERCENT {
-        fitting.min(100)
-    } else {
-        SMALLEST_PERCENT
-    }
-}
 
 #[derive(Properties, PartialEq)]
 pub struct SystemPictureProps {
@@ -49,28 +36,19 @@ pub struct SystemPicture {
 
 impl SystemPicture {
     fn lay_out(&mut self, picture: &PictureView, asks_anew: bool) {
-        let whole = Layout::of(&picture.wiring, &picture.room, self.width);
         if asks_anew {
-            let wanted = whole.height * scale(100 * self.width / whole.width.max(1)) / 100;
+            let wanted = fit::wanted_height(picture, self.width);
             self.is_wanted_new |= std::mem::replace(&mut self.wanted, wanted) != wanted;
         }
-        self.layout = match self.height.filter(|height| *height < whole.height) {
-            Some(height) => Layout::within(&picture.wiring, &picture.room, self.width, height),
-            None => whole,
-        };
+        self.layout = fit::layout(picture, self.width, self.height);
     }
 
     fn is_too_high(&self) -> bool {
         self.height.is_some_and(|height| height < self.shown_size().1)
     }
 
-    /// A zigzag that is a little too large for its room is drawn smaller; one that is much too large scrolls.
     fn shown_size(&self) -> (i32, i32) {
-        let Layout { width, height, .. } = self.layout;
-        let tall = self.height.filter(|_| self.layout.is_upright).unwrap_or(height);
-        let by_height = (100 * tall / height.max(1)).max(SMALLEST_PERCENT);
-        let percent = scale(100 * self.width / width.max(1)).min(by_height);
-        (width * percent / 100, height * percent / 100)
+        fit::shown_size(&self.layout, self.width, self.height)
     }
 }
 
@@ -90,7 +68,7 @@ impl Component for SystemPicture {
             sheet: NodeRef::default(),
             width,
             height: None,
-            wanted: layout.height,
+            wanted: fit::wanted_height(picture, width),
             is_wanted_new: false,
             layout,
             travel: None,
@@ -182,7 +160,9 @@ impl Component for SystemPicture {
             browser::announce_resize();
         }
         if self.is_too_high() || self.shown_size().0 > self.width {
-            browser::reveal_first_within(&self.sheet, &[".breach", ".refused", ".picture-row"]);
+            let effect = format!("[data-relation='{}']", ctx.props().picture.effect);
+            let (wrong, counted) = (format!("{effect} .breach"), format!("{effect} .picture-row"));
+            browser::reveal_first_within(&self.sheet, &[&wrong, ".breach", &counted, ".refused", ".picture-row"]);
         }
     }
 }

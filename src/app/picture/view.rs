@@ -1,6 +1,7 @@
 //! The scene at the play head, and the room for it.
 
 use crate::analysis::journey::ItemId;
+use crate::analysis::verdict::PromiseCount;
 use crate::app::core::design_text::same_design;
 use crate::app::core::play_head::PlayHead;
 use crate::app::run_view::ViewContext;
@@ -19,6 +20,8 @@ pub struct PictureView {
     pub scene: Scene,
     /// The text of the run: a thing travels only between two moments of one run.
     pub text: Rc<str>,
+    /// Name of the relation whose entries the result counts. A picture that scrolls shows it first.
+    pub effect: String,
     /// The scene for screen readers.
     pub spoken: Rc<[String]>,
     /// "Follow order 1003".
@@ -46,9 +49,18 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
     let wiring = run.wiring();
     let before = before.filter(|before| *before.wiring == wiring);
     let scene = Scene::of(&run, &wiring, moment);
+    let assessment = &context.run.assessment;
+    let effect = match assessment
+        .main_promise()
+        .and_then(|promise| assessment.counts.get(promise))
+    {
+        Some(PromiseCount::Each { effect, .. }) => context.program.short_relation_name(*effect).to_owned(),
+        _ => String::new(),
+    };
     if let Some(before) = before.filter(|_| context.session.is_dragging()) {
         return PictureView {
             scene,
+            effect,
             text: context.loaded.text.clone(),
             ..before.clone()
         };
@@ -69,6 +81,7 @@ pub fn view(context: &ViewContext<'_>, before: Option<&PictureView>) -> PictureV
         spoken: picture::spoken(&wiring, &scene, language).into(),
         wiring: Rc::new(wiring),
         scene,
+        effect,
         text: context.loaded.text.clone(),
         items: (0..journeys.items().len().min(ITEMS_MAX)).map(follow).collect(),
         cut: is_beyond.then(|| texts::picture_cut(language, &texts::grouped(Lineage::EVENTS_MAX.into(), language))),

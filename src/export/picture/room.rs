@@ -213,8 +213,7 @@ impl PicturedRun<'_> {
             .max(usize::from(is_wired))
             .min(ROWS_MAX);
         if !matches!(relation, Relation::Outside(_)) {
-            let is_missing = |breach: &&Breach| breach.relation == relation && breach.kind == BreachKind::Missing;
-            let missing = self.breaches.iter().filter(is_missing).count();
+            let missing = self.missing_in(relation);
             let count = match entries.len() {
                 count if room.rows > 0 && count + missing <= 1 => String::new(),
                 0 => texts::picture_empty(language).to_owned(),
@@ -234,6 +233,11 @@ impl PicturedRun<'_> {
         self.add_notes(wiring, relation, key_width, &mut room);
         self.add_promises(relation, name, key_width, &mut room);
         room
+    }
+
+    fn missing_in(&self, relation: Relation) -> usize {
+        let is_missing = |breach: &&Breach| breach.relation == relation && breach.kind == BreachKind::Missing;
+        self.breaches.iter().filter(is_missing).count()
     }
 
     /// Returns the most messages that a queue has at one time, counting each until its first ack.
@@ -340,13 +344,15 @@ impl PicturedRun<'_> {
                 }
             }
         }
+        let missing = self.missing_in(relation);
+        let others_width = if missing > 1 { bold(&format!(" +{missing}")) } else { 0 };
         for breach in self.breaches.iter().filter(|breach| breach.relation == relation) {
             is_kept = true;
             room.rows = room.rows.max(1);
             room.rows_min = room.rows_min.max(2 * usize::from(breach.kind == BreachKind::Wrong));
             room.notes = room.notes.max(usize::from(breach.kind == BreachKind::Total));
             room.fit_line(
-                line_width(&self.journeys.spelled(&breach.label, &breach.items, language), 0),
+                line_width(&self.journeys.spelled(&breach.label, &breach.items, language), 0) + others_width,
                 bold(&breach.words),
             );
         }

@@ -178,6 +178,18 @@ impl PicturedRun<'_> {
 }
 
 impl Contents {
+    /// As [`Contents::folded`]. The last line of a missing effect counts those that have no row: "1002 +1".
+    pub(super) fn drawn(&self, rows: usize) -> (Vec<Line>, usize) {
+        let (lines, more) = self.folded(rows);
+        let mut lines: Vec<Line> = lines.into_iter().cloned().collect();
+        let is_missing = |line: &&Line| line.look == Look::Missing;
+        let hidden = self.lines.iter().filter(is_missing).count() - lines.iter().filter(is_missing).count();
+        if let Some(last) = lines.iter_mut().rfind(|line| hidden > 0 && line.look == Look::Missing) {
+            last.key = format!("{} +{hidden}", last.key);
+        }
+        (lines, more)
+    }
+
     /// Returns the lines for this number of rows, and the number of entries that they leave out.
     pub fn folded(&self, rows: usize) -> (Vec<&Line>, usize) {
         let place = |index: usize| {

@@ -228,7 +228,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
     );
     for ((relation, name), part) in node.relations.iter().zip(&placed.parts) {
         let (contents, room) = (&scene.stores[relation], layout.rooms[relation]);
-        let (lines, more) = contents.folded(room.rows);
+        let (lines, more) = contents.drawn(room.rows);
         let (x, width, mut y) = (part.x + PADDING, part.width - 2 * PADDING, part.y);
         let count = match (contents.count, lines.is_empty()) {
             (0, true) if room.rows > 0 => String::new(),

@@ -91,7 +91,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
         .filter(|(_, part)| part.width > 0);
     for ((relation, name), part) in shown {
         let (contents, room) = (&scene.stores[relation], layout.rooms[relation]);
-        let (lines, more) = contents.folded(room.rows);
+        let (lines, more) = contents.drawn(room.rows);
         let (x, width) = (part.x + INSET, part.width - 2 * INSET);
         let count = if more > 0 { format!("+{more}") } else { String::new() };
         let mut rest = *part;
@@ -123,7 +123,7 @@ fn store(pen: &mut Pen, (node, placed): (&Node, &PlacedNode), layout: &Layout, s
 }
 
 /// Draws rows and notes. A value that does not fit beside its key stands below it, as far as there is room; warnings get it first.
-fn rows(pen: &mut Pen, (lines, contents): (&[&Line], &Contents), room: RelationRoom, frame: Frame) {
+fn rows(pen: &mut Pen, (lines, contents): (&[Line], &Contents), room: RelationRoom, frame: Frame) {
     let (x, width) = (frame.x + INSET, frame.width - 2 * INSET);
     let is_warning = |own: &Line| matches!(own.look, Look::Refused | Look::Missing | Look::Wrong);
     let is_long = |own: &Line| !own.detail.is_empty() && !fits_one_line(&own.key, &own.detail, is_warning(own), width);
