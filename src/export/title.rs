@@ -1,12 +1,12 @@
 //! The title of a scenario, the same on the page and in everything that is shared.
 //!
-//! A preset's title belongs to its released text. After a change, the title names that change. It is made from the text alone, so the
-//! receiver of a link reads what the sender read. A title that the author of a text wrote is shown as it is.
+//! A preset's title belongs to its released text. After a change of the program, the title names that change; with other faults, it is the
+//! name of the design. It is made from the text alone, so the receiver of a link reads what the sender read. A title that the author of a
+//! text wrote is shown as it is.
 
 mod changes;
 
 use super::link::earlier;
-use crate::analysis::describe;
 use crate::analysis::translated::capitalised;
 use crate::base::texts::{self, Language};
 use crate::catalog::scenarios;
@@ -15,9 +15,35 @@ use crate::language::parse_if_valid;
 use crate::model::program::{Fault, Scenario};
 use changes::DesignChanges;
 
+/// Presets whose title begins with a fault or an outcome, and so has no part that names only the design.
+const TITLED_BY_EVENT: [&str; 22] = [
+    "B3",
+    "B4",
+    "C47",
+    "C47-ok",
+    "C61",
+    "I12",
+    "I17",
+    "I17-back",
+    "I18",
+    "I18-keep",
+    "P11",
+    "P14",
+    "P14-accepted",
+    "P15",
+    "P15-key",
+    "P16",
+    "P16-noted",
+    "P18-jetstream",
+    "connector",
+    "deploy",
+    "refund",
+    "webhook",
+];
+
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(crate) struct Title {
-    /// "Outbox added", "Crash moved: Relay, before publish".
+    /// "Outbox added".
     pub name: String,
     /// The design that was changed.
     pub origin: Option<String>,
@@ -26,8 +52,14 @@ pub(crate) struct Title {
 impl Title {
     /// `faults` are those of the run on show.
     pub fn of(text: &str, scenario: &Scenario, faults: &[Fault], language: Language) -> Title {
-        Title::derived(text, scenario, faults, language, |released, design| {
-            Title::changed(fault_change(released, faults, scenario, language), design)
+        Title::derived(text, scenario, faults, language, |written, design| {
+            if design.contains(": ") || TITLED_BY_EVENT.contains(&&*scenario.id) {
+                Title::plain(format!("{} {written}", texts::changed_from(language)))
+            } else if design == written {
+                Title::plain(design)
+            } else {
+                Title::changed(design, written)
+            }
         })
     }
 
@@ -36,21 +68,23 @@ impl Title {
         Title::derived(text, scenario, faults, language, |_, design| Title::plain(design))
     }
 
-    /// Name and origin in one line.
+    /// Name and origin in one line; the name alone if the origin only adds its fault.
     pub fn line(&self, language: Language) -> String {
         match &self.origin {
-            Some(origin) => format!("{} ({})", self.name, texts::title_origin(language, origin)),
-            None => self.name.clone(),
+            Some(origin) if !origin.starts_with(&self.name) => {
+                format!("{} ({})", self.name, texts::title_origin(language, origin))
+            }
+            _ => self.name.clone(),
         }
     }
 
-    /// `with_other_faults` gets the released faults and the name of the design.
+    /// `with_other_faults` gets the written title and the name of the design.
     fn derived(
         text: &str,
         scenario: &Scenario,
         faults: &[Fault],
         language: Language,
-        with_other_faults: impl FnOnce(&[Fault], String) -> Title,
+        with_other_faults: impl FnOnce(String, String) -> Title,
     ) -> Title {
         let own = written(scenario, language);
         let preset = scenarios::find(&scenario.id).filter(|preset| preset.text != text);
@@ -70,7 +104,7 @@ impl Title {
         if released == faults {
             Title::plain(own)
         } else {
-            with_other_faults(&released, design)
+            with_other_faults(own, design)
         }
     }
 
@@ -98,34 +132,4 @@ fn design_name<'t>(title: &'t str, released: &Scenario) -> &'t str {
     let has_product = released.system.is_some() || released.program.brokers.iter().any(|own| own.product.is_some());
     let parts = title.split_once(": ").filter(|_| !has_product);
     parts.map_or(title, |(design, _)| design)
-}
-
-/// Names the difference between two lists of faults.
-fn fault_change(released: &[Fault], faults: &[Fault], scenario: &Scenario, language: Language) -> String {
-    let missing = |from: &[Fault], all: &[Fault]| -> Vec<Fault> {
-        all.iter().filter(|fault| !from.contains(fault)).cloned().collect()
-    };
-    let (new, gone) = (missing(released, faults), missing(faults, released));
-    let program = &scenario.program;
-    let said = |fault: &Fault| describe::fault(fault, program, language);
-    match (new.as_slice(), gone.as_slice()) {
-        _ if faults.is_empty() => texts::title_no_fault(language).to_owned(),
-        ([Fault::Crash(point, _)], []) if released.is_empty() => {
-            texts::title_crash(language, &describe::point(point, program, language))
-        }
-        ([Fault::Crash(point, _)], [Fault::Crash(before, _)]) if point != before => {
-            texts::title_crash_moved(language, &describe::point(point, program, language))
-        }
-        ([Fault::Crash(_, restart)], [Fault::Crash(..)]) => match restart {
-            Some(time) => texts::title_restart(language, &texts::duration(*time, language)),
-            None => texts::title_no_restart(language).to_owned(),
-        },
-        ([fault], []) => texts::title_fault_added(language, &said(fault)),
-        ([fault], [_]) => texts::title_fault_changed(language, &said(fault)),
-        ([], [fault]) => texts::title_fault_removed(language, &describe::marker(fault, program, language)),
-        _ => {
-            let all = faults.iter().map(|fault| describe::marker(fault, program, language));
-            texts::title_other_faults(language, &changes::shortened(all.collect()))
-        }
-    }
 }

@@ -181,7 +181,7 @@ fn title_description_and_check_follow_another_fault_or_go() {
     let header = view(&model).header;
     assert_eq!(
         (&*header.title, header.change),
-        ("Crash moved: Shop, after the commit", PresetChange::Faults)
+        ("Outbox with a polling relay", PresetChange::Faults)
     );
     assert_eq!((&*header.about, &*header.checked), ("", ""));
     update(&mut model, Command::Undo);

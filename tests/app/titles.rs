@@ -65,11 +65,21 @@ fn each_kind_of_change_is_named() {
         ),
         (
             replaced("O1", "after Shop.commit", "before Shop.commit"),
-            "Crash moved: Shop, before the commit",
-            from,
+            "Save, then publish",
+            "",
         ),
-        (replaced("O1", "restart 5s", "restart 1min"), "Restart after 60 s", from),
-        (replaced("O1", crash, ""), "Without a fault", from),
+        (replaced("O1", "restart 5s", "restart 1min"), "Save, then publish", ""),
+        (replaced("O1", crash, ""), "Save, then publish", ""),
+        (
+            replaced("P18", "restart 5s", "restart 9s"),
+            "From: Core NATS: a crash loses the message and those behind it",
+            "",
+        ),
+        (
+            replaced("deploy", "stop Pod#1 at 10s", "stop Pod#1 at 1s"),
+            "From: Rolling deploy kills a running job",
+            "",
+        ),
         (
             replaced("O1", "(1001, 120)", "(7, 120)"),
             "Changed: the steps of Shop",
@@ -102,8 +112,8 @@ fn each_kind_of_change_is_named() {
         ),
         (
             replaced("O5", "after Relay.publish-events", "before Relay.publish-events"),
-            "Crash moved: Relay, before the publish",
-            " (changed from “Outbox with a polling relay”)",
+            "Outbox with a polling relay",
+            "",
         ),
     ] {
         assert_eq!(view(&model).header.title, title);

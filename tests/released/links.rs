@@ -163,7 +163,7 @@ fn each_preset_keeps_its_verdict_and_the_names_of_its_steps() {
 #[test]
 fn the_title_of_a_changed_preset_names_the_change() {
     let links = rows::<6>("837fcbb/links.txt");
-    for (row, word) in [(2, "outbox"), (3, "crash")] {
+    for (row, word) in [(2, "outbox"), (3, "from: publish without confirms")] {
         let (model, _) = app::open(&start_at(&links[row][5]));
         let title = app::view(&model).header.title.to_lowercase();
         assert!(title.contains(word), "{title}");
@@ -171,8 +171,8 @@ fn the_title_of_a_changed_preset_names_the_change() {
 }
 
 #[test]
-fn the_title_of_an_earlier_text_names_only_its_added_crash() {
+fn the_title_of_an_earlier_text_names_no_change_of_its_program() {
     let link = "#1/C10~ea62/down,kafka,at,5s,for,30s/crash,after,App.insert-outbox.1,restart,5s/2rstsk5";
     let title = app::view(&app::open(&start_at(link)).0).header.title.clone();
-    assert!(title.contains("crash") && !title.contains("generic"), "{title}");
+    assert_eq!(title, "From: Publish without confirms: broker down");
 }

@@ -4,7 +4,7 @@ use super::{StepWords, beside, named_party, place_in, step, traced_place, with_c
 use crate::base::texts::{self, Language, duration, instant, time_of_run};
 use crate::engine::simulation::{FaultFilter, InjectionSite};
 use crate::model::program::{
-    Fault, FaultKind, FaultLocation, FaultTime, MissingSite, Point, ProcessName, Program, StepName, StepVisits,
+    Fault, FaultKind, FaultLocation, FaultTime, MissingSite, ProcessName, Program, StepName, StepVisits,
 };
 
 /// A fault without its restart, as a marker is read aloud: "Relay crashes after the publish".
@@ -74,15 +74,6 @@ fn sentence(fault: &Fault, program: &Program, language: Language, by_name: bool)
         Some(true) => texts::every_later_time(language, &text),
         _ => text,
     }
-}
-
-/// "Relay, before the publish".
-pub(crate) fn point(point: &Point, program: &Program, language: Language) -> String {
-    format!(
-        "{}, {}",
-        process(&point.step.process(), program),
-        place_in(program, point, language)
-    )
 }
 
 /// Name of a fault's marker: "crash of Relay".

@@ -130,7 +130,7 @@ fn one_line_each(blocks: &[TextBlock], depth: usize) -> String {
     text
 }
 
-pub fn shortened(mut parts: Vec<String>) -> String {
+fn shortened(mut parts: Vec<String>) -> String {
     if parts.len() > LISTED_MAX {
         parts.truncate(LISTED_MAX);
         parts.push("…".to_owned());

@@ -37,11 +37,7 @@ pub fn Title(props: &TitleProps) -> Html {
         .greeting
         .clone()
         .filter(|_| header.change != PresetChange::Program);
-    let change = match header.change {
-        PresetChange::None => None,
-        PresetChange::Faults => Some("scenario-moved"),
-        PresetChange::Program => Some("scenario-changed"),
-    };
+    let change = (header.change == PresetChange::Program).then_some("scenario-changed");
     html! {
         <div class={classes!("scenario", change)} ref={band}>
             { stories(language, &header.stories, ask) }
