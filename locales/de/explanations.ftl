@@ -5,6 +5,7 @@
 place-between = zwischen dem { $after } und dem { $before }
 why-crashed = { $who } stürzte { $place } ab
 why-crashed-between = { $who } stürzte nach dem { $after } ab, vor dem { $before }
+verb-crashed = stürzte
 why-went-down = { $who } fiel { $place } aus
 why-stopped = { $who } endete { $place }
 why-killed = { $who } wurde nach Ablauf der Frist beendet, { $place }

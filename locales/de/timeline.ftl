@@ -72,6 +72,9 @@ block-buffered = im Puffer
 block-no-row = keine Zeile
 block-done = fertig
 block-later = später
+pass-never-ran = lief nie
+scroll-to-lane = Zu { $lane } scrollen
+scroll-to-breach = Zum Schritt von { $lane } scrollen, der den Schaden anrichtet
 block-takes = dauert { $time }
 block-waits = wartet { $time }
 message-held = bei { $who }
@@ -229,5 +232,4 @@ fault-points-fail = { $kind }: { $failing } von { $points } Stellen { $failing -
    *[other] scheitern
 }
 fault-replaced = Es war keine schädliche Stelle mehr frei. Die neue Störung ersetzt deshalb „{ $fault }“.
-drag-bolt = Zieh den Blitz
 fault-no-other-place = Nichts hinzugefügt: „{ $fault }“ liegt schon an der einzigen Stelle, die schadet. Ziehen zeigt die anderen.

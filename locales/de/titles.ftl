@@ -1,14 +1,6 @@
 ## Titel geänderter Beispiele
 
 title-origin = geändert aus „{ $design }“
-title-crash-moved = Absturz verschoben: { $place }
-title-restart = Neustart nach { $time }
-title-no-restart = Kein Neustart nach dem Absturz
-title-fault-added = Weitere Störung: { $fault }
-title-fault-changed = Andere Störung: { $fault }
-title-fault-removed = Störung entfernt: { $fault }
-title-other-faults = Andere Störungen: { $faults }
-title-no-fault = Ohne Störung
 title-added = { $part } ergänzt
 title-removed = { $part } entfernt
 title-edited = Geändert: { $parts }
@@ -29,7 +21,6 @@ title-choice = { $choice ->
    *[other] { $label }
 }
 changed-from = Aus:
-title-crash = Neuer Absturz: { $place }
 title-part = { $kind ->
     [service] die Schritte von { $name }
     [database] die Tabellen von { $name }

@@ -7,6 +7,8 @@ place-between = after { $after } and before { $before }
 why-crashed = { $who } crashed { $place }
 # Arguments: $after, $before, $who
 why-crashed-between = { $who } crashed after { $after } and before { $before }
+# The word by which the result card finds the two sentences above.
+verb-crashed = crashed
 # Arguments: $place, $who
 why-went-down = { $who } went down { $place }
 # Arguments: $place, $who

@@ -76,6 +76,9 @@ block-buffered = buffered
 block-no-row = no row
 block-done = done
 block-later = later
+pass-never-ran = never ran
+scroll-to-lane = Scroll to { $lane }
+scroll-to-breach = Scroll to the step of { $lane } that does the harm
 block-takes = takes { $time }
 block-waits = waits { $time }
 message-held = held by { $who }
@@ -252,5 +255,4 @@ fault-points-fail = { $kind }: { $failing } of { $points } points { $failing ->
    *[other] fail
 }
 fault-replaced = No harmful place was left, so the new fault replaces “{ $fault }”.
-drag-bolt = Drag the bolt
 fault-no-other-place = Nothing was added: “{ $fault }” is at the only place that does harm. Drag it to see the others.

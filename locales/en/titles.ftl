@@ -1,14 +1,6 @@
 ## Titles of changed presets. They never say "you": the reader may have received the link.
 
 title-origin = changed from “{ $design }”
-title-crash-moved = Crash moved: { $place }
-title-restart = Restart after { $time }
-title-no-restart = No restart after the crash
-title-fault-added = Fault added: { $fault }
-title-fault-changed = Fault changed: { $fault }
-title-fault-removed = Fault removed: { $fault }
-title-other-faults = Other faults: { $faults }
-title-no-fault = Without a fault
 title-added = { $part } added
 title-removed = { $part } removed
 title-edited = Changed: { $parts }
@@ -30,7 +22,6 @@ title-choice = { $choice ->
    *[other] { $label }
 }
 changed-from = From:
-title-crash = Crash added: { $place }
 # Arguments: $kind, $name
 title-part = { $kind ->
     [service] the steps of { $name }

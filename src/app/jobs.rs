@@ -65,6 +65,11 @@ const JOBS: &[Job] = &[
         is_pending: needs_changes,
         advance: |model, _| model.result.changes.advance(&model.session),
     },
+    // The runs that a drag in a large system will show.
+    Job {
+        is_pending: |model| !model.timeline.unprepared.is_empty(),
+        advance: |model, _| model.timeline.prepare_run(&model.session),
+    },
     // The assumptions and doubts of a large design.
     Job {
         is_pending: |model| model.result.design.seeks_doubts(),

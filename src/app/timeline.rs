@@ -4,6 +4,7 @@
 pub mod component;
 mod drag;
 mod gutter;
+mod harm;
 pub mod keys;
 mod landing;
 pub mod layout;

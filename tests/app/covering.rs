@@ -28,7 +28,10 @@ fn assert_design_is_covered(model: &mut Model, place: &str) {
     assert!(!model.session.design_controls.shows_outcomes, "{place}");
     assert_eq!(shown.timeline.fault_filter.count, "", "{place}");
     for strip in shown.timeline.lanes.iter().flat_map(|lane| &lane.strip) {
-        assert!(strip.summary.is_empty() && !strip.breaks_anyway, "{place}");
+        assert!(
+            strip.summary.is_empty() && strip.cells.iter().all(|cell| !cell.changes_nothing),
+            "{place}"
+        );
         assert!(
             strip
                 .cells

@@ -266,5 +266,5 @@ fn a_run_without_a_crash_has_one_to_pick_up() {
     let shown = view(&model);
     assert_eq!((marker(&shown).lane, marker(&shown).position), (lane, position));
     assert_eq!((faults(&model).len(), shown.timeline.spare.len()), (1, 0));
-    assert!(strip(&shown, "Claims").breaks_anyway);
+    assert!(strip(&shown, "Claims").cells.iter().any(|cell| cell.changes_nothing));
 }

@@ -67,7 +67,9 @@ pub fn flaws(sheet: &Sheet) -> Vec<String> {
     for row in &sheet.rows {
         let boxes = || row.shapes.iter().filter(|shape| shape.figure == Figure::Box);
         for shape in boxes() {
-            let is_mute = shape.texts.is_empty() && ["block", "breach"].iter().any(|class| has_class(shape, class));
+            let is_mute = shape.texts.is_empty()
+                && shape.opens.is_none()
+                && ["block", "breach"].iter().any(|class| has_class(shape, class));
             if is_mute || shape.right() > sheet.width || shape.texts.iter().any(|text| text.width() > shape.width) {
                 flaws.push(format!("{shape:?}"));
             }
@@ -190,12 +192,15 @@ fn the_steps_of_the_undisturbed_run_keep_their_boxes_during_a_drag() {
 }
 
 #[test]
-fn a_fold_opens_on_request_and_fit_closes_it() {
+fn slim_lanes_get_their_words_on_request_and_fit_takes_them_back() {
     let mut model = preset("O10");
     let small = TimelineRoom { width: 700, ..LAPTOP };
     let measures = |model: &Model| {
         let sheet = sheet(model, small);
-        (sheet.width <= small.width, folds(&sheet) > 0)
+        (
+            sheet.width <= small.width,
+            shapes(&sheet).any(|shape| has_class(shape, "slim")),
+        )
     };
     assert_eq!(measures(&model), (true, true));
     for message in [TimelineMessage::Unfold, TimelineMessage::Zoom(1)] {
@@ -316,8 +321,11 @@ fn a_tablet_a_turned_phone_and_an_embed_show_each_step_with_its_table() {
 #[test]
 #[ignore = "slow: make test-all"]
 fn each_fold_has_a_sign_that_opens_it() {
-    for id in ["O10", "I14", "P10"] {
-        let mut model = preset(id);
+    for (id, design) in [
+        ("saga", include_str!("../fixtures/size/saga.crash")),
+        ("fan-out", include_str!("../fixtures/size/fan-out.crash")),
+    ] {
+        let mut model = text(design);
         update(&mut model, Command::FollowItem(None));
         let small = TimelineRoom { width: 700, ..LAPTOP };
         let folded = sheet(&model, small);

@@ -6,7 +6,7 @@ use crate::app::core::session::MarkerId;
 use crate::app::run_view::component::Player;
 use crate::app::run_view::controls;
 use crate::app::timeline::TimelineMessage;
-use crate::app::timeline::layout::{Band, HANDLE, Sheet, TimelineRoom};
+use crate::app::timeline::layout::{Band, Sheet, Sight, TimelineRoom};
 use crate::app::timeline::view;
 use crate::app::ui::browser::{self, Viewports};
 use crate::base::texts::{self, Language};
@@ -28,6 +28,7 @@ mod options;
 mod overlay;
 mod remarks;
 mod shape;
+mod signs;
 mod strip;
 mod tools;
 
@@ -105,6 +106,20 @@ pub fn Timeline(
     let is_too_high = band.scrolls || room.is_narrow;
     *surface.sheet.borrow_mut() = Some(sheet.clone());
     use_following(timeline, &band, &surface, send);
+    let scrolled = use_state_eq(|| 0);
+    let onscroll = use_callback(scrolled.setter(), |_: Event, scrolled| {
+        scrolled.set(browser::lanes_scrolled())
+    });
+    let sight = Sight {
+        timeline,
+        band: &band,
+        scrolled: *scrolled,
+    };
+    let signs = if band.scrolls && !timeline.dragging {
+        sight.signs()
+    } else {
+        Vec::new()
+    };
     let zoomed = send.reform(TimelineMessage::Zoom);
     use_effect_with((), move |()| {
         let listeners = browser::on_zoom(zoomed);
@@ -117,7 +132,10 @@ pub fn Timeline(
     use_effect_with(timeline.document, move |_| forget.set(None));
     let pointed = (*pointed).clone().filter(|label| timeline.has_dot(label));
     let onclick = use_callback((send.clone(), ask.clone()), |event: MouseEvent, (send, ask)| {
-        if let Some(id) = browser::closest_number(&event, "data-event").and_then(|id| u32::try_from(id).ok()) {
+        let number = |name| browser::closest_number(&event, name).and_then(|number| u32::try_from(number).ok());
+        if let Some(column) = number("data-opens-pass") {
+            send.emit(TimelineMessage::OpenPass(column));
+        } else if let Some(id) = number("data-event") {
             ask.emit(Command::MovePlayHead(PlayHead::after_event(id)));
         } else if browser::closest_attribute(&event, "data-fold").is_some() {
             send.emit(TimelineMessage::Unfold);
@@ -149,7 +167,7 @@ pub fn Timeline(
                     }
                 </Tools>
                 <div class={classes!("timeline-scroller", (sheet.width > room.width).then_some("timeline-wide"))} id={browser::SCROLLER} role="group" aria-label={texts::lanes(*language)}
-                    tabindex={(sheet.width > room.width || is_too_high).then_some("0")}>
+                    tabindex={(sheet.width > room.width || is_too_high).then_some("0")} {onscroll}>
                     <div class="timeline-sheet" {onclick} {onpointerdown}>
                         <Underlay breaks={sheet.breaks.clone()} {bent} width={sheet.width} height={sheet.height} />
                         <div class="timeline-lanes">
@@ -168,6 +186,7 @@ pub fn Timeline(
                         { carried.map(|own| carried::carried(&own, sheet.width, sheet.height)).unwrap_or_default() }
                     </div>
                 </div>
+                { signs::signs(signs, &surface, *language) }
                 { remarks::remarks(&options.not_reached, options.cut.as_deref(), ask) }
                 <p class="pointed" hidden={pointed.is_none() || timeline.dragging || timeline.head.hides_future}>{ pointed.clone().unwrap_or_default() }</p>
             </div>
@@ -203,8 +222,8 @@ fn use_room(timeline: &view::Timeline, viewport: &Viewports) -> TimelineRoom {
 
 /// Keeps the play head and the selected marker in view, whichever has moved.
 #[hook]
-fn use_following(timeline: &view::Timeline, band: &Band, surface: &Surface, send: &Callback<TimelineMessage>) {
-    let (sheet, height) = (&band.sheet, band.height);
+fn use_following(timeline: &Rc<view::Timeline>, band: &Rc<Band>, surface: &Surface, send: &Callback<TimelineMessage>) {
+    let sheet = &band.sheet;
     let reveal = {
         let (viewport, names) = (surface.viewport.clone(), sheet.names);
         move |x: i32| viewport.reveal(x, names, AROUND)
@@ -228,20 +247,35 @@ fn use_following(timeline: &view::Timeline, band: &Band, surface: &Surface, send
         .find(|(marker, _)| marker.selected);
     let x = selected.and_then(|(_, pin)| Some(pin.as_ref()?.x));
     use_effect_with(x, move |x| x.iter().copied().for_each(reveal));
-    let pin = selected.and_then(|(_, pin)| *pin);
-    let pin = pin.or_else(|| sheet.markers.iter().copied().flatten().next());
-    let lane = pin.map(|pin| (pin.top, pin.y + HANDLE + 1));
-    let lane = lane.or_else(|| sheet.failing_row().filter(|_| timeline.items.is_some()));
-    let viewport = surface.viewport.clone();
-    let followed = Some(sheet.head_row).filter(|_| timeline.head.is_moved || lane.is_none());
-    // A link with a play head opens at its bolt, too.
-    let shown = use_mut_ref(|| None);
-    use_effect_with(
-        (timeline.document, lane, height, followed, is_dragging),
-        move |(document, ..)| {
-            let is_new = shown.replace(Some((*document, lane, height))) != Some((*document, lane, height));
-            let (top, bottom) = if is_new { lane.or(followed) } else { followed.or(lane) }.unwrap_or_default();
-            viewport.reveal_lane(top, bottom);
-        },
+
+    let from_top = Sight {
+        timeline,
+        band,
+        scrolled: 0,
+    };
+    let result = (
+        timeline.document,
+        from_top.bolt(),
+        from_top.at_result().scrolled,
+        band.height,
     );
+    let followed = Some(sheet.head_row).filter(|_| timeline.head.is_moved);
+    let shown = use_mut_ref(|| None);
+    let (timeline, band, viewport) = (timeline.clone(), band.clone(), surface.viewport.clone());
+    use_effect_with((result, followed, is_dragging), move |_| {
+        let before = shown.replace(Some(result));
+        let is_same_document = before.is_some_and(|(document, ..)| document == timeline.document);
+        viewport.scroll_lanes(|scrolled| {
+            let sight = Sight {
+                timeline: &timeline,
+                band: &band,
+                scrolled: if is_same_document { scrolled } else { 0 },
+            };
+            // A link with a play head opens at its bolt, too.
+            match followed.filter(|_| before == Some(result) || sight.bolt().is_none()) {
+                Some(row) => sight.revealing(row).scrolled,
+                None => sight.at_result().scrolled,
+            }
+        });
+    });
 }

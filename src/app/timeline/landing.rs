@@ -1,5 +1,6 @@
 //! The place of a new fault: where it breaks a promise, and does not keep the other faults from striking.
 
+use super::harm::Harm;
 use super::snap_points::SnapPoint;
 use crate::analysis::verdict::{self, Verdict};
 use crate::app::core::scenario::{JudgedRun, events_max};
@@ -81,13 +82,15 @@ fn try_fault(session: &Session, run: &JudgedRun, fault: Fault, events: &mut usiz
     let trace = simulation::run(&scenario.program, &all, events_max(&run.trace));
     *events += trace.events.len();
 
-    let verdict = verdict::assess(scenario, &all, &trace.last, trace.ended).verdict;
+    let assessment = verdict::assess(scenario, &all, &trace.last, trace.ended);
+    let verdict = assessment.verdict;
+    let is_worse = Harm::of(&assessment).exceeds(&Harm::of(&run.assessment));
     let mut others = run.trace.struck.iter().zip(&trace.struck);
     let flaws = LandingFlaws {
         is_missed: trace.struck.last().is_none_or(Option::is_none),
         is_harmless: !matches!(verdict, Verdict::Broken(_)),
         displaces_fault: others.any(|(before, now)| before.is_some() && now.is_none()),
-        changes_nothing: verdict == run.verdict() && !verdict.is_healthy(),
+        changes_nothing: verdict == run.verdict() && !verdict.is_healthy() && !is_worse,
     };
     Landing {
         fault,

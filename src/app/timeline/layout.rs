@@ -23,18 +23,20 @@ mod packing;
 mod room;
 mod rows;
 mod shape;
+mod sight;
 mod slots;
 mod steps;
 mod tracks;
 
 pub use band::Band;
-pub use beside::menu_offset;
+pub use beside::{BUTTON, MarkerTag, MarkerTags};
 pub use carried::CarriedStep;
 pub use dots::{Dot, Dots};
 pub use names::ICON;
 pub use room::TimelineRoom;
 pub use rows::RowPlace;
 pub use shape::{AFTER_NAME, Figure, Shape, Text, TimelineWire};
+pub use sight::{ScrollSign, Sight};
 
 use grid::Grid;
 
@@ -52,10 +54,12 @@ pub struct Sheet {
     /// Idle spans and folds, under the lanes.
     pub breaks: Rc<[Shape]>,
     pub wires: Rc<[TimelineWire]>,
-    /// The hint, the curtain, and the signs of folds that have no label.
+    /// The curtain, and the signs of folds that have no label.
     pub cover: Rc<[Shape]>,
     /// One for each marker; none if its lane is not drawn.
     pub markers: Vec<Option<Pin>>,
+    /// One for each marker.
+    pub tags: Vec<MarkerTags>,
     /// One for each place of the spare crash.
     pub spare: Vec<Option<Pin>>,
     /// Distance of the play head from the left end.
@@ -87,6 +91,7 @@ pub struct Pin {
     pub x: i32,
     pub y: i32,
     pub top: i32,
+    line: usize,
 }
 
 impl Sheet {
@@ -98,17 +103,6 @@ impl Sheet {
             None => arrangement::fitting(timeline, room),
         };
         Sheet::on(timeline, grid, resting)
-    }
-
-    /// The sheet after a drop. It has the columns from before the drag if they suit, so that the marker stays under the pointer.
-    fn dropped(timeline: &Timeline, room: TimelineRoom, before: &Sheet) -> Sheet {
-        let grid = arrangement::dropped(timeline, room, &before.grid);
-        // A phone has its rows from the steps, so the dots keep their places only on the earlier grid.
-        let resting = room.is_narrow.then_some(&*before.grid);
-        match grid.suits(timeline, room, &before.grid) {
-            true => Sheet::on(timeline, grid, resting),
-            false => Sheet::of(timeline, room, None),
-        }
     }
 
     fn on(timeline: &Timeline, grid: Grid, resting: Option<&Grid>) -> Sheet {
@@ -124,7 +118,7 @@ impl Sheet {
                 None => axis::shapes(timeline, &grid, place),
             };
             let dots = dots::of(timeline, still, place).map(Rc::new);
-            Rc::new(LaneRow {
+            LaneRow {
                 place: *place,
                 names: lane.map_or_else(Vec::new, |lane| {
                     names::texts(grid.heights, grid.is_narrow, place, lane, dots.is_some())
@@ -132,9 +126,9 @@ impl Sheet {
                 shapes,
                 dots,
                 flags: axis::flags(timeline, &grid, place),
-            })
+            }
         };
-        let rows: Vec<Rc<LaneRow>> = grid.rows.iter().map(row).collect();
+        let mut rows: Vec<LaneRow> = grid.rows.iter().map(row).collect();
         // A handle that is dragged to the last lane stays whole.
         let inside = |pin: Pin| Pin {
             y: pin.y.min(grid.height() - HANDLE),
@@ -142,6 +136,7 @@ impl Sheet {
         };
         let pin = |marker| dots::marker(timeline, still, &rows, marker).map(|pin| inside(pin.below_texts(&rows)));
         let markers: Vec<Option<Pin>> = timeline.markers.iter().map(pin).collect();
+        let tags = label_markers_and_dots(timeline, still, &markers, &mut rows);
         let spare = timeline
             .spare
             .iter()
@@ -156,14 +151,15 @@ impl Sheet {
             names: grid.names,
             breaks: axis::breaks(timeline, &grid).into(),
             wires: wires.map(|wire| behind_texts(wire, &rows)).collect(),
-            cover: axis::cover(timeline, &grid, &markers, &rows).into(),
+            cover: axis::cover(timeline, &grid).into(),
             spare: spare.collect(),
             head: axis::head(timeline, &grid).x,
             head_row: head_row(timeline, &grid),
             hides_head: grid.hides(timeline.head.position),
 
             markers,
-            rows,
+            tags,
+            rows: rows.into_iter().map(Rc::new).collect(),
             grid: Rc::new(grid),
         }
     }
@@ -210,6 +206,35 @@ impl Sheet {
     }
 }
 
+/// Returns the tags of the markers, and gives the dots the words that have room beside them.
+fn label_markers_and_dots(
+    timeline: &Timeline,
+    grid: &Grid,
+    pins: &[Option<Pin>],
+    rows: &mut [LaneRow],
+) -> Vec<MarkerTags> {
+    let mut tags = vec![MarkerTags::default(); pins.len()];
+    for row in rows {
+        let place = row.place;
+        let in_row = pins.iter().enumerate().filter_map(|(index, pin)| {
+            let pin = pin.filter(|pin| (pin.line, Some(timeline.markers[index].lane)) == (place.line, place.lane))?;
+            Some((index, pin.x))
+        });
+        let (markers, handles): (Vec<usize>, Vec<i32>) = in_row.unzip();
+
+        let dots = row.dots.as_ref().map_or(&[][..], |dots| &dots.list);
+        let mut covered = Vec::new();
+        for (&index, &x) in markers.iter().zip(&handles) {
+            tags[index] = MarkerTags::of(timeline, grid, (&timeline.markers[index], x), dots, &handles);
+            covered.push(tags[index].extent(x));
+        }
+        if let Some(dots) = &mut row.dots {
+            Rc::make_mut(dots).label(grid, &handles, &covered);
+        }
+    }
+    tags
+}
+
 fn head_row(timeline: &Timeline, grid: &Grid) -> (i32, i32) {
     let (line, position) = (axis::head(timeline, grid).line, timeline.head.position);
     let has_step = |lane: &super::view::Lane| lane.blocks.iter().any(|block| 2 * block.column as i32 + 2 == position);
@@ -223,7 +248,7 @@ fn head_row(timeline: &Timeline, grid: &Grid) -> (i32, i32) {
 }
 
 /// Leaves a gap in a line where it crosses a text.
-fn behind_texts(mut wire: TimelineWire, rows: &[Rc<LaneRow>]) -> TimelineWire {
+fn behind_texts(mut wire: TimelineWire, rows: &[LaneRow]) -> TimelineWire {
     if wire.source.is_some() {
         return wire;
     }
@@ -245,9 +270,11 @@ fn behind_texts(mut wire: TimelineWire, rows: &[Rc<LaneRow>]) -> TimelineWire {
             dot.word
                 .is_some_and(|left| (left..=left + text_width::bold(&dot.cell.word)).contains(&wire.x))
         };
+        let word_middle = |dot: &Dot| row.place.top + row.place.dots_middle() + HANDLE * i32::from(dot.has_word_below);
         let gaps = gaps.chain(
             dots.filter(is_crossed)
-                .map(|_| (row.place.strip_y() - 6, row.place.strip_y() + 7)),
+                .map(word_middle)
+                .map(|middle| (middle - 6, middle + 7)),
         );
         wire.gaps.extend(gaps.filter(|gap| top < gap.0 && gap.1 < bottom));
     }

@@ -90,6 +90,8 @@ pub enum TimelineMessage {
     Zoom(i32),
     /// Shows what was folded to fit the window.
     Unfold,
+    /// Gives words to the slim pass that has this column.
+    OpenPass(u32),
 
     /// The pointer moves the play head.
     Scrub(HalfColumns),
@@ -111,7 +113,10 @@ impl TimelineMessage {
     pub fn is_looking(&self) -> bool {
         matches!(
             self,
-            TimelineMessage::Zoom(_) | TimelineMessage::Unfold | TimelineMessage::Scrub(_)
+            TimelineMessage::Zoom(_)
+                | TimelineMessage::Unfold
+                | TimelineMessage::OpenPass(_)
+                | TimelineMessage::Scrub(_)
         )
     }
 

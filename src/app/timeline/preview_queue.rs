@@ -80,9 +80,11 @@ impl PreviewQueue {
     /// Everything that is missing in the strips.
     fn of(loaded: &LoadedScenario, previews: &FaultPreviews, filter: &FaultFilter) -> PreviewQueue {
         let mut jobs = VecDeque::new();
-        let is_usual = is_usual(loaded, previews.marker, filter);
+        // Only a whole run has the counts that tell whether a failing run gets worse.
+        let needs_counts = previews.breaks_anyway && previews.marker.is_some();
+        let can_sweep = is_usual(loaded, previews.marker, filter) && !needs_counts;
         for (index, strip) in previews.strips.iter().enumerate() {
-            let Some(marker) = previews.marker.filter(|_| strip.has_marker || !is_usual) else {
+            let Some(marker) = previews.marker.filter(|_| strip.has_marker || !can_sweep) else {
                 continue;
             };
             let open = (0..strip.points.len()).filter(|point| matches!(strip.previews.get(*point), Some(None)));
@@ -90,7 +92,7 @@ impl PreviewQueue {
                 open.filter_map(|point| MoveJob::of(loaded, previews, (index, marker), point).map(PreviewJob::Move)),
             );
         }
-        if is_usual {
+        if can_sweep {
             jobs.extend(AddJob::of(loaded, previews, filter).map(|add| PreviewJob::Add(Box::new(add))));
         }
         PreviewQueue(Sliced::new(PreviewWork {

@@ -3,12 +3,13 @@
 //! Computed after every change, frozen during a drag. What would take too long at once is left open, shown as such, and
 //! computed in slices by the [`PreviewQueue`](super::preview_queue::PreviewQueue).
 
+use super::harm::Harm;
 use super::snap_points::{self, SnapPoint};
 use crate::analysis::excerpt::Excerpt;
 use crate::analysis::verdict::Finding;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::lanes;
-use crate::app::core::scenario::{JudgedRun, LoadedScenario};
+use crate::app::core::scenario::{JudgedRun, LoadedScenario, events_max};
 use crate::app::core::session::MarkerId;
 use crate::base::sorting::Inserting;
 use crate::engine::simulation::FaultFilter;
@@ -23,6 +24,9 @@ const WITHOUT_MARKER_MIN: usize = 200;
 
 /// Runs with more events than this are judged and not kept.
 const KEEP_MAX: usize = 2_000;
+/// Runs that are made before a drag at most, and the events of the run on show up to which one of them fits a slice.
+const PREPARED_MAX: usize = 64;
+const PREPARED_EVENTS_MAX: usize = 1_000;
 
 #[derive(Clone, Debug, Default)]
 pub struct FaultPreviews {
@@ -34,6 +38,7 @@ pub struct FaultPreviews {
     pub replaced: Option<MarkerId>,
     /// The run breaks without the previewed fault, too.
     pub breaks_anyway: bool,
+    pub harm_without: Harm,
     /// One for each instance; empty for those without a lane.
     pub strips: Vec<PreviewStrip>,
     subject: Option<PreviewSubject>,
@@ -72,6 +77,7 @@ pub struct Preview {
     pub verdict: Option<Verdict>,
     /// The worst finding, if a promise is broken.
     pub worst: Option<Finding>,
+    pub harm: Harm,
     /// Kept if it is small and complete.
     pub run: Option<Rc<JudgedRun>>,
 }
@@ -106,6 +112,7 @@ impl FaultPreviews {
         FaultPreviews {
             subject,
             breaks_anyway: !run.findings().is_empty(),
+            harm_without: Harm::of(&run.assessment),
             snap_points,
             marker,
             replaced,
@@ -139,6 +146,38 @@ impl FaultPreviews {
                     *preview = Some(Preview { run, ..known.clone() });
                 }
             }
+        }
+    }
+
+    /// Strip and snap point of the runs that are made before a drag. Only those of an excerpt take longer than a frame.
+    pub fn to_prepare(&self, loaded: &LoadedScenario) -> Vec<(usize, usize)> {
+        if self.marker.is_none() || loaded.excerpt().is_none() || loaded.run.trace.events.len() > PREPARED_EVENTS_MAX {
+            return Vec::new();
+        }
+        let strips = self.strips.iter().enumerate();
+        let all = strips.flat_map(|(index, strip)| (0..strip.points.len()).map(move |point| (index, point)));
+        all.take(PREPARED_MAX).collect()
+    }
+
+    /// Makes, explains and keeps the run of one snap point.
+    pub fn prepare(&mut self, loaded: &LoadedScenario, (strip, point): (usize, usize)) {
+        let strip = &mut self.strips[strip];
+        let (Some(marker), Some(preview)) = (self.marker, &mut strip.previews[point]) else {
+            return;
+        };
+        if preview.run.is_none() && preview.verdict != Some(Verdict::Unknown) {
+            let fault = loaded.faults[marker].fault.moved(&strip.points[point].location);
+            let faults = loaded.faults_with(marker, Some(fault));
+            let run = JudgedRun::of(
+                &loaded.scenario,
+                &faults,
+                events_max(&self.snap_points[marker].run.trace),
+                &loaded.undisturbed,
+            );
+            preview.run = Preview::of(Rc::new(run), marker).run;
+        }
+        if let Some(run) = &preview.run {
+            run.decisive(&loaded.scenario);
         }
     }
 
@@ -177,6 +216,7 @@ impl Preview {
     pub fn new(verdict: Option<Verdict>, worst: Option<Finding>) -> Preview {
         Preview {
             verdict,
+            harm: worst.as_ref().map(Harm::of_finding).unwrap_or_default(),
             worst,
             run: None,
         }
@@ -188,6 +228,7 @@ impl Preview {
         Preview {
             verdict: has_struck.then(|| run.verdict()),
             worst: run.findings().first().cloned(),
+            harm: Harm::of(&run.assessment),
             run: (is_small && !run.is_cut()).then_some(run),
         }
     }

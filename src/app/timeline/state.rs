@@ -19,6 +19,8 @@ pub struct TimelineState {
     pub previews: Rc<FaultPreviews>,
     /// Previews that are still to be computed.
     pub preview_queue: Option<PreviewQueue>,
+    /// Strip and snap point of the runs that are still to be made for the next drag.
+    pub unprepared: Vec<(usize, usize)>,
     /// The kind of fault that the previews are about.
     pub fault_filter: FaultFilter,
     pub drag: Option<Drag>,
@@ -34,6 +36,8 @@ pub struct TimelineState {
     follows_selection: bool,
     /// The run is shown whole, also if it is wider than the window.
     pub is_unfolded: bool,
+    /// A column of the slim pass that the reader has opened.
+    pub opened_column: Option<u32>,
     /// The open text, as of the last change.
     document: Option<DocumentId>,
 }
@@ -43,6 +47,7 @@ impl TimelineState {
         TimelineState {
             previews: Rc::default(),
             preview_queue: None,
+            unprepared: Vec::new(),
             fault_filter: FaultFilter::CRASH,
             drag: None,
             keyed_step: None,
@@ -52,6 +57,7 @@ impl TimelineState {
             excerpt: None,
             follows_selection: false,
             is_unfolded: false,
+            opened_column: None,
             document: None,
         }
     }
@@ -93,9 +99,13 @@ impl TimelineState {
         let filter = &self.fault_filter;
         let changes_strips = || self.previews.changes(loaded, session.selected, filter);
         let is_other_excerpt = self.excerpt.as_ref() != loaded.excerpt();
+        if is_other_text || is_other_excerpt {
+            self.opened_column = None;
+        }
         if is_other_text || is_other_excerpt || self.computed.1 != *filter || follows && changes_strips() {
             let (previews, queue) = compute(loaded, session.selected, filter, &self.previews);
             self.computed = (loaded.text.clone(), filter.clone());
+            self.unprepared = previews.to_prepare(loaded);
             self.previews = Rc::new(previews);
             self.preview_queue = queue;
             self.excerpt = loaded.excerpt().cloned();
@@ -109,6 +119,12 @@ impl TimelineState {
             && queue.advance(SLICE, Rc::make_mut(&mut self.previews))
         {
             self.preview_queue = None;
+        }
+    }
+
+    pub fn prepare_run(&mut self, session: &Session) {
+        if let Some(place) = self.unprepared.pop() {
+            Rc::make_mut(&mut self.previews).prepare(&session.loaded, place);
         }
     }
 

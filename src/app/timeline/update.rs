@@ -76,6 +76,10 @@ pub fn update(state: &mut TimelineState, message: TimelineMessage, session: &Ses
             state.is_unfolded = true;
             Vec::new()
         }
+        TimelineMessage::OpenPass(column) => {
+            state.opened_column = Some(column);
+            Vec::new()
+        }
         TimelineMessage::Scrub(position) => vec![Command::MovePlayHead(session.head_at(position))],
     }
 }

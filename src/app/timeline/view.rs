@@ -25,6 +25,7 @@ mod item_chips;
 mod markers;
 mod menu;
 mod messages;
+mod passes;
 mod rows;
 mod shapes;
 mod spans;
@@ -35,6 +36,7 @@ mod transactions;
 pub use fault_filter::{FaultFilterOption, FaultFilterView};
 pub use item_chips::{ItemChip, ItemChips};
 pub use menu::{MarkerMenu, MenuEntry, MenuGroup, menu};
+pub use passes::{LanePass, PassRole};
 pub use shapes::{
     ArrowKind, Bar, BarKind, BlockForm, ColumnShape, Head, Lane, LaneArrow, LaneKind, LaneNote, LaneSpan, Marker,
     NotReached, SpanKind, StepBlock, Timeline, TimelineMoment, Track, TransactionBand, TransactionStep, Weight,
@@ -54,6 +56,8 @@ struct TimelineContext<'a> {
     steps: StepKinds,
     journeys: &'a Journeys,
     breaches: Vec<Breach>,
+    /// The event that breaks a promise.
+    breach: Option<EventId>,
     /// Cause, breach, and the other events of the explanation.
     decisive: Vec<EventId>,
     /// Number of those that are cause or breach.
@@ -96,6 +100,7 @@ impl<'a> TimelineContext<'a> {
             steps: StepKinds::of(view.program),
             journeys,
             breaches,
+            breach,
             decisive: main()
                 .chain(story.events.iter().copied().filter(is_shown).take(DECISIVE_MAX))
                 .collect(),
@@ -114,6 +119,7 @@ impl<'a> TimelineContext<'a> {
             steps: StepKinds::of(view.program),
             journeys: view.journeys(),
             breaches: Vec::new(),
+            breach: None,
             decisive: shown.checked_sub(1).into_iter().collect(),
             main: usize::from(shown > 0),
             decisive_items: Vec::new(),
@@ -136,7 +142,9 @@ pub fn view(state: &TimelineState, view: &ViewContext<'_>, before: Option<&Timel
     let main = &context.decisive[..context.main];
     let items = before.map_or_else(|| ItemChips::of(view).map(Rc::new), |before| before.items.clone());
     let followed = items.as_ref().map_or_else(String::new, |items| items.followed());
+    let lanes = lanes(context, &arrows, &possible);
     let mut timeline = Timeline {
+        text: context.loaded.text.clone(),
         items,
         is_excerpt: view.followed.is_some(),
         document: context.session.document,
@@ -144,7 +152,9 @@ pub fn view(state: &TimelineState, view: &ViewContext<'_>, before: Option<&Timel
         columns: columns(context, &markers),
         reserve: added.saturating_sub(run.columns.added()),
         rounds: run.columns.folds(&run.trace, &context.loaded.undisturbed, main),
-        lanes: lanes(context, &arrows, &possible),
+        passes: passes::passes(context, &lanes, &markers),
+        breaking: passes::breaking_column(context),
+        lanes,
         arrows,
         hint: markers
             .first()
@@ -234,7 +244,13 @@ fn columns(context: &TimelineContext<'_>, markers: &[Marker]) -> Vec<ColumnShape
         .map(|(index, event)| (own.after(Some(*event)), weight(index)));
     // The step before a fault, and the one that it prevents.
     let faults = markers.iter().flat_map(|marker| [marker.position, marker.position + 2]);
-    for (position, weight) in events.chain(faults.map(|position| (position, Weight::Decisive))) {
+    // A fold would open by itself for the play head.
+    let opening = context
+        .session
+        .opening_event()
+        .filter(|_| !context.session.cover.hides_run());
+    let kept = faults.chain(opening.map(|event| own.after(Some(event))));
+    for (position, weight) in events.chain(kept.map(|position| (position, Weight::Decisive))) {
         if let Some(column) = columns.get_mut(usize::try_from((position - 1) / 2).unwrap_or(0)) {
             column.weight = column.weight.max(weight);
         }

@@ -57,7 +57,7 @@ pub use scrolling::{
 };
 pub use sheet::SheetEntry;
 pub use storage::{all_stored, store, stored, stored_keys};
-pub use viewport::{Viewports, timeline_room};
+pub use viewport::{Viewports, lanes_scrolled, timeline_room};
 pub use zoom::on_zoom;
 
 /// True in a page, false in a worker.

@@ -14,6 +14,8 @@ pub struct UndisturbedRun {
     pub columns: TimelineColumns,
     /// The part that is shown of this run, and of all that are placed on its columns.
     pub(crate) excerpt: Option<Excerpt>,
+    /// For each column the pass of its step.
+    pub(crate) passes: Vec<Option<usize>>,
 }
 
 impl UndisturbedRun {
@@ -23,19 +25,25 @@ impl UndisturbedRun {
 
     pub(crate) fn of_excerpt(excerpt: &Excerpt, run: ItemRun<'_>) -> UndisturbedRun {
         UndisturbedRun {
-            columns: TimelineColumns::of(&run.trace.events, excerpt.shown_in(run)),
-            events: run.trace.events.to_vec(),
             excerpt: Some(excerpt.clone()),
+            ..UndisturbedRun::showing(run.trace, excerpt.shown_in(run))
+        }
+    }
+
+    fn showing(trace: &Trace, shown: Vec<bool>) -> UndisturbedRun {
+        let columns = TimelineColumns::of(&trace.events, shown);
+        let passes = columns.iter().map(|column| trace.history().pass_of(column.event?));
+        UndisturbedRun {
+            passes: passes.collect(),
+            columns,
+            events: trace.events.clone(),
+            excerpt: None,
         }
     }
 }
 
 impl From<&Trace> for UndisturbedRun {
     fn from(trace: &Trace) -> UndisturbedRun {
-        UndisturbedRun {
-            columns: TimelineColumns::of(&trace.events, Vec::new()),
-            events: trace.events.clone(),
-            excerpt: None,
-        }
+        UndisturbedRun::showing(trace, Vec::new())
     }
 }

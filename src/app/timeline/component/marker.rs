@@ -8,7 +8,7 @@ use crate::app::core::keys;
 use crate::app::core::session::{MarkerId, Overlay};
 use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::keys::{MARKER, MarkerKey};
-use crate::app::timeline::layout::{HANDLE, Pin};
+use crate::app::timeline::layout::{BUTTON, HANDLE, MarkerTag, MarkerTags, Pin};
 use crate::app::timeline::view;
 use crate::app::ui::browser;
 use crate::app::ui::icon;
@@ -34,8 +34,7 @@ pub(super) struct MarkerProps {
     pub language: Language,
     pub marker: view::Marker,
     pub pin: Pin,
-    /// Distance to the button of its menu.
-    pub menu: i32,
+    pub tags: MarkerTags,
     pub surface: Surface,
     pub send: Callback<TimelineMessage>,
     pub ask: Callback<Command>,
@@ -67,7 +66,7 @@ pub(super) fn Marker(
         language,
         marker,
         pin,
-        menu,
+        tags,
         surface,
         send,
         ask,
@@ -91,20 +90,22 @@ pub(super) fn Marker(
                 <path class="marker-stem" d={format!("M0 0V{}", pin.top - pin.y)} />
                 <rect class="marker-target" x={(-TARGET / 2).to_string()} y={(-TARGET / 2).to_string()}
                     width={TARGET.to_string()} height={TARGET.to_string()} />
+                { tag(tags.outcome.as_ref()) }
+                { tag(tags.hint.as_ref()) }
                 <circle class="marker-ring" r={(HANDLE + 3).to_string()} />
                 <circle class="marker-handle" r={HANDLE.to_string()} />
                 <path class="marker-icon" transform="scale(1.375) translate(-8 -8)" d={icon::fault(marker.kind).0} />
             </g>
-            <g class="marker-side" transform={format!("translate({menu} 0)")}>
-                { beside(texts::change_fault(*language), marker, ask) }
-                { remover(texts::remove(*language), marker, send) }
+            <g class="marker-side">
+                { beside(texts::change_fault(*language), marker, tags.buttons[0], ask) }
+                { remover(texts::remove(*language), marker, tags.buttons[1], send) }
             </g>
         </g>
     }
 }
 
 /// Beside the handle of the selected marker: the button of its menu.
-fn beside(change: &'static str, marker: &view::Marker, ask: &Callback<Command>) -> Html {
+fn beside(change: &'static str, marker: &view::Marker, x: i32, ask: &Callback<Command>) -> Html {
     if !marker.selected || marker.dragging {
         return html! { <g key="none" /> };
     }
@@ -113,25 +114,43 @@ fn beside(change: &'static str, marker: &view::Marker, ask: &Callback<Command>) 
         <g key="menu" class="marker-menu" role="button" tabindex="0" aria-label={change} aria-haspopup="dialog"
             onclick={sends(ask, open.clone())} onkeydown={sends_on_press(ask, open)}>
             <title>{ change }</title>
-            <rect class="marker-target" x="-12" y="-16" width="28" height="32" />
-            <rect class="marker-menu-box" x="-11" y="-10" width="22" height="20" rx="5" />
-            <path class="marker-menu-dots" transform="translate(-8 -8)" d={icon::MORE.0} />
+            { button_face(x, icon::MORE) }
         </g>
     }
 }
 
-/// Above that button: the one that removes the fault. The keys have Delete for it.
-fn remover(remove: &'static str, marker: &view::Marker, send: &Callback<TimelineMessage>) -> Html {
+/// Beside that button: the one that removes the fault. The keys have Delete for it.
+fn remover(remove: &'static str, marker: &view::Marker, x: i32, send: &Callback<TimelineMessage>) -> Html {
     if !marker.selected || marker.dragging {
         return html! { <g key="kept" /> };
     }
     html! {
-        <g key="remove" class="marker-menu marker-remove" transform="translate(0 -26)" aria-hidden="true"
+        <g key="remove" class="marker-menu marker-remove" aria-hidden="true"
             onclick={sends(send, TimelineMessage::RemoveMarker(marker.id))}>
             <title>{ remove }</title>
-            <rect class="marker-target" x="-12" y="-12" width="28" height="24" />
-            <rect class="marker-menu-box" x="-11" y="-10" width="22" height="20" rx="5" />
-            <path class="marker-menu-dots" transform="translate(-8 -8)" d={icon::CLOSE.0} />
+            { button_face(x, icon::CLOSE) }
+        </g>
+    }
+}
+
+fn button_face(x: i32, drawing: icon::IconPath) -> Html {
+    html! {
+        <g transform={format!("translate({x} {})", HANDLE / 2)}>
+            <rect class="marker-target" x={(-BUTTON / 2).to_string()} y="-7" width={BUTTON.to_string()} height={BUTTON.to_string()} />
+            <rect class="marker-menu-box" x="-10" y="-7" width="20" height="16" rx="5" />
+            <path class="marker-menu-dots" transform="translate(-8 -7)" d={drawing.0} />
+        </g>
+    }
+}
+
+/// A word that is part of the handle. Its box begins behind the handle.
+fn tag(tag: Option<&MarkerTag>) -> Html {
+    let Some(tag) = tag else { return Html::default() };
+    let (left, right) = (tag.left.min(0), tag.right.max(0));
+    html! {
+        <g class={tag.class.clone()} aria-hidden="true">
+            <rect x={left.to_string()} y="1" width={(right - left).to_string()} height={HANDLE.to_string()} rx="8" />
+            <text class="middle strong" x={tag.left.midpoint(tag.right).to_string()} y="13">{ &tag.text }</text>
         </g>
     }
 }

@@ -3,7 +3,7 @@
 use super::marker::Marker;
 use super::{Surface, shape};
 use crate::app::core::command::Command;
-use crate::app::timeline::layout::{Shape, Sheet, TimelineWire, menu_offset};
+use crate::app::timeline::layout::{Shape, Sheet, TimelineWire};
 use crate::app::timeline::{TimelineMessage, view};
 use crate::app::ui::browser;
 use crate::base::texts::Language;
@@ -86,8 +86,8 @@ pub(super) fn Overlay(
             <g>{ for sheet.wires.iter().filter(|wire| wire.source.is_none()).enumerate().map(wire) }</g>
             <g aria-hidden="true">{ shape::shapes(&sheet.cover) }</g>
             <g class="markers">
-                { for markers.iter().zip(&sheet.markers).filter_map(|(marker, pin)| Some(html! {
-                    <Marker key={marker.id} language={*language} marker={marker.clone()} pin={(*pin)?} menu={menu_offset(sheet.names, (*pin)?.x)}
+                { for markers.iter().zip(&sheet.markers).zip(&sheet.tags).filter_map(|((marker, pin), tags)| Some(html! {
+                    <Marker key={marker.id} language={*language} marker={marker.clone()} pin={(*pin)?} tags={tags.clone()}
                         surface={surface.clone()} {send} {ask} />
                 })) }
             </g>

@@ -39,7 +39,7 @@ fn Drawn(DrawnProps { shape }: &DrawnProps) -> Html {
     let title = (!shape.title.is_empty()).then(|| html! { <title>{ &shape.title }</title> });
     html! {
         <g class={format!("{} {}", shape.class, shape.item.class)} data-event={shape.event.map(|event| event.to_string())}
-            data-step={shape.step.map(|line| line.to_string())} data-item={shape.item.ids.clone()} data-fold={shape.class.ends_with(" fold").then_some("")}>
+            data-opens-pass={shape.opens.map(|column| column.to_string())} data-step={shape.step.map(|line| line.to_string())} data-item={shape.item.ids.clone()} data-fold={shape.class.ends_with(" fold").then_some("")}>
             { title.unwrap_or_default() }
             { figure }
             { shape.texts.iter().map(text).collect::<Html>() }

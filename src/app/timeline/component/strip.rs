@@ -4,7 +4,7 @@
 use crate::app::core::keys::meaning;
 use crate::app::timeline::TimelineMessage;
 use crate::app::timeline::keys::{self, CellKey};
-use crate::app::timeline::layout::{Dot, Dots};
+use crate::app::timeline::layout::{Dot, Dots, HANDLE};
 use crate::app::ui::browser;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -51,7 +51,7 @@ pub(super) fn Strip(StripProps { dots, send, point }: &StripProps) -> Html {
             onpointerover={point.reform(move |event: PointerEvent| title(&event))} onpointerout={point.reform(|_: PointerEvent| None)}
             onfocusin={point.reform(move |event: FocusEvent| title(&event))} onfocusout={point.reform(|_: FocusEvent| None)}>
             { for dots.list.iter().enumerate().map(|(index, dot)| html! {
-                <Cell key={dot.cell.point} dot={dot.clone()} height={dots.height} is_reachable={index == reachable} />
+                <Cell key={dot.cell.point} dot={dot.clone()} height={dots.height} rise={dots.rise} is_reachable={index == reachable} />
             }) }
         </g>
     }
@@ -61,6 +61,7 @@ pub(super) fn Strip(StripProps { dots, send, point }: &StripProps) -> Html {
 struct CellProps {
     dot: Dot,
     height: i32,
+    rise: i32,
     is_reachable: bool,
 }
 
@@ -69,6 +70,7 @@ fn Cell(
     CellProps {
         dot,
         height,
+        rise,
         is_reachable,
     }: &CellProps,
 ) -> Html {
@@ -81,8 +83,8 @@ fn Cell(
     let breaks = !dot.is_hollow && cell.verdict.is_some_and(|verdict| verdict.kind().is_some());
     // A diamond breaks, a round dot holds: the colour is not the only sign.
     let sign = match breaks {
-        true => format!("M{x} -5l5 5-5 5-5-5z"),
-        false => format!("M{x} -3a3 3 0 1 0 .01 0z"),
+        true => format!("M{x} {}l5 5-5 5-5-5z", -5 - rise),
+        false => format!("M{x} {}a3 3 0 1 0 .01 0z", -3 - rise),
     };
     let class = classes!(
         "cell",
@@ -90,6 +92,7 @@ fn Cell(
         dot.is_hollow.then_some("cell-hollow"),
         breaks.then_some("cell-breaks")
     );
+    let base_line = 4 - rise + if dot.has_word_below { HANDLE } else { 0 };
     // Voice control needs the visible word in the name.
     let name = match dot.word {
         Some(_) => format!("{} {}", cell.title, cell.word),
@@ -100,7 +103,7 @@ fn Cell(
             data-stop={cell.point.to_string()} data-symbol={cell.symbol.to_string()}>
             <rect x={left.to_string()} y={(-height / 2).to_string()} width={(right - left).to_string()} height={height.to_string()} rx="5" />
             <path d={sign} />
-            { for dot.word.map(|x| html! { <text x={x.to_string()} y="4">{ &cell.word }</text> }) }
+            { for dot.word.map(|x| html! { <text x={x.to_string()} y={base_line.to_string()}>{ &cell.word }</text> }) }
         </g>
     }
 }

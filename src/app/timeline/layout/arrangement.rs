@@ -1,112 +1,168 @@
-//! Chooses between one line and several, and the heights of the lanes. A process that has a step always has a lane.
+//! Chooses the form of the timeline: whole if that fits, else with slim lanes, and in several lines only if those are too wide. A process
+//! that has a step always has a lane.
 
-use super::fit::{self, MARGIN, Plan};
+use super::fit::{Fitter, MARGIN, Plan};
 use super::grid::Grid;
 use super::room::USUAL_HEIGHT;
-use super::rows::{self, Heights, RowPlace};
+use super::rows::{Heights, RowPlace};
 use super::slots::Flow;
 use super::{HANDLE, TimelineRoom, lines, names};
 use crate::app::timeline::view::Timeline;
 
-/// Width right of the crash points of an excerpt, for the decisive steps that a crash adds.
-const AFTERMATH: i32 = 220;
 /// From this width on, a whole run stays in one line.
 const LAPTOP_WIDTH: i32 = 1000;
 
-pub fn fitting(timeline: &Timeline, room: TimelineRoom) -> Grid {
-    if room.is_narrow {
-        return arranged(timeline, room, Flow::Bursts, rows::PHONE, None);
-    }
-
-    let line = in_one_line(timeline, room, None);
-    if !needs_lines(timeline, room, &line.plan) {
-        return line;
-    }
-
-    let wrapped = in_lines(timeline, room, None);
-    // A whole run has its folds, and gives them up only where the window has height to spare.
-    let has_room = wrapped.height() <= room.height_max && room.height_max >= USUAL_HEIGHT;
-    if timeline.is_excerpt || has_room { wrapped } else { line }
+#[derive(Clone, Copy)]
+struct Arranger<'a> {
+    timeline: &'a Timeline,
+    room: TimelineRoom,
+    flow: Flow,
+    names: i32,
+    /// The plan before a drag.
+    kept: Option<&'a Plan>,
 }
 
-/// Keeps the columns from before a drag.
-pub fn dropped(timeline: &Timeline, room: TimelineRoom, before: &Grid) -> Grid {
-    match before.plan.flow {
-        Flow::OneLine => in_one_line(timeline, room, Some(&before.plan)),
-        Flow::Wrapped => in_lines(timeline, room, Some(&before.plan)),
-        Flow::Bursts => dragged(timeline, room, before),
+pub fn fitting(timeline: &Timeline, room: TimelineRoom) -> Grid {
+    if room.is_narrow {
+        let bursts = Arranger::new(timeline, room, Flow::Bursts);
+        return bursts.whole().unwrap_or_else(|| bursts.slim());
     }
+
+    let line = Arranger::new(timeline, room, Flow::OneLine);
+    let wrapped = Arranger {
+        flow: Flow::Wrapped,
+        ..line
+    };
+    let mut whole = line.whole();
+    // A tablet and an embed have the height to show each word of a story.
+    let is_upright = room.width < LAPTOP_WIDTH && room.height_max >= USUAL_HEIGHT;
+    let lacks_words = whole.as_ref().is_none_or(|grid| !grid.plan.spacing.has_details);
+    if is_upright && lacks_words && !timeline.is_excerpt && timeline.zoom == 0 {
+        whole = wrapped.whole().or(whole);
+    }
+
+    whole.unwrap_or_else(|| match line.slim() {
+        slim if slim.width <= room.width => slim,
+        _ => wrapped.slim(),
+    })
+}
+
+/// Keeps the columns from before a drag if they serve as well as new ones, so that the marker stays under the pointer.
+pub fn dropped(timeline: &Timeline, room: TimelineRoom, before: &Grid) -> Grid {
+    let arranger = Arranger {
+        kept: Some(&before.plan),
+        ..Arranger::new(timeline, room, before.plan.flow)
+    };
+    let kept = match before.plan.is_slim() {
+        true => Some(arranger.slim()),
+        false => arranger.whole(),
+    };
+
+    let new = fitting(timeline, room);
+    let kept = kept.filter(|kept| kept.suits(timeline, room, before) && kept.has_words_of(&new, timeline));
+    let kept = kept.filter(|kept| room.is_narrow || kept.height() <= new.height().max(room.height_max));
+    kept.unwrap_or(new)
+}
+
+/// Gives the slim lanes of a grid the height that its band has to spare.
+pub fn spread(timeline: &Timeline, room: TimelineRoom, grid: Grid) -> Grid {
+    let slim_rows = grid.rows.iter().filter(|row| row.is_slim).count() as i32;
+    if slim_rows == 0 {
+        return grid;
+    }
+    let spare = room.height - grid.height() - grid.heights.spare(timeline);
+    Arranger::new(timeline, room, grid.plan.flow).grid(grid.heights.with_slim_raised(spare / slim_rows), grid.plan)
 }
 
 /// Keeps columns and rows. The lane of an instance that takes over comes below them.
 pub fn dragged(timeline: &Timeline, room: TimelineRoom, resting: &Grid) -> Grid {
     let (heights, flow) = (resting.heights, resting.plan.flow);
-    let plan = fit::plan(
-        timeline,
-        room,
-        (flow, origin(resting.names)),
-        heights.is_low(),
-        Some(&resting.plan),
-    );
-    let rows = match flow {
-        Flow::OneLine if timeline.is_excerpt => heights.with_new_processes(timeline, &resting.rows),
+    let fitter = Fitter::new(timeline, room, flow, origin(resting.names), heights.is_low()).keeping(&resting.plan);
+    let slim_rows = resting.rows.iter().filter(|row| row.is_slim && flow == Flow::OneLine);
+    let closed: Vec<usize> = slim_rows.filter_map(|row| row.lane).collect();
+    let rows_of = |plan: &Plan| match flow {
+        Flow::OneLine if timeline.is_excerpt => heights.with_new_processes(timeline, plan, &resting.rows),
         Flow::OneLine => resting.rows.clone(),
-        Flow::Wrapped | Flow::Bursts => lines::rows(timeline, heights, &plan, &resting.rows),
+        Flow::Wrapped | Flow::Bursts => lines::rows(timeline, heights, plan, &resting.rows),
     };
+
+    let whole = if resting.plan.is_slim() { None } else { fitter.whole() };
+    let plan = whole.unwrap_or_else(|| fitter.slim(&closed, &|plan| bottom(&rows_of(plan))));
     Grid {
         width: needed_width(&plan).max(resting.width),
+        rows: rows_of(&plan),
         plan,
-        rows,
         ..*resting
     }
 }
 
-/// True if one line would hide steps, their tables, or what a crash leads to.
-fn needs_lines(timeline: &Timeline, room: TimelineRoom, line: &Plan) -> bool {
-    if timeline.zoom != 0 {
-        return false;
+impl<'a> Arranger<'a> {
+    fn new(timeline: &'a Timeline, room: TimelineRoom, flow: Flow) -> Arranger<'a> {
+        Arranger {
+            timeline,
+            room,
+            flow,
+            names: names::width(timeline, room),
+            kept: None,
+        }
     }
-    if timeline.is_excerpt {
-        let stable = timeline
-            .columns
-            .iter()
-            .zip(&line.slots)
-            .filter(|(column, _)| column.is_stable);
-        let end = stable.map(|(_, slot)| slot.own.right).max().unwrap_or(0);
-        return end + AFTERMATH > room.width || line.width() > room.width && !timeline.is_unfolded;
+
+    /// All steps with their words; none if they do not fit.
+    fn whole(self) -> Option<Grid> {
+        let mut plan = self.fitter(false).whole();
+        let heights = self.heights(plan.as_ref()?);
+        if heights.is_low() {
+            plan = self.fitter(true).whole();
+        }
+        let grid = self.grid(heights, plan?);
+        // A phone has the height for hardly more than the first pass, so without a bolt a story would lose all words that matter.
+        let is_read_whole = self.room.is_narrow && self.timeline.markers.is_empty() && !self.timeline.is_excerpt;
+        (grid.height() <= self.room.height_max || is_read_whole || self.timeline.wants_all_words()).then_some(grid)
     }
-    let hides_words = !line.spacing.has_details || line.folds.iter().any(|fold| fold.rounds == 0);
-    hides_words && room.width < LAPTOP_WIDTH
-}
 
-fn in_one_line(timeline: &Timeline, room: TimelineRoom, columns: Option<&Plan>) -> Grid {
-    let heights = Heights::fitting(timeline, room, Flow::OneLine, &|heights| {
-        bottom(&heights.rows(timeline))
-    });
-    arranged(timeline, room, Flow::OneLine, heights, columns)
-}
+    fn slim(self) -> Grid {
+        let plan = self.slim_plan(Heights::lowest(self.flow));
+        match self.heights(&plan) {
+            heights if heights.is_low() => self.grid(heights, self.slim_plan(heights)),
+            heights => self.grid(heights, plan),
+        }
+    }
 
-fn in_lines(timeline: &Timeline, room: TimelineRoom, columns: Option<&Plan>) -> Grid {
-    let grid = |heights| arranged(timeline, room, Flow::Wrapped, heights, columns);
-    grid(Heights::fitting(timeline, room, Flow::Wrapped, &|heights| {
-        grid(heights).height()
-    }))
-}
+    fn slim_plan(self, heights: Heights) -> Plan {
+        self.fitter(heights.is_low())
+            .slim(&[], &|plan| bottom(&self.rows(heights, plan)))
+    }
 
-fn arranged(timeline: &Timeline, room: TimelineRoom, flow: Flow, heights: Heights, columns: Option<&Plan>) -> Grid {
-    let names = names::width(timeline, room);
-    let plan = fit::plan(timeline, room, (flow, origin(names)), heights.is_low(), columns);
-    let rows = match flow {
-        Flow::OneLine => heights.rows(timeline),
-        Flow::Wrapped | Flow::Bursts => lines::rows(timeline, heights, &plan, &[]),
-    };
-    Grid {
-        is_narrow: room.is_narrow,
-        names,
-        width: needed_width(&plan).max(room.width),
-        heights,
-        plan,
-        rows,
+    fn fitter(self, is_low: bool) -> Fitter<'a> {
+        let fitter = Fitter::new(self.timeline, self.room, self.flow, origin(self.names), is_low);
+        match self.kept {
+            Some(plan) => fitter.keeping(plan),
+            None => fitter,
+        }
+    }
+
+    fn heights(self, plan: &Plan) -> Heights {
+        Heights::fitting(self.timeline, self.room, self.flow, &|heights| {
+            bottom(&self.rows(heights, plan))
+        })
+    }
+
+    fn rows(self, heights: Heights, plan: &Plan) -> Vec<RowPlace> {
+        match self.flow {
+            Flow::OneLine => heights.rows(self.timeline, plan),
+            Flow::Wrapped | Flow::Bursts => lines::rows(self.timeline, heights, plan, &[]),
+        }
+    }
+
+    fn grid(self, heights: Heights, plan: Plan) -> Grid {
+        Grid {
+            is_narrow: self.room.is_narrow,
+            names: self.names,
+            width: needed_width(&plan).max(self.room.width),
+            heights,
+            rows: self.rows(heights, &plan),
+            plan,
+        }
     }
 }
 

@@ -1,17 +1,15 @@
-//! Shapes that concern all lanes: times, idle spans, folds, the play head and the hint.
+//! Shapes that concern all lanes: times, idle spans, folds and the play head.
 
-use super::beside::{drag_hint, hinted};
-use super::grid::{Grid, Spot};
+use super::fit::Spot;
+use super::grid::Grid;
 use super::rows::RowPlace;
 use super::shape::{Shape, Text, TimelineWire};
 use super::slots::TimeSlot;
-use super::{Dot, LaneRow, Pin};
 use crate::app::run_view::blocks::BlockClass;
 use crate::app::timeline::view::Timeline;
 use crate::base::texts;
 use crate::export::columns::Fold;
 use crate::export::text_width;
-use std::rc::Rc;
 
 const FLAG: i32 = 20;
 /// Leaves room for half of the play head's label.
@@ -93,8 +91,8 @@ pub fn breaks(timeline: &Timeline, grid: &Grid) -> Vec<Shape> {
     let band = |(column, slot): (usize, &TimeSlot)| {
         let class = match (slot.is_folded, slot.is_break) {
             (true, _) => "folded",
-            (false, true) => "idle",
-            (false, false) => return None,
+            (false, true) if !slot.is_bypassed => "idle",
+            (false, _) => return None,
         };
         let is_seen = slot.own.left < slot.own.right && is_revealed(timeline, column);
         let (top, bottom) = grid.lanes_of(slot.own.line);
@@ -160,9 +158,8 @@ fn fold_signs(timeline: &Timeline, grid: &Grid) -> Vec<Shape> {
     signs
 }
 
-pub fn cover(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>], rows: &[Rc<LaneRow>]) -> Vec<Shape> {
+pub fn cover(timeline: &Timeline, grid: &Grid) -> Vec<Shape> {
     let mut shapes = fold_signs(timeline, grid);
-    shapes.extend(hint(timeline, grid, markers, rows));
     shapes.extend(curtain(timeline, grid));
     shapes
 }
@@ -198,13 +195,4 @@ pub fn head_line(timeline: &Timeline, grid: &Grid) -> Option<TimelineWire> {
         to: last.top + last.height,
         ..TimelineWire::default()
     })
-}
-
-/// "Drag me", beside the marker.
-fn hint(timeline: &Timeline, grid: &Grid, markers: &[Option<Pin>], rows: &[Rc<LaneRow>]) -> Option<Shape> {
-    let pin = (*markers.get(hinted(timeline)?)?)?;
-    let row = rows.iter().rfind(|row| row.place.top <= pin.y)?;
-    let taken = Dot::taken(row.dots.as_ref().map_or(&[], |dots| &dots.list));
-    let hint = drag_hint(timeline, grid, pin.x, &taken)?;
-    Some(Shape::new("hint", hint.extent, (pin.y - FLAG / 2 - 1, FLAG + 2)).saying("middle strong", hint.text))
 }

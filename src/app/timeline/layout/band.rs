@@ -1,9 +1,10 @@
 //! The height of the timeline on the page. It is set when a scenario opens, and stays once a fault has been moved, so that the player and
 //! the picture do not move.
 
-use super::{Sheet, TimelineRoom};
+use super::grid::Grid;
+use super::{Sheet, TimelineRoom, arrangement, rows};
 use crate::app::core::kept::DocumentId;
-use crate::app::timeline::view::{LaneKind, Timeline};
+use crate::app::timeline::view::{ColumnShape, LaneKind, LanePass, Timeline};
 use crate::base::texts::Language;
 use crate::export::columns::HalfColumns;
 use std::rc::Rc;
@@ -29,93 +30,153 @@ struct BandSubject {
     processes: usize,
 }
 
+/// Columns and rows get new places when one of these changes. Results that come late are not among them.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct PlacedRun {
+    text: Rc<str>,
+    followed: Option<String>,
+    columns: Vec<ColumnShape>,
+    passes: Vec<LanePass>,
+    /// The places of the dots of each lane.
+    dots: Vec<Vec<HalfColumns>>,
+    curtain: Option<HalfColumns>,
+}
+
 #[derive(Clone, Debug)]
 pub struct Band {
     pub height: i32,
+    /// The part of the height that the lanes have.
+    pub seen: i32,
     pub sheet: Rc<Sheet>,
     /// The lanes are higher than their part of the band.
     pub scrolls: bool,
     subject: BandSubject,
     /// Lane and position of each marker; none once one has moved.
     markers: Option<Vec<(usize, HalfColumns)>>,
-    /// The sheet before the last drag, until the run changes in another way.
-    undragged: Option<Rc<Sheet>>,
-    /// Column and label of each step; none during a drag.
-    steps: Option<Vec<(u32, String)>>,
-    /// The followed items, and the number of their columns without faults. A drop can lead to another excerpt.
-    excerpt: (Option<String>, usize),
+    /// The run and its grid; during a drag, those before it.
+    run: Rc<PlacedRun>,
+    resting: Rc<Grid>,
+    is_dragged: bool,
 }
 
 impl Band {
     /// `before` is the band that the page shows.
     pub fn of(timeline: &Timeline, room: TimelineRoom, before: Option<&Band>) -> Band {
         if let Some(before) = before.filter(|_| timeline.dragging) {
-            let undragged = before.undragged.as_ref().filter(|_| before.steps.is_none());
-            let undragged = undragged.unwrap_or(&before.sheet);
+            return before.dragged(timeline, room);
+        }
+
+        let (subject, run) = (BandSubject::of(timeline, room), PlacedRun::of(timeline));
+        let before = before.filter(|before| before.subject == subject);
+        if let Some(before) = before.filter(|before| *before.run == run) {
             return Band {
-                sheet: Rc::new(Sheet::of(timeline, room, Some(undragged))),
-                undragged: Some(undragged.clone()),
-                steps: None,
+                sheet: Rc::new(Sheet::on(timeline, (*before.resting).clone(), None)),
+                is_dragged: false,
                 ..before.clone()
             };
         }
-        let processes = timeline.lanes.iter().filter(|lane| lane.kind == LaneKind::Instance);
-        let subject = BandSubject {
+
+        let markers = timeline.markers.iter().map(|marker| (marker.lane, marker.position));
+        let markers = Some(markers.collect());
+        let kept = before.filter(|before| before.markers != markers || before.run.is_same_run(&run));
+        let around = FOOT * i32::from(has_remarks(timeline)) + tools_height(timeline, room);
+        let dropped = kept.filter(|kept| kept.is_dragged && kept.run.is_same_excerpt(&run));
+        let arranged = |room| match dropped {
+            Some(dropped) => arrangement::dropped(timeline, room, &dropped.resting),
+            None => arrangement::fitting(timeline, room),
+        };
+
+        let mut grid = arranged(room.without(around));
+        let height = kept.map_or_else(|| wanted_height(timeline, room, &grid, around), |kept| kept.height);
+        let seen = height - around;
+        if grid.height() > seen && height < room.height_max {
+            grid = arranged(room.of_height(seen));
+        }
+        let sheet = Sheet::on(
+            timeline,
+            arrangement::spread(timeline, room.of_height(seen), grid),
+            None,
+        );
+        Band {
+            height,
+            seen,
+            scrolls: sheet.height > seen,
+            resting: sheet.grid.clone(),
+            sheet: Rc::new(sheet),
+            subject,
+            markers: if kept.is_some_and(|kept| kept.markers != markers) {
+                None
+            } else {
+                markers
+            },
+            run: Rc::new(run),
+            is_dragged: false,
+        }
+    }
+
+    fn dragged(&self, timeline: &Timeline, room: TimelineRoom) -> Band {
+        let grid = arrangement::dragged(timeline, room.of_height(self.seen), &self.resting);
+        Band {
+            sheet: Rc::new(Sheet::on(timeline, grid, Some(&self.resting))),
+            is_dragged: true,
+            ..self.clone()
+        }
+    }
+}
+
+impl BandSubject {
+    fn of(timeline: &Timeline, room: TimelineRoom) -> BandSubject {
+        BandSubject {
             document: timeline.document,
             language: timeline.language,
             room,
             zoom: timeline.zoom,
             is_unfolded: timeline.is_unfolded,
             is_excerpt: timeline.is_excerpt,
-            processes: processes.count(),
-        };
-        let markers = timeline.markers.iter().map(|marker| (marker.lane, marker.position));
-        let markers = Some(markers.collect());
-        let kept = before.filter(|before| before.subject == subject && before.markers != markers);
-        let around = FOOT * i32::from(has_remarks(timeline)) + tools_height(timeline, room);
-        let stable = timeline.columns.iter().filter(|column| column.is_stable).count();
-        let excerpt = (timeline.items.as_ref().map(|items| items.followed()), stable);
-        let blocks = timeline.lanes.iter().flat_map(|lane| &lane.blocks);
-        let steps = Some(blocks.map(|block| (block.column, block.label.clone())).collect());
-        let is_dropped =
-            |before: &&Band| (before.steps.is_none() || before.steps == steps) && before.excerpt == excerpt;
-        let undragged = kept.filter(is_dropped).and_then(|before| before.undragged.clone());
-        let within = |height: i32, height_max: i32| {
-            let room = TimelineRoom {
-                height: height - around,
-                height_max: height_max - around,
-                ..room
-            };
-            match &undragged {
-                Some(undragged) => Sheet::dropped(timeline, room, undragged),
-                None => Sheet::of(timeline, room, None),
-            }
-        };
-
-        let mut sheet = within(room.height, room.height_max);
-        let needed = sheet.height + sheet.grid.heights.spare(timeline, sheet.grid.plan.flow) + around;
-        let limit = if needed > room.height {
-            room.height_max
-        } else {
-            room.height
-        };
-        let wanted = (needed + SLACK).min(limit);
-        let height = kept.map_or(wanted, |kept| kept.height);
-        if sheet.height + around > height && height < room.height_max && !room.is_narrow {
-            sheet = within(height, height);
-        }
-
-        Band {
-            height,
-            scrolls: sheet.height + around > height,
-            sheet: Rc::new(sheet),
-            excerpt,
-            subject,
-            markers: markers.filter(|_| kept.is_none()),
-            undragged,
-            steps,
+            processes: timeline
+                .lanes
+                .iter()
+                .filter(|lane| lane.kind == LaneKind::Instance)
+                .count(),
         }
     }
+}
+
+impl PlacedRun {
+    fn of(timeline: &Timeline) -> PlacedRun {
+        let places = |lane| rows::cells(timeline, lane).map(|cell| cell.place).collect();
+        PlacedRun {
+            text: timeline.text.clone(),
+            followed: timeline.items.as_ref().map(|items| items.followed()),
+            columns: timeline.columns.clone(),
+            passes: timeline.passes.clone(),
+            dots: (0..timeline.lanes.len()).map(places).collect(),
+            curtain: timeline.curtain,
+        }
+    }
+
+    fn is_same_run(&self, other: &PlacedRun) -> bool {
+        (&self.text, &self.columns, self.curtain) == (&other.text, &other.columns, other.curtain)
+    }
+
+    /// A drop can lead to another excerpt.
+    fn is_same_excerpt(&self, other: &PlacedRun) -> bool {
+        let stable = |run: &PlacedRun| run.columns.iter().filter(|column| column.is_stable).count();
+        self.followed == other.followed && stable(self) == stable(other)
+    }
+}
+
+/// `around` is the height of the tools and the remarks.
+fn wanted_height(timeline: &Timeline, room: TimelineRoom, grid: &Grid, around: i32) -> i32 {
+    let needed = grid.height() + grid.heights.spare(timeline) + around;
+    let limit = if needed > room.height {
+        room.height_max
+    } else {
+        room.height
+    };
+    // A drop on a slim lane gives it words.
+    let slack = if grid.plan.is_slim() { SPARE_ROW } else { SLACK };
+    (needed + slack).min(limit)
 }
 
 fn has_remarks(timeline: &Timeline) -> bool {

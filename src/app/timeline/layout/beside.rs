@@ -1,71 +1,126 @@
-//! The places beside a marker: of the button of its menu, and of the hint.
+//! The tags of a marker: its outcome, the hint, and its buttons. They stand in the lower half of its strip, where they cover no step and
+//! no dot, and each touches the handle or the tag before it.
 
-use super::HANDLE;
 use super::grid::Grid;
-use crate::app::timeline::view::Timeline;
+use super::{Dot, HANDLE};
+use crate::app::timeline::view::{Marker, Timeline};
 use crate::base::texts;
 use crate::export::text_width;
 
-/// Distance from a marker at `x` to the button of its menu: left of it, if there is room.
-pub fn menu_offset(names: i32, x: i32) -> i32 {
-    if x - names < HANDLE + 32 {
-        HANDLE + 18
-    } else {
-        -HANDLE - 18
+/// Width of each of the two buttons.
+pub const BUTTON: i32 = 24;
+const PADDING: i32 = 6;
+
+/// All distances are measured from the middle of the handle.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct MarkerTags {
+    /// "duplicate".
+    pub outcome: Option<MarkerTag>,
+    /// "Drag me".
+    pub hint: Option<MarkerTag>,
+    /// Middles of the buttons that open its menu and that remove it.
+    pub buttons: [i32; 2],
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct MarkerTag {
+    pub text: String,
+    pub class: String,
+    pub left: i32,
+    pub right: i32,
+}
+
+/// The stretch around a handle that is used, and the one that is free.
+#[derive(Clone, Copy)]
+struct TagLine {
+    used: (i32, i32),
+    free: (i32, i32),
+}
+
+impl TagLine {
+    /// Returns the edges of the next tag: on the side that it prefers, unless the other has the room that this one lacks.
+    fn take(&mut self, width: i32, prefers_left: bool) -> (i32, i32) {
+        let (left, right) = (self.used.0 - self.free.0, self.free.1 - self.used.1);
+        let is_left = if left.min(right) >= width {
+            prefers_left
+        } else {
+            left > right
+        };
+        if is_left {
+            self.used.0 -= width;
+            (self.used.0, self.used.0 + width)
+        } else {
+            self.used.1 += width;
+            (self.used.1 - width, self.used.1)
+        }
+    }
+
+    fn tag(&mut self, text: &str, class: String, prefers_left: bool) -> MarkerTag {
+        let (left, right) = self.take(text_width::bold(text) + 2 * PADDING, prefers_left);
+        MarkerTag {
+            text: text.to_owned(),
+            class,
+            left,
+            right,
+        }
     }
 }
 
-/// The words beside a marker, with their left and right edge.
-pub struct DragHint {
-    pub text: &'static str,
-    pub extent: (i32, i32),
-}
+impl MarkerTags {
+    /// `x` is the place of the marker; `dots` and `handles` are those of its row.
+    pub(super) fn of(
+        timeline: &Timeline,
+        grid: &Grid,
+        (marker, x): (&Marker, i32),
+        dots: &[Dot],
+        handles: &[i32],
+    ) -> MarkerTags {
+        let left = handles.iter().filter(|other| **other < x).map(|other| other + HANDLE);
+        let right = handles.iter().filter(|other| **other > x).map(|other| other - HANDLE);
+        let mut line = TagLine {
+            used: (-HANDLE, HANDLE),
+            free: (
+                left.fold(grid.names, i32::max) - x,
+                right.fold(grid.width, i32::min) - x,
+            ),
+        };
 
-/// Places the hint for the marker at `x` so that it covers none of the `taken` stretches: beside the marker, or else in the nearest gap.
-pub fn drag_hint(timeline: &Timeline, grid: &Grid, x: i32, taken: &[(i32, i32)]) -> Option<DragHint> {
-    const GAP: i32 = 5;
-    let has_menu = timeline.markers.iter().any(|marker| marker.selected);
-    let apart = |side: i32| {
-        HANDLE
-            + if has_menu && menu_offset(grid.names, x).signum() == side {
-                29
-            } else {
-                0
-            }
-    };
-    let marker = (x - apart(-1), x + apart(1));
-
-    let around = |(from, to): (i32, i32), text: &'static str| {
-        let width = text_width::bold(text) + 20;
-        [to + GAP, from - GAP - width].map(|left| DragHint {
-            text,
-            extent: (left, left + width),
-        })
-    };
-    let is_free = |hint: &DragHint| {
-        let is_inside = hint.extent.0 >= grid.names && hint.extent.1 <= grid.width;
-        is_inside && !overlaps(hint.extent, taken) && !overlaps(hint.extent, &[marker])
-    };
-    let beside = around(marker, texts::drag_crash(timeline.language))
-        .into_iter()
-        .find(is_free);
-    beside.or_else(|| {
-        let in_gaps = taken
+        let is_told = !timeline.head.hides_future && timeline.curtain.is_none();
+        let is_previewed = is_told && timeline.fault_filter.marker == Some(marker.id);
+        let current = dots
             .iter()
-            .flat_map(|stretch| around(*stretch, texts::drag_bolt(timeline.language)));
-        in_gaps
-            .filter(is_free)
-            .min_by_key(|hint| (hint.extent.0.midpoint(hint.extent.1) - x).abs())
-    })
-}
+            .find(|dot| is_previewed && dot.is_current && dot.cell.verdict.is_some());
+        // The word of the next dot that fails may need the room.
+        let next = dots.iter().find(|dot| dot.x > x);
+        let is_left = next.is_some_and(Dot::fails) && timeline.hint.is_none();
+        let has_hint = is_told && timeline.hint == Some(marker.id);
+        let bare = line;
+        let hint = has_hint.then(|| line.tag(texts::drag_crash(timeline.language), "hint".to_owned(), true));
+        if marker.dragging {
+            // The hint is not seen then.
+            line = bare;
+        }
+        let outcome = current.map(|dot| {
+            line.tag(
+                &dot.cell.word,
+                format!("marker-outcome tone-{}", dot.cell.slug),
+                is_left,
+            )
+        });
 
-pub fn overlaps((left, right): (i32, i32), stretches: &[(i32, i32)]) -> bool {
-    stretches.iter().any(|(from, to)| left < *to && *from < right)
-}
+        let (left, right) = line.take(2 * BUTTON, !is_left);
+        let mut buttons = [left + BUTTON / 2, right - BUTTON / 2];
+        if left < 0 {
+            buttons.reverse();
+        }
+        MarkerTags { outcome, hint, buttons }
+    }
 
-/// The marker that has the hint beside it.
-pub fn hinted(timeline: &Timeline) -> Option<usize> {
-    let is_shown = !timeline.dragging && !timeline.head.hides_future && timeline.curtain.is_none();
-    let mut markers = timeline.markers.iter();
-    markers.position(|marker| is_shown && timeline.hint == Some(marker.id))
+    /// The stretch that the handle at `x` and its words cover.
+    pub(super) fn extent(&self, x: i32) -> (i32, i32) {
+        let tags = self.outcome.iter().chain(&self.hint);
+        tags.fold((x - HANDLE, x + HANDLE), |(left, right), tag| {
+            (left.min(x + tag.left), right.max(x + tag.right))
+        })
+    }
 }

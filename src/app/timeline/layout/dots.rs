@@ -1,16 +1,13 @@
 //! The dots under a lane: the result of the fault at each other place.
 
-use super::beside::{drag_hint, hinted, menu_offset, overlaps};
 use super::grid::Grid;
-use super::rows::RowPlace;
+use super::rows::{LABELLED_STRIP, MARKED_STRIP, RowPlace};
+use super::slots::DOTS_APART;
 use super::{HANDLE, LaneRow, Pin};
 use crate::analysis::verdict::Verdict;
 use crate::app::timeline::view::{Marker, PreviewCell, StripView, Timeline};
 use crate::export::text_width;
-use std::rc::Rc;
 
-/// Least distance between two dots.
-const APART: i32 = 11;
 const RADIUS: i32 = 5;
 /// A dot takes the pointer this far to each side at most.
 const REACH: i32 = 22;
@@ -25,6 +22,8 @@ pub struct Dots {
     /// Middle and height of the strip, within its row.
     pub middle: i32,
     pub height: i32,
+    /// Distance of the dots above that middle.
+    pub rise: i32,
     pub list: Vec<Dot>,
 }
 
@@ -40,41 +39,71 @@ pub struct Dot {
     pub is_hollow: bool,
     /// Left edge of its word, if there is room for it.
     pub word: Option<i32>,
+    /// The word stands below the dot, not beside it.
+    pub has_word_below: bool,
 }
 
 impl Dot {
-    /// The stretches that the hint leaves free: the dots, and the words of those that fail elsewhere.
-    pub(super) fn taken(dots: &[Dot]) -> Vec<(i32, i32)> {
-        let words = dots
-            .iter()
-            .filter(|dot| dot.fails() && !dot.is_current)
-            .filter_map(|dot| Some(dot.word_from(dot.word?)));
-        dots.iter()
-            .map(|dot| (dot.x - RADIUS, dot.x + RADIUS))
-            .chain(words)
-            .collect()
+    pub(super) fn fails(&self) -> bool {
+        !self.is_hollow && self.cell.verdict.is_some_and(|verdict| !verdict.is_healthy())
     }
 
-    fn fails(&self) -> bool {
-        self.cell.verdict.is_some_and(|verdict| !verdict.is_healthy())
+    fn word_width(&self) -> i32 {
+        text_width::bold(&self.cell.word) + 1
     }
 
-    fn word_from(&self, left: i32) -> (i32, i32) {
-        (left, left + text_width::bold(&self.cell.word) + 1)
-    }
-
-    /// Puts the word right of the dot. That of a failure may also stand left of it.
-    fn label(&mut self, handles: &[i32], taken: &mut Vec<(i32, i32)>) {
-        let apart = if handles.contains(&self.x) { HANDLE + 7 } else { 8 };
-        let left = (self.fails() && !self.is_current).then(|| self.x - apart - text_width::bold(&self.cell.word));
-        self.word = [self.x + apart]
-            .into_iter()
-            .chain(left)
-            .find(|start| !overlaps(self.word_from(*start), taken));
-        taken.extend(self.word.map(|start| self.word_from(start)));
+    /// Puts the word at the first of these distances from the dot at which it covers nothing.
+    fn put_word(&mut self, distances: &[i32], taken: &mut Vec<(i32, i32)>) -> bool {
+        let width = self.word_width();
+        let mut starts = distances.iter().map(|distance| self.x + distance);
+        self.word = starts.find(|start| taken.iter().all(|(from, to)| start + width <= *from || to <= start));
+        taken.extend(self.word.map(|start| (start - RADIUS, start + width + RADIUS)));
+        self.word.is_some()
     }
 }
 
+impl Dots {
+    /// Gives words to the dots that fail and, if all of those have one, to the others. `handles` are the places of the markers in this
+    /// row, and `tags` the stretches that they cover with their words.
+    pub(super) fn label(&mut self, grid: &Grid, handles: &[i32], tags: &[(i32, i32)]) {
+        const GAP: i32 = 8;
+        if self.height < LABELLED_STRIP {
+            return;
+        }
+        let outside = [(i32::MIN, grid.names), (grid.width, i32::MAX)];
+        let mut below = [&outside[..], tags].concat();
+        let mut beside = if self.rise > 0 { outside.to_vec() } else { below.clone() };
+        beside.extend(self.list.iter().map(|dot| (dot.x - RADIUS, dot.x + RADIUS)));
+        beside.extend(handles.iter().map(|x| (x - HANDLE - 2, x + HANDLE + 2)));
+
+        let mut has_all = true;
+        for dot in self.list.iter_mut().filter(|dot| dot.fails() && !dot.is_current) {
+            let width = dot.word_width();
+            if dot.put_word(&[GAP, -GAP - width], &mut beside) {
+                continue;
+            }
+            // The word points away from a handle, whose buttons would cover it.
+            let mut distances = [-2, -width / 2, 2 - width];
+            if handles.iter().all(|x| *x > dot.x) {
+                distances.reverse();
+            }
+            dot.has_word_below = self.height >= MARKED_STRIP && dot.put_word(&distances, &mut below);
+            has_all &= dot.has_word_below;
+        }
+
+        if has_all && self.height >= WORDY {
+            for dot in self
+                .list
+                .iter_mut()
+                .filter(|dot| !dot.is_hollow && !dot.fails() && !dot.is_current)
+            {
+                dot.put_word(&[GAP], &mut beside);
+            }
+        }
+    }
+}
+
+/// The dots of a row, still without words.
 pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
     let lane = place.lane.filter(|_| place.strip > 0 && grid.rows.contains(place))?;
     let strip = timeline
@@ -87,59 +116,25 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
     for (is_current, cell) in seen(strip, grid) {
         let spot = grid.spot_on(lane, grid.plan.dot_position(cell));
         if spot.line == place.line {
-            let breaks = cell.verdict.is_some_and(|verdict| !verdict.is_healthy());
             list.push(Dot {
                 cell: cell.clone(),
-                x: list.last().map_or(spot.x, |last| spot.x.max(last.x + APART)),
+                x: list.last().map_or(spot.x, |last| spot.x.max(last.x + DOTS_APART)),
                 reach: (0, 0),
                 is_current,
-                is_hollow: cell.verdict.is_none() || timeline.head.hides_future || breaks && strip.breaks_anyway,
+                is_hollow: cell.verdict.is_none() || timeline.head.hides_future || cell.changes_nothing,
                 word: None,
+                has_word_below: false,
             });
         }
     }
     let places: Vec<i32> = list.iter().map(|dot| dot.x).collect();
-    let others = timeline
-        .markers
-        .iter()
-        .filter(|marker| marker.lane == lane && strip.marker != Some(marker.id));
-    let mut handles: Vec<i32> = others.map(|marker| grid.spot_on(lane, marker.position).x).collect();
-    handles.extend(list.iter().filter(|dot| dot.is_current).map(|dot| dot.x));
-    if timeline
-        .markers
-        .iter()
-        .any(|marker| marker.lane == lane && marker.selected && !marker.dragging)
-    {
-        handles.extend(handles.clone().into_iter().map(|x| x + menu_offset(grid.names, x)));
-    }
-
     for (index, dot) in list.iter_mut().enumerate() {
         let before = index
             .checked_sub(1)
             .map_or(REACH, |before| (dot.x - places[before]) / 2);
         let next = places.get(index + 1).copied().unwrap_or(grid.width);
-        let reach = before.min((next - dot.x) / 2).clamp(APART / 2, REACH);
+        let reach = before.min((next - dot.x) / 2).clamp(DOTS_APART / 2, REACH);
         dot.reach = (dot.x - reach, dot.x + reach);
-    }
-
-    // Failures get their words first, then the hint its place, then the other dots what is left.
-    let mut taken = Dot::taken(&list);
-    taken.extend([(i32::MIN, grid.names), (grid.width, i32::MAX)]);
-    taken.extend(handles.iter().map(|x| (x - HANDLE - RADIUS, x + HANDLE)));
-    let has_word = |dot: &Dot| !dot.is_hollow && (place.strip >= WORDY || place.strip >= 16 && dot.fails());
-    for dot in list
-        .iter_mut()
-        .filter(|dot| has_word(dot) && dot.fails() && !dot.is_current)
-    {
-        dot.label(&handles, &mut taken);
-    }
-    if hinted(timeline).is_some_and(|marker| timeline.markers[marker].lane == lane)
-        && let Some(current) = list.iter().find(|dot| dot.is_current)
-    {
-        taken.extend(drag_hint(timeline, grid, current.x, &Dot::taken(&list)).map(|hint| hint.extent));
-    }
-    for dot in list.iter_mut().filter(|dot| has_word(dot) && dot.word.is_none()) {
-        dot.label(&handles, &mut taken);
     }
 
     (!list.is_empty()).then(|| Dots {
@@ -147,6 +142,7 @@ pub fn of(timeline: &Timeline, grid: &Grid, place: &RowPlace) -> Option<Dots> {
         label: strip.description.clone(),
         middle: place.strip_middle(),
         height: place.strip,
+        rise: place.strip_middle() - place.dots_middle(),
         list,
     })
 }
@@ -168,7 +164,7 @@ fn seen<'a>(strip: &'a StripView, grid: &Grid) -> Vec<(bool, &'a PreviewCell)> {
 }
 
 /// The place of a marker: on its dot if it has one.
-pub fn marker(timeline: &Timeline, grid: &Grid, rows: &[Rc<LaneRow>], marker: &Marker) -> Option<Pin> {
+pub fn marker(timeline: &Timeline, grid: &Grid, rows: &[LaneRow], marker: &Marker) -> Option<Pin> {
     let own = rows
         .iter()
         .filter(|row| row.place.lane == Some(marker.lane) && timeline.fault_filter.marker == Some(marker.id));

@@ -1,9 +1,12 @@
-//! Makes a run fit its room: services share columns, second lines go, and at last the stretches between the decisive events fold.
+//! Makes a run fit its room: services share columns, second lines go, passes become slim, and at last the stretches between the decisive
+//! events fold.
 
-use super::TimelineRoom;
-use super::slots::{Cell, Flow, Placer, Spacing, TimeSlot, cells};
+mod slim;
+
+use super::slots::{Cell, Flow, Placer, Spacing, TimeSlot, bypassed, cells};
+use super::{HANDLE, TimelineRoom};
 use crate::app::run_view::blocks::BlockClass;
-use crate::app::timeline::view::{BlockForm, ColumnShape, PreviewCell, Timeline, Weight};
+use crate::app::timeline::view::{BlockForm, PreviewCell, Timeline, Weight};
 use crate::base::sorting::SharedSort;
 use crate::export::columns::{Fold, HalfColumns};
 
@@ -17,10 +20,8 @@ const RESERVED: i32 = 70;
 const GROWTH_MAX: i32 = 110;
 /// Growth for each step of the zoom.
 const ZOOM: i32 = 20;
-/// Lines on a phone, beyond which stretches fold.
+/// Lines beyond which stretches fold.
 const LINES_MAX: usize = 9;
-/// The same in a wider window.
-const WIDE_LINES_MAX: usize = 4;
 /// Columns that a drag in an excerpt adds at least: the previews keep only the runs of one lane.
 const EXCERPT_RESERVE: usize = 8;
 
@@ -36,6 +37,7 @@ const ROOMY: Spacing = Spacing {
     evens_bars: true,
     is_low: false,
     growth: 0,
+    bar: None,
 };
 const SHARED: Spacing = Spacing {
     padding: 6,
@@ -68,7 +70,47 @@ pub struct Plan {
     pub frozen: usize,
 }
 
+/// A point of a line, sideways.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Spot {
+    pub line: usize,
+    pub x: i32,
+}
+
 impl Plan {
+    /// The spot of a position that lies at an edge of a step of the lane, or within one.
+    pub fn beside_step(&self, lane: usize, position: HalfColumns) -> Option<Spot> {
+        let half = self.spacing.gap / 2;
+        for (slot, edge) in self.slots.iter().zip((0..).step_by(2)) {
+            if slot.lane != Some(lane) || slot.is_folded {
+                continue;
+            }
+            let (from, first) = slot.start.unwrap_or((edge, slot.own));
+            let (line, x) = match position - edge {
+                2 => (slot.own.line, slot.own.right + half),
+                1 => (slot.own.line, slot.own.middle()),
+                _ if position == from & !1 => (first.line, first.left - half),
+                _ if position % 2 == 1 && (from..edge).contains(&position) => (first.line, first.right),
+                _ => continue,
+            };
+            return Some(Spot { line, x });
+        }
+        None
+    }
+
+    pub fn is_slim(&self) -> bool {
+        self.spacing.bar.is_some()
+    }
+
+    /// True if a step of the lane has words in this line.
+    pub fn has_words(&self, line: usize, lane: usize) -> bool {
+        let mut slots = self
+            .slots
+            .iter()
+            .filter(|slot| slot.lane == Some(lane) && !slot.is_slim());
+        slots.any(|slot| slot.own.line == line || slot.start.is_some_and(|(_, start)| start.line == line))
+    }
+
     pub fn dot_position(&self, cell: &PreviewCell) -> HalfColumns {
         match self.folds.iter().find(|fold| fold.hides(cell.place)) {
             // The dot of a fold stands in its middle, whichever of its cells it shows. Columns are bounded.
@@ -88,61 +130,73 @@ impl Plan {
     }
 }
 
-struct Fitter<'a> {
+#[derive(Clone)]
+pub struct Fitter<'a> {
     timeline: &'a Timeline,
     cells: Vec<Cell<'a>>,
     room: TimelineRoom,
     flow: Flow,
     origin: i32,
     is_low: bool,
+    /// The spacing before a drag.
+    resting: Option<Spacing>,
     frozen: &'a [TimeSlot],
     frozen_folds: Vec<Fold>,
 }
 
-/// `origin` is the left edge of the first column; `resting` the plan before a drag.
-pub fn plan(
-    timeline: &Timeline,
-    room: TimelineRoom,
-    (flow, origin): (Flow, i32),
-    is_low: bool,
-    resting: Option<&Plan>,
-) -> Plan {
-    let cells = cells(timeline);
-    let before = resting.map_or(&[][..], |plan| &plan.slots);
-    let is_same = |((cell, slot), column): &((&Cell<'_>, &TimeSlot), &ColumnShape)| {
-        let has_room = column.is_stable || resting.is_some_and(|plan| plan.spacing.suits(**cell, slot));
-        has_room && (cell.is_break, cell.block.map(|(lane, _)| lane)) == (slot.is_break, slot.lane)
-    };
-    let same = cells
-        .iter()
-        .zip(before)
-        .zip(&timeline.columns)
-        .take_while(is_same)
-        .count();
-    let folds = resting
-        .iter()
-        .flat_map(|plan| &plan.folds)
-        .filter(|fold| fold.from < same);
-    let fitter = Fitter {
-        timeline,
-        cells,
-        room,
-        flow,
-        origin,
-        is_low,
-        frozen: &before[..same],
-        frozen_folds: folds
+impl<'a> Fitter<'a> {
+    /// `origin` is the left edge of the first column.
+    pub fn new(timeline: &'a Timeline, room: TimelineRoom, flow: Flow, origin: i32, is_low: bool) -> Fitter<'a> {
+        Fitter {
+            timeline,
+            cells: cells(timeline),
+            room,
+            flow,
+            origin,
+            is_low,
+            resting: None,
+            frozen: &[],
+            frozen_folds: Vec::new(),
+        }
+    }
+
+    /// Keeps the slots of the plan before a drag, as far as the run has the same columns.
+    pub fn keeping(mut self, resting: &'a Plan) -> Fitter<'a> {
+        let mut same = 0;
+        for (column, slot) in resting.slots.iter().enumerate().take(self.cells.len()) {
+            if !self.keeps_slot(column, resting) {
+                break;
+            }
+            self.cells[column].wording = slot.wording;
+            same += 1;
+        }
+
+        let folds = resting.folds.iter().filter(|fold| fold.from < same);
+        self.frozen_folds = folds
             .map(|fold| Fold {
                 to: fold.to.min(same),
                 ..*fold
             })
-            .collect(),
-    };
-    fitter.plan(resting.map(|plan| plan.spacing))
-}
+            .collect();
+        self.frozen = &resting.slots[..same];
+        self.resting = Some(resting.spacing);
+        self
+    }
 
-impl Fitter<'_> {
-    fn plan(&self, resting: Option<Spacing>) -> Plan {
+    fn keeps_slot(&self, column: usize, resting: &Plan) -> bool {
+        let (cell, slot) = (self.cells[column], &resting.slots[column]);
+        if (cell.is_break, cell.block.map(|(lane, _)| lane)) != (slot.is_break, slot.lane) {
+            return false;
+        }
+        if cell.is_stable {
+            return true;
+        }
+        let was_bypassed = resting.slots.iter().filter(|slot| slot.is_bypassed).count();
+        slot.suits(cell, resting.spacing) && was_bypassed <= bypassed(&self.cells).len()
+    }
+
+    /// The plan in which all steps have words; none if it does not fit. A reader who zooms or unfolds gets it anyway.
+    pub fn whole(&self) -> Option<Plan> {
         let zoom = self.timeline.zoom;
         let usual: &[Spacing] = match zoom {
             _ if self.flow != Flow::OneLine => &[TIGHT],
@@ -152,7 +206,7 @@ impl Fitter<'_> {
             0 => &[ROOMY, SHARED, TIGHT, UNEVEN, BARE],
             1.. => &[ROOMY],
         };
-        let spacings = || resting.iter().chain(usual);
+        let spacings = || self.resting.iter().chain(usual);
         // Repeated rounds fold before second lines go.
         let may_be_whole = !self.room.is_narrow && self.cells.len() <= WHOLE_MAX;
         let unfolded = spacings()
@@ -168,18 +222,18 @@ impl Fitter<'_> {
             .map(|(spacing, rounds)| self.placed(*spacing, self.folds(rounds, &|_| false)))
             .find(|plan| self.fits(plan));
         match whole {
-            Some(plan) if resting.is_some() || zoom < 0 || self.flow != Flow::OneLine => plan,
-            Some(plan) => self.grown(&plan),
-            None if zoom > 0 || self.timeline.is_unfolded => {
+            Some(plan) if self.resting.is_some() || zoom < 0 || self.flow != Flow::OneLine => Some(plan),
+            Some(plan) => Some(self.grown(&plan)),
+            None if self.timeline.wants_all_words() => {
                 let growth = ZOOM * zoom;
-                let own = if zoom > 0 && !self.room.is_narrow {
+                let spacing = if zoom > 0 && !self.room.is_narrow {
                     Spacing { growth, ..ROOMY }
                 } else {
                     TIGHT
                 };
-                self.placed(resting.unwrap_or(own), self.folds(rounds, &|_| false))
+                Some(self.placed(self.resting.unwrap_or(spacing), self.folds(rounds, &|_| false)))
             }
-            None => self.folded(usual[usual.len() - 1]),
+            None => None,
         }
     }
 
@@ -187,8 +241,7 @@ impl Fitter<'_> {
         let lines = plan.slots.last().map_or(0, |slot| slot.own.line + 1);
         match self.flow {
             Flow::OneLine => plan.width() <= self.room.width,
-            Flow::Wrapped => lines <= WIDE_LINES_MAX,
-            Flow::Bursts => lines <= LINES_MAX,
+            Flow::Wrapped | Flow::Bursts => lines <= LINES_MAX,
         }
     }
 
@@ -200,7 +253,7 @@ impl Fitter<'_> {
         let wrap = match self.flow {
             Flow::OneLine => None,
             Flow::Wrapped => Some(self.room.width - TAIL - MARGIN),
-            Flow::Bursts => Some(self.room.width - TAIL),
+            Flow::Bursts => Some(self.room.width - HANDLE - spacing.gap),
         };
         let placer = Placer::new(spacing, self.flow, self.origin, wrap, self.timeline.lanes.len());
         Plan {
@@ -285,7 +338,7 @@ impl Fitter<'_> {
             match cell.block.map(|(_, block)| (block.form, block.class)) {
                 // A drag must reach each crash point of the followed item.
                 _ if self.timeline.is_excerpt && columns[column].is_stable => 0,
-                Some((BlockForm::Postponed | BlockForm::Absent, _)) => nearest * columns.len(),
+                Some((BlockForm::Postponed | BlockForm::Moved | BlockForm::Absent, _)) => nearest * columns.len(),
                 Some((_, BlockClass::Prevented)) => nearest * 3,
                 _ => nearest,
             }

@@ -1,10 +1,10 @@
 //! Places of all columns and rows, and of the positions between them.
 
-use super::fit::{MARGIN, Plan};
+use super::fit::{MARGIN, Plan, Spot};
 use super::rows::{Heights, RowPlace};
 use super::slots::{SlotExtent, TimeSlot};
 use super::{HANDLE, Pin, TimelineRoom};
-use crate::app::timeline::view::{Timeline, Weight};
+use crate::app::timeline::view::{PassRole, Timeline, Weight};
 use crate::export::columns::HalfColumns;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -17,13 +17,6 @@ pub struct Grid {
     pub rows: Vec<RowPlace>,
 }
 
-/// A point of a line, sideways.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Spot {
-    pub line: usize,
-    pub x: i32,
-}
-
 impl Grid {
     /// True if the columns of an earlier grid serve this run, too: it fits its room, and no decisive step is folded away.
     pub fn suits(&self, timeline: &Timeline, room: TimelineRoom, earlier: &Grid) -> bool {
@@ -31,6 +24,35 @@ impl Grid {
         let hides_point = columns.any(|(column, slot)| column.weight == Weight::Decisive && slot.is_folded);
         let is_alike = (self.names, self.heights.is_low()) == (earlier.names, earlier.heights.is_low());
         is_alike && self.width <= room.width && !hides_point
+    }
+
+    /// True if it has the words that matter of another grid of this run, and folds nothing more.
+    pub fn has_words_of(&self, other: &Grid, timeline: &Timeline) -> bool {
+        let needed = timeline.passes.iter().flat_map(|pass| match pass.role {
+            PassRole::Other => &[][..],
+            PassRole::Selected => &pass.columns,
+            _ => &pass.key_columns,
+        });
+        let mut needed = needed
+            .map(|column| *column as usize)
+            .filter(|column| !other.plan.slots[*column].is_slim());
+        let needs_slim = other.plan.is_slim() && self.plan.folds.len() <= other.plan.folds.len();
+        !self.plan.is_slim() || needs_slim && needed.all(|column| !self.plan.slots[column].is_slim())
+    }
+
+    /// Top and height of a slim step within its row.
+    pub fn bar_extent(&self, row: &RowPlace) -> (i32, i32) {
+        let (top, height) = row.content;
+        (top + (height - self.heights.bar()) / 2, self.heights.bar())
+    }
+
+    /// Top and height of the step of a slot within its row.
+    pub fn step_extent(&self, row: &RowPlace, slot: &TimeSlot) -> (i32, i32) {
+        if slot.is_slim() {
+            self.bar_extent(row)
+        } else {
+            row.content
+        }
     }
 
     pub fn height(&self) -> i32 {
@@ -76,6 +98,7 @@ impl Grid {
         let at = |own: SlotExtent, x| Spot { line: own.line, x };
         match (slots.get(position / 2), (position / 2).min(slots.len()).checked_sub(1)) {
             (Some(slot), _) if position % 2 == 1 => at(slot.own, slot.own.middle()),
+            (Some(slot), Some(last)) if slots[last].is_bypassed && !slot.is_bypassed => at(slot.own, slot.own.left),
             (_, Some(last)) => at(slots[last].own, slots[last].own.right + self.plan.spacing.gap / 2),
             (_, None) => at(SlotExtent::default(), self.names + HANDLE),
         }
@@ -83,6 +106,11 @@ impl Grid {
 
     /// The spot of a position among the steps of one lane, which may overlap those of others.
     pub fn spot_on(&self, lane: usize, position: HalfColumns) -> Spot {
+        let beside = self.plan.beside_step(lane, position);
+        if let Some(spot) = beside.filter(|spot| self.row(spot.line, lane).is_some()) {
+            return spot;
+        }
+
         let half = self.plan.spacing.gap / 2;
         let (mut before, mut after) = (None, None);
         for (slot, own) in self.plan.slots.iter().zip((0..).step_by(2)) {
@@ -90,17 +118,10 @@ impl Grid {
                 continue;
             }
             let (from, first) = slot.start.unwrap_or((own, slot.own));
-            match slot.start {
-                Some((_, start)) if position % 2 == 1 && (from..own).contains(&position) => {
-                    return Spot {
-                        line: start.line,
-                        x: start.right,
-                    };
-                }
-                _ if position == own + 1 => return self.spot(position),
-                _ if own < position => before = Some((slot.own, position - own - 2)),
-                _ if from >= position => after = after.or(Some((first, from - position))),
-                _ => {}
+            if own < position {
+                before = Some((slot.own, position - own - 2));
+            } else if from >= position {
+                after = after.or(Some((first, from - position)));
             }
         }
         let before = before.map(|(own, distance)| (own.line, own.right + half, distance));
@@ -138,7 +159,10 @@ impl Grid {
             let spot = self.spot(*position);
             (spot.line.abs_diff(line), (spot.x - x).abs())
         };
-        let seen = edges.filter(|position| !self.hides(*position));
+        let is_bypassed =
+            |position: HalfColumns| position > 0 && self.plan.slots[position as usize / 2 - 1].is_bypassed;
+        let is_end = |position: HalfColumns| position as usize == 2 * self.plan.slots.len();
+        let seen = edges.filter(|position| !self.hides(*position) && (!is_bypassed(*position) || is_end(*position)));
         seen.min_by_key(distance).unwrap_or(0)
     }
 

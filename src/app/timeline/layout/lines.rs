@@ -5,7 +5,7 @@ use super::fit::Plan;
 use super::rows::{Heights, RowPlace, axis_height, cells, stacked};
 use super::slots::Flow;
 use crate::app::run_view::blocks::BlockClass;
-use crate::app::timeline::view::{Bar, BarKind, BlockForm, StepBlock, Timeline, Weight};
+use crate::app::timeline::view::{Bar, BarKind, BlockForm, LaneKind, Marker, StepBlock, Timeline, Weight};
 use crate::export::columns::HalfColumns;
 
 /// Space above a line, with words and without.
@@ -27,7 +27,8 @@ pub fn rows(timeline: &Timeline, heights: Heights, plan: &Plan, resting: &[RowPl
     let open = dotted
         .chain(plan.frozen.checked_sub(1).map(|column| lines.of(column)))
         .max()
-        .unwrap_or(0);
+        .unwrap_or(0)
+        .min(resting.last().map_or(0, |row| row.line));
     let mut rows: Vec<RowPlace> = resting.iter().copied().filter(|row| row.line <= open).collect();
     for line in open..=last {
         if !rows.iter().any(|row| row.line == line) {
@@ -49,13 +50,12 @@ pub fn rows(timeline: &Timeline, heights: Heights, plan: &Plan, resting: &[RowPl
             let is_marked = timeline
                 .markers
                 .iter()
-                .any(|marker| marker.lane == lane && lines.at(marker.position) == line);
+                .any(|marker| marker.lane == lane && lines.of_marker(marker) == line);
             let is_new = !rows.iter().any(|row| (row.line, row.lane) == (line, Some(lane)));
-            let is_wanted = plan.flow == Flow::Bursts || heights.shows(timeline, lane);
+            let is_wanted = plan.flow == Flow::Bursts || heights.shows(timeline, plan, lane);
             let is_used_store = plan.flow == Flow::Wrapped && heights.has_stores() && lines.uses_store(line, lane);
             if is_new && is_wanted && (is_marked || is_used_store || lines.has_lane(line, lane)) {
-                let row = heights.row(timeline, lane, is_marked, lines.has_dots(line, lane));
-                rows.push(RowPlace { line, ..row });
+                rows.push(heights.row(timeline, plan, (line, lane), is_marked, lines.has_dots(line, lane)));
             }
         }
     }
@@ -71,6 +71,22 @@ impl Lines<'_> {
         self.of(usize::try_from((position - 1) / 2).unwrap_or(0))
     }
 
+    /// The line of a position on a lane: that of the step beside it.
+    fn on_lane(&self, lane: usize, position: HalfColumns) -> usize {
+        let step = self.plan.beside_step(lane, position);
+        step.map_or_else(|| self.at(position), |spot| spot.line)
+    }
+
+    fn of_marker(&self, marker: &Marker) -> usize {
+        let strip = self.timeline.lanes[marker.lane].strip.as_ref();
+        let strip = strip.filter(|_| self.timeline.fault_filter.marker == Some(marker.id));
+        let dot = strip.and_then(|strip| strip.cells.get(strip.current?));
+        self.on_lane(
+            marker.lane,
+            dot.map_or(marker.position, |dot| self.plan.dot_position(dot)),
+        )
+    }
+
     fn has_lane(&self, line: usize, index: usize) -> bool {
         let lane = &self.timeline.lanes[index];
         let has_block = |block: &StepBlock| {
@@ -80,8 +96,8 @@ impl Lines<'_> {
                 .get(block.column as usize)
                 .filter(|slot| !slot.is_folded);
             let is_seen = match block.form {
-                // Its crash points are still there.
-                BlockForm::Absent => self.timeline.is_excerpt && lane.strip.is_some(),
+                BlockForm::Absent => false,
+                _ if lane.kind != LaneKind::Instance => slot.is_some_and(|slot| !slot.is_slim()),
                 BlockForm::Minor => {
                     block.class == BlockClass::Error
                         || self.timeline.columns[block.column as usize].weight == Weight::Decisive
@@ -98,7 +114,7 @@ impl Lines<'_> {
             (kind, ..) => kind.is_breach() && line == self.at(bar.from),
         };
         lane.blocks.iter().any(has_block)
-            || self.has_lone_dot(line, index)
+            || self.has_dots(line, index)
             || lane.tracks.iter().flat_map(|track| &track.bars).any(has_breach)
             || lane.moments.iter().any(|moment| self.at(moment.position) == line)
             || lane.notes.iter().any(|note| self.of(note.column as usize) == line)
@@ -115,40 +131,7 @@ impl Lines<'_> {
         bars.any(|bar| self.at(bar.from) == line) || arrows.any(|arrow| self.of(arrow.column as usize) == line)
     }
 
-    /// A dot beside a step can have a position in another line.
     fn has_dots(&self, line: usize, lane: usize) -> bool {
-        let is_in_line = |block: &&StepBlock| {
-            let start = self.plan.slots.get(block.column as usize).and_then(|slot| slot.start);
-            self.of(block.column as usize) == line || start.is_some_and(|(_, start)| start.line == line)
-        };
-        let steps = self.timeline.lanes[lane].blocks.iter().filter(is_in_line);
-        let is_beside = |place: HalfColumns| {
-            steps
-                .clone()
-                .any(|block| (block.from - 2..=block.to + 2).contains(&place))
-        };
-        cells(self.timeline, lane).any(|cell| self.at(self.plan.dot_position(cell)) == line || is_beside(cell.place))
-    }
-
-    /// True if a crash point of this line has no step of its process to stand beside, because those are folded or far away.
-    fn has_lone_dot(&self, line: usize, lane: usize) -> bool {
-        let blocks = &self.timeline.lanes[lane].blocks;
-        let is_folded = |block: &StepBlock| {
-            self.plan
-                .slots
-                .get(block.column as usize)
-                .is_none_or(|slot| slot.is_folded)
-        };
-        let is_beside_step = |place: HalfColumns| {
-            blocks
-                .iter()
-                .any(|block| (block.from - 2..=block.to + 2).contains(&place))
-        };
-
-        let mut here = cells(self.timeline, lane).filter(|cell| self.at(self.plan.dot_position(cell)) == line);
-        match self.timeline.is_excerpt {
-            true => here.any(|cell| !is_beside_step(cell.place)),
-            false => here.next().is_some() && blocks.iter().all(is_folded),
-        }
+        cells(self.timeline, lane).any(|cell| self.on_lane(lane, self.plan.dot_position(cell)) == line)
     }
 }

@@ -40,6 +40,7 @@ pub fn width(timeline: &Timeline, room: TimelineRoom) -> i32 {
 pub fn texts(heights: Heights, is_narrow: bool, place: &RowPlace, lane: &Lane, has_dots: bool) -> Vec<Text> {
     let x = gutter(is_narrow);
     let name = match place.tracks {
+        0 if place.is_slim => Text::new("quiet", x, place.height / 2 - 1, &label(lane, is_narrow)),
         0 => Text::new(
             "strong",
             x,
@@ -49,6 +50,6 @@ pub fn texts(heights: Heights, is_narrow: bool, place: &RowPlace, lane: &Lane, h
         _ => Text::new("quiet", x + ICON, heights.track / 2, &label(lane, is_narrow)),
     };
     let strip = strip_label(lane, is_narrow).filter(|_| has_dots && place.strip >= LABELLED_STRIP);
-    let strip = strip.map(|label| Text::new("quiet", x, place.strip_middle(), label));
+    let strip = strip.map(|label| Text::new("quiet", x, place.dots_middle(), label));
     std::iter::once(name).chain(strip).collect()
 }

@@ -28,6 +28,22 @@ pub struct TimelineRoom {
 }
 
 impl TimelineRoom {
+    pub(super) fn without(self, height: i32) -> TimelineRoom {
+        TimelineRoom {
+            height: self.height - height,
+            height_max: self.height_max - height,
+            ..self
+        }
+    }
+
+    pub(super) fn of_height(self, height: i32) -> TimelineRoom {
+        TimelineRoom {
+            height,
+            height_max: height,
+            ..self
+        }
+    }
+
     /// `heights` are that of the window for lanes and picture together, and the one that the picture asks for. An embedded page is
     /// as high as its content, and has none.
     pub fn within(width: i32, heights: Option<(i32, i32)>, is_narrow: bool) -> TimelineRoom {

@@ -1,5 +1,6 @@
 //! Heights of the lanes, and the places of their rows.
 
+use super::fit::Plan;
 use super::slots::Flow;
 use super::{HANDLE, Pin, TimelineRoom, packing};
 use crate::app::timeline::view::{BarKind, LaneKind, PreviewCell, StepBlock, Timeline, Weight};
@@ -14,7 +15,7 @@ const TRACKS_MAX: usize = 4;
 /// The steps of more processes cannot be told apart without their second lines, unless the stores have lanes.
 const LOW_PROCESSES_MAX: usize = 3;
 /// Height of a strip with the handle of a marker.
-const MARKED_STRIP: i32 = 2 * HANDLE + 2;
+pub const MARKED_STRIP: i32 = 2 * HANDLE + 2;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Heights {
@@ -22,6 +23,8 @@ pub struct Heights {
     /// Free space above and below the steps.
     air: i32,
     strip: i32,
+    /// A lane whose steps are all slim, with their dots.
+    slim: i32,
     /// A track with the space to the next.
     pub track: i32,
     tracks_max: usize,
@@ -45,6 +48,7 @@ const ROOMY: Heights = Heights {
     step: 44,
     air: 8,
     strip: 30,
+    slim: 28,
     track: 26,
     tracks_max: TRACKS_MAX,
     is_ample: true,
@@ -54,6 +58,7 @@ const USUAL: Heights = Heights {
     step: 34,
     air: 4,
     strip: 16,
+    slim: 24,
     track: 22,
     tracks_max: 3,
     ..ROOMY
@@ -65,6 +70,7 @@ const SNUG: Heights = Heights {
     step: 30,
     air: 3,
     strip: 10,
+    slim: 19,
     track: 20,
     is_ample: false,
     ..USUAL
@@ -82,13 +88,13 @@ const LEAST: Heights = Heights {
     track: 16,
     ..THIN
 };
-/// The lowest lanes whose steps have their second line.
 const DENSE: Heights = Heights {
     air: 1,
     strip: 9,
+    slim: 14,
     ..FEW
 };
-pub const PHONE: Heights = Heights {
+const PHONE: Heights = Heights {
     tracks_max: 1,
     is_ample: false,
     ..USUAL
@@ -115,12 +121,23 @@ pub struct RowPlace {
     pub tracks: usize,
     /// Height of the strip below the content.
     pub strip: i32,
+    /// It has no height for the words of steps.
+    pub is_slim: bool,
 }
 
 impl RowPlace {
     /// Middle of the strip, within the row.
     pub fn strip_middle(&self) -> i32 {
         self.height - self.strip / 2 - 1
+    }
+
+    /// Middle of the dots, within the row. Beside a handle they leave the lower half of the strip to its tags.
+    pub fn dots_middle(&self) -> i32 {
+        self.strip_middle() - if self.strip >= MARKED_STRIP { HANDLE / 2 } else { 0 }
+    }
+
+    pub fn bottom(&self) -> i32 {
+        self.top + self.height
     }
 
     pub fn strip_y(&self) -> i32 {
@@ -132,6 +149,7 @@ impl RowPlace {
             x,
             y: self.strip_y(),
             top: self.top + self.content.0 - 3,
+            line: self.line,
         }
     }
 }
@@ -139,13 +157,16 @@ impl RowPlace {
 impl Heights {
     /// The largest heights with which the lanes fit their room; if none do, the lanes scroll. `measure` gives the height of all rows.
     pub fn fitting(timeline: &Timeline, room: TimelineRoom, flow: Flow, measure: &dyn Fn(Heights) -> i32) -> Heights {
+        if flow == Flow::Bursts {
+            return PHONE;
+        }
         if timeline.zoom > 0 {
             return Heights {
                 is_ample: !timeline.is_excerpt,
                 ..USUAL
             };
         }
-        let fits = |heights: &Heights, height: i32| measure(*heights) + heights.spare(timeline, flow) <= height;
+        let fits = |heights: &Heights, height: i32| measure(*heights) + heights.spare(timeline) <= height;
 
         if flow == Flow::OneLine && !timeline.is_excerpt {
             let mut choices = vec![ROOMY, AIRY, USUAL, SNUG, FEW];
@@ -174,7 +195,28 @@ impl Heights {
         choices
             .find(|heights| fits(heights, room.height))
             .or(services)
-            .unwrap_or(DENSE.with(Stores::None))
+            .unwrap_or(Heights::lowest(flow))
+    }
+
+    /// The lowest lanes whose steps have their second lines.
+    pub fn lowest(flow: Flow) -> Heights {
+        if flow == Flow::Bursts {
+            PHONE
+        } else {
+            DENSE.with(Stores::None)
+        }
+    }
+
+    pub fn with_slim_raised(self, by: i32) -> Heights {
+        Heights {
+            slim: (self.slim + by).min(USUAL.slim).max(self.slim),
+            ..self
+        }
+    }
+
+    /// Height of a slim step.
+    pub fn bar(self) -> i32 {
+        self.slim / 2 - 1
     }
 
     fn with(self, stores: Stores) -> Heights {
@@ -186,7 +228,7 @@ impl Heights {
     }
 
     /// The height that an excerpt keeps free for what a crash can add: its handle, and the lane in which the work is done again.
-    pub fn spare(self, timeline: &Timeline, flow: Flow) -> i32 {
+    pub fn spare(self, timeline: &Timeline) -> i32 {
         if !timeline.is_excerpt {
             return 0;
         }
@@ -194,13 +236,8 @@ impl Heights {
         let processes = || timeline.lanes.iter().filter(|lane| lane.kind == LaneKind::Instance);
         let is_added = |block: &StepBlock| !timeline.columns[block.column as usize].is_stable;
         let has_taken_over = processes().any(|lane| lane.blocks.first().is_some_and(is_added));
-        let lane = self.step + 2 * self.air;
-        let repetition = match flow {
-            _ if has_taken_over => 0,
-            Flow::OneLine if processes().all(|lane| !lane.blocks.is_empty()) => 0,
-            Flow::OneLine | Flow::Bursts => lane,
-            Flow::Wrapped => LOW_AXIS + lane,
-        };
+        let can_take_over = !has_taken_over && processes().any(|lane| lane.blocks.is_empty());
+        let repetition = if can_take_over { self.step + 2 * self.air } else { 0 };
         let handle = if timeline.markers.is_empty() {
             MARKED_STRIP - self.strip.max(LABELLED_STRIP)
         } else {
@@ -210,12 +247,12 @@ impl Heights {
     }
 
     /// Adds a row for each process that has got steps since `rows` were placed.
-    pub fn with_new_processes(self, timeline: &Timeline, rows: &[RowPlace]) -> Vec<RowPlace> {
+    pub fn with_new_processes(self, timeline: &Timeline, plan: &Plan, rows: &[RowPlace]) -> Vec<RowPlace> {
         let mut rows = rows.to_vec();
         for (index, lane) in timeline.lanes.iter().enumerate() {
             let is_new = rows.iter().all(|row| row.lane != Some(index));
             if is_new && lane.kind == LaneKind::Instance && !lane.blocks.is_empty() {
-                rows.push(self.row(timeline, index, false, false));
+                rows.push(self.row(timeline, plan, (0, index), false, false));
             }
         }
         stacked(rows)
@@ -230,16 +267,17 @@ impl Heights {
     }
 
     /// The axis and the lanes of a timeline with one line.
-    pub fn rows(self, timeline: &Timeline) -> Vec<RowPlace> {
+    pub fn rows(self, timeline: &Timeline, plan: &Plan) -> Vec<RowPlace> {
         let axis = RowPlace {
             height: axis_height(timeline, 0),
             ..RowPlace::default()
         };
-        let shown = (0..timeline.lanes.len()).filter(|lane| self.shows(timeline, *lane));
+        let shown = (0..timeline.lanes.len()).filter(|lane| self.shows(timeline, plan, *lane));
         let lanes = shown.map(|lane| {
             self.row(
                 timeline,
-                lane,
+                plan,
+                (0, lane),
                 is_marked(timeline, lane),
                 cells(timeline, lane).next().is_some(),
             )
@@ -247,7 +285,7 @@ impl Heights {
         stacked(std::iter::once(axis).chain(lanes).collect())
     }
 
-    pub fn shows(self, timeline: &Timeline, index: usize) -> bool {
+    pub fn shows(self, timeline: &Timeline, plan: &Plan, index: usize) -> bool {
         let lane = &timeline.lanes[index];
         if is_marked(timeline, index) || !lane.moments.is_empty() || lane.spans.iter().any(|span| span.event.is_some())
         {
@@ -262,6 +300,7 @@ impl Heights {
         let columns = lane
             .blocks
             .iter()
+            .filter(|block| !plan.slots[block.column as usize].is_slim())
             .filter_map(|block| timeline.columns.get(block.column as usize));
         let weight = columns.map(|column| column.weight).max().unwrap_or(Weight::Usual);
         let is_table = lane.kind == LaneKind::Table;
@@ -275,8 +314,27 @@ impl Heights {
         }
     }
 
-    pub fn row(self, timeline: &Timeline, index: usize, is_marked: bool, has_dots: bool) -> RowPlace {
+    pub fn row(
+        self,
+        timeline: &Timeline,
+        plan: &Plan,
+        (line, index): (usize, usize),
+        is_marked: bool,
+        has_dots: bool,
+    ) -> RowPlace {
         let lane = &timeline.lanes[index];
+        if lane.kind == LaneKind::Instance && plan.is_slim() && !is_marked && !plan.has_words(line, index) {
+            return RowPlace {
+                lane: Some(index),
+                line,
+                height: self.slim,
+                content: (1, self.bar()),
+                strip: if has_dots { self.bar() } else { 0 },
+                is_slim: true,
+                ..RowPlace::default()
+            };
+        }
+
         let tracks = match lane.kind {
             LaneKind::Instance => 0,
             _ => {
@@ -308,6 +366,7 @@ impl Heights {
         };
         RowPlace {
             lane: Some(index),
+            line,
             height: content + 2 * air + strip,
             content: (air, content),
             tracks,

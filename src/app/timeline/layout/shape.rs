@@ -4,7 +4,6 @@ use super::{LaneRow, Pin};
 use crate::app::run_view::items::ItemTag;
 use crate::base::fact::EventId;
 use crate::export::text_width;
-use std::rc::Rc;
 
 /// Space between an item's name and the text after it.
 pub const AFTER_NAME: i32 = 7;
@@ -21,6 +20,8 @@ pub struct Shape {
     pub texts: Vec<Text>,
     /// A click moves the play head there.
     pub event: Option<EventId>,
+    /// The column of a slim step. A click opens its pass instead.
+    pub opens: Option<u32>,
     /// A drag moves the statement of this line.
     pub step: Option<u32>,
     pub item: ItemTag,
@@ -149,7 +150,7 @@ pub fn gaps((left, right): (i32, i32), taken: &[&Shape]) -> impl Iterator<Item =
 
 impl Pin {
     /// Shortens the stem, so that it ends below the texts that it would strike through.
-    pub(super) fn below_texts(self, rows: &[Rc<LaneRow>]) -> Pin {
+    pub(super) fn below_texts(self, rows: &[LaneRow]) -> Pin {
         let own = rows.iter().filter(|row| row.place.strip_y() == self.y);
         let bottoms = own.flat_map(|row| {
             let texts = row.shapes.iter().flat_map(|shape| &shape.texts);

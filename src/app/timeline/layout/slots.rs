@@ -1,40 +1,26 @@
 //! Left and right edge of each column.
 //!
 //! Columns of different lanes may overlap, but their middles and their right edges keep the order of the events: an effect never
-//! stands left of its cause, and all that has happened is left of the play head.
+//! stands left of its cause, and all that has happened is left of the play head. Slim steps that never ran are outside that order:
+//! what happened in their place may stand above or below them.
 
 mod bars;
+mod cell;
 
-use crate::app::timeline::view::{BlockForm, LaneKind, StepBlock, Timeline, TransactionStep};
+use crate::app::timeline::view::{BlockForm, StepBlock, TransactionStep};
 use crate::export::columns::Fold;
-use crate::export::text_width;
 use bars::WidenedBreak;
+pub use cell::{Cell, DOTS_APART, Spacing, THIN, Wording, cells};
+use std::ops::Range;
 
-/// Width of an idle span, of a fold, and of a minor block that has shrunk to a line.
+/// Width of an idle span, and of a fold.
 const BREAK: i32 = 8;
 const FOLD: i32 = 20;
-pub const THIN: i32 = 4;
 /// Least distance between the middles of two columns.
 const STAGGER: i32 = 16;
 /// Width of the end of a long bar, where its effect is.
 const EFFECT: i32 = 24;
-const BLOCK_MIN: i32 = 30;
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct Spacing {
-    /// Beside a text within its box, and between two boxes.
-    pub padding: i32,
-    pub gap: i32,
-    pub shares_columns: bool,
-    pub has_minor_blocks: bool,
-    pub has_details: bool,
-    /// Steps that take the same time get bars of the same width.
-    pub evens_bars: bool,
-    /// Steps have room for one line only.
-    pub is_low: bool,
-    /// Added to the width of each step.
-    pub growth: i32,
-}
+const SLIM_EFFECT: i32 = 8;
 
 /// How columns are broken into lines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,16 +30,6 @@ pub enum Flow {
     Wrapped,
     /// It also ends at each idle span and fold.
     Bursts,
-}
-
-/// The content of a column.
-#[derive(Clone, Copy)]
-pub struct Cell<'a> {
-    pub is_break: bool,
-    /// None in a break.
-    pub block: Option<(usize, &'a StepBlock)>,
-    /// The block is an event of a queue.
-    pub is_note: bool,
 }
 
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -74,30 +50,37 @@ pub struct TimeSlot {
     pub lane: Option<usize>,
     pub is_break: bool,
     pub is_folded: bool,
+    pub wording: Wording,
+    /// The run does not get to it, and later columns use its width in other lanes.
+    pub is_bypassed: bool,
     pub own: SlotExtent,
     /// A long bar: the position of its request, and the place of its label there.
     pub start: Option<(i32, SlotExtent)>,
 }
 
-pub fn cells(timeline: &Timeline) -> Vec<Cell<'_>> {
-    let empty = timeline.columns.iter().map(|column| Cell {
-        is_break: column.idle.is_some(),
-        block: None,
-        is_note: false,
-    });
-    let mut cells: Vec<Cell<'_>> = empty.collect();
-    for (index, lane) in timeline.lanes.iter().enumerate() {
-        for block in &lane.blocks {
-            if let Some(cell) = cells.get_mut(block.column as usize).filter(|cell| !cell.is_break) {
-                (cell.block, cell.is_note) = (Some((index, block)), lane.kind != LaneKind::Instance);
-            }
-        }
+impl TimeSlot {
+    pub fn is_slim(&self) -> bool {
+        self.wording == Wording::Slim
     }
-    cells
+
+    /// Whether it has the width for the content of a column.
+    pub fn suits(&self, cell: Cell<'_>, spacing: Spacing) -> bool {
+        let extent = self.start.map_or(self.own, |(_, start)| start);
+        let cell = Cell {
+            wording: self.wording,
+            ..cell
+        };
+        self.is_folded || cell.block.is_none() || spacing.width(cell) == extent.right - extent.left
+    }
+}
+
+fn stagger(cell: Cell<'_>) -> i32 {
+    if cell.wording == Wording::Slim { THIN } else { STAGGER }
 }
 
 fn is_bar(block: &StepBlock) -> bool {
-    block.form == BlockForm::Long || block.form == BlockForm::Postponed && block.from < 2 * block.column as i32
+    let is_elsewhere = matches!(block.form, BlockForm::Postponed | BlockForm::Moved);
+    block.form == BlockForm::Long || is_elsewhere && block.from < 2 * block.column as i32
 }
 
 /// True if none of the cells draws a block on the lane.
@@ -106,35 +89,11 @@ fn is_clear(cells: &[Cell<'_>], lane: usize) -> bool {
     blocks.all(|(other, block)| other != lane || block.form == BlockForm::Absent)
 }
 
-impl Spacing {
-    /// The two lines of a step; the second may be empty.
-    pub fn lines(self, block: &StepBlock) -> (String, &str) {
-        match (block.has_outcome, self.is_low) {
-            (true, true) => (format!("{}: {}", block.label, block.detail), ""),
-            (false, _) if self.is_low || !self.has_details => (block.label.clone(), ""),
-            _ => (block.label.clone(), &block.detail),
-        }
-    }
-
-    /// Whether a slot has the width for the content of a column.
-    pub fn suits(self, cell: Cell<'_>, slot: &TimeSlot) -> bool {
-        let own = slot.start.map_or(slot.own, |(_, start)| start);
-        let has_width = |(_, block)| self.width(block, cell.is_note) == own.right - own.left;
-        slot.is_folded || cell.block.is_none_or(has_width)
-    }
-
-    fn width(self, block: &StepBlock, is_note: bool) -> i32 {
-        let (first, second) = self.lines(block);
-        match block.form {
-            BlockForm::Minor if !self.has_minor_blocks => THIN,
-            _ if is_note => text_width::bold(&first) + 12,
-            BlockForm::Plain => text_width::plain(&first) + self.padding + self.growth / 2,
-            _ => {
-                (text_width::bold(&first).max(text_width::plain(second)) + 2 * self.padding).max(BLOCK_MIN)
-                    + self.growth
-            }
-        }
-    }
+/// The last columns of the run without faults, as far as they are slim and this run does not get to them.
+pub fn bypassed(cells: &[Cell<'_>]) -> Range<usize> {
+    let end = cells.iter().take_while(|cell| cell.is_stable).count();
+    let is_needed = |cell: &Cell<'_>| !cell.is_skipped || cell.wording != Wording::Slim;
+    cells[..end].iter().rposition(is_needed).map_or(0, |last| last + 1)..end
 }
 
 /// Places columns from left to right.
@@ -195,15 +154,25 @@ impl Placer {
         let long = cells.iter().enumerate().skip(frozen.len());
         let long = long.filter_map(|(column, cell)| Some((column, cell.block?)));
         let long: Vec<_> = long.filter(|(_, (_, block))| is_bar(block)).collect();
+        let bypassed = if self.wrap.is_none() { bypassed(cells) } else { 0..0 };
+        let mut fork = (self.floor, self.middle, self.edge);
         for (column, cell) in cells.iter().enumerate() {
+            if column == bypassed.start {
+                fork = (self.floor, self.middle, self.edge);
+            } else if column == bypassed.end {
+                (self.floor, self.middle, self.edge) = fork;
+            }
+            let is_bypassed = bypassed.contains(&column);
+
             let fold = fold_of(column);
             let begun = || long.iter().filter(|(_, (_, block))| block.from as usize / 2 == column);
             if let Some(slot) = frozen.get(column) {
                 for (own, (lane, block)) in begun() {
                     if self.wrap.is_none() && fold.is_none() && is_clear(&cells[column..frozen.len()], *lane) {
-                        slots[*own].start = Some((block.from, self.start(*lane, block)));
+                        slots[*own].start = Some((block.from, self.start(*lane, cells[*own])));
                     }
                 }
+                slots[column].is_bypassed = is_bypassed;
                 self.pass(*cell, slot);
                 continue;
             }
@@ -214,7 +183,7 @@ impl Placer {
             }
             for (own, (lane, block)) in begun() {
                 if fold.is_none() || fold_of(*own).is_none() {
-                    slots[*own].start = Some((block.from, self.start(*lane, block)));
+                    slots[*own].start = Some((block.from, self.start(*lane, cells[*own])));
                 }
             }
             if fold.is_none() && !is_called {
@@ -224,14 +193,18 @@ impl Placer {
             let own = match (fold, cell.block) {
                 (Some(fold), _) if fold.from == column => self.barrier(FOLD),
                 (None, _) if cell.is_break => self.barrier(BREAK + extra(column)),
-                (None, Some((lane, _))) if start.is_some_and(|(_, start)| start.line == self.line) => self.effect(lane),
-                (None, Some((lane, block))) => self.block(lane, self.spacing.width(block, cell.is_note)),
+                (None, Some((lane, _))) if start.is_some_and(|(_, start)| start.line == self.line) => {
+                    self.effect(lane, *cell)
+                }
+                (None, Some((lane, _))) => self.block(lane, *cell),
                 _ => self.extent(self.edge, 0),
             };
             slots[column] = TimeSlot {
                 lane: cell.block.map(|(lane, _)| lane),
                 is_break: cell.is_break,
                 is_folded: fold.is_some(),
+                wording: cell.wording,
+                is_bypassed,
                 own,
                 start,
             };
@@ -284,14 +257,9 @@ impl Placer {
         let (Some(wrap), Some((lane, _))) = (self.wrap, cells[0].block.filter(|_| !cells[0].is_note)) else {
             return;
         };
-        let burst = cells
-            .iter()
-            .take_while(|cell| !cell.is_break)
-            .filter_map(|cell| cell.block);
-        let own = burst.filter(|(other, _)| *other == lane);
-        let width: i32 = own
-            .map(|(_, block)| self.spacing.width(block, false) + self.spacing.gap)
-            .sum();
+        let burst = cells.iter().take_while(|cell| !cell.is_break);
+        let steps = burst.filter(|cell| cell.block.is_some_and(|(other, _)| other == lane));
+        let width: i32 = steps.map(|cell| self.spacing.width(*cell) + self.spacing.gap).sum();
         let is_alone = cells
             .iter()
             .skip(1)
@@ -302,32 +270,41 @@ impl Placer {
         }
     }
 
-    fn free(&self, lane: usize) -> i32 {
-        self.floor.max(self.lanes[lane] + self.spacing.gap)
+    fn free(&self, lane: usize, cell: Cell<'_>) -> i32 {
+        // Two passes have two dots between them. Under a slim step, the second would push all later dots to other steps.
+        let is_apart = cell.begins_pass && cell.wording == Wording::Slim && self.lanes[lane] > self.origin;
+        let apart = if is_apart { DOTS_APART } else { 0 };
+        self.floor.max(self.lanes[lane] + self.spacing.gap + apart)
     }
 
-    fn block(&mut self, lane: usize, width: i32) -> SlotExtent {
-        let left = self.free(lane).max(self.middle - width / 2).max(self.edge + 2 - width);
+    fn block(&mut self, lane: usize, cell: Cell<'_>) -> SlotExtent {
+        let width = self.spacing.width(cell);
+        let left = self
+            .free(lane, cell)
+            .max(self.middle - width / 2)
+            .max(self.edge + 2 - width);
         self.wrapped(left, width)
     }
 
-    fn start(&mut self, lane: usize, block: &StepBlock) -> SlotExtent {
-        let left = self.free(lane).max(self.middle - STAGGER);
-        let start = self.wrapped(left, self.spacing.width(block, false));
+    fn start(&mut self, lane: usize, cell: Cell<'_>) -> SlotExtent {
+        let left = self.free(lane, cell).max(self.middle - stagger(cell));
+        let start = self.wrapped(left, self.spacing.width(cell));
         self.lanes[lane] = start.right;
-        if block.handler.is_some() {
+        if cell.block.is_some_and(|(_, block)| block.handler.is_some()) {
             self.floor = start.left;
         }
         start
     }
 
     /// The end of a long bar. In a later line it is a block of its own.
-    fn effect(&self, lane: usize) -> SlotExtent {
-        let left = self
-            .floor
-            .max(self.edge - EFFECT / 2)
-            .max(self.lanes[lane] - EFFECT / 2);
-        self.extent(self.wrap.map_or(left, |wrap| left.min(wrap - EFFECT)), EFFECT)
+    fn effect(&self, lane: usize, cell: Cell<'_>) -> SlotExtent {
+        let width = if cell.wording == Wording::Slim {
+            SLIM_EFFECT
+        } else {
+            EFFECT
+        };
+        let left = self.floor.max(self.edge - width / 2).max(self.lanes[lane] - width / 2);
+        self.extent(self.wrap.map_or(left, |wrap| left.min(wrap - width)), width)
     }
 
     /// Moves on behind a column.
@@ -340,13 +317,13 @@ impl Placer {
             return;
         }
         self.edge = own.right;
-        self.middle = own.middle() + STAGGER;
+        self.middle = own.middle() + stagger(cell);
         match cell.block.filter(|_| !slot.is_folded) {
             Some((lane, block)) => {
                 self.lanes[lane] = own.right;
                 // The bar of a committed row or of a returned message begins at this edge, and an arrow leaves from the bar.
                 if cell.is_note || block.transaction == TransactionStep::Commit {
-                    self.middle = own.right + STAGGER;
+                    self.middle = own.right + stagger(cell);
                 }
                 if !self.spacing.shares_columns {
                     self.floor = own.right + self.spacing.gap;

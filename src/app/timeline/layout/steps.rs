@@ -1,12 +1,15 @@
 //! The shapes on the lane of a process: its life line, transactions and steps.
 
-use super::grid::{Grid, Spot};
+use super::fit::Spot;
+use super::grid::Grid;
 use super::rows::RowPlace;
 use super::shape::{Shape, Text, TimelineWire, gaps};
 use super::slots::{THIN, TimeSlot};
 use super::{Figure, axis};
 use crate::app::run_view::blocks::BlockClass;
-use crate::app::timeline::view::{BlockForm, Lane, LaneSpan, SpanKind, StepBlock, Timeline, TransactionBand};
+use crate::app::timeline::view::{
+    BlockForm, Lane, LanePass, LaneSpan, PassRole, SpanKind, StepBlock, Timeline, TransactionBand,
+};
 use crate::base::fact::EventId;
 use crate::base::texts;
 use crate::export::text_width;
@@ -26,7 +29,10 @@ pub fn shapes(timeline: &Timeline, grid: &Grid, place: &RowPlace, lane: &Lane) -
         place,
         lane,
     };
-    let blocks: Vec<Shape> = lane.blocks.iter().filter_map(|block| painter.block(block)).collect();
+    let mut blocks: Vec<Shape> = lane.blocks.iter().filter_map(|block| painter.block(block)).collect();
+    for pass in timeline.passes.iter().filter(|pass| Some(pass.lane) == place.lane) {
+        blocks.extend(painter.absence(pass, &blocks));
+    }
     let mut shapes = painter.life();
     shapes.extend(lane.transactions.iter().filter_map(|band| painter.transaction(band)));
     shapes.extend(lane.spans.iter().filter_map(|span| painter.span(span, &blocks)));
@@ -82,6 +88,48 @@ impl Painter<'_> {
         self.place.content.0 + self.place.content.1 / 2
     }
 
+    /// Height of words on the life line. A slim row has it too near its edge.
+    fn words_middle(&self) -> i32 {
+        self.middle().max(6)
+    }
+
+    /// A whole pass that never ran is slim at any size. It keeps its columns, so that a drag can bring it back.
+    fn is_slim(&self, column: u32) -> bool {
+        let mut passes = self.timeline.passes.iter();
+        self.place.is_slim
+            || self.grid.slot(column).is_some_and(TimeSlot::is_slim)
+            || passes
+                .any(|pass| pass.absence.is_some() && pass.role == PassRole::Other && pass.columns.contains(&column))
+    }
+
+    /// "never ran", left or right of the bars of a pass.
+    fn absence(&self, pass: &LanePass, taken: &[Shape]) -> Option<Shape> {
+        const APART: i32 = 9;
+        let words = pass.absence.filter(|_| !self.timeline.head.hides_future)?;
+        let mut bars = taken
+            .iter()
+            .filter(|shape| shape.opens.is_some_and(|column| pass.columns.contains(&column)));
+        let first = bars.next()?;
+        let last = bars.next_back().unwrap_or(first);
+
+        let width = text_width::plain(words);
+        let is_free = |left: &i32| {
+            let is_inside = *left >= self.grid.names && left + width <= self.grid.end().x;
+            is_inside
+                && taken
+                    .iter()
+                    .all(|shape| shape.right() + APART <= *left || left + width + APART <= shape.x)
+        };
+        let left = [first.x - APART - width, last.right() + APART]
+            .into_iter()
+            .find(is_free)?;
+        Some(Shape {
+            x: left,
+            width,
+            ..Shape::words("absence", Text::new("quiet", left, self.words_middle(), words))
+        })
+    }
+
     /// The part of a stretch that is in this row's line and, while playing, left of the play head.
     pub fn seen(&self, from: Spot, to: Spot) -> Option<(i32, i32)> {
         let head = self
@@ -129,6 +177,9 @@ impl Painter<'_> {
     }
 
     fn transaction(&self, band: &TransactionBand) -> Option<Shape> {
+        if self.is_slim(band.from as u32 / 2) {
+            return None;
+        }
         let (first, last) = (
             self.grid.slot(band.from as u32 / 2)?,
             self.grid.slot(band.to as u32 / 2 - 1)?,
@@ -178,9 +229,12 @@ impl Painter<'_> {
         let taken: Vec<&Shape> = taken.iter().collect();
         let widest = gaps((left, right), &taken).max_by_key(|(left, right)| right - left);
         if let Some((left, right)) = widest.filter(|(left, right)| right - left >= text_width::plain(&span.title) + 8) {
-            shape
-                .texts
-                .push(Text::new("middle", left.midpoint(right), self.middle(), &span.title));
+            shape.texts.push(Text::new(
+                "middle",
+                left.midpoint(right),
+                self.words_middle(),
+                &span.title,
+            ));
         }
         Some(Shape {
             event: span.event,
@@ -207,12 +261,20 @@ impl Painter<'_> {
         let (slot, own) = (self.grid.slot(block.column)?, 2 * block.column as i32);
         let is_bar = slot.start.is_some() && !self.is_interrupted(block);
         let from = if is_bar { own + 1 } else { block.from.min(own + 1) };
-        if block.class == BlockClass::Prevented || slot.is_folded || from >= own && block.to <= own + 2 {
+        // A prevented step has it only to reach the dot at its end.
+        let is_prevented = block.class == BlockClass::Prevented;
+        if is_prevented && (is_bar || slot.start.is_none()) || slot.is_folded || from >= own && block.to <= own + 2 {
             return None;
         }
         let spot = |position| self.grid.spot_on(self.index(), position);
         let span = self.seen(spot(from), spot(block.to))?;
-        Some(Shape::new("flight", span, (self.middle() - 5, 10)))
+        let class = if is_prevented {
+            "flight flight-prevented"
+        } else {
+            "flight"
+        };
+        let height = if self.is_slim(block.column) { THIN } else { 10 };
+        Some(Shape::new(class, span, (self.middle() - height / 2, height)))
     }
 
     /// Left and right edge of a block, and its class.
@@ -248,7 +310,9 @@ impl Painter<'_> {
             return None;
         }
         let (span, tense) = self.extent(block, slot)?;
+        let is_slim = block.form == BlockForm::Moved || self.is_slim(block.column);
         let form = match block.form {
+            _ if is_slim => " slim",
             BlockForm::Plain => " plain",
             BlockForm::Postponed => " postponed",
             _ => "",
@@ -274,8 +338,18 @@ impl Painter<'_> {
             title: block.title.clone(),
             ..Shape::new(class, span, self.place.content)
         };
-        shape.texts = self.texts(block, &shape, slot);
-        if shape.texts.is_empty() && shape.width <= 2 * THIN {
+        if is_slim {
+            (shape.y, shape.height) = self.grid.bar_extent(self.place);
+            (shape.step, shape.opens) = (None, Some(block.column));
+            if shape.title.is_empty() {
+                shape.title = format!("{} {}", block.label, block.detail);
+            }
+        } else {
+            shape.texts = self.texts(block, &shape, slot);
+        }
+
+        let is_bar = is_slim && block.form != BlockForm::Minor;
+        if !is_bar && shape.texts.is_empty() && shape.width <= 2 * THIN {
             (shape.figure, shape.x, shape.width) = (Figure::Line, shape.x + shape.width / 2, 0);
         }
         Some(shape)
@@ -283,7 +357,7 @@ impl Painter<'_> {
 
     /// The lines of a step that fit its box: a drag can bring longer ones than the column was made for.
     fn texts(&self, block: &StepBlock, shape: &Shape, slot: &TimeSlot) -> Vec<Text> {
-        let (first, mut second) = self.grid.plan.spacing.lines(block);
+        let (first, mut second) = self.grid.plan.spacing.lines(block, slot.wording);
         let is_long = slot.start.is_some_and(|(_, start)| start.line == self.place.line);
         if slot.start.is_some() && !is_long && !block.has_outcome && block.class != BlockClass::Prevented {
             second = texts::block_done(self.timeline.language);

@@ -1,10 +1,12 @@
 //! The shapes on the lane of a table, a queue or an outside party, and the arrows to and from them.
 
-use super::grid::{Grid, Spot};
+use super::fit::Spot;
+use super::grid::Grid;
 use super::packing::{pack, stretch};
 use super::rows::RowPlace;
 use super::shape::{Shape, Text, TimelineWire, gaps};
 use super::steps::Painter;
+use crate::app::run_view::blocks::BlockClass;
 use crate::app::timeline::view::{
     ArrowKind, Bar, BarKind, BlockForm, Lane, LaneArrow, LaneKind, LaneNote, StepBlock, Timeline, Track,
 };
@@ -253,7 +255,7 @@ fn writer<'g>(timeline: &Timeline, grid: &'g Grid, read: &LaneArrow, line: usize
     let others = timeline.lanes.iter().enumerate();
     let mut others = others.filter(|(index, lane)| *index != read.process && lane.kind == LaneKind::Instance);
     others.find_map(|(index, lane)| {
-        let is_write = |block: &&StepBlock| block.event == written && block.form != BlockForm::Absent;
+        let is_write = |block: &&StepBlock| block.event == written && block.class != BlockClass::Prevented;
         let slot = grid.slot(lane.blocks.iter().find(is_write)?.column)?;
         let is_in_line = slot.own.line == line && !slot.is_folded;
         Some((grid.row(line, index).filter(|_| is_in_line)?, slot.own.middle()))
@@ -275,7 +277,7 @@ pub fn wires(timeline: &Timeline, grid: &Grid, packed: &Packed) -> Vec<TimelineW
             }
             None => writer(timeline, grid, arrow, line).map(|(row, x)| (row, row.content, Some(x)))?,
         };
-        let step = process.content;
+        let step = grid.step_extent(process, slot);
         let (step, bar) = match process.top < store.top {
             true => (process.top + step.0 + step.1, store.top + bar.0),
             false => (process.top + step.0, store.top + bar.0 + bar.1),

@@ -27,6 +27,7 @@ const LINE_MAX: usize = 26;
 pub(super) fn blocks(context: &TimelineContext<'_>) -> Vec<Vec<StepBlock>> {
     let mut lanes: Vec<Vec<StepBlock>> = vec![Vec::new(); context.lanes.len()];
     let (events, undisturbed) = (&context.run.trace.events, &context.loaded.undisturbed.events);
+    let has_crash = context.faults.iter().any(|fault| fault.kind() == FaultKind::Crash);
     for (column, index) in context.run.columns.iter().zip(0..) {
         let (id, event) = match (column.event, column.prevented) {
             (Some(id), _) => (id, &events[id as usize]),
@@ -45,7 +46,7 @@ pub(super) fn blocks(context: &TimelineContext<'_>) -> Vec<Vec<StepBlock>> {
             }
         };
         if block.form == BlockForm::Long && column.event.is_some() {
-            make_way(own, &mut block);
+            make_way(own, &mut block, has_crash);
         }
         let journeys = match (column.event, &context.loaded.large) {
             (None, Some(large)) => large.run().journeys,
@@ -107,15 +108,15 @@ fn other_path(context: &TimelineContext<'_>, last: EventId, usual: &Event) -> Op
 }
 
 /// Clears the way of a bar from its request to its effect. A process that waits for the answer misses no step, so the bar takes the
-/// room of the prevented ones. After a crash they stay, and the step is a box.
-fn make_way(earlier: &mut [StepBlock], bar: &mut StepBlock) {
+/// room of the prevented ones. In a run with a crash they stay for their dots, and the step is a box.
+fn make_way(earlier: &mut [StepBlock], bar: &mut StepBlock, has_crash: bool) {
     let from = bar.from;
     let between = earlier.iter_mut().rev();
     let between = between.take_while(|other| 2 * other.column as HalfColumns >= from);
     for other in between.filter(|other| other.class == BlockClass::Prevented) {
-        match bar.class {
-            BlockClass::Orphan => bar.form = BlockForm::Boxed,
-            _ => other.form = BlockForm::Absent,
+        match has_crash || bar.class == BlockClass::Orphan {
+            true => bar.form = BlockForm::Boxed,
+            false => other.form = BlockForm::Absent,
         }
     }
 }
@@ -323,8 +324,7 @@ fn prevented(context: &TimelineContext<'_>, id: EventId, event: &Event, column: 
             block.detail = texts::block_later(context.language).to_owned();
             BlockForm::Postponed
         }
-        // The step is on time. Only its column has moved, behind an event that the fault has added.
-        (Some(_), _) => BlockForm::Absent,
+        (Some(_), _) => BlockForm::Moved,
         (None, BlockForm::Long) => BlockForm::Long,
         (None, _) => BlockForm::Boxed,
     };

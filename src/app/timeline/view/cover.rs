@@ -25,6 +25,14 @@ pub(super) fn cut_off(timeline: &mut Timeline, shown: EventId, end: HalfColumns)
         .fold(end, Ord::max);
     let columns = usize::try_from((last + 1) / 2).unwrap_or(0);
     timeline.columns.truncate(columns);
+    for pass in &mut timeline.passes {
+        let blocks = &timeline.lanes[pass.lane].blocks;
+        pass.columns
+            .retain(|column| blocks.iter().any(|block| block.column == *column));
+        pass.key_columns.retain(|column| pass.columns.contains(column));
+        pass.absence = None;
+    }
+    timeline.passes.retain(|pass| !pass.columns.is_empty());
     timeline.rounds.retain(|fold| fold.to <= columns);
     timeline.arrows.retain(|arrow| arrow.event < shown);
     timeline.markers.retain(|marker| marker.position <= last);

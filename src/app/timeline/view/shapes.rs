@@ -1,6 +1,6 @@
 //! Parts of the timeline, without pixels: positions are half columns.
 
-use super::{FaultFilterView, ItemChips, StripView};
+use super::{FaultFilterView, ItemChips, LanePass, StripView};
 use crate::app::core::kept::DocumentId;
 use crate::app::core::session::MarkerId;
 use crate::app::run_view::blocks::BlockClass;
@@ -14,6 +14,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Timeline {
     pub document: DocumentId,
+    /// The text of the run.
+    pub text: Rc<str>,
     pub language: Language,
     /// None if the run fits.
     pub items: Option<Rc<ItemChips>>,
@@ -25,6 +27,9 @@ pub struct Timeline {
     /// Repeated rounds.
     pub rounds: Vec<Fold>,
     pub lanes: Vec<Lane>,
+    pub passes: Vec<LanePass>,
+    /// Column of the step that breaks a promise.
+    pub breaking: Option<u32>,
     pub arrows: Vec<LaneArrow>,
     pub markers: Vec<Marker>,
     /// Markers whose location does not exist in this run.
@@ -165,6 +170,8 @@ pub enum BlockForm {
     Minor,
     /// A step of the undisturbed run that comes later in this run.
     Postponed,
+    /// A step that is on time, but has its column behind an event that the fault has added. A slim bar keeps its place.
+    Moved,
     /// An event of the undisturbed run that is not drawn here. It only keeps its room.
     Absent,
 }
@@ -332,6 +339,11 @@ pub struct NotReached {
 }
 
 impl Timeline {
+    /// The reader has zoomed in or unfolded the run, and accepts that it scrolls.
+    pub fn wants_all_words(&self) -> bool {
+        self.zoom > 0 || self.is_unfolded
+    }
+
     /// True if a dot has this label, with or without its word.
     pub fn has_dot(&self, label: &str) -> bool {
         let strips = self.lanes.iter().filter_map(|lane| lane.strip.as_ref());

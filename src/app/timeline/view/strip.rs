@@ -1,14 +1,16 @@
 //! The strip under an instance's lane: the result of a fault at each snap point.
 
 use super::TimelineContext;
+use crate::analysis::excerpt::step_of;
 use crate::analysis::verdict::{self, Finding, Verdict};
+use crate::app::core::scenario::JudgedRun;
 use crate::app::core::session::MarkerId;
 use crate::app::timeline::preview_queue::is_usual;
 use crate::app::timeline::previews::{Preview, PreviewStrip};
 use crate::app::timeline::snap_points::SnapPoint;
 use crate::base::texts;
 use crate::engine::simulation::InjectionSite;
-use crate::engine::simulation::trace::{Event, EventKind, InstanceId};
+use crate::engine::simulation::trace::InstanceId;
 use crate::export::columns::{COLUMNS_MAX, HalfColumns};
 use crate::model::program::{Fault, FaultKind, FaultLocation, Side};
 use std::rc::Rc;
@@ -22,8 +24,6 @@ pub struct StripView {
     pub current: Option<usize>,
     /// False in a run that breaks without a fault: it shows its cause, not a row of red marks.
     pub is_shown: bool,
-    /// The run breaks without the previewed fault, too.
-    pub breaks_anyway: bool,
     /// "if it crashed here", and the same for a phone.
     pub label: &'static str,
     pub short_label: &'static str,
@@ -50,7 +50,9 @@ pub struct PreviewCell {
     pub slug: &'static str,
     /// The verdict's symbol, '·' or '–'.
     pub symbol: char,
-    /// "lost".
+    /// The other faults do the same harm without this one.
+    pub changes_nothing: bool,
+    /// "lost"; "3 events" for a run that has this verdict anyway.
     pub word: String,
     /// "Crash after Shop.commit.1: lost. Order 1001 is saved, but its event was never sent."
     pub title: String,
@@ -106,7 +108,6 @@ pub(super) fn view(context: &TimelineContext<'_>, instance: InstanceId, who: &st
         marker,
         current: cells.iter().position(|cell| now == Some(cell.point)),
         is_shown: has_dots(context),
-        breaks_anyway: previews.breaks_anyway && !is_covered,
         label,
         short_label,
         description: format!("{who}: {}. {summary}", texts::results_by_point(language)),
@@ -144,7 +145,15 @@ fn cell(
         verdict::sentence(finding, &context.loaded.scenario, language)
     });
     let separator = if sentence.is_empty() { "" } else { " " };
+    let without = &context.state.previews.harm_without;
+    let harm = preview
+        .map(|preview| &preview.harm)
+        .filter(|harm| harm.is_of_same_kind(without));
+    let worse_count = harm
+        .filter(|harm| harm.exceeds(without))
+        .and_then(|harm| harm.effects(context.program, language));
     PreviewCell {
+        changes_nothing: harm.is_some_and(|harm| !harm.exceeds(without)),
         point: index,
         position: point.position,
         place: place(context, point).unwrap_or(point.position),
@@ -158,42 +167,39 @@ fn cell(
         ),
         word: match verdict {
             Some(Verdict::Healthy) => texts::point_holds(language).to_owned(),
-            _ => word.to_lowercase(),
+            _ => worse_count.unwrap_or_else(|| word.to_lowercase()),
         },
     }
 }
 
-/// The position of a snap point in the run before any drag; none if it is on the columns that all runs share, or if its step does not
-/// happen.
+/// The position of a snap point at its step; none if that step has no column. Beyond the columns that all runs share, it is that in the
+/// run before any drag.
 fn place(context: &TimelineContext<'_>, point: &SnapPoint) -> Option<HalfColumns> {
-    let shared = context.loaded.undisturbed.columns.end();
-    let named = point
-        .location
-        .step()
-        .filter(|_| (shared + 1..=LAST).contains(&point.position))?;
-    let run = context.state.drag.as_ref().map_or(context.run, |drag| &drag.before.run);
-    let instance = context.program.instance(&named.service, named.instance)?;
-    let step = context
-        .program
-        .service_of(instance)?
-        .steps
-        .iter()
-        .position(|name| *name == named.step)?;
-    let is_named = |event: &Event| {
-        let is_step = matches!(event.kind, EventKind::Step { step: own, visit, .. } if (usize::from(own), visit) == (step, named.visit));
-        is_step && event.instance == Some(instance)
-    };
-    let (event, id) = run
-        .trace
-        .events
-        .iter()
-        .zip(0..)
-        .take(run.columns.drawn())
-        .find(|(event, _)| is_named(event))?;
-    Some(match point.location.point().map(|point| point.side) {
-        Some(Side::Before) => run.columns.sent(id, event),
-        Some(Side::After) => run.columns.after(Some(id)),
-        Some(Side::During) | None => run.columns.on_its_way(id, event),
+    let undisturbed = &context.loaded.undisturbed;
+    let side = point.location.point().map_or(Side::During, |point| point.side);
+    let shown = context.state.drag.as_ref().map_or(context.run, |drag| &drag.before.run);
+    if point.position > undisturbed.columns.end() {
+        return place_in(context, shown, point, side);
+    }
+    if side == Side::During {
+        return None;
+    }
+
+    let previews = &context.state.previews;
+    let without = previews.left_out().and_then(|marker| previews.snap_points.get(marker));
+    let shared = place_in(context, without.map_or(shown, |points| &points.run), point, side);
+    shared.filter(|place| *place <= undisturbed.columns.end())
+}
+
+fn place_in(context: &TimelineContext<'_>, run: &JudgedRun, point: &SnapPoint, side: Side) -> Option<HalfColumns> {
+    let step = context.program.step_id(point.location.step()?)?;
+    let mut events = run.columns.iter().filter_map(|column| column.event);
+    let id = events.find(|id| step_of(&run.trace.events[*id as usize]) == Some(step))?;
+    let event = &run.trace.events[id as usize];
+    Some(match side {
+        Side::Before => run.columns.sent(id, event),
+        Side::After => run.columns.after(Some(id)),
+        Side::During => run.columns.on_its_way(id, event),
     })
 }
 

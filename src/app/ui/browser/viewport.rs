@@ -56,6 +56,11 @@ pub fn timeline_room() -> (i32, Option<(i32, i32)>, bool) {
     (viewport.seen, heights, is_narrow)
 }
 
+/// The distance by which the lanes are scrolled down.
+pub fn lanes_scrolled() -> i32 {
+    Viewport::measured().map_or(0, |viewport| viewport.scrolled_down())
+}
+
 impl Viewport {
     /// Measures the timeline; none on a page without one.
     fn measured() -> Option<Viewport> {
@@ -123,6 +128,10 @@ impl Viewport {
         } else if x > scrolled + self.seen - around {
             self.scroll_to(x + around - self.seen);
         }
+    }
+
+    fn scrolled_down(&self) -> i32 {
+        (f64::from(self.scroller.scroll_top()) / self.enlarged).round() as i32
     }
 
     /// The left end of what is seen.
@@ -203,19 +212,11 @@ impl Viewports {
         ))
     }
 
-    /// Scrolls the lanes up or down until a stretch of their height is seen. Nothing scrolls under a held pointer.
-    pub fn reveal_lane(&self, top: i32, bottom: i32) {
+    /// Scrolls the lanes to the offset that `target` returns for the present one. Nothing scrolls under a held pointer.
+    pub fn scroll_lanes(&self, target: impl FnOnce(i32) -> i32) {
         if let Some(viewport) = self.0.borrow().is_none().then(Viewport::measured).flatten() {
-            let [top, bottom] = [top, bottom].map(|y| (f64::from(y) * viewport.enlarged).ceil() as i32);
-            let scroller = viewport.scroller;
-            let (scrolled, height) = (scroller.scroll_top(), scroller.client_height());
-            if bottom <= scrolled || top >= scrolled + height {
-                // In the middle, so that what led there and what follows are seen, too.
-                scroller.set_scroll_top((top + bottom - height) / 2);
-            } else if top < scrolled || bottom > scrolled + height {
-                // A marker that was dropped at the edge stays near the finger.
-                scroller.set_scroll_top(scrolled.min(top).max(bottom - height));
-            }
+            let top = f64::from(target(viewport.scrolled_down())) * viewport.enlarged;
+            viewport.scroller.set_scroll_top(top.round() as i32);
         }
     }
 

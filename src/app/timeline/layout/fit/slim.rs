@@ -1,0 +1,147 @@
+//! Slim lanes: all steps begin as small bars, and the passes that matter get their words back as far as there is room.
+
+use super::{Fitter, Plan, UNEVEN};
+use crate::app::timeline::layout::slots::{Flow, Spacing, THIN, Wording};
+use crate::app::timeline::view::{BlockForm, LanePass, PassRole};
+use crate::base::sorting::SharedSort;
+
+/// Widths of a slim step, the best first.
+const BARS: [i32; 5] = [26, 20, 14, 9, THIN];
+/// Passes that are tried at most. No window has room for the words of more.
+const PASSES_MAX: usize = 24;
+/// Width that wider bars leave free for the steps that a drag adds.
+const DRAG_RESERVE: i32 = 60;
+
+/// Hands out the room, one request after the other.
+struct Allotment<'a> {
+    fitter: Fitter<'a>,
+    spacing: Spacing,
+    /// The height that the rows of a plan need.
+    height_of: &'a dyn Fn(&Plan) -> i32,
+    height_max: i32,
+}
+
+impl Fitter<'_> {
+    /// `height_of` measures the rows of a plan. Lanes in `closed` have no height for words.
+    pub fn slim(&self, closed: &[usize], height_of: &dyn Fn(&Plan) -> i32) -> Plan {
+        let passes = self.timeline.passes.iter().filter(|pass| !closed.contains(&pass.lane));
+        let (mut wanted, others): (Vec<&LanePass>, Vec<&LanePass>) =
+            passes.partition(|pass| pass.role != PassRole::Other);
+        wanted.sort_shared_by_key(|pass| pass.role);
+        wanted.truncate(PASSES_MAX);
+
+        let mut allotment = Allotment::new(self.clone(), height_of);
+        allotment.grant_least(&wanted);
+        if !self.fits(&allotment.plan()) {
+            return allotment.fitter.folded(allotment.spacing);
+        }
+
+        allotment.offer_to_wanted(&wanted);
+        if self.timeline.markers.is_empty() {
+            allotment.offer_in_turn(&others);
+        }
+        allotment.with_widest_bars()
+    }
+}
+
+impl<'a> Allotment<'a> {
+    fn new(mut fitter: Fitter<'a>, height_of: &'a dyn Fn(&Plan) -> i32) -> Allotment<'a> {
+        for cell in &mut fitter.cells[fitter.frozen.len()..] {
+            cell.wording = Wording::Slim;
+        }
+        // A finger needs the widest bars, and lines have the room for them.
+        let bar = if fitter.flow == Flow::OneLine { THIN } else { BARS[0] };
+        Allotment {
+            spacing: Spacing {
+                bar: Some(bar),
+                ..UNEVEN
+            },
+            height_max: fitter.room.height_max,
+            fitter,
+            height_of,
+        }
+    }
+
+    /// The steps at the faults and at the breach have words at any cost. Several lines have the width for all passes that matter.
+    fn grant_least(&mut self, wanted: &[&LanePass]) {
+        for pass in wanted {
+            if self.fitter.flow != Flow::OneLine {
+                self.grant(&pass.columns, Wording::Full);
+            } else if pass.role < PassRole::Named {
+                self.grant(&pass.key_columns, Wording::Brief);
+            }
+        }
+        self.height_max = self.height_max.max((self.height_of)(&self.plan()));
+    }
+
+    /// Each pass gets its first lines before any gets its second ones.
+    fn offer_to_wanted(&mut self, wanted: &[&LanePass]) {
+        let mut worded = Vec::new();
+        for pass in wanted {
+            let mut choices = [&pass.columns, &pass.key_columns].into_iter();
+            worded.extend(choices.find(|columns| self.offer(columns, Wording::Brief)));
+        }
+        for columns in worded {
+            self.offer(columns, Wording::Full);
+        }
+    }
+
+    fn offer_in_turn(&mut self, passes: &[&LanePass]) {
+        for pass in passes.iter().take(PASSES_MAX) {
+            if !self.offer(&pass.columns, Wording::Full) {
+                return;
+            }
+        }
+    }
+
+    fn grant(&mut self, columns: &[u32], wording: Wording) {
+        for column in columns.iter().map(|column| *column as usize) {
+            let cell = &mut self.fitter.cells[column];
+            let is_mute = cell
+                .block
+                .is_none_or(|(_, block)| matches!(block.form, BlockForm::Minor | BlockForm::Moved));
+            if column >= self.fitter.frozen.len() && !is_mute {
+                cell.wording = cell.wording.max(wording);
+            }
+        }
+    }
+
+    /// Grants the words if the run still fits with them.
+    fn offer(&mut self, columns: &[u32], wording: Wording) -> bool {
+        let before = self.fitter.cells.clone();
+        self.grant(columns, wording);
+
+        let plan = self.plan();
+        let fits = self.fitter.fits(&plan) && (self.height_of)(&plan) <= self.height_max;
+        if !fits {
+            self.fitter.cells = before;
+        }
+        fits
+    }
+
+    fn plan(&self) -> Plan {
+        // A drag must reach each crash point of the followed item.
+        let timeline = self.fitter.timeline;
+        let mut rounds = timeline.rounds.clone();
+        rounds.retain(|fold| !timeline.is_excerpt || !timeline.columns[fold.from].is_stable);
+        self.fitter.placed(self.spacing, self.fitter.folds(&rounds, &|_| false))
+    }
+
+    fn with_widest_bars(mut self) -> Plan {
+        let narrowest = self.plan();
+        if self.fitter.flow != Flow::OneLine {
+            return narrowest;
+        }
+
+        let kept = self.fitter.resting.and_then(|spacing| spacing.bar);
+        let reserve = if kept.is_some() { 0 } else { DRAG_RESERVE };
+        for bar in BARS.into_iter().filter(|bar| kept.is_none_or(|kept| *bar <= kept)) {
+            self.spacing.bar = Some(bar);
+            let plan = self.plan();
+            if plan.width() + reserve <= self.fitter.room.width {
+                return plan;
+            }
+        }
+        narrowest
+    }
+}

@@ -1,0 +1,133 @@
+//! The part of the lanes that is seen if they scroll, and the signs that lead to the rest.
+
+use super::{Band, HANDLE, LaneRow, RowPlace};
+use crate::app::timeline::view::{PassRole, Timeline};
+
+/// The lanes of a band at one scroll offset.
+#[derive(Clone, Copy)]
+pub struct Sight<'a> {
+    pub timeline: &'a Timeline,
+    pub band: &'a Band,
+    pub scrolled: i32,
+}
+
+/// Stands at the upper or lower edge, for the lanes beyond it.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct ScrollSign {
+    pub is_below: bool,
+    /// The name of the lane that it leads to.
+    pub name: String,
+    /// That lane has the step that breaks a promise.
+    pub has_breach: bool,
+    /// The scroll offset at which that lane is seen.
+    pub target: i32,
+}
+
+impl<'a> Sight<'a> {
+    /// Top and bottom of what is seen. The axis of a wide page stays, and covers the lanes that pass under it.
+    pub fn edges(self) -> (i32, i32) {
+        let grid = &self.band.sheet.grid;
+        let axis = if grid.is_narrow { 0 } else { grid.axis(0).height };
+        (self.scrolled + axis, self.scrolled.saturating_add(self.band.seen))
+    }
+
+    /// Scrolls no further than needed to see the bolt and, if both fit, the breaking step. A pass that the reader has opened comes first.
+    #[must_use]
+    pub fn at_result(self) -> Sight<'a> {
+        if let Some(opened) = self.opened_row() {
+            return self.revealing((opened.top, opened.bottom()));
+        }
+
+        let breach = self.breaking_row().map(|row| steps_of(&row.place));
+        let Some(bolt) = self.bolt() else {
+            let failing = self.band.sheet.failing_row().filter(|_| self.timeline.items.is_some());
+            return self.revealing(breach.or(failing).unwrap_or(self.band.sheet.head_row));
+        };
+
+        let (top, bottom) = self.edges();
+        let both = breach.map(|breach| (bolt.0.min(breach.0), bolt.1.max(breach.1)));
+        self.revealing(both.filter(|both| both.1 - both.0 <= bottom - top).unwrap_or(bolt))
+    }
+
+    /// Scrolls no further than needed to see a stretch.
+    #[must_use]
+    pub fn revealing(self, (from, to): (i32, i32)) -> Sight<'a> {
+        let (top, bottom) = self.edges();
+        let distance = (from - top).min(0).max(to - bottom);
+        let last = (self.band.sheet.height - self.band.seen).max(0);
+        Sight {
+            scrolled: (self.scrolled + distance).clamp(0, last),
+            ..self
+        }
+    }
+
+    pub fn signs(self) -> Vec<ScrollSign> {
+        let (top, bottom) = self.edges();
+        let lanes = self
+            .band
+            .sheet
+            .rows
+            .iter()
+            .map(|row| &**row)
+            .filter(|row| !row.names.is_empty());
+        let above: Vec<&LaneRow> = lanes.clone().rev().filter(|row| steps_of(&row.place).0 < top).collect();
+        let below: Vec<&LaneRow> = lanes
+            .filter(|row| row.place.top + row.place.dots_middle() > bottom)
+            .collect();
+        self.sign(&above, false)
+            .into_iter()
+            .chain(self.sign(&below, true))
+            .collect()
+    }
+
+    /// Leads to the breaking step if that is among the `hidden` rows, else to the nearest of them.
+    fn sign(self, hidden: &[&LaneRow], is_below: bool) -> Option<ScrollSign> {
+        let breaking = self
+            .breaking_row()
+            .filter(|breaking| hidden.iter().any(|row| row.place == breaking.place));
+        let row = breaking.or(hidden.first().copied())?;
+        let furthest = hidden.last()?.place;
+        let beyond = self.revealing((furthest.top, furthest.bottom()));
+        Some(ScrollSign {
+            is_below,
+            name: row.names[0].text.clone(),
+            has_breach: breaking.is_some(),
+            target: beyond.revealing((row.place.top, row.place.bottom())).scrolled,
+        })
+    }
+
+    /// Top and bottom of the selected marker, or else of the first, with its step.
+    pub fn bolt(self) -> Option<(i32, i32)> {
+        let sheet = &self.band.sheet;
+        let selected = self
+            .timeline
+            .markers
+            .iter()
+            .position(|marker| marker.selected)
+            .unwrap_or(0);
+        let pin = (*sheet.markers.get(selected)?)?;
+        let row = sheet.grid.row(pin.line, self.timeline.markers[selected].lane)?;
+        Some((row.top, pin.y + HANDLE + 1))
+    }
+
+    fn opened_row(self) -> Option<&'a RowPlace> {
+        let pass = self.timeline.passes.iter().find(|pass| pass.role == PassRole::Opened)?;
+        let grid = &self.band.sheet.grid;
+        grid.row(grid.slot(*pass.key_columns.first()?)?.own.line, pass.lane)
+    }
+
+    fn breaking_row(self) -> Option<&'a LaneRow> {
+        let sheet = &self.band.sheet;
+        let slot = sheet
+            .grid
+            .slot(self.timeline.breaking.filter(|_| !self.timeline.head.hides_future)?)?;
+        let place = sheet.grid.row(slot.own.line, slot.lane?)?;
+        sheet.rows.iter().map(|row| &**row).find(|row| row.place == *place)
+    }
+}
+
+/// Top and bottom of the steps or tracks of a row.
+fn steps_of(place: &RowPlace) -> (i32, i32) {
+    let top = place.top + place.content.0;
+    (top, top + place.content.1)
+}

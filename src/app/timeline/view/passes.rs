@@ -1,0 +1,195 @@
+//! Groups the steps of each lane into passes, and says which passes matter. The layout gives those their words first.
+
+use super::{BlockForm, Lane, LaneKind, Marker, StepBlock, TimelineContext, blocks};
+use crate::app::run_view::blocks::BlockClass;
+use crate::base::fact::EventId;
+use crate::base::sorting::SharedSort;
+use crate::base::texts;
+use crate::engine::simulation::trace::EventKind;
+use crate::export::columns::HalfColumns;
+use crate::model::program::Side;
+
+/// One execution of a block of the program. An event outside of any, such as a restart, is a pass by itself.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LanePass {
+    pub lane: usize,
+    /// Ascending; at least one.
+    pub columns: Vec<u32>,
+    pub role: PassRole,
+    /// The columns that keep their words if the whole pass has no room.
+    pub key_columns: Vec<u32>,
+    /// "never ran" or "later", if none of its steps happened here.
+    pub absence: Option<&'static str>,
+}
+
+/// The reason why a pass has words, the strongest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PassRole {
+    /// The reader has clicked it.
+    Opened,
+    /// It has the fault that the dots are about.
+    Selected,
+    Breaking,
+    /// It has another fault.
+    Struck,
+    /// The cause names one of its steps.
+    Named,
+    Other,
+}
+
+#[derive(Clone, Copy, PartialEq)]
+enum PassKey {
+    Run(usize),
+    Undisturbed(usize),
+}
+
+/// Returns the passes in the order in which they begin.
+pub(super) fn passes(context: &TimelineContext<'_>, lanes: &[Lane], markers: &[Marker]) -> Vec<LanePass> {
+    let mut passes = Vec::new();
+    for (index, lane) in lanes.iter().enumerate() {
+        for blocks in grouped(context, lane) {
+            passes.push(LanePass {
+                lane: index,
+                columns: blocks.iter().map(|block| block.column).collect(),
+                role: PassRole::Other,
+                key_columns: Vec::new(),
+                absence: absence(context, &blocks),
+            });
+        }
+    }
+    passes.sort_shared_by_key(|pass| pass.columns[0]);
+
+    for (column, role) in roles(context, lanes, markers) {
+        if let Some(pass) = passes.iter_mut().find(|pass| pass.columns.contains(&column)) {
+            pass.role = pass.role.min(role);
+            pass.key_columns.push(column);
+        }
+    }
+    passes
+}
+
+/// A prevented step belongs to the pass that has made the earlier steps of its undisturbed pass.
+fn grouped<'l>(context: &TimelineContext<'_>, lane: &'l Lane) -> Vec<Vec<&'l StepBlock>> {
+    let mut groups: Vec<Vec<&StepBlock>> = Vec::new();
+    let mut known: Vec<(PassKey, usize)> = Vec::new();
+    for block in lane.blocks.iter().filter(|block| block.form != BlockForm::Absent) {
+        let undisturbed = undisturbed_pass(context, block);
+        let key = match block.class {
+            _ if lane.kind != LaneKind::Instance => None,
+            BlockClass::Prevented => undisturbed,
+            _ => pass_in_run(context, block.event),
+        };
+
+        let found = known.iter().find(|(other, _)| Some(*other) == key);
+        let group = found.map_or(groups.len(), |(_, group)| *group);
+        if group == groups.len() {
+            groups.push(Vec::new());
+            known.extend(key.into_iter().chain(undisturbed).map(|key| (key, group)));
+        }
+        groups[group].push(block);
+    }
+    groups
+}
+
+fn undisturbed_pass(context: &TimelineContext<'_>, block: &StepBlock) -> Option<PassKey> {
+    let pass = context.loaded.undisturbed.passes.get(block.column as usize)?;
+    pass.map(PassKey::Undisturbed)
+}
+
+fn pass_in_run(context: &TimelineContext<'_>, id: EventId) -> Option<PassKey> {
+    let trace = &context.run.trace;
+    let event = &trace.events[id as usize];
+    let step = match event.kind {
+        EventKind::PassFailed { .. } => event.cause?,
+        _ => id,
+    };
+    trace.history().pass_of(step).map(PassKey::Run)
+}
+
+fn absence(context: &TimelineContext<'_>, blocks: &[&StepBlock]) -> Option<&'static str> {
+    if blocks.iter().any(|block| block.class != BlockClass::Prevented) {
+        return None;
+    }
+    Some(match blocks.first()?.form {
+        BlockForm::Postponed | BlockForm::Moved => texts::block_later(context.language),
+        _ => texts::pass_never_ran(context.language),
+    })
+}
+
+fn roles(context: &TimelineContext<'_>, lanes: &[Lane], markers: &[Marker]) -> Vec<(u32, PassRole)> {
+    let mut roles = Vec::from_iter(context.state.opened_column.map(|column| (column, PassRole::Opened)));
+    for marker in markers {
+        let role = match context.state.previews.marker == Some(marker.id) {
+            true => PassRole::Selected,
+            false => PassRole::Struck,
+        };
+        roles.extend(struck_column(context, &lanes[marker.lane], marker).map(|column| (column, role)));
+    }
+
+    roles.extend(breaking_column(context).map(|column| (column, PassRole::Breaking)));
+    let named = named_events(context)
+        .into_iter()
+        .filter_map(|event| column_of(context, event));
+    roles.extend(named.map(|column| (column, PassRole::Named)));
+
+    // A lease that ends explains the next pass. An excerpt has no height for the lanes of its queues.
+    let queues = lanes
+        .iter()
+        .filter(|lane| lane.kind == LaneKind::Queue && context.followed.is_none());
+    roles.extend(
+        queues
+            .flat_map(|lane| &lane.blocks)
+            .map(|block| (block.column, PassRole::Named)),
+    );
+
+    // The step at which the run opens gives its pass no role, but is the last of it to lose its words.
+    let opening = context
+        .session
+        .opening_event()
+        .and_then(|event| column_of(context, event));
+    roles.extend(
+        opening
+            .filter(|_| !context.session.cover.hides_run())
+            .map(|column| (column, PassRole::Other)),
+    );
+    roles
+}
+
+/// The column of the step that a fault is named after.
+fn struck_column(context: &TimelineContext<'_>, lane: &Lane, marker: &Marker) -> Option<u32> {
+    let location = context.faults[marker.id].location();
+    let mut blocks = lane
+        .blocks
+        .iter()
+        .filter(|block| !matches!(block.form, BlockForm::Absent | BlockForm::Minor));
+    location.step()?;
+    let block = match location.point().is_some_and(|point| point.side == Side::After) {
+        true => blocks.rfind(|block| block.from < marker.position),
+        false => blocks.find(|block| 2 * block.column as HalfColumns + 1 >= marker.position),
+    };
+    Some(block?.column)
+}
+
+pub(super) fn breaking_column(context: &TimelineContext<'_>) -> Option<u32> {
+    column_of(context, context.breach?)
+}
+
+fn named_events(context: &TimelineContext<'_>) -> Vec<EventId> {
+    // A reader who predicts the ending needs all that has happened.
+    if let Some(shown) = context.session.cover.shown_events() {
+        return (0..shown).collect();
+    }
+    match context.run.why(&context.loaded.scenario) {
+        Some(why) if !why.named.is_empty() => [&context.decisive[..context.main], &why.named].concat(),
+        _ => context.decisive.clone(),
+    }
+}
+
+/// A delivery has no column, so the first step of its receiver stands for it.
+fn column_of(context: &TimelineContext<'_>, event: EventId) -> Option<u32> {
+    let step = match context.drawn().get(event as usize)?.kind {
+        EventKind::Delivery { .. } => blocks::first_step(context, event)?,
+        _ => event,
+    };
+    context.run.columns.column(step)
+}
