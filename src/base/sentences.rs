@@ -12,7 +12,6 @@ pub fn split_first(text: &str) -> (&str, &str) {
     end.map_or((text.trim(), ""), |end| (text[..=end].trim(), text[end + 1..].trim()))
 }
 
-#[cfg(any(target_arch = "wasm32", test))]
 pub fn sentences(mut text: &str) -> Vec<&str> {
     let mut all = Vec::new();
     while !text.trim().is_empty() {

@@ -12,7 +12,7 @@ use crate::app::ui::band::{caveat, optional, use_band};
 use crate::app::ui::browser;
 use crate::app::ui::manual::with_code;
 use crate::app::ui::send::sends;
-use crate::base::sentences::{sentences, split_first};
+use crate::base::sentences::sentences;
 use crate::base::texts::{self, Language};
 use crate::model::draft::Draft;
 use std::rc::Rc;
@@ -63,6 +63,7 @@ pub fn Verdict(props: &VerdictProps) -> Html {
         "verdict",
         format!("tone-{}", verdict.verdict.slug()),
         verdict.outdated.then_some("verdict-outdated"),
+        props.room.is_late.then_some("verdict-late"),
         verdict.is_grey.then_some("verdict-grey"),
         verdict.has_doubt.then_some("verdict-doubted"),
         (!verdict.draft.is_empty()).then_some("verdict-draft"),
@@ -76,6 +77,11 @@ pub fn Verdict(props: &VerdictProps) -> Html {
     let assumption = (!design.assumptions.is_empty() && props.has_why).then(|| design.assumptions.replace('`', ""));
     let link_room =
         (assumption.as_ref()).map_or_else(String::new, |_| format!("\n{}", texts::with_assumption(language)));
+    // A lesson names the crash itself, and needs the height for its question.
+    let (headline_room, crash_room) = match props.has_why {
+        true => room.brief.clone(),
+        false => (room.sentence.clone(), String::new()),
+    };
     html! {
         <div class="verdict-place" ref={place}>
             <section {class} ref={card} aria-labelledby="verdict-heading">
@@ -87,7 +93,8 @@ pub fn Verdict(props: &VerdictProps) -> Html {
                         { reason(props, more) }
                     </div>
                     <div class="verdict-room" aria-hidden="true">
-                        <p data-word={format!("{flag}{}", room.word)} data-text={room.sentence.clone()} data-more={texts::show_more(language)} />
+                        <p data-word={format!("{flag}{}", room.word)} data-text={room.sentence.clone()}
+                            data-headline={headline_room} data-more={format!(" {crash_room} {}", texts::show_more(language))} />
                         <p data-text={format!("{} {} {}", room.cause, verdict.draft, texts::show_more(language))} />
                     </div>
                 </div>
@@ -129,29 +136,27 @@ fn headline(language: Language, verdict: &view::VerdictView) -> Html {
     }
 }
 
-/// The cause's main sentence, and those that may give way. A lesson's reply takes the place of the cause.
+/// The cause's main sentences, and those that may give way. A lesson's reply takes the place of the cause.
 fn reason(props: &VerdictProps, more: Html) -> Html {
     let verdict = &props.verdict;
-    let (first, rest) = match props.reply {
-        Some(_) => ("", ""),
-        None => split_first(&verdict.reason),
-    };
-    // It gives way to the headline in a small window only, unless the button makes no sense without it.
+    // A main sentence gives way to the headline in a small window only, unless the button makes no sense without it.
     let explains_button =
         matches!(&verdict.action, CardAction::Accept(button) if button.offer == AdviceAction::CorrectNullTest);
-    let cause = |text: &str| {
-        let optional = (!text.is_empty() && !verdict.outdated && !explains_button).then_some("cause");
-        html! { <span key={optional.unwrap_or_default()} data-optional={optional}>{ " " }{ with_code(text) }{ answers(props) }</span> }
+    let priority = (!verdict.outdated && !explains_button).then_some("cause");
+    let sentence = |sentence: &view::CauseSentence| match sentence.is_main {
+        true => html! {
+            <span><span key={priority.unwrap_or_default()} data-optional={priority} data-crash={sentence.names_crash.then_some("")}>
+                { " " }{ with_code(&sentence.text) }{ answers(props) }
+            </span></span>
+        },
+        false => html! { <span>{ optional(&sentence.text) }</span> },
     };
-    // The story of a healthy run ends with what saved it, so its earlier sentences give way.
-    let note = match sentences(&verdict.reason).split_last() {
-        Some((last, earlier)) if !first.is_empty() && verdict.verdict.is_healthy() && !verdict.has_doubt => {
-            html! { <><span>{ for earlier.iter().copied().map(optional) }</span><span>{ cause(last) }</span></> }
-        }
-        _ => {
-            html! { <><span>{ cause(first) }</span><span>{ for sentences(rest).into_iter().map(optional) }</span></> }
-        }
-    };
+    let note: Html = verdict
+        .cause
+        .iter()
+        .filter(|_| props.reply.is_none())
+        .map(sentence)
+        .collect();
     // A caveat stays whole if no panel repeats it.
     let caveats = |text: &str, is_needed: bool| match is_needed || !props.has_why {
         true => html! { <span>{ " " }{ with_code(text) }</span> },

@@ -26,14 +26,14 @@ const AT_ONCE_WORK: u64 = 3 * SLICE;
 const COUNT_FIRST_WORK: u64 = 10 * SLICE;
 /// Events of the runs that are kept for the size of the result card, in all.
 const SAMPLE_EVENTS_MAX: usize = 1_500;
-/// The same for a run that follows one item. It gets one sample for each step of the program.
-const LARGE_SAMPLE_EVENTS_MAX: usize = 600;
 
 #[derive(Clone, Debug, Default)]
 pub struct DesignState {
     of: Option<SweptDesign>,
     check: Option<Sliced<DesignJob>>,
     outcome: DesignOutcome,
+    /// The count was not known when the design opened.
+    pub is_late: bool,
 }
 
 /// Everything that the sweep depends on. Moving a crash changes none of it.
@@ -43,7 +43,6 @@ struct SweptDesign {
     text: Rc<str>,
     kept: Vec<Fault>,
     undisturbed: Rc<UndisturbedRun>,
-    is_large: bool,
     /// The run on show when the check begins.
     run: Rc<JudgedRun>,
 }
@@ -104,22 +103,10 @@ impl DesignJob {
     }
 
     fn sample(&mut self, design: &SweptDesign, point: Point) {
-        if let Some(others) = self.unsampled.as_mut().filter(|_| design.is_large) {
-            others.retain(|other| {
-                (other.side, &other.step.service, &other.step.step)
-                    != (point.side, &point.step.service, &point.step.step)
-            });
-        }
-
         let faults = [&design.kept[..], &[Fault::Crash(point, Some(RESTART_DEFAULT))]].concat();
         let run = JudgedRun::of(&design.scenario, &faults, EVENTS_AT_ONCE, &design.undisturbed);
         let events: usize = self.samples.iter().map(|sample| sample.trace.cost()).sum();
-        let events_max = if design.is_large && events > 0 {
-            LARGE_SAMPLE_EVENTS_MAX
-        } else {
-            SAMPLE_EVENTS_MAX
-        };
-        if events + run.trace.cost() > events_max {
+        if events + run.trace.cost() > SAMPLE_EVENTS_MAX {
             self.unsampled = Some(VecDeque::new());
             return;
         }
@@ -129,7 +116,7 @@ impl DesignJob {
     }
 
     fn has_count(&self) -> bool {
-        self.unsampled.as_ref().is_some_and(VecDeque::is_empty)
+        self.check.sweep().is_some() && self.unsampled.as_ref().is_some_and(VecDeque::is_empty)
     }
 
     fn outcome(&self) -> DesignOutcome {
@@ -211,15 +198,15 @@ impl DesignState {
             scenario: loaded.scenario.clone(),
             text: loaded.text.clone(),
             undisturbed: loaded.undisturbed.clone(),
-            is_large: loaded.large.is_some(),
             run: loaded.run.clone(),
             kept: kept_in_sweeps(&loaded.bare_faults()),
         });
         if !is_same {
-            (self.check, self.outcome) = Default::default();
+            (self.check, self.outcome, self.is_late) = Default::default();
             if loaded.run.trace.events.len() <= AT_ONCE_EVENTS_MAX && loaded.large.is_none() {
                 self.advance_by(AT_ONCE_WORK);
             }
+            self.is_late = matches!(self.outcome, DesignOutcome::Pending);
         }
     }
 
@@ -235,6 +222,10 @@ impl DesignState {
             .get_or_insert_with(|| Sliced::new(DesignJob::new(design)))
             .clone();
         let mut job = job.borrow_mut();
+        if self.is_late {
+            // The card has its height already.
+            job.unsampled = Some(VecDeque::new());
+        }
         if job.advance(design, work) {
             (self.check, self.outcome) = (None, job.outcome());
         } else if job.has_count()

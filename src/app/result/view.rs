@@ -1,6 +1,7 @@
 //! All findings of the run with their explanations, and the verdict as screen readers announce it.
 
 mod card;
+mod cause;
 mod notes;
 mod room;
 
@@ -15,6 +16,7 @@ use notes::notes;
 use std::rc::Rc;
 
 pub use card::{CardAction, CardHold, DesignView, PromiseView, VerdictView, verdict};
+pub use cause::CauseSentence;
 pub use room::{CardRoom, first_count, room, shown_links};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

@@ -1,6 +1,7 @@
 //! The result card: one statement about the run on show, and one about its design.
 
 use super::OfferView;
+use super::cause::{self, CauseSentence};
 use super::notes::{doubt_answers, doubt_offer, notes};
 use crate::analysis::describe;
 use crate::analysis::journey::ChainLink;
@@ -32,6 +33,8 @@ pub struct VerdictView {
     pub sentence: String,
     /// "Shop crashed after the commit …", or the note that says most.
     pub reason: String,
+    /// The reason as the card has it.
+    pub cause: Vec<CauseSentence>,
     /// "Also found: Duplicate, Stuck.", if the run has findings of other kinds than the worst; mostly empty.
     pub others: String,
     /// "1 order → 2 events → 1 parcel"; empty if the promise pairs nothing.
@@ -191,12 +194,18 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     let journeys = context.run.journeys(&context.loaded.scenario);
     let draft = context.loaded.draft();
     let note = || notes.first().filter(|_| !session.has_never_run());
+    let is_about_run = reason.is_some() && !outdated && doubt.is_none();
+    let reason = reason.or_else(|| Some(note()?.text.clone())).unwrap_or_default();
     VerdictView {
         verdict,
         symbol: if draft.is_some() { '?' } else { verdict.symbol() },
         word: verdict.word(language).to_owned(),
         sentence: sentence(context),
-        reason: reason.or_else(|| Some(note()?.text.clone())).unwrap_or_default(),
+        cause: match is_about_run {
+            true => cause::of_run(context.run, &context.loaded.scenario, language),
+            false => cause::of_note(&reason),
+        },
+        reason,
         others: other_kinds(context),
         chain: journeys.chain(&context.run.trace, &context.run.assessment, language),
         promises: promises(context),
@@ -300,6 +309,7 @@ fn undisclosed(language: Language) -> VerdictView {
         draft: String::new(),
         sentence: texts::result_at_end(language).to_owned(),
         reason: String::new(),
+        cause: Vec::new(),
         others: String::new(),
         chain: Vec::new(),
         promises: Vec::new(),

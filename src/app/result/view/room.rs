@@ -1,5 +1,6 @@
 //! The longest texts that the result card can get from moving the crash. It leaves room for them, so that it keeps its height.
 
+use super::cause;
 use crate::analysis::journey::ChainLink;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::scenario::JudgedRun;
@@ -7,7 +8,6 @@ use crate::app::core::session::Session;
 use crate::app::result::ResultState;
 use crate::app::result::design::{DesignOutcome, is_broken};
 use crate::app::run_view::design_count;
-use crate::base::sentences::split_first;
 use crate::base::texts;
 use crate::export::text_width;
 
@@ -15,12 +15,16 @@ use crate::export::text_width;
 pub struct CardRoom {
     pub word: String,
     pub sentence: String,
-    /// The first sentence of a cause.
+    /// The main sentences of a cause.
     pub cause: String,
+    /// Headline and sentence about the crash, which share a paragraph in a small window.
+    pub brief: (String, String),
     /// The chain, or the count in words.
     pub numbers: String,
     /// "But 1 of 5 crash points fails."
     pub warning: String,
+    /// The design is checked after the card is drawn, so the card reserves lines in place of these texts.
+    pub is_late: bool,
 }
 
 /// Returns the links that the card shows: of a long chain its ends, and those that are wrong.
@@ -47,13 +51,17 @@ pub fn first_count(numbers: &str) -> &str {
 pub fn room(state: &ResultState, session: &Session) -> CardRoom {
     let (scenario, language) = (&session.loaded.scenario, session.language);
     let mut room = CardRoom::default();
+    if state.design.is_late && !session.cover.hides_design() {
+        // The chain can become that of any promise.
+        let lines = session.loaded.run.assessment.promise_lines(scenario, language);
+        for line in lines.iter().filter(|line| !line.effects.is_empty()) {
+            keep_longer(&mut room.numbers, &line.text);
+        }
+        return CardRoom { is_late: true, ..room };
+    }
+
     let DesignOutcome::Swept(shown) = state.design.current(session) else {
         return room;
-    };
-    let keep_longer = |kept: &mut String, text: &str| {
-        if text_width::plain(text) > text_width::plain(kept) {
-            *kept = text.replace('`', "");
-        }
     };
     let is_told = |run: &&JudgedRun| matches!(run.verdict(), Verdict::Healthy | Verdict::Broken(_));
     let runs = shown
@@ -63,9 +71,17 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
         .filter(|_| !session.cover.hides_design());
     for run in runs.filter(is_told) {
         keep_longer(&mut room.word, run.verdict().word(language));
-        keep_longer(&mut room.sentence, &run.assessment.sentence(scenario, &[], language));
-        let cause = run.why(scenario).map(|why| why.conclusion(&scenario.program, language));
-        keep_longer(&mut room.cause, split_first(&cause.unwrap_or_default()).0);
+        let headline = run.assessment.sentence(scenario, &[], language).replace('`', "");
+        keep_longer(&mut room.sentence, &headline);
+
+        let mut cause = cause::of_run(run, scenario, language);
+        cause.retain(|sentence| sentence.is_main);
+        let texts: Vec<&str> = cause.iter().map(|sentence| sentence.text.as_str()).collect();
+        keep_longer(&mut room.cause, &texts.join(" "));
+        let crash = cause.into_iter().find(|sentence| sentence.names_crash);
+        let brief = (headline, crash.map(|sentence| sentence.text).unwrap_or_default());
+        room.brief = std::cmp::max_by_key(room.brief, brief, brief_width);
+
         let chain = run.journeys(scenario).chain(&run.trace, &run.assessment, language);
         let links: Vec<&str> = shown_links(&chain).iter().map(|link| link.text.as_str()).collect();
         match links.is_empty() {
@@ -99,4 +115,14 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
         room.warning = design_count::warning(result, language);
     }
     room
+}
+
+fn keep_longer(kept: &mut String, text: &str) {
+    if text_width::plain(text) > text_width::plain(kept) {
+        *kept = text.replace('`', "");
+    }
+}
+
+fn brief_width((headline, crash): &(String, String)) -> i32 {
+    text_width::bold(headline) + text_width::plain(crash)
 }

@@ -6,8 +6,9 @@ use web_sys::Element;
 use yew::NodeRef;
 
 /// The sentences that may give way, in the order in which they get room.
-const OPTIONAL: [&str; 3] = [
-    "[data-optional=cause]",
+const OPTIONAL: [&str; 4] = [
+    "[data-optional=cause][data-crash]",
+    "[data-optional=cause]:not([data-crash])",
     "[data-optional=caveat]",
     "[data-optional=detail]",
 ];
