@@ -27,6 +27,7 @@ mod first_clicks;
 mod following;
 mod frame;
 mod generated_systems;
+mod gesture;
 mod import;
 mod lanes;
 mod layout;

@@ -52,7 +52,7 @@ fn drag_to(model: &Model, words: &str) -> TimelineMessage {
     found.unwrap_or_else(|| panic!("no dot says “{words}”"))
 }
 
-fn template(index: usize) -> Model {
+pub fn template(index: usize) -> Model {
     let mut model = open_at("");
     update(&mut model, SavedMessage::New(index));
     settle(&mut model);

@@ -6,6 +6,8 @@
 //! moves without a pressed button. *Sum* is task + script + layout + style and counts the last three twice, as
 //! strictest reading.
 //!
+//! A system of six services is dragged over the dots of all its lanes. Its first visit of each dot is measured apart.
+//!
 //! Then drags a marker through each preset that has one, fewer steps each, and prints how its task time is distributed.
 //!
 //! Then measures frame times and long tasks (more than 50 ms) while a worker searches all pairs of a large scenario,
@@ -45,6 +47,20 @@ const FRAME: f64 = 1_000.0 / 60.0;
 /// Path of the minimal page.
 const MINIMAL: &str = "/minimal/index.html";
 
+/// Name, design, and the step after which a crash does harm.
+const SYSTEMS: [(&str, &str, &str); 2] = [
+    (
+        "saga",
+        include_str!("../../fixtures/size/saga.crash"),
+        "seat-service.commit.1",
+    ),
+    (
+        "fan-out",
+        include_str!("../../fixtures/size/fan-out.crash"),
+        "outbox-publisher.publish-parcel-delivered-v1.1",
+    ),
+];
+
 /// Milliseconds of one step.
 #[derive(Clone, Copy)]
 struct Cost {
@@ -71,6 +87,12 @@ fn main() {
             let drag = drags(page, id).await;
             print(&format!("drag in {id}"), drag, click);
         });
+    }
+    for (name, design, step) in SYSTEMS {
+        let text = format!("{design}crash after {step} restart 5s\n");
+        let (first, later) = with_page(async |page| system_drags(page, &text).await);
+        print(&format!("first drag in {name}"), first, click);
+        print(&format!("drag in {name}"), later, click);
     }
     all_presets(click);
     with_page(smoothness);
@@ -260,6 +282,33 @@ async fn drags(page: &Page, id: &str) -> Cost {
     .await;
     mouse(page, "mouseReleased", stop(0), 0).await;
     cost
+}
+
+/// Returns the cost of a step in the first drag over all dots, and in later ones.
+async fn system_drags(page: &Page, text: &str) -> (Cost, Cost) {
+    /// The time in which a reader takes in the dots.
+    const READING: Duration = Duration::from_secs(4);
+    // All lanes are in sight, however they are drawn.
+    page.resize(1366, 1400).await;
+    page.open(&encode(&shared(text)).expect("a short text")).await;
+    page.wait_until("document.querySelector('.cell') && !document.querySelector('.cell.tone-pending')")
+        .await;
+    tokio::time::sleep(READING).await;
+
+    let middles = "[...document.querySelectorAll('.cell rect')].map((cell) => cell.getBoundingClientRect())
+        .map((box) => [box.x + box.width / 2, box.y + box.height / 2])";
+    let dots: Vec<(f64, f64)> = serde_json::from_value(page.value(middles).await).expect("a list of points");
+    let step = async |number: usize| {
+        let (x, y) = dots[number];
+        mouse(page, "mouseMoved", Point { x, y }, 1).await;
+    };
+
+    let handle = page.centre(".marker-handle").await;
+    mouse(page, "mousePressed", handle, 1).await;
+    let first = measured(page, (1, dots.len()), &step).await;
+    let later = measured(page, (DRAGS, dots.len()), &step).await;
+    mouse(page, "mouseReleased", handle, 0).await;
+    (first, later)
 }
 
 async fn open(page: &Page, id: &str) {

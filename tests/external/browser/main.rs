@@ -64,6 +64,7 @@ mod accessibility;
 mod brokers;
 mod comparison;
 mod dragging;
+mod dropping;
 mod editing;
 mod endless_runs;
 mod every_preset;
