@@ -1,7 +1,7 @@
 //! The passes that keep their words where the lanes do not fit.
 
-use super::SAGA;
 use super::visit::{LAPTOP, Screen, Visit};
+use super::{FAN_OUT, SAGA};
 use crate::layout::{has_class, shapes};
 use crate::{preset, text};
 use crashpoint::app::timeline::TimelineMessage;
@@ -30,6 +30,14 @@ fn six_services_fit_a_laptop_with_the_passes_of_bolt_and_cause() {
     let visit = lost_trip();
     assert_eq!(worded(&visit), [("seat-service#1", 6), ("seat-service#2", 4)]);
     assert!(!visit.screens[LAPTOP].band.scrolls);
+}
+
+#[test]
+fn the_second_delivery_has_words_and_not_that_to_another_group() {
+    let visit = Visit::of(text(&format!(
+        "{FAN_OUT}crash before sms-notifier.call-twilio.1 restart 5s\n"
+    )));
+    assert_eq!(worded(&visit), [("sms-notifier#1", 2), ("sms-notifier#2", 2)]);
 }
 
 #[test]

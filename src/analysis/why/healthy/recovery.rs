@@ -69,6 +69,13 @@ impl<'s> InterruptedPass<'_, 's> {
         }
     }
 
+    /// Each consumer group gets each message, so a delivery to another group is no second one.
+    fn shares_group(&self, other: &Pass, (queue, _): MessageRef) -> bool {
+        let program = &self.trace.trace.program;
+        let service = |pass: &Pass| program.process(pass.instance).map(|(service, ..)| service);
+        program.queues[usize::from(queue)].groups.len() <= 1 || service(other) == service(self.pass)
+    }
+
     /// The message was moved back from the dead letters, given up, or delivered again.
     fn fate_of(&self, message: MessageRef) -> Option<Reason> {
         let trace = self.trace;
@@ -83,7 +90,10 @@ impl<'s> InterruptedPass<'_, 's> {
             return say!(trace, [end] => survived_given_up(place(Relation::Queue(message.0))));
         }
 
-        let mut deliveries = trace.attempts(message).filter_map(|attempt| attempt.began_by);
+        let attempts = trace
+            .attempts(message)
+            .filter(|attempt| self.shares_group(attempt, message));
+        let mut deliveries = attempts.filter_map(|attempt| attempt.began_by);
         let next = deliveries.find(|began| Some(*began) > self.pass.began_by && trace.copy_behind(*began).is_none())?;
         say!(trace, [next] => survived_delivered_again())
     }
