@@ -18,6 +18,7 @@ use crate::engine::simulation::trace::{Ended, Event, EventKind};
 use crate::model::program::{Fault, FindingKind, Relation};
 use std::fmt;
 
+pub(crate) use decisive::further_losses;
 pub use decisive::{Breach, BreachKind, Decisive, breaches};
 
 /// Names that a sentence lists before it counts the rest.

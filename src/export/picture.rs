@@ -22,7 +22,7 @@ use crate::analysis::verdict::Assessment;
 use crate::base::fact::EventId;
 use crate::base::texts::Language;
 use crate::engine::simulation::Trace;
-use crate::model::program::{Fault, Scenario};
+use crate::model::program::{Fault, Relation, Scenario};
 
 pub use drawing::{Travel, svg};
 pub(crate) use layout::SMALLEST_PERCENT;
@@ -49,6 +49,8 @@ pub struct PicturedRun<'a> {
     journeys: &'a Journeys,
     story: Story<'a>,
     breaches: Vec<Breach>,
+    /// The place of each lost effect that has no breach. Those are only counted.
+    further_losses: Vec<Relation>,
     /// The items of the excerpt; none if the whole run is drawn.
     followed: Option<Vec<ItemId>>,
     /// For each event whether it is in the excerpt; empty without one.
@@ -70,6 +72,7 @@ impl<'a> PicturedRun<'a> {
             journeys,
             story: Story::new(trace, journeys, faults, language),
             breaches: story::breaches(scenario, trace, assessment, journeys, language),
+            further_losses: story::further_losses(scenario, assessment),
             followed: None,
             shown: Vec::new(),
             language,
@@ -86,6 +89,7 @@ impl<'a> PicturedRun<'a> {
                 trace: self.trace,
                 journeys: self.journeys,
             });
+            self.further_losses.clear();
             self.followed = Some(items);
         }
         self

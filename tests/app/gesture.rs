@@ -10,7 +10,7 @@ mod visit;
 
 use super::generated_systems::opened;
 use super::real_size::template;
-use super::{Model, preset, sample};
+use super::{Command, Model, preset, sample};
 use crashpoint::app::picker::patterns::PATTERNS;
 use visit::Visit;
 
@@ -70,4 +70,29 @@ fn two_lost_orders_are_both_in_the_picture() {
     let visit = Visit::with_bolt(preset("P18"));
     assert_eq!(visit.model.session.loaded.run.findings().len(), 2);
     assert_none(flaws::of(&visit));
+}
+
+#[test]
+fn the_picture_counts_more_losses_than_it_marks() {
+    let mut visit = Visit::of(super::text(
+        "\
+scenario never-sent
+database shop
+  table orders (id bigserial primary key, total int)
+broker bus
+  queue events
+service Shop on shop
+  at 0s times 30 every 1s
+    insert into orders (total) values (5)
+promise one bus.events for each shop.orders matching effect.id = cause.id
+",
+    ));
+    visit.send(Command::FollowItem(None));
+    assert_eq!(visit.model.session.loaded.run.findings().len(), 30);
+    assert_none(
+        visit
+            .screens
+            .iter()
+            .flat_map(|screen| flaws::of_picture(&visit, screen)),
+    );
 }

@@ -210,6 +210,20 @@ pub fn breaches(
     all
 }
 
+/// Returns the place of each lost effect that is beyond the findings of [`breaches`].
+pub(crate) fn further_losses(scenario: &Scenario, assessment: &Assessment) -> Vec<Relation> {
+    let place = |finding: &Finding| match (finding.kind, scenario.promises[finding.promise].scope()) {
+        (FindingKind::Lost, PromiseScope::Pairs { effect, .. }) => Some(effect.relation.source()),
+        _ => None,
+    };
+    assessment
+        .findings
+        .iter()
+        .skip(FINDINGS_MAX)
+        .filter_map(place)
+        .collect()
+}
+
 /// Moves the breach of a cause to the place of its effect. If the item has a row there, only a change of that row is missing.
 fn missing(of_cause: Breach, effect: Relation, trace: &Trace, journeys: &Journeys, language: Language) -> Breach {
     let relation = effect.source();

@@ -112,6 +112,7 @@ impl Now<'_> {
         Contents {
             lines,
             count: found.len(),
+            missing: if self.is_over { self.run.missing_in(relation) } else { 0 },
             notes,
         }
     }

@@ -235,9 +235,10 @@ impl PicturedRun<'_> {
         room
     }
 
-    fn missing_in(&self, relation: Relation) -> usize {
+    pub(super) fn missing_in(&self, relation: Relation) -> usize {
         let is_missing = |breach: &&Breach| breach.relation == relation && breach.kind == BreachKind::Missing;
-        self.breaches.iter().filter(is_missing).count()
+        let further = self.further_losses.iter().filter(|place| **place == relation);
+        self.breaches.iter().filter(is_missing).count() + further.count()
     }
 
     /// Returns the most messages that a queue has at one time, counting each until its first ack.

@@ -36,6 +36,8 @@ pub struct Contents {
     pub lines: Vec<Line>,
     /// Number of all entries.
     pub count: usize,
+    /// Number of the effects that never came.
+    pub(super) missing: usize,
     pub(super) notes: Vec<Remark>,
 }
 
@@ -182,8 +184,7 @@ impl Contents {
     pub(super) fn drawn(&self, rows: usize) -> (Vec<Line>, usize) {
         let (lines, more) = self.folded(rows);
         let mut lines: Vec<Line> = lines.into_iter().cloned().collect();
-        let is_missing = |line: &&Line| line.look == Look::Missing;
-        let hidden = self.lines.iter().filter(is_missing).count() - lines.iter().filter(is_missing).count();
+        let hidden = self.missing - lines.iter().filter(|line| line.look == Look::Missing).count();
         if let Some(last) = lines.iter_mut().rfind(|line| hidden > 0 && line.look == Look::Missing) {
             last.key = format!("{} +{hidden}", last.key);
         }

@@ -145,7 +145,7 @@ fn of_breach(visit: &Visit, screen: &Screen) -> Option<String> {
     (!is_found).then(|| "the breaking step is out of sight".to_owned())
 }
 
-fn of_picture(visit: &Visit, screen: &Screen) -> Vec<String> {
+pub fn of_picture(visit: &Visit, screen: &Screen) -> Vec<String> {
     let (picture, loaded) = (&visit.view.picture, &visit.model.session.loaded);
     let layout = fit::layout(
         picture,
