@@ -167,6 +167,7 @@ fn reason(props: &VerdictProps, more: Html) -> Html {
         <p class="verdict-reason">
             <span class="verdict-headline" aria-hidden="true" hidden={props.reply.is_some()}>{ with_code(&verdict.sentence) }</span>
             <span class="verdict-note">{ note }</span>
+            <span class="verdict-crash" hidden={!props.has_why}>{ " " }{ with_code(&verdict.crash) }</span>
             <span class="verdict-doubts">{ caveats(&verdict.draft, true) }</span>
             <span class="verdict-others">{ caveats(&verdict.others, false) }</span>
             <span class="verdict-assumption">{ caveats(&verdict.design.assumptions, false) }</span>

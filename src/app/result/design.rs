@@ -32,7 +32,7 @@ pub struct DesignState {
     of: Option<SweptDesign>,
     check: Option<Sliced<DesignJob>>,
     outcome: DesignOutcome,
-    /// The count was not known when the design opened.
+    /// The design is too large to be swept when it opens.
     pub is_late: bool,
 }
 
@@ -202,11 +202,11 @@ impl DesignState {
             kept: kept_in_sweeps(&loaded.bare_faults()),
         });
         if !is_same {
-            (self.check, self.outcome, self.is_late) = Default::default();
-            if loaded.run.trace.events.len() <= AT_ONCE_EVENTS_MAX && loaded.large.is_none() {
+            (self.check, self.outcome) = Default::default();
+            self.is_late = loaded.run.trace.events.len() > AT_ONCE_EVENTS_MAX || loaded.large.is_some();
+            if !self.is_late {
                 self.advance_by(AT_ONCE_WORK);
             }
-            self.is_late = matches!(self.outcome, DesignOutcome::Pending);
         }
     }
 

@@ -110,11 +110,7 @@ pub fn Timeline(
     let onscroll = use_callback(scrolled.setter(), |_: Event, scrolled| {
         scrolled.set(browser::lanes_scrolled())
     });
-    let sight = Sight {
-        timeline,
-        band: &band,
-        scrolled: *scrolled,
-    };
+    let sight = Sight::new(timeline, &band, *scrolled);
     let signs = if band.scrolls && !timeline.dragging {
         sight.signs()
     } else {
@@ -248,11 +244,7 @@ fn use_following(timeline: &Rc<view::Timeline>, band: &Rc<Band>, surface: &Surfa
     let x = selected.and_then(|(_, pin)| Some(pin.as_ref()?.x));
     use_effect_with(x, move |x| x.iter().copied().for_each(reveal));
 
-    let from_top = Sight {
-        timeline,
-        band,
-        scrolled: 0,
-    };
+    let from_top = Sight::new(timeline, band, 0);
     let result = (
         timeline.document,
         from_top.bolt(),
@@ -265,11 +257,12 @@ fn use_following(timeline: &Rc<view::Timeline>, band: &Rc<Band>, surface: &Surfa
     use_effect_with((result, followed, is_dragging), move |_| {
         let before = shown.replace(Some(result));
         let is_same_document = before.is_some_and(|(document, ..)| document == timeline.document);
-        viewport.scroll_lanes(|scrolled| {
+        viewport.scroll_lanes(|scrolled, height| {
             let sight = Sight {
                 timeline: &timeline,
                 band: &band,
                 scrolled: if is_same_document { scrolled } else { 0 },
+                height,
             };
             // A link with a play head opens at its bolt, too.
             match followed.filter(|_| before == Some(result) || sight.bolt().is_none()) {

@@ -8,7 +8,7 @@ use crashpoint::app::timeline::view::PreviewCell;
 use crashpoint::app::{self, Model, PageMessage, Redraw, View};
 use crashpoint::engine::simulation::FaultFilter;
 
-/// Lengths are in the units of the drawing, as Chromium measures them.
+/// Lengths are in the units of the drawing. The heights are about those that Chromium leaves below a high result card.
 pub struct Window {
     pub name: &'static str,
     pub width: i32,
@@ -22,13 +22,13 @@ const WINDOWS: [Window; 5] = [
     Window {
         name: "1366 × 680",
         width: 1366,
-        height: 418,
+        height: 400,
         is_cramped: false,
     },
     Window {
         name: "1366 × 680 with the editor",
         width: 926,
-        height: 418,
+        height: 390,
         is_cramped: true,
     },
     Window {
@@ -72,11 +72,7 @@ pub struct Screen {
 
 impl Screen {
     pub fn sight<'a>(&'a self, view: &'a View) -> Sight<'a> {
-        Sight {
-            timeline: &view.timeline,
-            band: &self.band,
-            scrolled: self.scrolled,
-        }
+        Sight::new(&view.timeline, &self.band, self.scrolled)
     }
 
     fn draw(&mut self, view: &View) {

@@ -32,6 +32,11 @@ fn the_story_is_told_and_more_shows_the_rest() {
         page.wait_for_text(".scenario-about", "Crashpoint zeigt").await;
         page.wait_for_text(".scenario-about", "Ein Shop speichert").await;
         page.key_on_marker("ArrowLeft").await;
+        page.wait_for_text(".verdict-word", "Intakt").await;
+        page.wait_for_text(".scenario-about", "Ein Shop speichert").await;
+
+        page.open("O5").await;
+        page.key_on_marker("ArrowLeft").await;
         page.becomes(&in_sight(".scenario-original"), true).await;
 
         page.open("wolverine-late").await;

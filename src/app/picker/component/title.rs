@@ -37,7 +37,11 @@ pub fn Title(props: &TitleProps) -> Html {
         .greeting
         .clone()
         .filter(|_| header.change != PresetChange::Program);
-    let change = (header.change == PresetChange::Program).then_some("scenario-changed");
+    let change = match header.change {
+        PresetChange::None => None,
+        PresetChange::Faults => Some("scenario-moved"),
+        PresetChange::Program => Some("scenario-changed"),
+    };
     html! {
         <div class={classes!("scenario", change)} ref={band}>
             { stories(language, &header.stories, ask) }
@@ -69,6 +73,7 @@ fn scene(language: Language, header: &view::Header, ask: &Callback<Command>) -> 
         &header.about
     };
     // The band must not grow when the crash is dropped.
+    let priority = (header.change == PresetChange::Faults && !header.origin.is_empty()).then_some("cause");
     let (first, rest) = if header.origin.is_empty() {
         split_first(about)
     } else {
@@ -77,9 +82,11 @@ fn scene(language: Language, header: &view::Header, ask: &Callback<Command>) -> 
     html! {
         <>
             <span class="scenario-origin" hidden={header.origin.is_empty()}>
-                { texts::changed_from(language) }{ " " }
-                <a href={format!("#{}", header.id)} class="link scenario-original" title={texts::open_original(language)}
-                    onclick={open_original(header, ask)}>{ &header.origin }</a>{ "." }
+                <span key={priority.unwrap_or_default()} data-optional={priority}>
+                    { texts::changed_from(language) }{ " " }
+                    <a href={format!("#{}", header.id)} class="link scenario-original" title={texts::open_original(language)}
+                        onclick={open_original(header, ask)}>{ &header.origin }</a>{ "." }
+                </span>
             </span>
             <span>{ first }</span>
             <span>{ for sentences(rest).into_iter().map(optional) }</span>

@@ -35,6 +35,8 @@ pub struct VerdictView {
     pub reason: String,
     /// The reason as the card has it.
     pub cause: Vec<CauseSentence>,
+    /// "Shop crashes after the commit.", for a window that has no room for the cause.
+    pub crash: String,
     /// "Also found: Duplicate, Stuck.", if the run has findings of other kinds than the worst; mostly empty.
     pub others: String,
     /// "1 order → 2 events → 1 parcel"; empty if the promise pairs nothing.
@@ -196,15 +198,19 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     let note = || notes.first().filter(|_| !session.has_never_run());
     let is_about_run = reason.is_some() && !outdated && doubt.is_none();
     let reason = reason.or_else(|| Some(note()?.text.clone())).unwrap_or_default();
+    let crash =
+        cause::crash_sentence(context.run, &context.loaded.scenario, language).filter(|_| !session.is_outdated());
+    let sentences = match is_about_run {
+        true => cause::of_run(context.run, &context.loaded.scenario, language),
+        false => cause::of_note(&format!("{reason} {}", crash.as_deref().unwrap_or_default())),
+    };
     VerdictView {
         verdict,
         symbol: if draft.is_some() { '?' } else { verdict.symbol() },
         word: verdict.word(language).to_owned(),
         sentence: sentence(context),
-        cause: match is_about_run {
-            true => cause::of_run(context.run, &context.loaded.scenario, language),
-            false => cause::of_note(&reason),
-        },
+        cause: sentences,
+        crash: crash.unwrap_or_default(),
         reason,
         others: other_kinds(context),
         chain: journeys.chain(&context.run.trace, &context.run.assessment, language),
@@ -310,6 +316,7 @@ fn undisclosed(language: Language) -> VerdictView {
         sentence: texts::result_at_end(language).to_owned(),
         reason: String::new(),
         cause: Vec::new(),
+        crash: String::new(),
         others: String::new(),
         chain: Vec::new(),
         promises: Vec::new(),

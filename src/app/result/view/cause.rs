@@ -44,18 +44,18 @@ pub fn of_run(run: &JudgedRun, scenario: &Scenario, language: Language) -> Vec<C
         .find(|sentence| sentence.text.contains(texts::verb_crashed(language)))
     {
         Some(sentence) => (sentence.is_main, sentence.names_crash) = (true, true),
-        None => all.extend(crash_sentence(run, scenario, language)),
+        None => all.extend(crash_sentence(run, scenario, language).map(|text| CauseSentence {
+            text,
+            is_main: true,
+            names_crash: true,
+        })),
     }
     all
 }
 
-/// Names the first crash of a run whose cause does not.
-fn crash_sentence(run: &JudgedRun, scenario: &Scenario, language: Language) -> Option<CauseSentence> {
+/// Names the first crash of a run in few words.
+pub fn crash_sentence(run: &JudgedRun, scenario: &Scenario, language: Language) -> Option<String> {
     let mut faults = run.trace.faults().iter().zip(&run.trace.struck);
     let (crash, _) = faults.find(|(fault, struck)| fault.kind() == FaultKind::Crash && struck.is_some())?;
-    Some(CauseSentence {
-        text: format!("{}.", describe::fault(crash, &scenario.program, language)),
-        is_main: true,
-        names_crash: true,
-    })
+    Some(format!("{}.", describe::fault(crash, &scenario.program, language)))
 }

@@ -78,8 +78,10 @@ pub fn room(state: &ResultState, session: &Session) -> CardRoom {
         cause.retain(|sentence| sentence.is_main);
         let texts: Vec<&str> = cause.iter().map(|sentence| sentence.text.as_str()).collect();
         keep_longer(&mut room.cause, &texts.join(" "));
-        let crash = cause.into_iter().find(|sentence| sentence.names_crash);
-        let brief = (headline, crash.map(|sentence| sentence.text).unwrap_or_default());
+        let brief = (
+            headline,
+            cause::crash_sentence(run, scenario, language).unwrap_or_default(),
+        );
         room.brief = std::cmp::max_by_key(room.brief, brief, brief_width);
 
         let chain = run.journeys(scenario).chain(&run.trace, &run.assessment, language);

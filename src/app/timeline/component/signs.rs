@@ -17,7 +17,7 @@ pub(super) fn signs(signs: Vec<ScrollSign>, surface: &Surface, language: Languag
             false => texts::scroll_to_lane(language, &sign.name),
         };
         let viewport = surface.viewport.clone();
-        let onclick = Callback::from(move |_: MouseEvent| viewport.scroll_lanes(|_| sign.target));
+        let onclick = Callback::from(move |_: MouseEvent| viewport.scroll_lanes(|_, _| sign.target));
         html! {
             <button key={side} type="button" class={classes!("lanes-sign", side, sign.has_breach.then_some("lanes-sign-breach"))}
                 title={label.clone()} aria-label={label} data-arrow={arrow} {onclick}>{ sign.name }</button>

@@ -42,13 +42,14 @@ pub(super) fn Strip(StripProps { dots, send, point }: &StripProps) -> Html {
             CellKey::Put | CellKey::Add => put.emit((event.into(), key == CellKey::Add)),
         }
     });
-    let title = |event: &Event| browser::closest_attribute(event, "aria-label").map(AttrValue::from);
+    // It is shown for a pointer that moves: a drop can bring another dot under one that rests.
+    let title = |event: &Event| browser::closest_attribute(event, "data-title").map(AttrValue::from);
     // One dot can be reached with the Tab key: the marker's, or the first.
     let reachable = dots.list.iter().position(|dot| dot.is_current).unwrap_or(0);
     html! {
         <g class="strip" role="group" aria-label={dots.label.clone()} data-index={dots.lane.to_string()}
             transform={format!("translate(0 {})", dots.middle)} {onclick} {onkeydown}
-            onpointerover={point.reform(move |event: PointerEvent| title(&event))} onpointerout={point.reform(|_: PointerEvent| None)}
+            onpointermove={point.reform(move |event: PointerEvent| title(&event))} onpointerout={point.reform(|_: PointerEvent| None)}
             onfocusin={point.reform(move |event: FocusEvent| title(&event))} onfocusout={point.reform(|_: FocusEvent| None)}>
             { for dots.list.iter().enumerate().map(|(index, dot)| html! {
                 <Cell key={dot.cell.point} dot={dot.clone()} height={dots.height} rise={dots.rise} is_reachable={index == reachable} />
@@ -80,7 +81,7 @@ fn Cell(
         reach: (left, right),
         ..
     } = dot;
-    let breaks = !dot.is_hollow && cell.verdict.is_some_and(|verdict| verdict.kind().is_some());
+    let breaks = dot.fails();
     // A diamond breaks, a round dot holds: the colour is not the only sign.
     let sign = match breaks {
         true => format!("M{x} {}l5 5-5 5-5-5z", -5 - rise),
@@ -100,7 +101,7 @@ fn Cell(
     };
     html! {
         <g {class} role="button" tabindex={if *is_reachable { "0" } else { "-1" }} aria-label={name} aria-pressed={dot.is_current.to_string()}
-            data-stop={cell.point.to_string()} data-symbol={cell.symbol.to_string()}>
+            data-title={cell.title.clone()} data-stop={cell.point.to_string()} data-symbol={cell.symbol.to_string()}>
             <rect x={left.to_string()} y={(-height / 2).to_string()} width={(right - left).to_string()} height={height.to_string()} rx="5" />
             <path d={sign} />
             { for dot.word.map(|x| html! { <text x={x.to_string()} y={base_line.to_string()}>{ &cell.word }</text> }) }

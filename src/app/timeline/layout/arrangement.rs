@@ -109,12 +109,13 @@ impl<'a> Arranger<'a> {
 
     /// All steps with their words; none if they do not fit.
     fn whole(self) -> Option<Grid> {
-        let mut plan = self.fitter(false).whole();
-        let heights = self.heights(plan.as_ref()?);
+        let mut plan = self.fitter(false).whole()?;
+        let heights = self.heights(&plan);
         if heights.is_low() {
-            plan = self.fitter(true).whole();
+            plan = self.fitter(true).whole()?;
         }
-        let grid = self.grid(heights, plan?);
+        let grid = self.grid(heights, plan);
+
         // A phone has the height for hardly more than the first pass, so without a bolt a story would lose all words that matter.
         let is_read_whole = self.room.is_narrow && self.timeline.markers.is_empty() && !self.timeline.is_excerpt;
         (grid.height() <= self.room.height_max || is_read_whole || self.timeline.wants_all_words()).then_some(grid)

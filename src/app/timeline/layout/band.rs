@@ -3,6 +3,7 @@
 
 use super::grid::Grid;
 use super::{Sheet, TimelineRoom, arrangement, rows};
+use crate::app::core::design_text::same_design;
 use crate::app::core::kept::DocumentId;
 use crate::app::timeline::view::{ColumnShape, LaneKind, LanePass, Timeline};
 use crate::base::texts::Language;
@@ -46,7 +47,7 @@ struct PlacedRun {
 pub struct Band {
     pub height: i32,
     /// The part of the height that the lanes have.
-    pub seen: i32,
+    pub(super) seen: i32,
     pub sheet: Rc<Sheet>,
     /// The lanes are higher than their part of the band.
     pub scrolls: bool,
@@ -80,7 +81,8 @@ impl Band {
         let markers = Some(markers.collect());
         let kept = before.filter(|before| before.markers != markers || before.run.is_same_run(&run));
         let around = FOOT * i32::from(has_remarks(timeline)) + tools_height(timeline, room);
-        let dropped = kept.filter(|kept| kept.is_dragged && kept.run.is_same_excerpt(&run));
+        let dropped =
+            kept.filter(|kept| (kept.is_dragged || kept.gets_first_fault(timeline)) && kept.run.is_same_excerpt(&run));
         let arranged = |room| match dropped {
             Some(dropped) => arrangement::dropped(timeline, room, &dropped.resting),
             None => arrangement::fitting(timeline, room),
@@ -112,6 +114,12 @@ impl Band {
             run: Rc::new(run),
             is_dragged: false,
         }
+    }
+
+    /// The spare crash is dropped without a drag of the timeline.
+    fn gets_first_fault(&self, timeline: &Timeline) -> bool {
+        let is_first = self.sheet.markers.is_empty() && !timeline.markers.is_empty();
+        is_first && !self.resting.plan.is_slim() && same_design(&self.run.text, &timeline.text)
     }
 
     fn dragged(&self, timeline: &Timeline, room: TimelineRoom) -> Band {

@@ -44,8 +44,8 @@ pub struct Dot {
 }
 
 impl Dot {
-    pub(super) fn fails(&self) -> bool {
-        !self.is_hollow && self.cell.verdict.is_some_and(|verdict| !verdict.is_healthy())
+    pub fn fails(&self) -> bool {
+        !self.is_hollow && self.cell.verdict.is_some_and(|verdict| verdict.kind().is_some())
     }
 
     fn word_width(&self) -> i32 {

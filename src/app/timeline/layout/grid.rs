@@ -22,7 +22,8 @@ impl Grid {
     pub fn suits(&self, timeline: &Timeline, room: TimelineRoom, earlier: &Grid) -> bool {
         let mut columns = timeline.columns.iter().zip(&self.plan.slots);
         let hides_point = columns.any(|(column, slot)| column.weight == Weight::Decisive && slot.is_folded);
-        let is_alike = (self.names, self.heights.is_low()) == (earlier.names, earlier.heights.is_low());
+        // The columns of low steps have no width for second lines.
+        let is_alike = self.names == earlier.names && (self.heights.is_low() || !earlier.heights.is_low());
         is_alike && self.width <= room.width && !hides_point
     }
 

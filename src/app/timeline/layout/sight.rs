@@ -3,12 +3,17 @@
 use super::{Band, HANDLE, LaneRow, RowPlace};
 use crate::app::timeline::view::{PassRole, Timeline};
 
+/// Height of a sign.
+const SIGN: i32 = 18;
+
 /// The lanes of a band at one scroll offset.
 #[derive(Clone, Copy)]
 pub struct Sight<'a> {
     pub timeline: &'a Timeline,
     pub band: &'a Band,
     pub scrolled: i32,
+    /// The height that the lanes have. Remarks that wrap leave them less than the band has planned.
+    pub height: i32,
 }
 
 /// Stands at the upper or lower edge, for the lanes beyond it.
@@ -24,11 +29,20 @@ pub struct ScrollSign {
 }
 
 impl<'a> Sight<'a> {
+    pub fn new(timeline: &'a Timeline, band: &'a Band, scrolled: i32) -> Sight<'a> {
+        Sight {
+            timeline,
+            band,
+            scrolled,
+            height: band.seen,
+        }
+    }
+
     /// Top and bottom of what is seen. The axis of a wide page stays, and covers the lanes that pass under it.
     pub fn edges(self) -> (i32, i32) {
         let grid = &self.band.sheet.grid;
         let axis = if grid.is_narrow { 0 } else { grid.axis(0).height };
-        (self.scrolled + axis, self.scrolled.saturating_add(self.band.seen))
+        (self.scrolled + axis, self.scrolled.saturating_add(self.height))
     }
 
     /// Scrolls no further than needed to see the bolt and, if both fit, the breaking step. A pass that the reader has opened comes first.
@@ -49,12 +63,13 @@ impl<'a> Sight<'a> {
         self.revealing(both.filter(|both| both.1 - both.0 <= bottom - top).unwrap_or(bolt))
     }
 
-    /// Scrolls no further than needed to see a stretch.
+    /// Scrolls no further than needed to see a stretch and, if there is room, to keep the signs off its names.
     #[must_use]
     pub fn revealing(self, (from, to): (i32, i32)) -> Sight<'a> {
         let (top, bottom) = self.edges();
-        let distance = (from - top).min(0).max(to - bottom);
-        let last = (self.band.sheet.height - self.band.seen).max(0);
+        let margin = ((bottom - top - (to - from)) / 2).clamp(0, SIGN);
+        let distance = (from - margin - top).min(0).max(to + margin - bottom);
+        let last = (self.band.sheet.height - self.height).max(0);
         Sight {
             scrolled: (self.scrolled + distance).clamp(0, last),
             ..self
@@ -71,9 +86,7 @@ impl<'a> Sight<'a> {
             .map(|row| &**row)
             .filter(|row| !row.names.is_empty());
         let above: Vec<&LaneRow> = lanes.clone().rev().filter(|row| steps_of(&row.place).0 < top).collect();
-        let below: Vec<&LaneRow> = lanes
-            .filter(|row| row.place.top + row.place.dots_middle() > bottom)
-            .collect();
+        let below: Vec<&LaneRow> = lanes.filter(|row| steps_of(&row.place).1 > bottom).collect();
         self.sign(&above, false)
             .into_iter()
             .chain(self.sign(&below, true))
@@ -126,8 +139,13 @@ impl<'a> Sight<'a> {
     }
 }
 
-/// Top and bottom of the steps or tracks of a row.
+/// Top and bottom of the steps or tracks of a row, with their dots.
 fn steps_of(place: &RowPlace) -> (i32, i32) {
     let top = place.top + place.content.0;
-    (top, top + place.content.1)
+    let dots = if place.strip > 0 {
+        place.top + place.dots_middle()
+    } else {
+        top
+    };
+    (top, dots.max(top + place.content.1))
 }

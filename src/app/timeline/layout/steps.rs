@@ -95,11 +95,14 @@ impl Painter<'_> {
 
     /// A whole pass that never ran is slim at any size. It keeps its columns, so that a drag can bring it back.
     fn is_slim(&self, column: u32) -> bool {
-        let mut passes = self.timeline.passes.iter();
+        let is_absent = |pass: &LanePass| pass.absence.is_some() && pass.role == PassRole::Other;
         self.place.is_slim
             || self.grid.slot(column).is_some_and(TimeSlot::is_slim)
-            || passes
-                .any(|pass| pass.absence.is_some() && pass.role == PassRole::Other && pass.columns.contains(&column))
+            || self.pass_of(column).is_some_and(is_absent)
+    }
+
+    fn pass_of(&self, column: u32) -> Option<&LanePass> {
+        self.timeline.passes.iter().find(|pass| pass.columns.contains(&column))
     }
 
     /// "never ran", left or right of the bars of a pass.
@@ -310,11 +313,14 @@ impl Painter<'_> {
             return None;
         }
         let (span, tense) = self.extent(block, slot)?;
-        let is_slim = block.form == BlockForm::Moved || self.is_slim(block.column);
+        let is_opened = self
+            .pass_of(block.column)
+            .is_some_and(|pass| pass.role == PassRole::Opened);
+        let is_slim = self.is_slim(block.column) || block.form == BlockForm::Moved && !is_opened;
         let form = match block.form {
             _ if is_slim => " slim",
             BlockForm::Plain => " plain",
-            BlockForm::Postponed => " postponed",
+            BlockForm::Postponed | BlockForm::Moved => " postponed",
             _ => "",
         };
         let is_real = block.class != BlockClass::Prevented;

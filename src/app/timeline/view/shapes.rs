@@ -344,11 +344,11 @@ impl Timeline {
         self.zoom > 0 || self.is_unfolded
     }
 
-    /// True if a dot has this label, with or without its word.
-    pub fn has_dot(&self, label: &str) -> bool {
+    /// True if a dot has this title.
+    pub fn has_dot(&self, title: &str) -> bool {
         let strips = self.lanes.iter().filter_map(|lane| lane.strip.as_ref());
         strips
             .flat_map(|strip| strip.cells.iter())
-            .any(|cell| label.starts_with(&cell.title))
+            .any(|cell| cell.title == title)
     }
 }

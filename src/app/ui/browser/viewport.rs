@@ -212,10 +212,11 @@ impl Viewports {
         ))
     }
 
-    /// Scrolls the lanes to the offset that `target` returns for the present one. Nothing scrolls under a held pointer.
-    pub fn scroll_lanes(&self, target: impl FnOnce(i32) -> i32) {
+    /// Scrolls the lanes to the offset that `target` returns for the present one and their height. Nothing scrolls under a held pointer.
+    pub fn scroll_lanes(&self, target: impl FnOnce(i32, i32) -> i32) {
         if let Some(viewport) = self.0.borrow().is_none().then(Viewport::measured).flatten() {
-            let top = f64::from(target(viewport.scrolled_down())) * viewport.enlarged;
+            let height = (f64::from(viewport.scroller.client_height()) / viewport.enlarged) as i32;
+            let top = f64::from(target(viewport.scrolled_down(), height)) * viewport.enlarged;
             viewport.scroller.set_scroll_top(top.round() as i32);
         }
     }

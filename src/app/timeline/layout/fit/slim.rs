@@ -66,7 +66,7 @@ impl<'a> Allotment<'a> {
     fn grant_least(&mut self, wanted: &[&LanePass]) {
         for pass in wanted {
             if self.fitter.flow != Flow::OneLine {
-                self.grant(&pass.columns, Wording::Full);
+                self.grant(&self.worded_columns(pass), Wording::Full);
             } else if pass.role < PassRole::Named {
                 self.grant(&pass.key_columns, Wording::Brief);
             }
@@ -78,15 +78,19 @@ impl<'a> Allotment<'a> {
     fn offer_to_wanted(&mut self, wanted: &[&LanePass]) {
         let mut worded = Vec::new();
         for pass in wanted {
-            let mut choices = [&pass.columns, &pass.key_columns].into_iter();
+            let mut choices = [self.worded_columns(pass), pass.key_columns.clone()].into_iter();
             worded.extend(choices.find(|columns| self.offer(columns, Wording::Brief)));
         }
         for columns in worded {
-            self.offer(columns, Wording::Full);
+            self.offer(&columns, Wording::Full);
         }
     }
 
     fn offer_in_turn(&mut self, passes: &[&LanePass]) {
+        // Lines scroll anyway, and leave no height to offer.
+        if let Some(first) = passes.first().filter(|_| self.fitter.flow != Flow::OneLine) {
+            self.grant(&first.columns, Wording::Full);
+        }
         for pass in passes.iter().take(PASSES_MAX) {
             if !self.offer(&pass.columns, Wording::Full) {
                 return;
@@ -94,12 +98,19 @@ impl<'a> Allotment<'a> {
         }
     }
 
+    /// A step that did not happen here says something only beside the fault that has prevented it.
+    fn worded_columns(&self, pass: &LanePass) -> Vec<u32> {
+        let mut columns = pass.columns.clone();
+        if matches!(pass.role, PassRole::Breaking | PassRole::Named) {
+            columns.retain(|column| !self.fitter.cells[*column as usize].is_skipped);
+        }
+        columns
+    }
+
     fn grant(&mut self, columns: &[u32], wording: Wording) {
         for column in columns.iter().map(|column| *column as usize) {
             let cell = &mut self.fitter.cells[column];
-            let is_mute = cell
-                .block
-                .is_none_or(|(_, block)| matches!(block.form, BlockForm::Minor | BlockForm::Moved));
+            let is_mute = cell.block.is_none_or(|(_, block)| block.form == BlockForm::Minor);
             if column >= self.fitter.frozen.len() && !is_mute {
                 cell.wording = cell.wording.max(wording);
             }
