@@ -56,6 +56,8 @@ pub(super) struct RelationRoom {
     /// Rows that are kept if the picture is too high; 0 for a relation that may fold to its name.
     pub rows_min: usize,
     pub notes: usize,
+    /// Rows that break a promise. Their words are never left out.
+    pub breaches: usize,
     /// Width of a line with its value.
     pub wide: i32,
     /// Width without the values that never change.
@@ -139,6 +141,7 @@ impl Room {
                 rows: own.rows.max(other.rows),
                 rows_min: own.rows_min.max(other.rows_min),
                 notes: own.notes.max(other.notes),
+                breaches: own.breaches.max(other.breaches),
                 wide: own.wide.max(other.wide),
                 narrow: own.narrow.max(other.narrow),
                 tight: own.tight.max(other.tight),
@@ -349,6 +352,7 @@ impl PicturedRun<'_> {
         let others_width = if missing > 1 { bold(&format!(" +{missing}")) } else { 0 };
         for breach in self.breaches.iter().filter(|breach| breach.relation == relation) {
             is_kept = true;
+            room.breaches += 1;
             room.rows = room.rows.max(1);
             room.rows_min = room.rows_min.max(2 * usize::from(breach.kind == BreachKind::Wrong));
             room.notes = room.notes.max(usize::from(breach.kind == BreachKind::Total));

@@ -203,7 +203,8 @@ fn store(node: &Node, rooms: &Rooms, used: &[bool], width: i32) -> PlacedNode {
         let room = rooms[relation];
         let high_rows = match room.is_tight {
             true if room.has_state => room.rows,
-            is_tight => room.rows.min(usize::from(is_tight)),
+            true => room.rows.min(room.breaches.max(1)),
+            false => 0,
         };
         let height = title + room.rows as i32 * ROW + high_rows as i32 * VALUE + room.notes as i32 * NOTE + 1;
         y += height + INSET;
