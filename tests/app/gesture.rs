@@ -65,6 +65,16 @@ fn each_drop_in_the_fan_out_shows_what_was_delivered() {
     assert_none(flaws_of_drops("fan-out", opened(FAN_OUT)));
 }
 
+/// Parallel handlers, and a publish into a client's buffer.
+#[test]
+fn the_bolt_finds_its_step_among_others_that_are_under_way() {
+    assert_none(
+        ["B2", "K1-ok"]
+            .into_iter()
+            .flat_map(|id| flaws_of_drops(id, preset(id))),
+    );
+}
+
 #[test]
 fn two_lost_orders_are_both_in_the_picture() {
     let visit = Visit::with_bolt(preset("P18"));

@@ -13,6 +13,7 @@ mod arrangement;
 mod axis;
 mod band;
 mod beside;
+mod calls;
 mod carried;
 mod dots;
 mod fit;
@@ -143,7 +144,7 @@ impl Sheet {
             .map(|(lane, position)| still.pin(*lane, *position));
         let wires = tracks::wires(timeline, &grid, &packed)
             .into_iter()
-            .chain(steps::calls(timeline, &grid))
+            .chain(calls::wires(timeline, &grid))
             .chain(axis::head_line(timeline, &grid));
         Sheet {
             width: grid.width,

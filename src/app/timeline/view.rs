@@ -36,10 +36,10 @@ mod transactions;
 pub use fault_filter::{FaultFilterOption, FaultFilterView};
 pub use item_chips::{ItemChip, ItemChips};
 pub use menu::{MarkerMenu, MenuEntry, MenuGroup, menu};
-pub use passes::{LanePass, PassRole};
 pub use shapes::{
-    ArrowKind, Bar, BarKind, BlockForm, ColumnShape, Head, Lane, LaneArrow, LaneKind, LaneNote, LaneSpan, Marker,
-    NotReached, SpanKind, StepBlock, Timeline, TimelineMoment, Track, TransactionBand, TransactionStep, Weight,
+    ArrowKind, Bar, BarKind, BlockForm, ColumnShape, Head, Lane, LaneArrow, LaneKind, LaneNote, LanePass, LaneSpan,
+    Marker, NotReached, PassRole, SpanKind, StepBlock, Timeline, TimelineMoment, Track, TransactionBand,
+    TransactionStep, Weight,
 };
 pub use strip::{PreviewCell, StripView};
 

@@ -128,7 +128,7 @@ fn a_restart_in_an_idle_span_leaves_the_later_steps_in_their_columns() {
     let undisturbed = UndisturbedRun {
         columns: TimelineColumns::of(&events, Vec::new()),
         events,
-        excerpt: None,
+        ..UndisturbedRun::default()
     };
     let columns = undisturbed.columns_of(&[step(1), crash(2), event(5_002, EventKind::Restart), poll]);
     let events: Vec<_> = columns.iter().map(|column| column.event).collect();

@@ -12,6 +12,8 @@ use std::rc::Rc;
 
 /// Free height below the lanes, if there is room for it.
 const SLACK: i32 = 10;
+/// The same below slim lanes: a drop on one gives it words.
+const SLIM_SLACK: i32 = 44;
 /// Height of the line of remarks below the lanes.
 const FOOT: i32 = 26;
 
@@ -182,8 +184,7 @@ fn wanted_height(timeline: &Timeline, room: TimelineRoom, grid: &Grid, around: i
     } else {
         room.height
     };
-    // A drop on a slim lane gives it words.
-    let slack = if grid.plan.is_slim() { SPARE_ROW } else { SLACK };
+    let slack = if grid.plan.is_slim() { SLIM_SLACK } else { SLACK };
     (needed + slack).min(limit)
 }
 

@@ -17,6 +17,7 @@ use crate::base::texts::{self, rough_duration};
 use crate::engine::simulation::trace::{Event, EventKind, StepOutcome};
 use crate::export::columns::{BREAK_MIN, HalfColumns, TimelineColumns};
 use crate::model::program::{FaultKind, Request};
+use std::mem::discriminant;
 
 /// Characters of a row's value in the second line of its step.
 const DETAIL_MAX: usize = 16;
@@ -294,7 +295,7 @@ fn prevented(context: &TimelineContext<'_>, id: EventId, event: &Event, column: 
         event: context.run.columns.event_before(2 * column as HalfColumns).unwrap_or(0),
         ..bare(context, &context.loaded.undisturbed.columns, (id, event), column)
     };
-    let EventKind::Step { step, visit, line, .. } = event.kind else {
+    let (EventKind::Step { step, visit, line, .. } | EventKind::Buffered { step, visit, line }) = event.kind else {
         return StepBlock {
             form: BlockForm::Absent,
             ..block
@@ -305,7 +306,7 @@ fn prevented(context: &TimelineContext<'_>, id: EventId, event: &Event, column: 
         let is_for_same_item = context.followed.is_some() && other.at >= event.at;
         step_of(other).is_some_and(|found| {
             other.instance == event.instance && found.step == step && (found.visit == visit || is_for_same_item)
-        }) && matches!(other.kind, EventKind::Step { .. })
+        }) && discriminant(&other.kind) == discriminant(&event.kind)
     };
     // A second copy or another order is the broker's doing, and prevents no step of the process.
     let is_struck = |marker: usize| {

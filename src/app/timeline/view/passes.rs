@@ -1,41 +1,13 @@
 //! Groups the steps of each lane into passes, and says which passes matter. The layout gives those their words first.
 
-use super::{BlockForm, Lane, LaneKind, Marker, StepBlock, TimelineContext, blocks};
+use super::{BlockForm, Lane, LaneKind, LanePass, Marker, PassRole, StepBlock, TimelineContext, blocks};
+use crate::analysis::excerpt::step_of;
 use crate::app::run_view::blocks::BlockClass;
 use crate::base::fact::EventId;
 use crate::base::sorting::SharedSort;
 use crate::base::texts;
 use crate::engine::simulation::trace::EventKind;
-use crate::export::columns::HalfColumns;
-use crate::model::program::Side;
-
-/// One execution of a block of the program. An event outside of any, such as a restart, is a pass by itself.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct LanePass {
-    pub lane: usize,
-    /// Ascending; at least one.
-    pub columns: Vec<u32>,
-    pub role: PassRole,
-    /// The columns that keep their words if the whole pass has no room.
-    pub key_columns: Vec<u32>,
-    /// "never ran" or "later", if none of its steps happened here.
-    pub absence: Option<&'static str>,
-}
-
-/// The reason why a pass has words, the strongest first.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum PassRole {
-    /// The reader has clicked it.
-    Opened,
-    /// It has the fault that the dots are about.
-    Selected,
-    Breaking,
-    /// It has another fault.
-    Struck,
-    /// The cause names one of its steps.
-    Named,
-    Other,
-}
+use crate::export::columns::{HalfColumns, TimelineColumn};
 
 #[derive(Clone, Copy, PartialEq)]
 enum PassKey {
@@ -155,19 +127,28 @@ fn roles(context: &TimelineContext<'_>, lanes: &[Lane], markers: &[Marker]) -> V
     roles
 }
 
-/// The column of the step that a fault is named after.
+/// The column of the step that a fault is named after. If the fault prevents it, a later step has the same name.
 fn struck_column(context: &TimelineContext<'_>, lane: &Lane, marker: &Marker) -> Option<u32> {
-    let location = context.faults[marker.id].location();
-    let mut blocks = lane
-        .blocks
-        .iter()
-        .filter(|block| !matches!(block.form, BlockForm::Absent | BlockForm::Minor));
-    location.step()?;
-    let block = match location.point().is_some_and(|point| point.side == Side::After) {
-        true => blocks.rfind(|block| block.from < marker.position),
-        false => blocks.find(|block| 2 * block.column as HalfColumns + 1 >= marker.position),
+    let step = context.program.step_id(context.faults[marker.id].location().step()?)?;
+    let has_step = |column: &TimelineColumn| {
+        let happened = column.event.map(|id| &context.run.trace.events[id as usize]);
+        let prevented = column
+            .prevented
+            .map(|id| &context.loaded.undisturbed.events[id as usize]);
+        happened.or(prevented).and_then(step_of) == Some(step)
     };
-    Some(block?.column)
+
+    let columns = context
+        .run
+        .columns
+        .iter()
+        .zip(0..)
+        .filter(|(column, _)| has_step(column));
+    let drawn = columns.map(|(_, index)| index).filter(|index| {
+        let mut blocks = lane.blocks.iter();
+        blocks.any(|block| block.column == *index && block.form != BlockForm::Absent)
+    });
+    drawn.min_by_key(|index| (2 * *index as HalfColumns + 1).abs_diff(marker.position))
 }
 
 pub(super) fn breaking_column(context: &TimelineContext<'_>) -> Option<u32> {

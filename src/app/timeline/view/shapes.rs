@@ -1,6 +1,6 @@
 //! Parts of the timeline, without pixels: positions are half columns.
 
-use super::{FaultFilterView, ItemChips, LanePass, StripView};
+use super::{FaultFilterView, ItemChips, StripView};
 use crate::app::core::kept::DocumentId;
 use crate::app::core::session::MarkerId;
 use crate::app::run_view::blocks::BlockClass;
@@ -123,6 +123,34 @@ pub struct Lane {
     /// Entries without a track or, below the last one shown, instances without a lane.
     pub more: usize,
     pub strip: Option<StripView>,
+}
+
+/// One execution of a block of the program. An event outside of any, such as a restart, is a pass by itself.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LanePass {
+    pub lane: usize,
+    /// Ascending; at least one.
+    pub columns: Vec<u32>,
+    pub role: PassRole,
+    /// The columns that keep their words if the whole pass has no room.
+    pub key_columns: Vec<u32>,
+    /// "never ran" or "later", if none of its steps happened here.
+    pub absence: Option<&'static str>,
+}
+
+/// The reason why a pass has words, the strongest first.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum PassRole {
+    /// The reader has clicked it.
+    Opened,
+    /// It has the fault that the dots are about.
+    Selected,
+    Breaking,
+    /// It has another fault.
+    Struck,
+    /// The cause names one of its steps.
+    Named,
+    Other,
 }
 
 /// One step, or one event of a queue, in one column.
