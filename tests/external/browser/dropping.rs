@@ -93,8 +93,10 @@ fn a_phone_names_the_crash_and_has_a_sign_for_the_lanes_below() {
         page.open("O10").await;
         page.settle().await;
         drop_at(page, Pointer::Finger, "Relay crashes after the select").await;
-        page.wait_until("document.querySelector('.verdict-reason').innerText.includes('Relay crashed')")
-            .await;
+        page.wait_until(
+            "/Relay crashe[sd] after the select/.test(document.querySelector('.verdict-reason').innerText)",
+        )
+        .await;
 
         page.click(".lanes-below").await;
         page.wait_until("document.querySelector('.lanes-above')").await;

@@ -72,6 +72,12 @@ fn scene(language: Language, header: &view::Header, ask: &Callback<Command>) -> 
     } else {
         &header.about
     };
+    // A phone has no room to repeat the title.
+    let ending = header
+        .origin
+        .strip_prefix(&format!("{}: ", header.title))
+        .unwrap_or(&header.origin);
+    let repeated = header.origin.strip_suffix(ending).unwrap_or_default();
     // The band must not grow when the crash is dropped.
     let priority = (header.change == PresetChange::Faults && !header.origin.is_empty()).then_some("cause");
     let (first, rest) = if header.origin.is_empty() {
@@ -85,7 +91,7 @@ fn scene(language: Language, header: &view::Header, ask: &Callback<Command>) -> 
                 <span key={priority.unwrap_or_default()} data-optional={priority}>
                     { texts::changed_from(language) }{ " " }
                     <a href={format!("#{}", header.id)} class="link scenario-original" title={texts::open_original(language)}
-                        onclick={open_original(header, ask)}>{ &header.origin }</a>{ "." }
+                        onclick={open_original(header, ask)}><span class="scenario-repeated">{ repeated }</span>{ ending }</a>{ "." }
                 </span>
             </span>
             <span>{ first }</span>
