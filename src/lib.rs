@@ -134,6 +134,9 @@
 //!    If the budget runs out, a small copy is checked too (`analysis/search/small_copy.rs`).
 //! 7. Every surface words the one `DesignResult` (`analysis/search/design_check/summary.rs`).
 //!
+//! The page and `run` first try one visit of each place (`analysis/search/staged_check.rs`), and say its harm at once. The page's session
+//! keeps the last checks for all its features. That store is in `analysis/search/kept_checks.rs`, since offers and comments use it too.
+//!
 //! ## Tour: a drag
 //!
 //! 1. Before the drag, `app/timeline/previews.rs` computes the snap points of each marker (`app/timeline/snap_points.rs`) and

@@ -47,16 +47,16 @@ repair-rule = { $rule ->
 }
 
 edit-clause = { $edit ->
-    [inbox] der Consumer speichert die Nachrichten-ID in der Transaktion seiner Arbeit und überspringt bekannte IDs
+    [inbox] { $who } speichert die Nachrichten-ID in der Transaktion seiner Arbeit und überspringt bekannte IDs
     [inbox-key] jeder Consumer hat eigene Einträge in der Inbox
     [one-transaction] die Änderungen werden gemeinsam committet
-    [acknowledge-last] der Consumer bestätigt erst nach der Arbeit
+    [acknowledge-last] { $who } bestätigt erst nach der Arbeit
     [mark-after-sending] die Zeile wird erst nach dem Senden markiert
     [send-after-commit] die Anfrage geht erst nach dem Commit hinaus
-    [await-confirmation] der Sender wartet auf die Bestätigung des Brokers
+    [await-confirmation] { $who } wartet auf die Bestätigung des Brokers
     [durable-queue] die Queue speichert ihre Nachrichten dauerhaft
     [lock-rows] gelesene Zeilen bleiben bis zum Commit gesperrt
-    [renew-lease] der Consumer verlängert die Frist, solange er arbeitet
+    [renew-lease] { $who } verlängert die Frist, solange er arbeitet
     [unlimited-attempts] die Queue stellt ohne Obergrenze erneut zu
     [delete-processed] eine verarbeitete Zeile wird gelöscht statt markiert
     [stable-key] eine Wiederholung hat denselben Schlüssel wie der erste Versuch
@@ -65,30 +65,36 @@ edit-clause = { $edit ->
     [unique-index] ein Unique-Index lehnt die zweite Zeile ab
     [more-attempts] die Queue gibt eine Nachricht erst nach 10 Zustellungen auf
     [no-deduplication] die Queue verwirft Nachrichten mit bekannter ID nicht mehr
-    [acknowledge-first] der Consumer bestätigt vor seiner Anfrage
+    [acknowledge-first] { $who } bestätigt vor seiner Anfrage
     [mark-before-sending] die Zeile wird vor dem Senden geschrieben
     [receiver-inbox] ein Empfänger speichert die Nachrichten-ID in der Transaktion seiner Arbeit und überspringt bekannte IDs
     [start-at-beginning] eine Gruppe ohne Offset beginnt am Anfang
-    [read-committed] der Consumer liest nur committete Nachrichten
+    [read-committed] { $who } liest nur committete Nachrichten
     [idempotent-producer] der Broker erkennt die Wiederholungen des Clients
-    [commit-after-work] der Consumer committet seinen Offset nach der Arbeit statt per Timer
+    [commit-after-work] { $who } committet seinen Offset nach der Arbeit statt per Timer
     [stop-batch] ein Fehler beendet den Batch, sodass keine spätere Nachricht überholt
-    [one-handler] der Consumer schließt eine Nachricht ab, bevor er die nächste beginnt
+    [one-handler] { $who } schließt eine Nachricht ab, bevor er die nächste beginnt
     [resend-failed] die gescheiterten Einträge der Anfrage werden erneut gesendet, bis keiner übrig ist
     [check-claim] das Update nimmt die Zeile nur, wenn sie noch offen ist, und nur dann folgt die Arbeit
-    [add-ack] der Consumer bestätigt die Nachricht nach seiner Arbeit
+    [add-ack] { $who } bestätigt die Nachricht nach seiner Arbeit
     [recheck] der Schreibzugriff wiederholt die Bedingung des Selects und überspringt so eine Zeile, die sie nicht mehr erfüllt
     [keep-state] das letzte Update ändert die Zeile nur, wenn sie noch den Zustand der Reservierung hat
     [reclaim] die Reservierung speichert ihren Zeitpunkt, und ein Sweeper gibt zu alte Reservierungen frei
     [acknowledge-each] jede Nachricht des Batches wird nach ihrer eigenen Arbeit bestätigt
-    [park-row] der Poller macht nach einer fehlerhaften Zeile weiter und holt sie nach 5 Fehlschlägen nicht mehr
+    [park-row] { $who } macht nach einer fehlerhaften Zeile weiter und holt sie nach 5 Fehlschlägen nicht mehr
     [group-by-key] Nachrichten mit demselben Key werden nacheinander verarbeitet
     [own-id] jede Nachricht bekommt eine eigene ID
     [perhaps-twice] das Versprechen lautet dann „mindestens einmal“
     [perhaps-never] das Versprechen lautet dann „höchstens einmal“
     [raise-error] eine Ablehnung, ein Ausfall oder ein Timeout beendet den Durchlauf, sodass die Nachricht oder Zeile erneut an die Reihe kommt
-    [fetch-one] der Consumer holt die Nachrichten einzeln ab
-   *[other] der Service speichert den Auftrag mit seinen Daten in einer Transaktion, und ein Relay sendet ihn aus der Outbox
+    [fetch-one] { $who } holt die Nachrichten einzeln ab
+   *[other] { $who } speichert den Auftrag mit seinen Daten in einer Transaktion, und ein Relay sendet ihn aus der Outbox
+}
+edit-party = { $edit ->
+    [await-confirmation] der Sender
+    [park-row] der Poller
+    [outbox] der Service
+   *[other] der Consumer
 }
 edit-cost = { $edit ->
     [resend-failed] Ein dauerhaft abgelehnter Eintrag hält alle spätere Arbeit auf; wenn das vorkommen kann, braucht die Schleife ein Limit.
@@ -255,4 +261,9 @@ offer-heading = { $rule ->
     [unique-index] Unique-Index anlegen
     [renew-lease] Frist verlängern
    *[other] { $name }
+}
+offer-heading-in = { $rule ->
+    [outbox] Outbox in { $service } einbauen
+    [inbox] Inbox in { $service } einbauen
+   *[other] { $heading } ({ $service })
 }

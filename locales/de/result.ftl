@@ -38,16 +38,22 @@ design-too-large = zu viele Absturzstellen für diese Prüfung
 design-fails-without-crash = scheitert auch ohne Absturz
 design-fails = ein Absturz schadet { $places }
 harm-at-points = an { $failing } von { $points } Stellen
-harm-after-steps = nach { $steps ->
-    [one] einem der Schritte
-   *[other] { $steps } Schritten
+harm-at-step = in { $service } { $step }
+harm-in-service = an { $places } Stellen in { $service }
+harm-in-services = an { $places } Stellen in { $services } Services
+but-crash-harms = Aber ein Absturz von { $service } { $step } { $effect }.
+crash-effect = { $kind ->
+    [phantom] erfindet { $what }
+    [lost] verliert { $what }
+    [duplicate] verdoppelt { $what }
+    [wrong-value] hinterlässt einen falschen Wert
+    [out-of-order] verletzt die Reihenfolge
+    [stuck] lässt { $what } hängen
+    [blocked] blockiert { $what }
+    [dead-lettered] hinterlässt einen Dead Letter
+   *[other] lässt eine Tabelle oder Queue wachsen
 }
-harm-at-steps = bei { $steps ->
-    [one] 1 Schritt
-   *[other] { $steps } Schritten
-}
-harm-in-service = { $steps } in { $service }
-harm-in-services = { $steps } in { $services } Services
+run-has-no-crash = Dieser Lauf hat keinen Absturz.
 design-holds = { $points ->
     [one] die einzige Absturzstelle hält
    *[other] alle { $points } Absturzstellen halten
@@ -60,6 +66,10 @@ fix-it = Reparieren
 changes-pending = Die bekannten Änderungen werden an jeder Absturzstelle geprüft …
 changes-checking = Wird geprüft: { $change } …
 with-assumption = mit einer Annahme
+change-holds-so-far = hält bisher
+change-is-checking = wird noch geprüft …
+change-is-too-large = zu groß für eine vollständige Prüfung
+change-has-failed = hat den Rest der Prüfung nicht bestanden
 changes-now = Jetzt
 change-costs = Was es kostet
 open-other-design = Öffnen

@@ -227,9 +227,20 @@ not-computed-yet = noch nicht berechnet
 not-computed = nicht berechnet
 drag-spare = Auf einen Schritt ziehen
 timeline-options = Was wäre wenn, Tempo und Zoom
-fault-points-fail = { $kind }: { $failing } von { $points } Stellen { $failing ->
-    [one] scheitert
-   *[other] scheitern
+fault-points-fail = { $failing ->
+    [0] { $kind } schadet nicht
+   *[other] { $kind } schadet an { $failing } von { $points } Stellen
+}
+one-fault = { $kind ->
+    [stop] ein Stopp
+    [pause] eine Pause
+    [lose-request] eine verlorene Anfrage
+    [lose-reply] eine verlorene Antwort
+    [refuse] eine abgelehnte Anfrage
+    [delay] eine verzögerte Anfrage
+    [deliver-again] eine zweite Zustellung
+    [reorder] eine vertauschte Reihenfolge
+   *[other] die Störung „{ $label }“
 }
 fault-replaced = Es war keine schädliche Stelle mehr frei. Die neue Störung ersetzt deshalb „{ $fault }“.
 fault-no-other-place = Nichts hinzugefügt: „{ $fault }“ liegt schon an der einzigen Stelle, die schadet. Ziehen zeigt die anderen.

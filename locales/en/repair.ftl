@@ -48,17 +48,18 @@ repair-rule = { $rule ->
 }
 
 # What an edit changes. Clauses are joined by semicolons; the first gets a capital.
+# Arguments: $who, $edit
 edit-clause = { $edit ->
-    [inbox] the consumer stores the message id in the transaction of its work and skips a known id
+    [inbox] { $who } stores the message id in the transaction of its work and skips a known id
     [inbox-key] each consumer has its own entries in the inbox
     [one-transaction] the statements commit together
-    [acknowledge-last] the consumer acknowledges after its work
+    [acknowledge-last] { $who } acknowledges after its work
     [mark-after-sending] the row is marked after sending
     [send-after-commit] the request is sent after the commit
-    [await-confirmation] the sender waits for the broker's confirmation
+    [await-confirmation] { $who } waits for the broker's confirmation
     [durable-queue] the queue stores its messages durably
     [lock-rows] the rows that are read stay locked until the commit
-    [renew-lease] the consumer asks the queue for more time while it works
+    [renew-lease] { $who } asks the queue for more time while it works
     [unlimited-attempts] the queue redelivers without a limit
     [delete-processed] a processed row is deleted instead of marked
     [stable-key] a retry has the same key as the first attempt
@@ -67,30 +68,36 @@ edit-clause = { $edit ->
     [unique-index] a unique index refuses the second row
     [more-attempts] the queue gives a message up only after 10 deliveries
     [no-deduplication] the queue no longer drops a message with a known id
-    [acknowledge-first] the consumer acknowledges before its request
+    [acknowledge-first] { $who } acknowledges before its request
     [mark-before-sending] the row is written before sending
     [receiver-inbox] a receiver stores the message id in the transaction of its work and skips a known id
     [start-at-beginning] a group without an offset starts at the beginning
-    [read-committed] the consumer reads committed messages only
+    [read-committed] { $who } reads committed messages only
     [idempotent-producer] the broker recognises the client's own retries
-    [commit-after-work] the consumer commits its offset after the work, and no timer does
+    [commit-after-work] { $who } commits its offset after the work, and no timer does
     [stop-batch] a failure ends the batch, so no later message overtakes
-    [one-handler] the consumer finishes a message before it begins the next one
+    [one-handler] { $who } finishes a message before it begins the next one
     [resend-failed] the failed entries of the request are sent again until none is left
     [check-claim] the update takes the row only if it is still open, and the work follows only if it did
-    [add-ack] the consumer acknowledges the message after its work
+    [add-ack] { $who } acknowledges the message after its work
     [recheck] the write repeats the condition of the select, so it skips a row that no longer meets it
     [keep-state] the last update changes the row only if it still has the state of the claim
     [reclaim] a claim stores its time, and a sweeper releases a claim that is too old
     [acknowledge-each] each message of the batch is acknowledged after its own work
-    [park-row] the poller goes on after a row that fails, and no longer takes it after 5 failures
+    [park-row] { $who } goes on after a row that fails, and no longer takes it after 5 failures
     [group-by-key] messages with the same key are processed one after the other
     [own-id] each message gets an id of its own
     [perhaps-twice] the promise becomes “at least one”
     [perhaps-never] the promise becomes “at most one”
     [raise-error] a refusal, an outage or a timeout ends the pass, so the message or row is tried again
-    [fetch-one] the consumer fetches one message at a time
-   *[other] the service saves its request in an outbox, in one transaction with its data, and a relay sends it
+    [fetch-one] { $who } fetches one message at a time
+   *[other] { $who } saves its request in an outbox, in one transaction with its data, and a relay sends it
+}
+edit-party = { $edit ->
+    [await-confirmation] the sender
+    [park-row] the poller
+    [outbox] the service
+   *[other] the consumer
 }
 edit-cost = { $edit ->
     [resend-failed] An entry that is refused for good holds up all later work; give the loop a limit if that can happen.
@@ -281,4 +288,10 @@ offer-heading = { $rule ->
     [unique-index] add a unique index
     [renew-lease] renew the lease
    *[other] { $name }
+}
+# Arguments: $heading, $service, $rule
+offer-heading-in = { $rule ->
+    [outbox] { $heading } to { $service }
+    [inbox] { $heading } to { $service }
+   *[other] { $heading } in { $service }
 }

@@ -43,18 +43,27 @@ design-fails-without-crash = fails even without a crash
 design-fails = a crash does harm { $places }
 # Arguments: $failing, $points
 harm-at-points = at { $failing } of { $points } points
-harm-after-steps = after { $steps ->
-    [one] one of the steps
-   *[other] { $steps } steps
+# Arguments: $service, $step
+harm-at-step = in { $service } { $step }
+# Arguments: $places, $service
+harm-in-service = at { $places } places in { $service }
+# Arguments: $places, $services
+harm-in-services = at { $places } places in { $services } services
+# Arguments: $service, $step, $effect
+but-crash-harms = But a crash of { $service } { $step } { $effect }.
+# Arguments: $what, $kind
+crash-effect = { $kind ->
+    [phantom] invents { $what }
+    [lost] loses { $what }
+    [duplicate] duplicates { $what }
+    [wrong-value] leaves a wrong value
+    [out-of-order] changes the order
+    [stuck] leaves { $what } stuck
+    [blocked] blocks { $what }
+    [dead-lettered] leaves a dead letter
+   *[other] lets a table or queue grow
 }
-harm-at-steps = at { $steps ->
-    [one] 1 step
-   *[other] { $steps } steps
-}
-# Arguments: $steps, $service
-harm-in-service = { $steps } in { $service }
-# Arguments: $steps, $services
-harm-in-services = { $steps } in { $services } services
+run-has-no-crash = This run has no crash.
 design-holds = { $points ->
     [one] its one crash point holds
    *[other] all { $points } crash points hold
@@ -68,6 +77,10 @@ fix-it = Fix it
 changes-pending = Trying the known changes at every crash point …
 changes-checking = Checking: { $change } …
 with-assumption = with an assumption
+change-holds-so-far = holds so far
+change-is-checking = still being checked …
+change-is-too-large = too large to check completely
+change-has-failed = failed the rest of the check
 changes-now = Now
 change-costs = What it costs
 open-other-design = Open

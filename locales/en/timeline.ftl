@@ -250,9 +250,22 @@ not-computed = not computed
 drag-spare = Drag me onto a step
 timeline-options = What if, speed and zoom
 # Arguments: $failing, $kind, $points
-fault-points-fail = { $kind }: { $failing } of { $points } points { $failing ->
-    [one] fails
-   *[other] fail
+fault-points-fail = { $failing ->
+    [0] { $kind } does no harm
+   *[other] { $kind } does harm at { $failing } of { $points } points
+}
+# The subject of that sentence.
+# Arguments: $label, $kind
+one-fault = { $kind ->
+    [stop] a stop
+    [pause] a pause
+    [lose-request] a lost request
+    [lose-reply] a lost reply
+    [refuse] a refused request
+    [delay] a delayed request
+    [deliver-again] a second delivery
+    [reorder] a message out of order
+   *[other] the fault “{ $label }”
 }
 fault-replaced = No harmful place was left, so the new fault replaces “{ $fault }”.
 fault-no-other-place = Nothing was added: “{ $fault }” is at the only place that does harm. Drag it to see the others.

@@ -13,6 +13,9 @@
 mod candidate;
 mod confirmation;
 mod copies;
+#[cfg(any(target_arch = "wasm32", feature = "test-app"))]
+pub(crate) mod early_search;
+mod edited_services;
 mod exploration;
 mod facts;
 mod fault_places;
@@ -29,6 +32,7 @@ mod search;
 mod settings;
 mod side_effects;
 mod stated_results;
+mod sweeper;
 pub mod switches;
 mod table;
 mod vetoes;

@@ -15,19 +15,23 @@ use std::ops::Range;
 use std::rc::Rc;
 
 mod comparison;
+mod crash_harm;
 mod crash_sweep;
 #[cfg(any(target_arch = "wasm32", feature = "test-app"))]
 pub(crate) mod deciding_defaults;
 mod design_check;
 mod doubt;
 mod event_limit;
+mod kept_checks;
 mod kinds;
 mod sample;
 mod small_copy;
 mod spellings;
+mod staged_check;
 mod timing;
 
 pub(crate) use comparison::{Change, Comparison, Difference, EditedEnd, compare_edited};
+pub(crate) use crash_harm::CrashHarm;
 pub(crate) use crash_sweep::{CheckOptions, EventLimit, RunFaults};
 pub use crash_sweep::{CrashSweep, SweptPoint, kept_in_sweeps};
 #[cfg(not(target_arch = "wasm32"))]
@@ -38,10 +42,13 @@ pub(crate) use doubt::Doubt;
 #[cfg(not(target_arch = "wasm32"))]
 pub(crate) use event_limit::SweepObstacle;
 pub(crate) use event_limit::events_in_sweep;
+pub(crate) use kept_checks::KeptChecks;
 pub(crate) use kinds::FaultKinds;
 pub use kinds::UnknownFaultKind;
+pub(crate) use sample::Sampling;
 pub(crate) use small_copy::SmallCopy;
 pub(crate) use spellings::{misleading_spellings, spelling_notes};
+pub(crate) use staged_check::{CheckStage, StagedCheck};
 pub(crate) use timing::{Horizon, Timer, Timing, TimingPlan, timers};
 
 pub use crate::engine::simulation::{FaultFilter, KEPT_MAX, Reordering};

@@ -70,6 +70,7 @@ mod world;
 pub use assessment::{Assessment, assess};
 pub(crate) use assessment::{conclude, stop_notes};
 pub(crate) use breach::Breach;
+pub(crate) use broken_points::affected;
 pub use broken_points::broken_points;
 pub use counts::PromiseCount;
 pub(crate) use counts::is_owing;

@@ -26,7 +26,7 @@ const JOBS: &[Job] = &[
             }
         },
     },
-    // The comment of the menu *Share*. The menu covers the page, so it comes before the results.
+    // The pictures and the comment of the menu *Share*. The menu covers the page, so it comes before the results.
     Job {
         is_pending: |model| model.share_menu.is_pending(),
         advance: |model, _| model.share_menu.advance(&model.session),
@@ -36,16 +36,16 @@ const JOBS: &[Job] = &[
         is_pending: |model| model.lesson.is_grading(&model.session),
         advance: |model, commands| commands.extend(lesson::advance(&mut model.lesson, &model.session)),
     },
-    // The search for repairs, while its dialog covers the page. The dialog begins with the result of the open design.
+    // The search for repairs, while its dialog covers the page. The dialog begins with the first harm of the open design.
     Job {
         is_pending: |model| {
             model.session.overlay == Some(result::DIALOG)
                 && needs_changes(model)
-                && !model.result.design.is_pending(&model.session)
+                && !model.result.design.is_urgent(&model.session)
         },
         advance: |model, _| model.result.changes.advance(&model.session),
     },
-    // The result card: the design's crash points, advice, other designs.
+    // The result card: the first visits of the design's crash points, advice, other designs.
     Job {
         is_pending: |model| model.result.is_pending(&model.session),
         advance: |model, _| model.result.compute(&model.session),
@@ -53,12 +53,17 @@ const JOBS: &[Job] = &[
     // The result of each choice of a switch.
     Job {
         is_pending: |model| model.switches.needs_outcomes(&model.session),
-        advance: |model, _| model.switches.advance(),
+        advance: |model, _| model.switches.advance(&model.session),
     },
     // The what-if dots.
     Job {
         is_pending: |model| model.timeline.preview_queue.is_some(),
         advance: |model, _| model.timeline.advance(),
+    },
+    // The rest of the design's crash points.
+    Job {
+        is_pending: |model| model.result.design.is_pending(&model.session),
+        advance: |model, _| model.result.design.advance(),
     },
     // The search for repairs, for the panel *Why*.
     Job {
@@ -78,7 +83,7 @@ const JOBS: &[Job] = &[
     // The switch that helps most.
     Job {
         is_pending: |model| model.switches.needs_trials(&model.session),
-        advance: |model, _| model.switches.advance_trials(),
+        advance: |model, _| model.switches.advance_trials(&model.session),
     },
     // The check of a trainer's lesson.
     Job {

@@ -3,6 +3,7 @@
 mod change;
 #[cfg(target_arch = "wasm32")]
 pub mod component;
+mod drawings;
 mod state;
 mod update;
 pub mod view;

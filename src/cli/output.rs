@@ -3,7 +3,7 @@
 use super::causes;
 use super::doubts::DoubtReport;
 use super::terminal::{painted, style_of};
-use crate::analysis::search::KEPT_MAX;
+use crate::analysis::search::{CrashHarm, KEPT_MAX};
 use crate::analysis::suggest;
 use crate::analysis::verdict::{self, Assessment, Verdict};
 use crate::base::texts::{self, Language, instant};
@@ -11,7 +11,7 @@ use crate::engine::simulation::Trace;
 use crate::engine::simulation::trace::Ended;
 use crate::export::json::{SearchReport, SetReport};
 use crate::model::draft::Draft;
-use crate::model::program::Scenario;
+use crate::model::program::{Fault, RESTART_DEFAULT, Scenario};
 use serde::Serialize;
 use std::io::{self, Write};
 
@@ -90,13 +90,14 @@ pub(super) fn assumed_settings(
     notes(out, &Vec::from_iter(assumed.into_iter().map(|(_, sentence)| sentence)))
 }
 
-/// Prints the verdict of a run with its reasons.
+/// Prints the verdict of a run with its reasons. For a text without a crash, the harm that one would do stands beside the verdict.
 pub(super) fn run(
     out: &mut impl Write,
     text: &str,
     scenario: &Scenario,
     trace: &Trace,
     assessment: &Assessment,
+    known_harm: Option<&CrashHarm>,
 ) -> io::Result<()> {
     let language = Language::En;
     let faults = super::faults(scenario);
@@ -109,13 +110,27 @@ pub(super) fn run(
         ),
         None => assessment.headline(scenario, &faults, language),
     };
+    let word = format!("{}.", assessment.verdict.word(language));
+    let has_crash = faults.iter().any(|fault| fault.kind().is_replaced_in_sweeps());
+    let first_line = match known_harm {
+        Some(known) if !has_crash => format!("{word} {}", known.sentence(language)),
+        _ => headline.clone(),
+    };
     writeln!(
         out,
         "{}{}: {}",
         scenario.id,
         Draft::of(text).map_or("", |_| " (draft)"),
-        painted(style_of(assessment.verdict), &headline)
+        painted(style_of(assessment.verdict), &first_line)
     )?;
+    match known_harm {
+        Some(known) if has_crash => harm(out, known)?,
+        Some(known) => {
+            harmful_crash(out, known)?;
+            writeln!(out, "  without a crash:{}", headline.trim_start_matches(&word))?;
+        }
+        None => {}
+    }
     // The causes take further runs.
     out.flush()?;
     if let Some(unmet) = verdict::unmet_expectation(scenario, assessment, language) {
@@ -139,6 +154,17 @@ pub(super) fn run(
         )?;
     }
     Ok(())
+}
+
+/// Prints what a crash does to the design of a run that breaks no promise.
+pub(super) fn harm(out: &mut impl Write, harm: &CrashHarm) -> io::Result<()> {
+    writeln!(out, "  {}", harm.sentence(Language::En))?;
+    harmful_crash(out, harm)
+}
+
+fn harmful_crash(out: &mut impl Write, harm: &CrashHarm) -> io::Result<()> {
+    let crash = Fault::Crash(harm.worst.clone(), Some(RESTART_DEFAULT));
+    writeln!(out, "  the fault line that shows it: {crash}")
 }
 
 /// Prints the promises that are broken without a fault, and those to add.

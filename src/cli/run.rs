@@ -8,11 +8,12 @@ use super::source::ScenarioArgument;
 use super::terminal::set_doubt;
 use super::{CliError, faults, output, progress, status};
 use crate::analysis::edits::OfferSearch;
-use crate::analysis::search::{DesignCheck, database_assumptions, spelling_notes};
+use crate::analysis::search::{CheckStage, CrashHarm, StagedCheck, database_assumptions, spelling_notes};
 use crate::analysis::suggest;
 use crate::analysis::suggest::Suggestion;
 use crate::analysis::verdict::{self, Assessment, Verdict};
 use crate::base::limits::RUN_REPAIR_WORK;
+use crate::base::meter::WorkMeter;
 use crate::base::texts::Language;
 use crate::engine::simulation::{Trace, run};
 use crate::export::json::{AssumedSettingReport, RunReport};
@@ -23,6 +24,9 @@ use std::rc::Rc;
 
 /// Some hundredths of a second: enough for the whole check of most small designs.
 const WORK_BEFORE_VERDICT: u64 = 50_000;
+
+/// About a second: the verdict waits no longer for the first harm.
+const WORK_FOR_FIRST_HARM: u64 = 1_000_000;
 
 /// Run a scenario with its own faults and check its promises
 #[derive(Debug, Args)]
@@ -96,17 +100,32 @@ struct RunRemarks {
 
 impl RunResult<'_> {
     fn print(&self, out: &mut impl Write) -> io::Result<()> {
-        // The verdict waits for the search for doubts only a moment. It is green only if that has found none.
-        let mut check = self.begin_check();
+        let check = self.begin_check();
+        let harm = progress::during("Checking the design", |_| check.as_ref().and_then(first_harm));
         set_doubt(
             check
-                .as_mut()
-                .is_some_and(|check| !check.advance(WORK_BEFORE_VERDICT) || !check.doubts().is_empty()),
+                .as_ref()
+                .is_some_and(|check| harm.is_some() || !is_without_doubt(check)),
         );
         output::draft(out, self.text)?;
-        output::run(out, self.text, self.scenario, &self.trace, &self.assessment)?;
+        output::run(
+            out,
+            self.text,
+            self.scenario,
+            &self.trace,
+            &self.assessment,
+            harm.as_ref(),
+        )?;
         out.flush()?;
 
+        if let Some(check) = &check {
+            progress::during("Checking the design", |_| finish(check));
+            // The rest of the sweep can find the first harm, or a worse one.
+            let said = harm.map(|harm| harm.kind());
+            if let Some(later) = check.harm().filter(|later| Some(later.kind()) != said) {
+                output::harm(out, &later)?;
+            }
+        }
         let mut remarks = progress::during("Checking the design", |_| self.remarks(check));
         // A doubt prints its promise beside the line that allows the difference.
         let is_printed = |promise: &String| {
@@ -145,13 +164,13 @@ impl RunResult<'_> {
     }
 
     /// Only a run that may pass needs the check of its design.
-    fn begin_check(&self) -> Option<DesignCheck> {
+    fn begin_check(&self) -> Option<StagedCheck> {
         let may_pass = matches!(self.assessment.verdict, Verdict::Healthy | Verdict::NothingPromised);
-        may_pass.then(|| quick_check(self.text, self.scenario))
+        may_pass.then(|| StagedCheck::new(quick_check(self.text, self.scenario)))
     }
 
-    fn remarks(&self, check: Option<DesignCheck>) -> RunRemarks {
-        let design = check.map(|check| check.finish().result());
+    fn remarks(&self, check: Option<StagedCheck>) -> RunRemarks {
+        let design = check.inspect(finish).map(|check| check.whole().result());
         let worst = design.as_ref().map_or(self.assessment.verdict, |design| design.verdict);
         let broken = suggest::broken_without_fault(self.text);
         let mut remarks = RunRemarks {
@@ -174,6 +193,25 @@ impl RunResult<'_> {
         }
         remarks
     }
+}
+
+fn first_harm(check: &StagedCheck) -> Option<CrashHarm> {
+    let meter = WorkMeter::start();
+    while let Some(work) = meter.left_of(WORK_FOR_FIRST_HARM) {
+        if check.advance(CheckStage::FirstVisits, work.min(WORK_BEFORE_VERDICT)) {
+            break;
+        }
+    }
+    check.harm()
+}
+
+/// The verdict waits for the search for doubts only a moment. It is green only if that has found none.
+fn is_without_doubt(check: &StagedCheck) -> bool {
+    check.advance(CheckStage::Whole, WORK_BEFORE_VERDICT) && check.harm().is_none() && check.whole().doubts().is_empty()
+}
+
+fn finish(check: &StagedCheck) {
+    while !check.advance(CheckStage::Whole, u64::MAX) {}
 }
 
 fn print_best_offer(out: &mut impl Write, text: &str, scenario: &Scenario) -> io::Result<()> {

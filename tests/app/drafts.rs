@@ -174,7 +174,10 @@ fn everything_that_is_shared_says_draft() {
             result.markdown
         );
         assert!(
-            result
+            sharing
+                .drawings
+                .as_ref()
+                .expect("a picture")
                 .pictures
                 .iter()
                 .all(|picture| picture.contains(&format!(">{word} · ")))

@@ -21,13 +21,19 @@ const WINDOWS: [(&str, i32, Option<i32>); 5] = [
 
 /// Opens the link of a text, and waits for the sweep of its design and for its dots.
 pub fn opened(text: &str) -> Model {
+    let mut model = just_opened(text);
+    settle(&mut model);
+    model
+}
+
+/// Before the first slice.
+pub fn just_opened(text: &str) -> Model {
     let shared = crashpoint::link::SharedScenario {
         text: text.to_owned(),
         view: Default::default(),
     };
-    let mut model = open_at(&crashpoint::link::encode(&shared).expect("a link"));
+    let model = open_at(&crashpoint::link::encode(&shared).expect("a link"));
     assert_eq!(model.session.errors.to_vec(), [], "{text}");
-    settle(&mut model);
     model
 }
 

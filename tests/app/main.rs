@@ -24,6 +24,7 @@ mod editor;
 mod exercises;
 mod fault_search;
 mod first_clicks;
+mod first_harm;
 mod following;
 mod frame;
 mod generated_systems;

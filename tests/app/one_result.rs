@@ -100,7 +100,10 @@ fn surfaces(design: &str) -> (Vec<(String, String)>, Vec<bool>) {
     green.push(shared.comment.verdict.starts_with('✓'));
     said.extend([
         ("comment".to_owned(), shared.markdown.clone()),
-        ("picture".to_owned(), shared.pictures[0].to_string()),
+        (
+            "picture".to_owned(),
+            model.share_menu.drawings.as_ref().expect("a picture").pictures[0].to_string(),
+        ),
     ]);
 
     for line in [

@@ -79,7 +79,10 @@ fn check_title(model: &Model, shown: &View) -> Result<(), String> {
     if let Some(result) = &shown.share_menu.result {
         for (place, text) in [
             ("comment", &*result.comment.title),
-            ("picture", &result.pictures[0]),
+            (
+                "picture",
+                &shown.share_menu.drawings.as_ref().expect("a picture").pictures[0],
+            ),
             ("embed", &shown.share_menu.snippet),
         ] {
             let title = crashpoint::export::share::xml::escaped(title);

@@ -320,7 +320,7 @@ fn a_lesson_offers_only_its_switches_and_a_covered_run_leaks_nothing() {
 
     let number = || Offered::Number("lease:payments".to_owned());
     restrict(&mut model, number(), true);
-    (0..3).for_each(|_| model.switches.advance());
+    (0..3).for_each(|_| model.switches.advance(&model.session));
     restrict(&mut model, number(), false);
     let covered = slider(&model);
     assert!(covered.strips.is_empty() && covered.summary.is_none() && covered.spoken == "30 s");

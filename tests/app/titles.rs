@@ -151,7 +151,7 @@ fn a_healthy_run_of_a_failing_design_is_shared_without_green_and_with_its_bolt()
         "{}",
         result.comment.verdict
     );
-    let picture = &result.pictures[0];
+    let picture = &model.share_menu.drawings.as_ref().expect("a picture").pictures[0];
     let bolt = picture.find(crashpoint::export::share::icons::fault(FaultKind::Crash));
     let order = [picture.find(">select outbox<"), bolt, picture.find(">publish events<")];
     assert!(order[0].is_some() && order.is_sorted(), "{order:?}");
@@ -220,7 +220,7 @@ fn the_count_on_the_card_is_that_of_the_dots() {
         .flat_map(|strip| strip.cells.iter());
     let verdicts = Vec::from_iter(cells.filter_map(|cell| cell.verdict));
     let failing = verdicts.iter().filter(|verdict| verdict.kind().is_some()).count();
-    let count = format!("pause: {failing} of {} points fail", verdicts.len());
+    let count = format!("a pause does harm at {failing} of {} points", verdicts.len());
     assert!(
         timeline.fault_filter.other_kind.starts_with(&count),
         "{:?}",
@@ -240,7 +240,7 @@ fn a_fault_that_comes_after_a_repair_leaves_the_counts_of_the_exports_true() {
     assert!(!comment.contains("1 crash point sends twice"), "{comment}");
     update(&mut model, Command::Act("share"));
     finish(&mut model);
-    let picture = view(&model).share_menu.result.clone().expect("a picture").pictures[0].clone();
+    let picture = view(&model).share_menu.drawings.clone().expect("a picture").pictures[0].clone();
     assert!(picture.contains("In each of these runs"), "{picture}");
 }
 

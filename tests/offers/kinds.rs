@@ -588,7 +588,7 @@ fn each_edit_has_a_name_and_a_clause_of_its_own_in_each_language() {
         let words = names.iter().flat_map(|name| {
             [
                 texts::repair_rule(language, name).to_string(),
-                texts::edit_clause(language, name).to_string(),
+                texts::edit_clause(language, &"Shop", name),
             ]
         });
         assert_eq!(std::collections::BTreeSet::from_iter(words).len(), 2 * names.len());

@@ -6,7 +6,7 @@ use super::settings::{ChangedSetting, NUMBER};
 use super::side_effects::{SideEffects, SlowLock, Writes, called_parties, writes_of};
 use super::table::{ALL_EDITS, EditRole};
 use super::{faults, read};
-use crate::analysis::search::{CheckLimits, CheckOptions, CrashOutcomes, DesignCheck, PointCount, SmallCopy};
+use crate::analysis::search::{CheckLimits, CheckOptions, CrashOutcomes, DesignCheck, PointCount, Sampling, SmallCopy};
 use crate::analysis::verdict::{self, Note, Verdict};
 use crate::base::limits::{REPAIR_CHECK_WORK, REPAIR_EVENTS, REPAIR_SWEEP_EVENTS};
 use crate::base::sorting::Inserting;
@@ -45,6 +45,8 @@ pub(super) struct Proposal {
     pub text: String,
     /// Indices into [`ALL_EDITS`], in the order in which they were made.
     pub edits: Vec<usize>,
+    /// The text before each of them.
+    pub earlier_texts: Vec<Rc<str>>,
     /// Number of changed lines plus number of edits. Smaller proposals are tried first.
     pub size: usize,
     /// The changed number, for a proposal that changes a setting instead of applying named edits.
@@ -57,6 +59,8 @@ pub(super) struct Candidate {
     pub proposal: Proposal,
     /// If set, all runs are those of this copy of the proposal.
     copy: Option<Rc<SmallCopy>>,
+    /// Limit of its runs without a crash, and of those of its edits.
+    events_max: u32,
     pub run: OwnRun,
     /// The verdict without any fault.
     pub undisturbed: Verdict,
@@ -107,6 +111,7 @@ impl Proposal {
         Proposal {
             size: removed.len().max(added.len()) + edits.len() + blunt * BLUNT_SIZE + usize::from(spans_loop),
             edits,
+            earlier_texts: [&*self.earlier_texts, &[self.text.as_str().into()]].concat(),
             text,
             setting: None,
         }
@@ -147,14 +152,19 @@ impl Proposal {
 impl Candidate {
     /// The text as it is written.
     pub fn original(text: &str, scenario: Rc<Scenario>) -> Candidate {
+        Candidate::original_within(text, scenario, REPAIR_EVENTS)
+    }
+
+    pub fn original_within(text: &str, scenario: Rc<Scenario>, events_max: u32) -> Candidate {
         let proposal = Proposal {
             text: text.to_owned(),
             edits: Vec::new(),
+            earlier_texts: Vec::new(),
             size: 0,
             setting: None,
         };
-        let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
-        Candidate::new(proposal, OwnRun::of(text.to_owned(), scenario), &trace)
+        let trace = simulation::run(&scenario.program, &[], events_max);
+        Candidate::new(proposal, OwnRun::of(text.to_owned(), scenario), &trace, events_max)
     }
 
     /// The original in a small copy. `None` if that is no smaller, or has another result with its own faults or without any.
@@ -166,7 +176,7 @@ impl Candidate {
             return None;
         }
         let trace = simulation::run(&run.scenario.program, &[], REPAIR_EVENTS);
-        let mut candidate = Candidate::new(self.proposal.clone(), run, &trace);
+        let mut candidate = Candidate::new(self.proposal.clone(), run, &trace, REPAIR_EVENTS);
         candidate.copy = Some(Rc::new(copy.clone()));
         (candidate.undisturbed == self.undisturbed).then_some(candidate)
     }
@@ -178,7 +188,7 @@ impl Candidate {
 
     /// Runs the text of a proposal. `None` if it is endless, or if its faults no longer strike.
     pub fn edited(proposal: Proposal, text: String, scenario: Rc<Scenario>, original: &Candidate) -> Option<Candidate> {
-        let trace = simulation::run(&scenario.program, &[], REPAIR_EVENTS);
+        let trace = simulation::run(&scenario.program, &[], original.events_max);
         if trace.ended == Ended::Bound {
             return None;
         }
@@ -191,7 +201,7 @@ impl Candidate {
             return None;
         }
 
-        let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace);
+        let mut candidate = Candidate::new(proposal, run.with_telling_crash(&trace), &trace, original.events_max);
         candidate.copy.clone_from(&original.copy);
         let (before, now) = (&original.side_effects, &candidate.side_effects);
         let spanned = now.spanned.iter().filter(|party| !before.spanned.contains(party));
@@ -205,10 +215,10 @@ impl Candidate {
         &self.run.scenario.program
     }
 
-    fn new(proposal: Proposal, run: OwnRun, undisturbed: &Trace) -> Candidate {
+    fn new(proposal: Proposal, run: OwnRun, undisturbed: &Trace, events_max: u32) -> Candidate {
         let assessment = verdict::assess(&run.scenario, &[], &undisturbed.last, undisturbed.ended);
         let disturbed = Some(faults(&run.scenario)).filter(|faults| !faults.is_empty());
-        let disturbed = disturbed.map(|faults| simulation::run(&run.scenario.program, &faults, REPAIR_EVENTS));
+        let disturbed = disturbed.map(|faults| simulation::run(&run.scenario.program, &faults, events_max));
         Candidate {
             side_effects: SideEffects::of(&Vec::from_iter([undisturbed].into_iter().chain(&disturbed))),
             end: undisturbed.last.clone(),
@@ -218,6 +228,7 @@ impl Candidate {
             parties_in_transaction: BTreeSet::new(),
             slow_lock: None,
             copy: None,
+            events_max,
             undisturbed: assessment.verdict,
             proposal,
             run,
@@ -246,7 +257,7 @@ impl Candidate {
     /// The same for a sample of them, if the run is long.
     pub fn estimate(&self) -> DesignCheck {
         let options = CheckOptions {
-            samples: true,
+            sampling: Some(Sampling::Rounds),
             ..self.options()
         };
         DesignCheck::with_options(&self.run.scenario, options, LIMITS)
@@ -345,6 +356,11 @@ impl Swept {
             && part.broken.is_subset(&self.broken)
             && part.verdicts().is_subset(&self.verdicts())
             && part.weak_services.is_subset(&self.weak_services)
+    }
+
+    /// True if both have the same kinds of findings at the same lines.
+    pub fn fails_like(&self, other: &Swept) -> bool {
+        self.without_crash == other.without_crash && self.weak_lines == other.weak_lines && self.broken == other.broken
     }
 
     pub fn holds(&self) -> bool {

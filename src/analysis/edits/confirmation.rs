@@ -5,7 +5,8 @@ use super::vetoes;
 
 use super::finalists::OfferSlot;
 use super::offer::{Caveat, Offer};
-use crate::analysis::search::DesignCheck;
+use super::sweeper::Sweeper;
+use crate::analysis::search::{CheckStage, StagedCheck};
 use std::rc::Rc;
 
 pub(super) struct Confirmation {
@@ -15,19 +16,20 @@ pub(super) struct Confirmation {
     /// The edited design in the copy.
     expected: Rc<Swept>,
     /// With the promises of the original; for a choice then with the weaker ones.
-    sweeps: Vec<(Candidate, DesignCheck)>,
+    sweeps: Vec<(Candidate, StagedCheck)>,
+    stage: CheckStage,
 }
 
 impl Confirmation {
     /// `None` if the edit does harm in the user's text that the copy has not shown.
-    pub fn new(slot: OfferSlot, expected: &Rc<Swept>, whole: &Rc<Swept>) -> Option<Confirmation> {
+    pub fn new(slot: OfferSlot, expected: &Rc<Swept>, whole: &Rc<Swept>, sweeper: &Sweeper) -> Option<Confirmation> {
         let mut proposals = vec![expected.proposal().clone()];
         proposals.extend(matches!(slot, OfferSlot::Choice(_)).then(|| slot.offered(expected)));
 
         let mut sweeps = Vec::new();
         for proposal in proposals {
             let candidate = vetoes::admitted(proposal, &whole.candidate)?;
-            let check = candidate.whole_check();
+            let check = sweeper.edited(&candidate)?;
             sweeps.push((candidate, check));
         }
         Some(Confirmation {
@@ -35,12 +37,17 @@ impl Confirmation {
             whole: Rc::clone(whole),
             expected: Rc::clone(expected),
             sweeps,
+            stage: sweeper.stage,
         })
     }
 
     /// Continues for about this much work. Returns true at the end.
     pub fn advance(&mut self, work: u64) -> bool {
-        self.sweeps.iter_mut().all(|(_, check)| check.advance(work))
+        self.sweeps.iter().all(|(_, check)| check.advance(self.stage, work))
+    }
+
+    pub fn is_too_large(&self) -> bool {
+        self.sweeps.iter().any(|(_, check)| check.is_too_large())
     }
 
     /// Returns the offer for the user's text, if all that it says is true there.
@@ -48,7 +55,7 @@ impl Confirmation {
         let designs = self
             .sweeps
             .into_iter()
-            .map(|(candidate, check)| candidate.swept(&check));
+            .map(|(candidate, check)| candidate.swept(&check.at(self.stage)));
         let designs: Vec<Swept> = designs.collect::<Option<_>>()?;
         let (design, offered) = (designs.first()?, designs.last()?);
         let is_alike = design.verdicts() == self.expected.verdicts()

@@ -39,13 +39,9 @@ impl Copies {
         sizes.find_map(|copies| copies.iter().find_map(|copy| self.whole.candidate.in_copy(copy)))
     }
 
-    /// True if a copy has fewer crash points, and the same kinds of findings at the same lines.
+    /// True if a copy has fewer crash points, and fails as the user's text does.
     pub fn stands_in(&self, copy: &Swept) -> bool {
-        let whole = &self.whole;
-        copy.count.points < whole.count.points
-            && copy.without_crash == whole.without_crash
-            && copy.weak_lines == whole.weak_lines
-            && copy.broken == whole.broken
+        copy.count.points < self.whole.count.points && copy.fails_like(&self.whole)
     }
 
     /// The design to search in when no copy is left.

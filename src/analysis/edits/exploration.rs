@@ -46,6 +46,7 @@ impl Exploration {
             let mut proposals = Vec::from_iter(new.map(|(rank, (setting, text))| Proposal {
                 text,
                 edits: Vec::new(),
+                earlier_texts: Vec::new(),
                 size: SETTING_SIZE + rank,
                 setting: Some(setting),
             }));

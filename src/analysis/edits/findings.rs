@@ -1,6 +1,7 @@
 //! The results of a search so far: the designs that were tried, and the offers among them.
 
 use super::candidate::{Candidate, Swept};
+use super::edited_services::EditedServices;
 use super::exploration::{Exploration, is_promising};
 use super::finalists::{self, Finalist, OfferSlot};
 use super::judgement::Baseline;
@@ -172,6 +173,7 @@ impl Findings {
             remaining: Vec::new(),
             difference: Vec::new(),
             setting: offered.proposal.setting.clone(),
+            services: EditedServices::default(),
             slow_lock: None,
             borrowed_id: None,
             relayed_call: None,
@@ -292,6 +294,7 @@ impl Findings {
                 .filter(|own| !before.contains(own) && !offer.assumptions.contains(own)),
         );
         offer.assumptions.extend(unnamed);
+        offer.services = EditedServices::of(design.proposal());
         offer.take_text(offered, &self.original.proposal().text);
         let added = offer.difference.iter().filter(|line| line.change == LineChange::Added);
         let borrowed = added

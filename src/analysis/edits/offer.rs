@@ -2,6 +2,7 @@
 
 use super::DiffLine;
 use super::candidate::Candidate;
+use super::edited_services::EditedServices;
 use super::regressions::Regression;
 use super::settings::ChangedSetting;
 use super::side_effects::SlowLock;
@@ -60,6 +61,7 @@ pub struct Offer {
     pub difference: Vec<DiffLine>,
     /// For a choice, under the original promise.
     pub(crate) outcomes: CrashOutcomes,
+    pub(super) services: EditedServices,
     pub(super) setting: Option<ChangedSetting>,
     pub(super) slow_lock: Option<SlowLock>,
     /// The field that a new inbox takes for the id, if the message has none.
@@ -123,6 +125,15 @@ impl Offer {
             .filter(|_| offered.parties_in_transaction.is_empty());
     }
 
+    /// Leaves out the caveats that count crash points.
+    pub(crate) fn uncounted(&self) -> Offer {
+        let mut offer = self.clone();
+        offer
+            .remaining
+            .retain(|caveat| !matches!(caveat, Caveat::CrashPoints { .. } | Caveat::RepeatsInQueue(_)));
+        offer
+    }
+
     pub(super) fn holds(&self) -> bool {
         self.after.holding == self.after.points
     }
@@ -173,7 +184,7 @@ impl Offer {
         let mut parts: Vec<String> = self
             .edits
             .iter()
-            .map(|edit| texts::offer_heading(language, &texts::repair_rule(language, edit), edit))
+            .map(|edit| self.services.heading(edit, language))
             .collect();
         parts.rotate_left(usize::from(self.kind == OfferKind::Choice));
         capitalised(&parts.join(", "))
@@ -211,11 +222,15 @@ impl Offer {
         let mut clauses: Vec<String> = self
             .edits
             .iter()
-            .map(|edit| texts::edit_clause(language, edit).to_string())
+            .map(|edit| self.services.clause(edit, language))
             .collect();
         // The weaker promise follows from the changes.
         clauses.rotate_left(usize::from(self.kind == OfferKind::Choice));
-        capitalised(&(clauses.join("; ") + "."))
+        let sentence = clauses.join("; ") + ".";
+        match self.services.begins(&sentence) {
+            true => sentence,
+            false => capitalised(&sentence),
+        }
     }
 
     /// "4 of 7 → 12 of 12".

@@ -9,9 +9,10 @@ use super::findings::Findings;
 use super::judgement::Baseline;
 use super::offer::{Offer, OfferKind, OfferRemark};
 use super::regressions::SideBySide;
+use super::sweeper::Sweeper;
 use super::table::{EditRole, takes_no_key};
 use super::vetoes;
-use crate::analysis::search::{CheckOptions, CheckState, DesignCheck};
+use crate::analysis::search::{CheckOptions, CheckStage, CheckState, DesignCheck, KeptChecks, StagedCheck};
 use crate::base::limits::REPAIR_EXPLORATION_WORK;
 use crate::base::meter::WorkMeter;
 use crate::base::texts::Language;
@@ -39,20 +40,42 @@ pub struct OfferSearch {
     has_held_in_timings: bool,
     /// True if a limit prevented the check of some text.
     is_cut: bool,
+    sweeper: Sweeper,
+    /// The offers that were confirmed only at first visits.
+    pub(super) early: Vec<EarlyOffer>,
+    pub(super) halt: Option<SearchHalt>,
+}
+
+/// All that is needed to confirm an offer once more.
+#[derive(Clone)]
+pub(super) struct EarlyOffer {
+    pub text: String,
+    pub slot: OfferSlot,
+    /// The edited design in the copy.
+    pub design: Rc<Swept>,
+}
+
+/// The reason why a search cannot go on from first visits alone.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum SearchHalt {
+    NoCopy,
+    OfferFailed,
 }
 
 /// A part of the search that takes several slices.
 #[allow(clippy::large_enum_variant, reason = "a search has one")]
 enum SearchStep {
+    Original(Candidate, StagedCheck),
     Check(CheckSubject, DesignCheck),
     /// An offer that has passed its check, and now runs beside the original.
     Comparison(Finalist, Offer, SideBySide),
+    /// An offer that still lacks its doubts, and the rules of clients that it rests on.
+    Doubts(Finalist, Offer, DesignCheck),
     Confirmation(Finalist, Offer, Confirmation),
 }
 
 /// The subject of the running check.
 enum CheckSubject {
-    Original(Candidate),
     Copy(Candidate),
     /// The original under each other kind of fault. Only finalists are compared with that.
     Baseline,
@@ -60,17 +83,30 @@ enum CheckSubject {
     /// A finalist whose failing crash points were estimated. Its offer needs their number.
     Recount(OfferSlot, Candidate),
     Finalist(Finalist, Candidate),
-    /// An offer that still lacks its doubts, and the rules of clients that it rests on.
-    Offer(Finalist, Box<Offer>),
 }
 
 impl OfferSearch {
     /// The text must be valid.
     pub fn new(text: &str, scenario: &Scenario) -> OfferSearch {
-        let original = Candidate::original(text, Rc::new(scenario.clone()));
-        let check = original.whole_check();
+        OfferSearch::with_sweeper(text, &Rc::new(scenario.clone()), Sweeper::PRIVATE)
+    }
+
+    /// The same search, which repeats no sweep that is kept.
+    pub(crate) fn sharing(text: &str, scenario: &Rc<Scenario>, kept: &KeptChecks) -> OfferSearch {
+        OfferSearch::with_sweeper(
+            text,
+            scenario,
+            Sweeper::sharing(kept, CheckStage::Sweep, text, scenario),
+        )
+    }
+
+    pub(super) fn with_sweeper(text: &str, scenario: &Rc<Scenario>, sweeper: Sweeper) -> OfferSearch {
+        let (original, check) = sweeper.original(text, scenario);
         OfferSearch {
-            stage: Some(SearchStep::Check(CheckSubject::Original(original), check)),
+            stage: Some(SearchStep::Original(original, check)),
+            sweeper,
+            early: Vec::new(),
+            halt: None,
             copies: None,
             findings: None,
             examined: Vec::new(),
@@ -92,14 +128,15 @@ impl OfferSearch {
                 self.stage,
                 Some(
                     SearchStep::Confirmation(..)
-                        | SearchStep::Check(CheckSubject::Original(_) | CheckSubject::Copy(_), _)
+                        | SearchStep::Original(..)
+                        | SearchStep::Check(CheckSubject::Copy(_), _)
                 )
             );
             self.step(work);
             if is_budgeted {
                 self.work += meter.spent();
             }
-            if let (None, Some(findings)) = (&self.stage, &mut self.findings) {
+            if let (None, None, Some(findings)) = (&self.stage, self.halt, &mut self.findings) {
                 findings.settle();
             }
         }
@@ -109,23 +146,28 @@ impl OfferSearch {
     fn step(&mut self, work: u64) {
         let is_over = match &mut self.stage {
             None => return self.start_next(),
-            Some(SearchStep::Check(_, check)) => check.advance(work),
+            Some(SearchStep::Original(_, check)) => check.advance(self.sweeper.stage, work),
+            Some(SearchStep::Check(_, check) | SearchStep::Doubts(.., check)) => check.advance(work),
             Some(SearchStep::Comparison(.., comparison)) => comparison.advance(),
             Some(SearchStep::Confirmation(.., confirmation)) => confirmation.advance(work),
         };
         match self.stage.take_if(|_| is_over) {
             None => {}
+            Some(SearchStep::Original(original, check)) => self.conclude_original(original, &check),
+            Some(SearchStep::Doubts(finalist, offer, check)) => self.conclude_doubts(finalist, offer, check),
             Some(SearchStep::Check(subject, check)) => self.conclude(subject, &check),
             Some(SearchStep::Comparison(finalist, offer, comparison)) => {
                 self.conclude_comparison(finalist, offer, comparison)
             }
             Some(SearchStep::Confirmation(finalist, offer, confirmation)) => {
-                match (confirmation.confirmed(offer), &mut self.findings) {
-                    (Some(offer), Some(findings)) => findings.accept(&finalist, offer),
-                    _ => self.try_larger_copy(),
-                }
+                self.conclude_confirmation(&finalist, confirmation.confirmed(offer))
             }
         }
+    }
+
+    /// The user's text, as far as it was swept.
+    pub(super) fn whole(&self) -> Option<&Rc<Swept>> {
+        Some(&self.copies.as_ref()?.whole)
     }
 
     /// The first of [`OfferSearch::offers`], which no later one will pass.
@@ -167,6 +209,7 @@ impl OfferSearch {
             .any(|offer| offer.kind != OfferKind::Choice && offer.holds());
         let remark = match &self.findings {
             _ if !self.is_over() => return None,
+            _ if self.halt.is_some() => OfferRemark::Incomplete,
             Some(findings) if findings.original.kinds_to_cure().is_empty() => return None,
             // For a failure without any fault it would point away from the cure, unless the party never takes a key.
             Some(Findings {
@@ -191,7 +234,7 @@ impl OfferSearch {
 
     fn is_over(&self) -> bool {
         let is_open = |findings: &Findings| findings.exploration.is_some() || !findings.finalists.is_empty();
-        self.stage.is_none() && !self.findings.as_ref().is_some_and(is_open)
+        self.halt.is_some() || self.stage.is_none() && !self.findings.as_ref().is_some_and(is_open)
     }
 
     fn start_next(&mut self) {
@@ -251,6 +294,8 @@ impl OfferSearch {
         if let Some(copy) = copies.next_copy() {
             let check = copy.check();
             self.stage = Some(SearchStep::Check(CheckSubject::Copy(copy), check));
+        } else if copies.whole.is_estimate {
+            self.halt = Some(SearchHalt::NoCopy);
         } else if let Some(whole) = copies.last_resort() {
             self.search_in(whole);
         } else {
@@ -289,7 +334,7 @@ impl OfferSearch {
         offer.before = whole.count;
         match &finalist {
             Finalist::Edited(slot, design) if !Rc::ptr_eq(whole, &findings.original) => {
-                match Confirmation::new(*slot, design, whole) {
+                match Confirmation::new(*slot, design, whole, &self.sweeper) {
                     Some(confirmation) => self.stage = Some(SearchStep::Confirmation(finalist, offer, confirmation)),
                     None => self.try_larger_copy(),
                 }
@@ -307,19 +352,56 @@ impl OfferSearch {
             if self.has_held_in_timings {
                 check = check.without_timings();
             }
-            self.stage = Some(SearchStep::Check(CheckSubject::Offer(finalist, Box::new(offer)), check));
+            self.stage = Some(SearchStep::Doubts(finalist, offer, check));
         } else {
             self.confirm(finalist, offer);
         }
     }
 
+    fn conclude_original(&mut self, original: Candidate, check: &StagedCheck) {
+        let check = check.at(self.sweeper.stage);
+        self.copies = original.swept(&check).map(|whole| Copies::new(whole, &check));
+        self.is_cut = self.copies.is_none();
+        self.try_larger_copy();
+    }
+
+    fn conclude_doubts(&mut self, finalist: Finalist, mut offer: Offer, check: DesignCheck) {
+        let result = check.result();
+        if offer.may_have_doubts() {
+            offer.doubts = result.doubts;
+        }
+        offer.client_rules = result.client_rules;
+        if let Some(kept) = self.sweeper.kept.as_ref().filter(|_| !self.is_in_copy()) {
+            kept.adopt(&offer.text, check);
+        }
+        self.confirm(finalist, offer);
+    }
+
+    fn is_in_copy(&self) -> bool {
+        let designs = self.whole().zip(self.findings.as_ref());
+        designs.is_some_and(|(whole, findings)| !Rc::ptr_eq(whole, &findings.original))
+    }
+
+    fn conclude_confirmation(&mut self, finalist: &Finalist, confirmed: Option<Offer>) {
+        let is_early = self.sweeper.stage == CheckStage::FirstVisits;
+        let (Some(offer), Some(findings)) = (confirmed, &mut self.findings) else {
+            return match is_early {
+                true => self.halt = Some(SearchHalt::OfferFailed),
+                false => self.try_larger_copy(),
+            };
+        };
+        if is_early && let Finalist::Edited(slot, design) = finalist {
+            self.early.push(EarlyOffer {
+                text: offer.text.clone(),
+                slot: *slot,
+                design: Rc::clone(design),
+            });
+        }
+        findings.accept(finalist, offer);
+    }
+
     fn conclude(&mut self, trial: CheckSubject, check: &DesignCheck) {
         match (trial, &mut self.findings) {
-            (CheckSubject::Original(original), _) => {
-                self.copies = original.swept(check).map(|whole| Copies::new(whole, check));
-                self.is_cut = self.copies.is_none();
-                self.try_larger_copy();
-            }
             (CheckSubject::Copy(copy), _) => match (copy.swept(check), &self.copies) {
                 (Some(copy), Some(copies)) if copies.stands_in(&copy) => self.search_in(Rc::new(copy)),
                 _ => self.try_larger_copy(),
@@ -353,20 +435,6 @@ impl OfferSearch {
                     }
                     None => {}
                 }
-            }
-            (CheckSubject::Offer(finalist, offer), _) => {
-                return self.confirm(
-                    finalist,
-                    Offer {
-                        doubts: if offer.may_have_doubts() {
-                            check.doubts()
-                        } else {
-                            Vec::new()
-                        },
-                        client_rules: check.result().client_rules,
-                        ..*offer
-                    },
-                );
             }
             (_, None) => {}
         }

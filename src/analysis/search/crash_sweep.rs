@@ -5,7 +5,7 @@
 
 use super::comparison::{Comparison, Difference};
 use super::doubt::Doubt;
-use super::sample::Sample;
+use super::sample::{Sample, Sampling};
 use super::{Search, SearchAnswer, SearchQuery, TriedSet, events_with_fault};
 use crate::analysis::verdict::{Breach, Finding, OtherRuns, Tolerance, Verdict, conclude};
 use crate::base::limits::HISTORY_EVENTS;
@@ -47,7 +47,7 @@ pub(crate) struct CheckOptions {
     /// Compares the end of each run with that of the run without a crash.
     pub compares: bool,
     /// Tries only a `sample` of the places of a long run.
-    pub samples: bool,
+    pub sampling: Option<Sampling>,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -73,7 +73,7 @@ impl CheckOptions {
             among: None,
             restart: None,
             compares: false,
-            samples: false,
+            sampling: None,
         }
     }
 
@@ -244,7 +244,9 @@ impl CrashSweep {
             worst: None,
         });
         let points = Vec::from_iter(points);
-        let sample = options.samples.then(|| Sample::of(&trace.crash_points)).flatten();
+        let sample = options
+            .sampling
+            .and_then(|sampling| Sample::of(&trace.crash_points, sampling));
         let (places, estimated) = sample.map(|own| (own.places, own.left_out)).unzip();
         let query = SearchQuery {
             standing: standing.clone(),
@@ -272,6 +274,22 @@ impl CrashSweep {
             search: (options.faults_max > 0).then(search),
             comparison,
             is_endless,
+        }
+    }
+
+    /// The results so far, as a sweep that tries nothing more.
+    pub(super) fn results(&self) -> CrashSweep {
+        CrashSweep {
+            points: self.points.clone(),
+            estimated: self.estimated.clone(),
+            tally: self.tally.clone(),
+            lines: self.lines.clone(),
+            breaches: self.breaches.clone(),
+            doubts: self.doubts.clone(),
+            comparison: self.comparison.clone(),
+            suspects: VecDeque::new(),
+            search: None,
+            ..*self
         }
     }
 

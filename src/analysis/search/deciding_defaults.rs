@@ -53,7 +53,7 @@ impl DecidingDefaults {
         DecidingDefaults {
             scenario: Rc::clone(scenario),
             options: CheckOptions {
-                samples: true,
+                sampling: Some(super::Sampling::Rounds),
                 ..CheckOptions::with_own_run(faults)
             },
             untried,

@@ -40,7 +40,7 @@ pub use variant::{Circumstance, DesignFailure};
 
 use super::crash_sweep::RunTally;
 use super::timing::{self, Timing, TimingPlan};
-use super::{CheckOptions, CrashSweep, EventLimit, FaultFilter};
+use super::{CheckOptions, CrashSweep, EventLimit, FaultFilter, Sampling};
 use crate::analysis::verdict::Verdict;
 use crate::base::limits;
 use crate::base::meter::WorkMeter;
@@ -180,6 +180,20 @@ impl DesignCheck {
             doubting: None,
             client_rules: Vec::new(),
         }
+    }
+
+    /// Begins a sweep of the same design that tries only the first visit of each place.
+    pub(super) fn of_first_visits(&self) -> DesignCheck {
+        let options = CheckOptions {
+            sampling: Some(Sampling::FirstVisits),
+            compares: false,
+            ..self.subject.options.clone()
+        };
+        let limits = CheckLimits {
+            events_max: self.limits.events_max,
+            ..CheckLimits::QUICK
+        };
+        DesignCheck::with_options(&self.subject.scenario, options, limits)
     }
 
     /// Also finds the features of other systems that the design relies on.

@@ -21,7 +21,7 @@ pub fn broken_points(worst: &[&Finding], program: &Program, language: Language) 
 }
 
 /// Returns the subject of a finding. A duplicate is said of the effect: "the event for order 1001".
-fn affected(finding: &Finding, program: &Program, language: Language) -> String {
+pub(crate) fn affected(finding: &Finding, program: &Program, language: Language) -> String {
     let subject = subject_name(&finding.subject, program, language);
     let FindingDetails::Pairing { effects, .. } = &finding.details else {
         return subject;

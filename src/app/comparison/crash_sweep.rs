@@ -2,9 +2,9 @@
 //!
 //! Computed by a sweep that is bounded as the previews are. What would take too long is left open and shown as such.
 
-use crate::analysis::search::{CheckLimits, CheckOptions, DesignCheck, DesignResult, SweptPoint, kept_in_sweeps};
-use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
-use crate::app::core::slices::{SLICE, Sliced};
+use crate::analysis::search::{CheckStage, DesignResult, StagedCheck, SweptPoint, kept_in_sweeps};
+use crate::app::core::scenario::LoadedScenario;
+use crate::app::core::slices::SLICE;
 use crate::base::value::Name;
 use crate::model::program::{Fault, Point, Side};
 
@@ -13,7 +13,7 @@ const SWEEP_EVENTS_MAX: usize = crate::base::limits::COMPARISON_EVENTS;
 
 const POINTS_MAX: usize = 120;
 
-/// Points of one design that are kept at most. A design with more is not swept.
+/// Points of one design that are kept at most.
 const KEPT_MAX: usize = 200;
 
 #[derive(Clone, Debug)]
@@ -26,19 +26,10 @@ pub struct DesignSweep {
 }
 
 impl DesignSweep {
-    pub fn start(loaded: &LoadedScenario) -> Sliced<DesignCheck> {
-        let limits = CheckLimits {
-            sweep_events_max: SWEEP_EVENTS_MAX,
-            ..CheckLimits::events(EVENTS_AT_ONCE)
-        };
-        let options = CheckOptions::with_foreign_faults(&loaded.bare_faults());
-        Sliced::new(DesignCheck::of(&loaded.text, &loaded.scenario, options, limits))
-    }
-
     /// Computes one slice of the check of this design. Returns the result at its end.
-    pub fn advance(job: &Sliced<DesignCheck>, loaded: &LoadedScenario) -> Option<DesignSweep> {
-        let mut check = job.borrow_mut();
-        let is_over = check.partial_sweep().points.len() > KEPT_MAX || check.advance(SLICE);
+    pub(super) fn advance(job: &StagedCheck, loaded: &LoadedScenario) -> Option<DesignSweep> {
+        let is_over = is_left_open(job) || job.advance(CheckStage::Whole, SLICE);
+        let check = job.whole();
         let sweep = check.partial_sweep();
         is_over.then(|| DesignSweep {
             result: check.result(),
@@ -71,6 +62,14 @@ impl DesignSweep {
         // A point with a column under its own name must not appear a second time under its other one.
         own.find(|crash| crash.point == *column || is_at(crash, column) && !columns.contains(&&crash.point))
     }
+}
+
+/// A large design is compared only if its sweep was begun elsewhere, as that of the open design or of an offer.
+fn is_left_open(job: &StagedCheck) -> bool {
+    let check = job.whole();
+    let sweep = check.partial_sweep();
+    let is_large = sweep.points.len() > KEPT_MAX || !sweep.is_within(SWEEP_EVENTS_MAX);
+    is_large && check.tally().singles == 0
 }
 
 fn is_at(crash: &SweptPoint, point: &Point) -> bool {

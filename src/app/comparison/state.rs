@@ -5,7 +5,7 @@
 
 use super::crash_sweep::{CrashPointGroups, DesignSweep};
 use super::design::ComparedDesign;
-use crate::analysis::search::DesignCheck;
+use crate::analysis::search::{KeptChecks, StagedCheck};
 use crate::app::core::command::Command;
 use crate::app::core::design_text::{as_written, same_design, scenario_id};
 use crate::app::core::lockstep::Lockstep;
@@ -13,7 +13,6 @@ use crate::app::core::play_head::PlayHead;
 use crate::app::core::presets::{is_edited, other_designs};
 use crate::app::core::scenario::LoadedScenario;
 use crate::app::core::session::{Session, Tab};
-use crate::app::core::slices::Sliced;
 use crate::base::texts::{self, Language};
 use crate::export::link::{BEFORE_MARK, SharedComparison, unmarked};
 use crate::export::title::Title;
@@ -51,7 +50,7 @@ pub struct ComparedRuns {
     pub before: Option<usize>,
     pub lockstep: Lockstep,
     pub crash_points: CrashPointGroups,
-    sweeping: Option<Sliced<DesignCheck>>,
+    sweeping: Option<StagedCheck>,
 }
 
 impl ComparisonState {
@@ -283,7 +282,7 @@ impl ComparisonState {
         if self.is_pending(session)
             && let Some(runs) = &mut self.runs
         {
-            Rc::make_mut(runs).sweep_next();
+            Rc::make_mut(runs).sweep_next(&session.checks);
         }
     }
 }
@@ -346,12 +345,14 @@ impl ComparedRuns {
     }
 
     /// Computes one slice of the first design that has no sweep yet.
-    fn sweep_next(&mut self) {
+    fn sweep_next(&mut self, checks: &KeptChecks) {
         let Some(next) = self.list.iter_mut().find(|design| design.is_unswept()) else {
             return;
         };
         let Ok(loaded) = &next.loaded else { return };
-        let job = self.sweeping.get_or_insert_with(|| DesignSweep::start(loaded));
+        let job = self
+            .sweeping
+            .get_or_insert_with(|| checks.with_foreign_faults(&loaded.text, &loaded.scenario, &loaded.bare_faults()));
         let Some(swept) = DesignSweep::advance(job, loaded) else {
             return;
         };

@@ -1,6 +1,7 @@
 //! The open text and how it is looked at. Features read it; the root changes it by their commands.
 
 use crate::analysis::load::TextError;
+use crate::analysis::search::KeptChecks;
 use crate::app::core::cover::Cover;
 use crate::app::core::design_controls::DesignControls;
 use crate::app::core::history::History;
@@ -10,7 +11,7 @@ use crate::app::core::long_run::LongRun;
 use crate::app::core::play_head::{PlayHead, Speed, step_line};
 use crate::app::core::presets::{self, PresetListing};
 use crate::app::core::revision::Revision;
-use crate::app::core::scenario::LoadedScenario;
+use crate::app::core::scenario::{DESIGN_LIMITS, LoadedScenario};
 use crate::base::fact::EventId;
 use crate::base::texts::Language;
 use crate::export::columns::HalfColumns;
@@ -59,6 +60,8 @@ pub struct Session {
     pub opened: Option<Rc<str>>,
     /// Offers that were taken for this document.
     pub revision: Option<Rc<Revision>>,
+    /// Card, offers, switches, *Compare* and *Share* take their results from here.
+    pub(crate) checks: KeptChecks,
     pub design_controls: DesignControls,
     /// Typed edits that were neither kept by the browser, nor shared, nor discarded.
     pub unsaved: bool,
@@ -118,6 +121,7 @@ impl Session {
             followed: followed_item::FollowedItem::default(),
             history: History::default(),
             revision: None,
+            checks: KeptChecks::new(DESIGN_LIMITS),
             design_controls: DesignControls::ALL,
             unsaved: false,
             notices: Vec::new(),

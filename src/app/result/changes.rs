@@ -2,10 +2,12 @@
 //! only on request: the search would otherwise follow every drag.
 
 use super::design::DesignState;
-use crate::analysis::edits::{DiffLine, Offer, OfferKind, OfferSearch};
+use crate::analysis::edits::early_search::{EarlySearch, ListedOffer, OfferState};
+use crate::analysis::edits::{DiffLine, Offer, OfferKind};
+use crate::analysis::load;
 use crate::app::core::session::{Overlay, Session};
 use crate::app::core::slices::{SLICE, Sliced};
-use crate::app::run_view::design_summary::DesignSummary;
+use crate::app::run_view::design_summary::{DesignSummary, OutcomeTone};
 use crate::base::texts::{self, Language};
 use crate::catalog::challenges;
 use std::rc::Rc;
@@ -17,9 +19,9 @@ pub const DIALOG: Overlay = Overlay::Dialog("changes");
 #[derive(Clone, Debug, Default)]
 pub struct ChangesState {
     text: Option<Rc<str>>,
-    search: Option<Sliced<OfferSearch>>,
+    search: Option<Sliced<EarlySearch>>,
     /// The offers so far. Later ones are only appended.
-    settled: Vec<Rc<Offer>>,
+    settled: Vec<ListedOffer>,
     found: Option<Rc<FoundChanges>>,
 }
 
@@ -31,10 +33,10 @@ pub struct FoundChanges {
 }
 
 impl FoundChanges {
-    fn of(search: &OfferSearch) -> FoundChanges {
+    fn of(search: &EarlySearch) -> FoundChanges {
         let remark = |language| Some((language, search.remark(language)?));
         FoundChanges {
-            offers: search.offers().iter().cloned().map(Rc::new).collect(),
+            offers: search.list.iter().filter_map(applicable).collect(),
             remarks: Language::ALL.into_iter().filter_map(remark).collect(),
         }
     }
@@ -63,7 +65,7 @@ pub struct ChangeView {
     /// "Add an outbox".
     pub name: String,
     pub summary: DesignSummary,
-    /// "Crash points that hold: 4 of 7 → 12 of 12".
+    /// "Crash points that hold: 4 of 7 → 12 of 12"; empty until all were tried.
     pub counts: String,
     pub sentence: String,
     /// Always in sight: conditions, a weaker promise, a new loss.
@@ -72,6 +74,8 @@ pub struct ChangeView {
     pub costs: Vec<String>,
     pub difference: Rc<[DiffLine]>,
     pub button: &'static str,
+    /// It was listed early, and has failed the rest of its check.
+    pub has_failed: bool,
 }
 
 impl ChangesState {
@@ -83,12 +87,16 @@ impl ChangesState {
     }
 
     /// The offers for the open text, also while the search goes on.
-    pub fn offers(&self, session: &Session) -> &[Rc<Offer>] {
+    pub(super) fn offers(&self, session: &Session) -> &[ListedOffer] {
         if self.is_of(session) && !session.is_outdated() {
             &self.settled
         } else {
             &[]
         }
+    }
+
+    pub(super) fn offer_to_take(&self, index: usize, session: &Session) -> Option<Rc<Offer>> {
+        applicable(self.offers(session).get(index)?)
     }
 
     fn is_of(&self, session: &Session) -> bool {
@@ -111,9 +119,11 @@ impl ChangesState {
     pub fn advance(&mut self, session: &Session) {
         let loaded = &session.loaded;
         let Some(search) = self.search.clone().filter(|_| self.is_of(session)) else {
+            // After a drag the loaded scenario has the faults of before.
+            let scenario = load::read(&loaded.text).map_or_else(|_| loaded.scenario.clone(), Rc::new);
             *self = ChangesState {
                 text: Some(loaded.text.clone()),
-                search: Some(Sliced::new(OfferSearch::new(&loaded.text, &loaded.scenario))),
+                search: Some(Sliced::new(EarlySearch::new(&loaded.text, &scenario, &session.checks))),
                 settled: Vec::new(),
                 found: None,
             };
@@ -121,8 +131,7 @@ impl ChangesState {
         };
         let mut search = search.borrow_mut();
         let is_over = search.advance(SLICE);
-        let new = search.settled_offers().iter().skip(self.settled.len());
-        self.settled.extend(new.cloned().map(Rc::new));
+        self.settled.clone_from(&search.list);
         if is_over {
             (self.search, self.found) = (None, Some(Rc::new(FoundChanges::of(&search))));
         }
@@ -155,15 +164,58 @@ impl ChangesState {
     }
 }
 
-fn change(offer: &Offer, language: Language) -> ChangeView {
+fn applicable(listed: &ListedOffer) -> Option<Rc<Offer>> {
+    (listed.state != OfferState::Failed).then(|| as_known(listed))
+}
+
+fn as_known(listed: &ListedOffer) -> Rc<Offer> {
+    match listed.state {
+        OfferState::Checked => listed.offer.clone(),
+        _ => Rc::new(listed.offer.uncounted()),
+    }
+}
+
+/// A failure is certain after one run. Dots, counts and green need all of them.
+fn summary(listed: &ListedOffer, language: Language) -> DesignSummary {
+    let whole = DesignSummary::of_offer(&listed.offer, language);
+    let reservation = match listed.state {
+        OfferState::Checked => return whole,
+        OfferState::Checking => texts::change_is_checking(language),
+        OfferState::TooLarge => texts::change_is_too_large(language),
+        OfferState::Failed => {
+            return DesignSummary {
+                tone: OutcomeTone::Fails,
+                ..DesignSummary::saying(texts::change_has_failed(language))
+            };
+        }
+    };
+    let known = match whole.tone {
+        OutcomeTone::Fails | OutcomeTone::Repeats => DesignSummary {
+            dots: Vec::new(),
+            ..whole
+        },
+        OutcomeTone::Holds | OutcomeTone::Open => DesignSummary::saying(texts::change_holds_so_far(language)),
+    };
+    DesignSummary {
+        count: reservation.to_owned(),
+        ..known
+    }
+}
+
+fn change(listed: &ListedOffer, language: Language) -> ChangeView {
+    let offer = as_known(listed);
     let warnings = offer.warnings(language);
     let mut costs = offer.caveats(language);
     costs.retain(|caveat| !warnings.contains(caveat));
     ChangeView {
         kind: offer.kind,
         name: offer.heading(language),
-        summary: DesignSummary::of_offer(offer, language),
-        counts: texts::change_counts(language, &offer.counts(language)),
+        summary: summary(listed, language),
+        has_failed: listed.state == OfferState::Failed,
+        counts: match listed.state {
+            OfferState::Checked => texts::change_counts(language, &offer.counts(language)),
+            _ => String::new(),
+        },
         sentence: offer.sentence(language),
         warnings,
         costs,

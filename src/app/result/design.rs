@@ -1,14 +1,14 @@
 //! The design behind the run: the result of one crash at each of its crash points. A healthy run says nothing about these.
 
 use crate::analysis::search::deciding_defaults::DecidingDefaults;
-use crate::analysis::search::{CheckOptions, CheckState, DesignCheck, DesignResult, Doubt, kept_in_sweeps};
+use crate::analysis::search::{CheckStage, CrashHarm, DesignResult, Doubt, KeptChecks, StagedCheck, kept_in_sweeps};
 use crate::analysis::suggest::DoubtAnswers;
 use crate::analysis::verdict::Verdict;
 use crate::app::core::design_text::same_design;
-use crate::app::core::scenario::{DESIGN_LIMITS, EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
+use crate::app::core::scenario::{EVENTS_AT_ONCE, JudgedRun, LoadedScenario};
 use crate::app::core::session::Session;
 use crate::app::core::slices::{SLICE, Sliced, WorkMeter};
-use crate::app::run_view::design_summary::DesignSummary;
+use crate::app::run_view::design_summary::{DesignSummary, OutcomeTone};
 use crate::base::texts;
 use crate::export::columns::UndisturbedRun;
 use crate::export::share::with_only_crash;
@@ -30,8 +30,12 @@ const SAMPLE_EVENTS_MAX: usize = 1_500;
 #[derive(Clone, Debug, Default)]
 pub struct DesignState {
     of: Option<SweptDesign>,
-    check: Option<Sliced<DesignJob>>,
+    /// Held as long as the design is open, so that it stays among the kept checks.
+    check: Option<StagedCheck>,
+    job: Option<Sliced<DesignJob>>,
     outcome: DesignOutcome,
+    /// Known before the outcome, and also for a design that is too large for one.
+    harm: Option<Rc<CrashHarm>>,
     /// The design is too large to be swept when it opens.
     pub is_late: bool,
 }
@@ -45,11 +49,12 @@ struct SweptDesign {
     undisturbed: Rc<UndisturbedRun>,
     /// The run on show when the check begins.
     run: Rc<JudgedRun>,
+    checks: KeptChecks,
 }
 
 /// The check, and after its sweep the runs for [`ShownDesign::samples`].
 struct DesignJob {
-    check: DesignCheck,
+    check: StagedCheck,
     /// The failing points come first: their results are the longest. `None` until the sweep has ended.
     unsampled: Option<VecDeque<Point>>,
     samples: Vec<Rc<JudgedRun>>,
@@ -59,9 +64,8 @@ struct DesignJob {
 
 impl DesignJob {
     fn new(design: &SweptDesign) -> DesignJob {
-        let options = CheckOptions::crashes(&design.kept);
         DesignJob {
-            check: DesignCheck::of(&design.text, &design.scenario, options, DESIGN_LIMITS),
+            check: design.checks.of(&design.text, &design.scenario, &design.kept),
             unsampled: None,
             samples: Vec::new(),
             answers: Vec::new(),
@@ -75,11 +79,13 @@ impl DesignJob {
         while let Some(work) = slice.left_of(work) {
             if let Some(point) = self.next_to_sample() {
                 self.sample(design, point);
-            } else if self.check.state() == CheckState::Running {
-                self.check.advance(work);
-            } else if let Some(doubt) = self.check.doubts().get(self.answers.len()) {
+            } else if !self.check.has_ended(CheckStage::FirstVisits) {
+                self.check.advance(CheckStage::FirstVisits, work);
+            } else if !self.check.has_ended(CheckStage::Whole) {
+                self.check.advance(CheckStage::Whole, work);
+            } else if let Some(doubt) = self.check.whole().doubts().get(self.answers.len()) {
                 self.answers.push(DoubtAnswers::of(doubt));
-            } else if self.check.decided_sweep().is_none() || self.defaults.advance(work) {
+            } else if self.check.whole().decided_sweep().is_none() || self.defaults.advance(work) {
                 return true;
             }
         }
@@ -87,7 +93,8 @@ impl DesignJob {
     }
 
     fn next_to_sample(&mut self) -> Option<Point> {
-        let sweep = self.check.sweep()?;
+        let check = self.check.whole();
+        let sweep = check.sweep()?;
         let points = self.unsampled.get_or_insert_with(|| {
             let (failing, others): (Vec<_>, Vec<_>) = sweep
                 .points
@@ -116,19 +123,19 @@ impl DesignJob {
     }
 
     fn has_count(&self) -> bool {
-        self.check.sweep().is_some() && self.unsampled.as_ref().is_some_and(VecDeque::is_empty)
+        self.check.whole().sweep().is_some() && self.unsampled.as_ref().is_some_and(VecDeque::is_empty)
     }
 
     fn outcome(&self) -> DesignOutcome {
-        if self.check.decided_sweep().is_none() {
+        if self.check.whole().decided_sweep().is_none() {
             return DesignOutcome::TooLarge;
         }
         DesignOutcome::Swept(Rc::new(ShownDesign {
-            result: self.check.result(),
+            result: self.check.whole().result(),
             samples: self.samples.clone(),
             answers: self.answers.clone(),
             deciding_defaults: self.defaults.found.clone(),
-            is_final: self.check.state() != CheckState::Running,
+            is_final: self.check.has_ended(CheckStage::Whole),
         }))
     }
 }
@@ -172,6 +179,10 @@ impl DesignState {
     pub(super) fn summary(&self, session: &Session) -> DesignSummary {
         let language = session.language;
         match self.current(session) {
+            DesignOutcome::Pending | DesignOutcome::TooLarge if let Some(harm) = self.harm(session) => DesignSummary {
+                tone: OutcomeTone::Fails,
+                ..DesignSummary::saying(&texts::design_fails(language, &harm.worst_place(language)))
+            },
             DesignOutcome::Pending => DesignSummary::saying(texts::design_pending(language)),
             DesignOutcome::TooLarge => DesignSummary::saying(texts::design_too_large(language)),
             DesignOutcome::Swept(shown) => DesignSummary::of(&shown.result, session.loaded.run.verdict(), language),
@@ -182,9 +193,16 @@ impl DesignState {
         !session.is_dragging() && session.long_run.is_none() && matches!(self.outcome, DesignOutcome::Pending)
     }
 
+    /// As [`DesignState::is_pending`], but false during the long rest of the sweep that follows the first visits.
+    pub fn is_urgent(&self, session: &Session) -> bool {
+        let is_in_rest =
+            |check: &StagedCheck| check.has_ended(CheckStage::FirstVisits) && !check.has_ended(CheckStage::Sweep);
+        self.is_pending(session) && !self.check.as_ref().is_some_and(is_in_rest)
+    }
+
     /// True if the count is shown, and the rest of the check is left.
     pub fn seeks_doubts(&self) -> bool {
-        self.check.is_some() && !matches!(self.outcome, DesignOutcome::Pending)
+        self.job.is_some() && !matches!(self.outcome, DesignOutcome::Pending)
     }
 
     /// Starts again for another design.
@@ -199,13 +217,20 @@ impl DesignState {
             text: loaded.text.clone(),
             undisturbed: loaded.undisturbed.clone(),
             run: loaded.run.clone(),
+            checks: session.checks.clone(),
             kept: kept_in_sweeps(&loaded.bare_faults()),
         });
         if !is_same {
-            (self.check, self.outcome) = Default::default();
+            (self.check, self.job, self.outcome, self.harm) = Default::default();
             self.is_late = loaded.run.trace.events.len() > AT_ONCE_EVENTS_MAX || loaded.large.is_some();
             if !self.is_late {
                 self.advance_by(AT_ONCE_WORK);
+            } else if session
+                .checks
+                .has(&loaded.text, &loaded.scenario, &loaded.bare_faults())
+            {
+                // Shows what is known.
+                self.advance_by(0);
             }
         }
     }
@@ -218,7 +243,7 @@ impl DesignState {
     fn advance_by(&mut self, work: u64) {
         let Some(design) = &self.of else { return };
         let job = self
-            .check
+            .job
             .get_or_insert_with(|| Sliced::new(DesignJob::new(design)))
             .clone();
         let mut job = job.borrow_mut();
@@ -226,28 +251,35 @@ impl DesignState {
             // The card has its height already.
             job.unsampled = Some(VecDeque::new());
         }
-        if job.advance(design, work) {
-            (self.check, self.outcome) = (None, job.outcome());
+        let is_over = job.advance(design, work);
+        self.check = Some(job.check.clone());
+        self.harm = job.check.harm().map(Rc::new);
+        if is_over {
+            (self.job, self.outcome) = (None, job.outcome());
         } else if job.has_count()
-            && (job.check.state() != CheckState::Running
-                || !self.seeks_doubts() && job.check.work_done() > COUNT_FIRST_WORK)
+            && (job.check.has_ended(CheckStage::Whole)
+                || !self.seeks_doubts() && (self.is_late || job.check.whole().work_done() > COUNT_FIRST_WORK))
         {
             self.outcome = job.outcome();
         }
     }
 
-    /// The result of the open design, if a run of its sweep breaks a promise.
-    pub fn failure(&self, session: &Session) -> Option<Rc<ShownDesign>> {
-        let DesignOutcome::Swept(shown) = self.current(session) else {
-            return None;
-        };
-        (shown.result.worst.is_some() || is_broken(shown.result.outcomes.without)).then_some(shown)
+    /// The harm that crashes are known to do to the open design.
+    pub(crate) fn harm(&self, session: &Session) -> Option<&CrashHarm> {
+        self.harm.as_deref().filter(|_| self.is_of(&session.loaded))
     }
 
-    /// The crash points of the open design that break a promise; none until the sweep has ended.
+    /// True if a run of the sweep has broken a promise.
+    pub fn fails(&self, session: &Session) -> bool {
+        match self.current(session) {
+            DesignOutcome::Swept(shown) => is_broken(shown.result.verdict),
+            DesignOutcome::Pending | DesignOutcome::TooLarge => self.harm(session).is_some(),
+        }
+    }
+
+    /// The crash points of the open design that are known to break a promise.
     pub fn harmful_points(&self, session: &Session) -> Vec<Point> {
-        self.failure(session)
-            .map_or_else(Vec::new, |shown| shown.result.harmful.clone())
+        self.harm(session).map_or_else(Vec::new, |harm| harm.points.clone())
     }
 
     /// The doubts of the open design. None while they would give away the answer of a lesson, or belong to an earlier text.
@@ -269,8 +301,14 @@ impl DesignState {
 
     /// Returns the open text with the faults of the sweep's worst run; none if no run breaks a promise.
     pub fn failing_text(&self, session: &Session) -> Option<String> {
-        let failure = self.failure(session).filter(|_| !session.is_outdated())?;
-        Some(with_only_crash(&session.text, failure.result.worst.as_ref()))
+        if !self.fails(session) || session.is_outdated() {
+            return None;
+        }
+        let worst = match self.current(session) {
+            DesignOutcome::Swept(shown) => shown.result.worst.clone(),
+            DesignOutcome::Pending | DesignOutcome::TooLarge => self.harm(session).map(|harm| harm.worst.clone()),
+        };
+        Some(with_only_crash(&session.text, worst.as_ref()))
     }
 }
 

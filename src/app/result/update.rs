@@ -52,12 +52,12 @@ impl Default for ResultState {
 impl ResultState {
     /// True while work is left that comes before the previews.
     pub fn is_pending(&self, session: &Session) -> bool {
-        self.advice.is_pending(session) || self.design.is_pending(session) || self.alternatives.is_pending(session)
+        self.advice.is_pending(session) || self.design.is_urgent(session) || self.alternatives.is_pending(session)
     }
 
     /// Computes one slice. Advice that takes several waits for the count of crash points.
     pub fn compute(&mut self, session: &Session) {
-        let needs_count = self.design.is_pending(session);
+        let needs_count = self.design.is_urgent(session);
         if self.advice.is_pending(session) && !(needs_count && self.advice.has_begun(session)) {
             self.advice.compute(session);
         } else if needs_count {
@@ -67,16 +67,18 @@ impl ResultState {
         }
     }
 
-    /// The number of results that the reader waits for and has got: the count of crash points, and each offer.
+    /// The number of results that the reader waits for and has got: the first harm, the count of crash points, and each offer.
     pub fn answers(&self, session: &Session) -> usize {
-        usize::from(!self.design.is_pending(session)) + self.changes.offers(session).len()
+        usize::from(self.design.fails(session))
+            + usize::from(!self.design.is_pending(session))
+            + self.changes.offers(session).len()
     }
 
     /// True while changes are to be searched: the reader has asked for them or for *Why*, and the run is broken, or is healthy and its
     /// design fails elsewhere.
     pub fn needs_changes(&self, session: &Session) -> bool {
         let run = session.loaded.run.verdict();
-        let fails = || is_broken(run) || run.is_healthy() && self.design.failure(session).is_some();
+        let fails = || is_broken(run) || run.is_healthy() && self.design.fails(session);
         let is_asked = session.overlay == Some(DIALOG) || session.tab == super::TAB;
         is_asked && self.changes.is_pending(session) && fails()
     }
@@ -169,7 +171,7 @@ fn answer_doubt(state: &mut ResultState, action: AdviceAction, index: usize, ses
 }
 
 fn take_change(state: &mut ResultState, index: usize, session: &Session) -> Vec<Command> {
-    let Some(offer) = state.changes.offers(session).get(index).cloned() else {
+    let Some(offer) = state.changes.offer_to_take(index, session) else {
         return Vec::new();
     };
     if let Some(preset) = offer.sibling {

@@ -2,6 +2,7 @@
 
 mod card;
 mod cause;
+mod design;
 mod notes;
 mod room;
 
@@ -15,8 +16,9 @@ use crate::model::program::FindingKind;
 use notes::notes;
 use std::rc::Rc;
 
-pub use card::{CardAction, CardHold, DesignView, PromiseView, VerdictView, verdict};
+pub use card::{CardAction, CardHold, PromiseView, VerdictView, verdict};
 pub use cause::CauseSentence;
+pub use design::DesignView;
 pub use room::{CardRoom, first_count, room, shown_links};
 
 #[derive(Clone, Debug, PartialEq, Eq)]

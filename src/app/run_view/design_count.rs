@@ -2,10 +2,7 @@
 
 use crate::analysis::search::DesignResult;
 
-use crate::base::sorting::Inserting;
 use crate::base::texts::{self, Language};
-use crate::model::program::Side;
-use std::collections::BTreeSet;
 
 /// With more crash points, dots and counts stand for places in the program.
 pub(super) const DOTS_MAX: usize = 24;
@@ -31,25 +28,16 @@ pub(crate) fn warning(result: &DesignResult, language: Language) -> String {
     texts::but_design_fails(language, &harmful_places(result, language))
 }
 
-/// Returns "at 1 of 5 points". Where many points repeat a few steps, it counts those: "after 2 steps in Payment".
+/// Returns "at 1 of 5 points". Among many points it names the places in the program: "in Payment after the commit".
 fn harmful_places(result: &DesignResult, language: Language) -> String {
-    let harmful = &result.harmful;
-    let steps: BTreeSet<_> = harmful
-        .iter()
-        .map(|point| (&point.step.service, &point.step.step))
-        .inserted();
-    if result.outcomes.points.len() <= DOTS_MAX || steps.len() == harmful.len() {
-        return texts::harm_at_points(language, &harmful.len(), &result.outcomes.points.len());
-    }
-
-    let places = match harmful.iter().all(|point| point.side == Side::After) {
-        true => texts::harm_after_steps(language, &steps.len()),
-        false => texts::harm_at_steps(language, &steps.len()),
-    };
-    let services: BTreeSet<_> = steps.iter().map(|(service, _)| *service).inserted();
-    match services.first() {
-        Some(service) if services.len() == 1 => texts::harm_in_service(language, &places, service),
-        _ => texts::harm_in_services(language, &places, &services.len()),
+    let points = &result.outcomes.points;
+    match &result.harm {
+        Some(harm) if result.unfinished.is_some() => harm.worst_place(language),
+        Some(harm) if points.len() > DOTS_MAX => harm.places(language),
+        _ => {
+            let failing = points.iter().filter(|verdict| verdict.kind().is_some());
+            texts::harm_at_points(language, &failing.count(), &points.len())
+        }
     }
 }
 

@@ -2,11 +2,11 @@
 
 use crate::analysis::edits::switches::{self, Switch, SwitchKind};
 use crate::analysis::load;
-use crate::analysis::search::{CheckOptions, CrashSweep, DesignCheck, PointCount};
+use crate::analysis::search::{CrashSweep, PointCount, StagedCheck};
 use crate::analysis::verdict::{self, Finding};
 use crate::app::core::carried::CarriedDiagram;
 use crate::app::core::design_text::with_faults_of;
-use crate::app::core::scenario::{DESIGN_LIMITS, bare};
+use crate::app::core::scenario::bare;
 use crate::app::core::session::Session;
 use crate::base::texts::{self, Language};
 use crate::export::share::{Answer, ChangeNote};
@@ -15,10 +15,11 @@ use crate::model::program::{Promise, Scenario};
 use std::rc::Rc;
 
 /// The design as it was opened, under the faults of the open text.
+#[derive(Debug)]
 pub struct OpenedDesign {
     text: String,
     scenario: Rc<Scenario>,
-    pub check: DesignCheck,
+    pub(super) check: StagedCheck,
 }
 
 impl OpenedDesign {
@@ -31,12 +32,9 @@ impl OpenedDesign {
             return None;
         }
         let scenario = Rc::new(load::read(&text).ok()?);
-        let check = DesignCheck::of(
-            &text,
-            &scenario,
-            CheckOptions::with_foreign_faults(&bare(&scenario.faults)),
-            DESIGN_LIMITS,
-        );
+        let check = session
+            .checks
+            .with_foreign_faults(&text, &scenario, &bare(&scenario.faults));
         Some(OpenedDesign { text, scenario, check })
     }
 
@@ -47,7 +45,8 @@ impl OpenedDesign {
             .iter()
             .flat_map(|own| own.sentences(&self.text, &answer.text, language));
         let sentences: Vec<String> = sentences.collect();
-        let sweeps = [self.check.sweep(), answer.sweep.as_ref()];
+        let check = self.check.whole();
+        let sweeps = [check.sweep(), answer.sweep.as_ref()];
         let [before, now] = sweeps.map(|sweep| {
             let (holding, points) = sweep.map_or((0, 0), CrashSweep::holding);
             PointCount { holding, points }
@@ -58,7 +57,7 @@ impl OpenedDesign {
             [Some(before), Some(now)] => note.list.extend([
                 texts::share_as_opened(
                     language,
-                    &result(before, self.check.doubts().len(), &self.scenario, language),
+                    &result(before, check.doubts().len(), &self.scenario, language),
                 ),
                 texts::share_as_now(
                     language,

@@ -140,10 +140,9 @@ fn head(ShareMenuProps { language, menu, send }: &ShareMenuProps, title: &'stati
 
 fn comment(ShareMenuProps { language, menu, .. }: &ShareMenuProps) -> Html {
     let Some(result) = &menu.result else {
-        return preparing(*language);
+        return html! { <>{ preparing(*language) }<div class="sharing-early">{ diagram(*language, menu) }</div></> };
     };
     let comment = &result.comment;
-    let [light, dark] = &result.diagrams;
     let notes = |is_made: bool| -> Html {
         let notes = result.changes.iter().filter(|note| note.is_made == is_made);
         notes.map(|note| html! {
@@ -166,8 +165,7 @@ fn comment(ShareMenuProps { language, menu, .. }: &ShareMenuProps) -> Html {
                 <p><strong>{ &comment.verdict }</strong>{ format!(" · {}", comment.title) }</p>
                 { notes(true) }
                 <p>{ &comment.body }</p>
-                { image(light, "sharing-light", texts::sequence_diagram(*language)) }
-                { image(dark, "sharing-dark", texts::sequence_diagram(*language)) }
+                { diagram(*language, menu) }
                 <p>{ &comment.tried }</p>
                 { notes(false) }
                 <p>{ link }</p>
@@ -176,6 +174,19 @@ fn comment(ShareMenuProps { language, menu, .. }: &ShareMenuProps) -> Html {
                 <summary>{ "Markdown" }</summary>
                 { source(&result.markdown, "Markdown", 12) }
             </details>
+        </>
+    }
+}
+
+fn diagram(language: Language, menu: &ShareMenuView) -> Html {
+    let Some(drawings) = &menu.drawings else {
+        return html! {};
+    };
+    let [light, dark] = &drawings.diagrams;
+    html! {
+        <>
+            { image(light, "sharing-light", texts::sequence_diagram(language)) }
+            { image(dark, "sharing-dark", texts::sequence_diagram(language)) }
         </>
     }
 }

@@ -1,7 +1,9 @@
 //! The result of the open run in the forms that readers take along. Computed in slices while the menu is open.
 
 use super::change::OpenedDesign;
+use super::drawings::Drawings;
 use crate::analysis::load;
+use crate::analysis::search::CheckStage;
 use crate::app::core::carried;
 use crate::app::core::scenario::{EVENTS_AT_ONCE, LoadedScenario};
 use crate::app::core::session::Session;
@@ -9,11 +11,8 @@ use crate::app::core::slices::{SLICE, Sliced};
 use crate::base::texts::Language;
 use crate::export::link::SharedView;
 use crate::export::mermaid::RunDiagram;
-use crate::export::share::{self, Answer, AnswerTask, ChangeNote, Comment, CommentLink, Theme};
+use crate::export::share::{Answer, AnswerTask, ChangeNote, Comment, CommentLink, Theme};
 use std::rc::Rc;
-
-/// Events of the diagram's run at most. It has few arrows.
-const DIAGRAM_EVENTS_MAX: u32 = 4 * EVENTS_AT_ONCE;
 
 /// A form in which the result is taken along.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -38,16 +37,13 @@ impl Pane {
     }
 }
 
-/// Comment and pictures of one run.
+/// The comment on one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct SharedResult {
     pub comment: Comment,
     /// The change that was made, the promises, and the best change that is offered.
     pub changes: Vec<ChangeNote>,
     pub markdown: String,
-    /// The comment's diagram and the picture of the run, each for light and dark surroundings.
-    pub diagrams: [Rc<str>; 2],
-    pub pictures: [Rc<str>; 2],
 }
 
 #[derive(Clone, Debug, Default)]
@@ -65,10 +61,11 @@ pub struct ShareMenuState {
     pub embed_height: Option<i32>,
     /// The running or finished job, with its run and language.
     of: Option<(Rc<LoadedScenario>, Language)>,
-    /// The design as it was opened, if it has changed. It is checked first.
-    opened: Option<Sliced<OpenedDesign>>,
+    /// The design as it was opened, if it has changed.
+    opened: Option<Rc<OpenedDesign>>,
     /// Empty once it is done.
-    task: Option<Sliced<Option<AnswerTask>>>,
+    task: Option<Sliced<AnswerTask>>,
+    pub drawings: Option<Rc<Drawings>>,
     pub result: Option<Rc<SharedResult>>,
 }
 
@@ -84,7 +81,7 @@ impl ShareMenuState {
             return;
         }
         if session.cover.hides_design() {
-            (self.of, self.task, self.result) = (None, None, None);
+            (self.of, self.task, self.drawings, self.result) = Default::default();
             if !Pane::offered(true).contains(&self.pane) {
                 self.pane = Pane::Link;
             }
@@ -95,9 +92,9 @@ impl ShareMenuState {
             return;
         }
         self.of = of;
-        self.result = None;
-        self.opened = OpenedDesign::of(session).map(Sliced::new);
-        self.task = Some(Sliced::new(Some(task(&session.loaded, session.language))));
+        (self.drawings, self.result) = (None, None);
+        self.opened = OpenedDesign::of(session).map(Rc::new);
+        self.task = Some(Sliced::new(task(session)));
     }
 
     pub fn is_pending(&self) -> bool {
@@ -105,23 +102,30 @@ impl ShareMenuState {
     }
 
     pub fn advance(&mut self, session: &Session) {
-        let opened = self.opened.clone();
-        let mut opened = opened.as_ref().map(|opened| opened.borrow_mut());
-        if opened.as_mut().is_some_and(|opened| !opened.check.advance(SLICE)) {
-            return;
-        }
-        let done = self
-            .task
-            .as_ref()
-            .and_then(|task| task.borrow_mut().take_if(|task| task.advance(SLICE)));
-        if let Some(task) = done {
-            self.result = Some(Rc::new(SharedResult::of(task, opened.as_deref(), session)));
+        let Some(task) = self.task.clone() else { return };
+        let mut task = task.borrow_mut();
+        let is_done = task.advance(SLICE);
+        task.take_early_sweep();
+        self.drawings.take_if(|drawings| !drawings.is_current(&task));
+        let drawings = self
+            .drawings
+            .get_or_insert_with(|| Rc::new(Drawings::of(&task, session.language)));
+
+        let opened = self.opened.as_deref();
+        if is_done && opened.is_none_or(|opened| opened.check.advance(CheckStage::Whole, SLICE)) {
+            self.result = Some(Rc::new(SharedResult::of(
+                &task,
+                drawings.diagram.clone(),
+                opened,
+                session,
+            )));
             self.task = None;
         }
     }
 }
 
-fn task(loaded: &LoadedScenario, language: Language) -> AnswerTask {
+fn task(session: &Session) -> AnswerTask {
+    let loaded = &session.loaded;
     // After a drag the loaded scenario has the faults of before.
     let scenario = load::read(&loaded.text).map(Rc::new);
     let answer = Answer {
@@ -133,14 +137,18 @@ fn task(loaded: &LoadedScenario, language: Language) -> AnswerTask {
         columns: loaded.run.columns.clone(),
         sweep: None,
     };
-    AnswerTask::among(answer, AnswerTask::variants(&loaded.scenario), EVENTS_AT_ONCE, language)
+    AnswerTask::among(
+        answer,
+        AnswerTask::variants(&loaded.scenario),
+        Some(&session.checks),
+        EVENTS_AT_ONCE,
+        session.language,
+    )
 }
 
 impl SharedResult {
-    fn of(task: AnswerTask, opened: Option<&OpenedDesign>, session: &Session) -> SharedResult {
+    fn of(task: &AnswerTask, diagram: RunDiagram, opened: Option<&OpenedDesign>, session: &Session) -> SharedResult {
         let language = session.language;
-        let both = |draw: &dyn Fn(Theme) -> String| [Theme::Light, Theme::Dark].map(|theme| draw(theme).into());
-        let pictures = both(&|theme| share::picture(&task.answer, theme, language));
         let mut notes = task.notes().clone();
         let made = opened.map(|opened| opened.note(&task.answer, &std::mem::take(&mut notes.assumptions), session));
         let changes: Vec<ChangeNote> = made
@@ -149,7 +157,6 @@ impl SharedResult {
             .chain(notes.changes.clone())
             .collect();
         let answer = &task.answer;
-        let diagram = RunDiagram::of(&answer.scenario, DIAGRAM_EVENTS_MAX, language);
         let link = match carried::link(&answer.text, &SharedView::default()) {
             Ok(fragment) => CommentLink::Address(format!("{}#{fragment}", session.page)),
             Err(error) => CommentLink::Missing(error.no_link_text(language)),
@@ -158,8 +165,6 @@ impl SharedResult {
             Comment::new(answer, task.holding.as_ref(), None, diagram, link, language).with_assumptions(&notes);
         SharedResult {
             markdown: comment.markdown_with(&changes, language),
-            diagrams: both(&|theme| share::sequence_picture(&comment.diagram, theme)),
-            pictures,
             comment,
             changes,
         }

@@ -1,5 +1,6 @@
 //! The menu as data. Empty while it is closed.
 
+use super::drawings::Drawings;
 use super::state::{Pane, ShareMenuState, SharedResult};
 use crate::app::core::session::{NoticeKind, Session};
 use crate::base::texts;
@@ -23,6 +24,7 @@ pub struct ShareMenuView {
     pub not_copied: &'static str,
     /// `None`: being computed.
     pub result: Option<Rc<SharedResult>>,
+    pub drawings: Option<Rc<Drawings>>,
     /// The chosen picture as an SVG file.
     pub picture: Option<Rc<str>>,
     pub theme: Theme,
@@ -42,9 +44,9 @@ pub fn view(
     let theme = theme(state, session);
     let run = || {
         state
-            .result
+            .drawings
             .as_ref()
-            .map(|result| result.pictures[theme as usize].clone())
+            .map(|drawings| drawings.pictures[theme as usize].clone())
     };
     let matrix =
         matrix().map(|(matrix, is_draft)| flagged_matrix_picture(&matrix, is_draft, theme, session.language).into());
@@ -77,6 +79,7 @@ pub fn view(
             Some(_) => texts::comment_ready(language),
         },
         result: state.result.clone(),
+        drawings: state.drawings.clone(),
         picture: matrix.or_else(run),
         theme,
         snippet: embed_snippet(state, session),

@@ -2,10 +2,10 @@
 
 use crate::analysis::edits::switches::{self, Switch};
 use crate::analysis::load;
-use crate::analysis::search::{CheckOptions, DesignCheck, DesignResult, kept_in_sweeps};
+use crate::analysis::search::{CheckStage, DesignResult, KeptChecks, StagedCheck, kept_in_sweeps};
 use crate::app::core::design_text::same_design;
-use crate::app::core::scenario::{DESIGN_LIMITS, LoadedScenario, bare};
-use crate::app::core::slices::{SLICE, Sliced};
+use crate::app::core::scenario::{LoadedScenario, bare};
+use crate::app::core::slices::SLICE;
 use crate::model::program::{Fault, Scenario};
 use std::rc::Rc;
 
@@ -50,9 +50,9 @@ pub struct Choices {
     found: Option<Rc<SwitchInText>>,
     /// Those of the first choices.
     pub(crate) outcomes: Vec<ChoiceOutcome>,
-    check: Option<Sliced<DesignCheck>>,
-    /// The outcomes are not shown, so their counts are enough.
-    only_counts: bool,
+    check: Option<StagedCheck>,
+    /// For outcomes that are not shown, the sweep is enough.
+    stage: CheckStage,
 }
 
 impl Choices {
@@ -64,13 +64,13 @@ impl Choices {
             found: None,
             outcomes: Vec::new(),
             check: None,
-            only_counts: false,
+            stage: CheckStage::Whole,
         }
     }
 
     pub fn only_counted(self) -> Choices {
         Choices {
-            only_counts: true,
+            stage: CheckStage::Sweep,
             ..self
         }
     }
@@ -85,35 +85,31 @@ impl Choices {
     }
 
     /// Computes one slice.
-    pub fn advance(&mut self) {
+    pub fn advance(&mut self, checks: &KeptChecks) {
         let Some(job) = self.check.take() else {
-            self.check = self.begin_check().map(Sliced::new);
+            self.check = self.begin_check(checks);
             return self
                 .outcomes
                 .extend(self.check.is_none().then_some(ChoiceOutcome::Impossible));
         };
-        let mut check = job.borrow_mut();
-        if !check.advance(SLICE) {
-            self.check = Some(job.clone());
+        if !job.advance(self.stage, SLICE) {
+            self.check = Some(job);
             return;
         }
+        let check = job.whole();
         self.outcomes.push(match check.decided_sweep() {
             Some(_) => ChoiceOutcome::Swept(Rc::new(check.result())),
             None => ChoiceOutcome::TooLarge,
         });
     }
 
-    fn begin_check(&mut self) -> Option<DesignCheck> {
+    fn begin_check(&mut self, checks: &KeptChecks) -> Option<StagedCheck> {
         if self.found.is_none() {
             self.found = SwitchInText::find(&self.text, &self.switch.key()).map(Rc::new);
         }
         let choice = self.switch.choices().get(self.outcomes.len())?;
         let text = self.found.as_ref()?.apply(choice.name())?;
         let scenario = Rc::new(load::read(&text).ok()?);
-        let options = CheckOptions::crashes(&bare(&scenario.faults));
-        Some(match self.only_counts {
-            true => DesignCheck::with_options(&scenario, options, DESIGN_LIMITS),
-            false => DesignCheck::of(&text, &scenario, options, DESIGN_LIMITS),
-        })
+        Some(checks.of(&text, &scenario, &bare(&scenario.faults)))
     }
 }

@@ -3,6 +3,7 @@
 use super::choices::{ChoiceOutcome, Choices};
 use super::row::{SwitchEntry, SwitchRow};
 use crate::analysis::edits::switches::SwitchKind;
+use crate::analysis::search::KeptChecks;
 use crate::app::core::scenario::LoadedScenario;
 
 /// The basic stories, and the beginning of the key of their entry.
@@ -65,10 +66,10 @@ impl Featured {
     }
 
     /// Computes one slice. The entry changes once, after the last trial.
-    pub fn advance(&mut self) {
+    pub fn advance(&mut self, checks: &KeptChecks) {
         let Some(choices) = self.untried.last_mut() else { return };
         if choices.is_pending() {
-            return choices.advance();
+            return choices.advance(checks);
         }
         let current = choices.switch.current().name();
         let outcomes = || choices.switch.choices().iter().zip(&choices.outcomes);

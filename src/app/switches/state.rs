@@ -4,6 +4,7 @@ use super::choices::Choices;
 use super::featured::Featured;
 use super::row::{SwitchEntry, SwitchRow};
 use super::slider::Slider;
+use crate::analysis::search::KeptChecks;
 use crate::app::core::design_controls::Offered;
 use crate::app::core::design_text::same_design;
 use crate::app::core::kept::DocumentId;
@@ -77,18 +78,19 @@ impl SwitchesState {
     }
 
     /// Computes one slice of the trials. They end when the reader opens a switch, which must not be replaced then.
-    pub fn advance_trials(&mut self) {
+    pub fn advance_trials(&mut self, session: &Session) {
         match &mut self.featured {
             Some(featured) if self.open.is_some() || self.shows_all => featured.settle(),
-            Some(featured) => featured.advance(),
+            // So many trials would push the designs of the reader out of the kept checks.
+            Some(featured) => featured.advance(&KeptChecks::new(session.checks.limits)),
             None => {}
         }
     }
 
     /// Computes one slice of the outcomes.
-    pub fn advance(&mut self) {
+    pub fn advance(&mut self, session: &Session) {
         match &mut self.tray {
-            Some(Tray::Choices(choices)) => choices.advance(),
+            Some(Tray::Choices(choices)) => choices.advance(&session.checks),
             Some(Tray::Slider(slider)) => slider.advance(),
             None => {}
         }

@@ -5,7 +5,7 @@ use crate::base::texts::Language;
 use crate::model::program::{FindingKind, Program};
 
 #[derive(Clone, Debug, Default)]
-pub struct Harm {
+pub struct HarmAmount {
     /// Kind of the worst finding.
     kind: Option<FindingKind>,
     /// Effects too many or missing, and other findings, of this kind.
@@ -13,13 +13,13 @@ pub struct Harm {
     count: Option<PromiseCount>,
 }
 
-impl Harm {
-    pub fn of(assessment: &Assessment) -> Harm {
+impl HarmAmount {
+    pub fn of(assessment: &Assessment) -> HarmAmount {
         let Some(worst) = assessment.findings.first() else {
-            return Harm::default();
+            return HarmAmount::default();
         };
         let alike = assessment.findings.iter().filter(|finding| finding.kind == worst.kind);
-        Harm {
+        HarmAmount {
             kind: Some(worst.kind),
             amount: alike.map(amount).sum(),
             count: assessment.counts.get(worst.promise).copied(),
@@ -27,19 +27,19 @@ impl Harm {
     }
 
     /// For a run of a sweep, which keeps only its worst finding.
-    pub fn of_finding(worst: &Finding) -> Harm {
-        Harm {
+    pub fn of_finding(worst: &Finding) -> HarmAmount {
+        HarmAmount {
             kind: Some(worst.kind),
             amount: amount(worst),
             count: None,
         }
     }
 
-    pub fn is_of_same_kind(&self, other: &Harm) -> bool {
+    pub fn is_of_same_kind(&self, other: &HarmAmount) -> bool {
         self.kind.is_some() && self.kind == other.kind
     }
 
-    pub fn exceeds(&self, other: &Harm) -> bool {
+    pub fn exceeds(&self, other: &HarmAmount) -> bool {
         self.amount > other.amount
     }
 

@@ -1,6 +1,6 @@
 //! The place of a new fault: where it breaks a promise, and does not keep the other faults from striking.
 
-use super::harm::Harm;
+use super::harm::HarmAmount;
 use super::snap_points::SnapPoint;
 use crate::analysis::verdict::{self, Verdict};
 use crate::app::core::scenario::{JudgedRun, events_max};
@@ -84,7 +84,7 @@ fn try_fault(session: &Session, run: &JudgedRun, fault: Fault, events: &mut usiz
 
     let assessment = verdict::assess(scenario, &all, &trace.last, trace.ended);
     let verdict = assessment.verdict;
-    let is_worse = Harm::of(&assessment).exceeds(&Harm::of(&run.assessment));
+    let is_worse = HarmAmount::of(&assessment).exceeds(&HarmAmount::of(&run.assessment));
     let mut others = run.trace.struck.iter().zip(&trace.struck);
     let flaws = LandingFlaws {
         is_missed: trace.struck.last().is_none_or(Option::is_none),

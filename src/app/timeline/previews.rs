@@ -3,7 +3,7 @@
 //! Computed after every change, frozen during a drag. What would take too long at once is left open, shown as such, and
 //! computed in slices by the [`PreviewQueue`](super::preview_queue::PreviewQueue).
 
-use super::harm::Harm;
+use super::harm::HarmAmount;
 use super::snap_points::{self, SnapPoint};
 use crate::analysis::excerpt::Excerpt;
 use crate::analysis::verdict::Finding;
@@ -38,7 +38,7 @@ pub struct FaultPreviews {
     pub replaced: Option<MarkerId>,
     /// The run breaks without the previewed fault, too.
     pub breaks_anyway: bool,
-    pub harm_without: Harm,
+    pub harm_without: HarmAmount,
     /// One for each instance; empty for those without a lane.
     pub strips: Vec<PreviewStrip>,
     subject: Option<PreviewSubject>,
@@ -77,7 +77,7 @@ pub struct Preview {
     pub verdict: Option<Verdict>,
     /// The worst finding, if a promise is broken.
     pub worst: Option<Finding>,
-    pub harm: Harm,
+    pub harm: HarmAmount,
     /// Kept if it is small and complete.
     pub run: Option<Rc<JudgedRun>>,
 }
@@ -112,7 +112,7 @@ impl FaultPreviews {
         FaultPreviews {
             subject,
             breaks_anyway: !run.findings().is_empty(),
-            harm_without: Harm::of(&run.assessment),
+            harm_without: HarmAmount::of(&run.assessment),
             snap_points,
             marker,
             replaced,
@@ -216,7 +216,7 @@ impl Preview {
     pub fn new(verdict: Option<Verdict>, worst: Option<Finding>) -> Preview {
         Preview {
             verdict,
-            harm: worst.as_ref().map(Harm::of_finding).unwrap_or_default(),
+            harm: worst.as_ref().map(HarmAmount::of_finding).unwrap_or_default(),
             worst,
             run: None,
         }
@@ -228,7 +228,7 @@ impl Preview {
         Preview {
             verdict: has_struck.then(|| run.verdict()),
             worst: run.findings().first().cloned(),
-            harm: Harm::of(&run.assessment),
+            harm: HarmAmount::of(&run.assessment),
             run: (is_small && !run.is_cut()).then_some(run),
         }
     }

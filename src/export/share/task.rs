@@ -5,7 +5,7 @@ use super::allowed::AllowedSearch;
 use super::answer::{check, whole_check};
 use super::{Answer, ChangeNote, DesignNotes, HoldingDesign};
 use crate::analysis::edits::{Offer, OfferKind, OfferSearch, Repair};
-use crate::analysis::search::{DesignCheck, DesignResult};
+use crate::analysis::search::{CheckStage, DesignCheck, DesignResult, KeptChecks, StagedCheck};
 use crate::base::texts::Language;
 use crate::catalog::scenarios::{self, Preset};
 use crate::language::parse_if_valid;
@@ -23,6 +23,7 @@ pub struct AnswerTask {
     /// Of the design itself, once it is checked.
     pub(crate) result: Option<DesignResult>,
     repair: Option<Repair>,
+    kept: Option<KeptChecks>,
     events_max: u32,
     language: Language,
 }
@@ -35,7 +36,7 @@ fn without_texts(designs: Vec<Rc<Scenario>>) -> Vec<OtherDesign> {
 }
 
 enum AnswerStage {
-    Own(Box<DesignCheck>),
+    Own(StagedCheck),
     Allowed(AllowedSearch),
     Other(Rc<Scenario>, Box<DesignCheck>),
     Offers(Box<OfferSearch>),
@@ -44,7 +45,7 @@ enum AnswerStage {
 impl AnswerTask {
     /// `others` are further designs of the same problem, the best known first.
     pub fn new(answer: Answer, others: Vec<Rc<Scenario>>, events_max: u32, language: Language) -> AnswerTask {
-        AnswerTask::among(answer, without_texts(others), events_max, language)
+        AnswerTask::among(answer, without_texts(others), None, events_max, language)
     }
 
     /// Returns the presets that a scenario names as its variants.
@@ -57,13 +58,19 @@ impl AnswerTask {
     pub(crate) fn among(
         answer: Answer,
         mut others: Vec<OtherDesign>,
+        kept: Option<&KeptChecks>,
         events_max: u32,
         language: Language,
     ) -> AnswerTask {
         others.reverse();
-        let own = whole_check(&answer.text, &answer.scenario, events_max);
+        let own = match kept.map(|kept| kept.of(&answer.text, &answer.scenario, &answer.faults())) {
+            Some(check) if !check.is_too_large() => check,
+            // A comment may take longer than the page.
+            _ => StagedCheck::new(whole_check(&answer.text, &answer.scenario, events_max)),
+        };
         AnswerTask {
-            stage: Some(AnswerStage::Own(Box::new(own))),
+            stage: Some(AnswerStage::Own(own)),
+            kept: kept.cloned(),
             answer,
             holding: None,
             others,
@@ -94,11 +101,18 @@ impl AnswerTask {
         language: Language,
     ) -> AnswerTask {
         let answer = Answer::judged(text.to_owned(), Rc::new(scenario), events_max);
-        let mut task = AnswerTask::among(answer, others, events_max, language);
+        let mut task = AnswerTask::among(answer, others, None, events_max, language);
         while !task.advance(u64::MAX) {}
         AnswerTask {
             answer: task.answer.with_some_crash(events_max),
             ..task
+        }
+    }
+
+    /// Gives the answer its crash points while the doubts are still sought.
+    pub(crate) fn take_early_sweep(&mut self) {
+        if let (Some(AnswerStage::Own(check)), None) = (&self.stage, &self.answer.sweep) {
+            self.answer.sweep = check.whole().to_sweep();
         }
     }
 
@@ -114,13 +128,14 @@ impl AnswerTask {
     /// Continues for about this much work. Returns true when everything is known, or not worth more work.
     pub fn advance(&mut self, work: u64) -> bool {
         let is_over = match &mut self.stage {
-            Some(AnswerStage::Own(check) | AnswerStage::Other(_, check)) => check.advance(work),
+            Some(AnswerStage::Own(check)) => check.advance(CheckStage::Whole, work),
+            Some(AnswerStage::Other(_, check)) => check.advance(work),
             Some(AnswerStage::Allowed(search)) => search.advance(work, &self.answer.scenario, self.language),
             Some(AnswerStage::Offers(search)) => search.advance(work),
             None => false,
         };
         match self.stage.take_if(|_| is_over) {
-            Some(AnswerStage::Own(check)) => self.take_own(*check),
+            Some(AnswerStage::Own(check)) => self.take_own(&check.whole()),
             Some(AnswerStage::Allowed(search)) => {
                 self.notes.changes.extend(search.note(self.language));
                 self.begin_next();
@@ -132,14 +147,14 @@ impl AnswerTask {
         self.stage.is_none()
     }
 
-    fn take_own(&mut self, check: DesignCheck) {
+    fn take_own(&mut self, check: &DesignCheck) {
         if check.verdict().is_healthy() && self.answer.assessment.verdict.is_healthy() {
             self.others.clear();
         }
         let result = check.result();
         self.notes.assumptions = result.conditions_beside_doubts(self.language);
         self.result = Some(result);
-        self.answer.sweep = check.into_sweep();
+        self.answer.sweep = check.to_sweep();
         self.stage = Some(AnswerStage::Allowed(AllowedSearch::new(
             &self.answer.scenario,
             self.events_max,
@@ -180,7 +195,11 @@ impl AnswerTask {
                 Some(AnswerStage::Other(design, Box::new(other)))
             }
             None if self.answer.can_break() => {
-                let search = OfferSearch::new(&self.answer.text, &self.answer.scenario);
+                let Answer { text, scenario, .. } = &self.answer;
+                let search = match &self.kept {
+                    Some(kept) => OfferSearch::sharing(text, scenario, kept),
+                    None => OfferSearch::new(text, scenario),
+                };
                 Some(AnswerStage::Offers(Box::new(search)))
             }
             None => None,

@@ -3,16 +3,21 @@
 use super::variant::Variant;
 use super::{Assumption, CheckState, DesignCheck, DesignFailure, PointCount};
 use crate::analysis::search::crash_sweep::RunTally;
-use crate::analysis::search::{CrashSweep, RunFaults, SweptPoint, Timer, Timing};
+use crate::analysis::search::{CrashHarm, CrashSweep, RunFaults, SweptPoint, Timer, Timing};
 use crate::analysis::verdict::Verdict;
 use crate::base::limits::SAMPLED_POINTS;
 use crate::base::value::Name;
 use crate::language::outline::Outline;
-use crate::model::program::Fault;
+use crate::model::program::{Fault, Scenario};
 
 impl DesignCheck {
     pub fn state(&self) -> CheckState {
         self.state
+    }
+
+    /// The scenario, and the faults of every run.
+    pub(crate) fn design(&self) -> (&Scenario, &[Fault]) {
+        (&self.subject.scenario, &self.subject.options.standing)
     }
 
     /// Work so far, in the units of [`DesignCheck::advance`].
@@ -31,11 +36,22 @@ impl DesignCheck {
         (self.is_swept || is_broken).then_some(&self.sweep)
     }
 
-    pub fn into_sweep(mut self) -> Option<CrashSweep> {
+    pub fn into_sweep(self) -> Option<CrashSweep> {
+        self.to_sweep()
+    }
+
+    /// The finished sweep, with the doubts so far.
+    pub(crate) fn to_sweep(&self) -> Option<CrashSweep> {
+        let mut sweep = self.sweep()?.results();
         let result = self.result();
-        self.sweep.proves_little = result.owes_nothing || result.unfinished.is_some();
-        self.sweep.doubts = result.doubts;
-        self.is_swept.then_some(self.sweep)
+        sweep.proves_little = result.owes_nothing || result.unfinished.is_some();
+        sweep.doubts = result.doubts;
+        Some(sweep)
+    }
+
+    /// The harm that crashes have done so far.
+    pub(crate) fn harm(&self) -> Option<CrashHarm> {
+        CrashHarm::of(&self.sweep, &self.subject.scenario)
     }
 
     /// The sweep as far as it has got.

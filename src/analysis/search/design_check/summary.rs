@@ -1,6 +1,7 @@
 //! The one result of a design. Card, switches, comparison, offers, lessons, comment, picture, import, commands and library only word it.
 
 use super::{Assumption, CheckState, ClientRule, CrashOutcomes, DesignCheck};
+use crate::analysis::search::CrashHarm;
 use crate::analysis::search::doubt::Doubt;
 use crate::analysis::verdict::Verdict;
 use crate::base::texts::{self, Language};
@@ -12,8 +13,7 @@ pub(crate) struct DesignResult {
     pub outcomes: CrashOutcomes,
     /// The first of the worst crash points, if any breaks a promise.
     pub worst: Option<Point>,
-    /// The crash points that break a promise, in the order of the run.
-    pub harmful: Vec<Point>,
+    pub harm: Option<CrashHarm>,
     pub assumptions: Vec<Assumption>,
     /// Names of the rules of clients that it rests on.
     pub client_rules: Vec<&'static str>,
@@ -43,11 +43,6 @@ impl DesignCheck {
     pub(crate) fn result(&self) -> DesignResult {
         let verdict = self.verdict();
         let is_cut = self.state != CheckState::Done || self.doubting.as_ref().is_some_and(|own| own.is_cut);
-        let harmful = self
-            .sweep
-            .points
-            .iter()
-            .filter(|swept| matches!(swept.verdict, Some(Verdict::Broken(_))));
         let unfinished = match self.is_swept {
             true => (verdict.is_healthy() && is_cut).then_some(Unfinished::Doubts),
             false => Some(Unfinished::CrashPoints),
@@ -58,7 +53,7 @@ impl DesignCheck {
             .is_some_and(|found| is_cut || found.iter().any(|doubt| doubt.text.is_some() && doubts.contains(doubt)));
         DesignResult {
             verdict,
-            harmful: harmful.map(|swept| swept.point.clone()).collect(),
+            harm: self.harm(),
             outcomes: self.outcomes(),
             worst: self.worst_point().map(|swept| swept.point.clone()),
             assumptions: self.assumptions(),

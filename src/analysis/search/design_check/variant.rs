@@ -6,7 +6,9 @@ use super::trials::Trial;
 use super::{Assumption, second_item};
 use crate::analysis::search::crash_sweep::RunTally;
 use crate::analysis::search::doubt::Case;
-use crate::analysis::search::{CheckOptions, CrashSweep, EventLimit, FaultFilter, RunFaults, Timing, TimingPlan};
+use crate::analysis::search::{
+    CheckOptions, CrashSweep, EventLimit, FaultFilter, RunFaults, Sampling, Timing, TimingPlan,
+};
 use crate::analysis::verdict::Verdict;
 use crate::base::value::Millis;
 use crate::engine::simulation::run;
@@ -269,17 +271,19 @@ impl CheckedDesign {
                 (without_dead_letters(&self.scenario), options)
             }
         };
-        options.samples |= self.samples_variants
-            && matches!(
-                variant,
-                Variant::Timing(..) | Variant::SecondItem(..) | Variant::Fault { .. }
-            );
+        let may_be_sampled = matches!(
+            variant,
+            Variant::Timing(..) | Variant::SecondItem(..) | Variant::Fault { .. }
+        );
+        if self.samples_variants && may_be_sampled {
+            options.sampling = Some(Sampling::Rounds);
+        }
         // A second item may double the run.
         let (scenario, events_max) = (Rc::new(scenario), self.events_max.saturating_mul(2));
         let mut sweep = CrashSweep::start(&scenario, &options, events_max);
         // A client that does not wait repeats a failure thousands of times.
         if matches!(variant, Variant::Client(_)) && !sweep.is_endless && sweep.points.len() > points * GROWTH_MAX {
-            options.samples = true;
+            options.sampling = Some(Sampling::Rounds);
             sweep = CrashSweep::start(&scenario, &options, events_max);
         }
         (!sweep.is_endless).then_some(sweep)

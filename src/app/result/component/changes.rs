@@ -27,7 +27,7 @@ fn change(language: Language, index: usize, change: &ChangeView, send: &Callback
         <li key={index} class="change">
             <p id={id.clone()}>{ design_line(&change.name, &change.sentence, &change.summary) }</p>
             <ul class="change-warnings" hidden={change.warnings.is_empty()}>{ items(&change.warnings) }</ul>
-            <button type="button" class="offer change-take" autofocus={index == 0} aria-describedby={id}
+            <button type="button" class="offer change-take" autofocus={index == 0} disabled={change.has_failed} aria-describedby={id}
                 onclick={sends(send, ResultMessage::TakeChange(index))}>{ change.button }</button>
             <div class="change-folds">
                 <details hidden={change.difference.is_empty()}>

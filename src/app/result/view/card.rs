@@ -2,22 +2,23 @@
 
 use super::OfferView;
 use super::cause::{self, CauseSentence};
+use super::design::{self, DesignView};
 use super::notes::{doubt_answers, doubt_offer, notes};
 use crate::analysis::describe;
 use crate::analysis::journey::ChainLink;
-use crate::analysis::search::database_assumptions;
+use crate::analysis::search::CrashHarm;
 use crate::analysis::story;
 use crate::analysis::verdict::Verdict;
 use crate::app::result::ResultState;
 use crate::app::result::advice::AdviceAction;
 use crate::app::result::design::{DesignOutcome, is_broken};
-use crate::app::run_view::{ViewContext, design_count};
+use crate::app::run_view::ViewContext;
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language, duration, grouped};
 use crate::base::value::Duration;
 use crate::engine::simulation::trace::Ended;
 use crate::model::draft::Draft;
-use crate::model::program::{FindingKind, RESTART_DEFAULT};
+use crate::model::program::FindingKind;
 
 /// The main sentence of the page. Shape and word carry it; colour only repeats it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -87,16 +88,6 @@ pub enum CardHold {
     Play,
 }
 
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct DesignView {
-    /// "1 of 5 crash points fails"; may be empty.
-    pub count: String,
-    /// "But 3 of 7 crash points fail.", beside a healthy run only.
-    pub warning: String,
-    /// "Holds only if bank drops repeats by the key order_id."; mostly empty.
-    pub assumptions: String,
-}
-
 /// The card's button.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CardAction {
@@ -126,10 +117,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
     let outdated = session.is_outdated() && !session.has_never_run();
     let outcome = state.design.current(session);
     let is_covered = session.cover.hides_design();
-    let design = match is_covered || session.is_outdated() || verdict == Verdict::NothingPromised {
-        true => DesignView::default(),
-        false => with_assumed_defaults(design(&outcome, verdict, language), &outcome, context),
-    };
+    let design = design::view(&state.design, verdict, context);
     // Notes name weak places and cures.
     let notes = if is_covered { Vec::new() } else { notes(state, context) };
     let doubts = state.design.doubts(session);
@@ -172,7 +160,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
             let shown = doubt_offer(0, doubt, context).or(offer.cloned());
             shown.map_or(CardAction::Explain, CardAction::Accept)
         }
-        _ if !design.warning.is_empty() && state.design.failure(session).is_none() => CardAction::Explain,
+        _ if !design.warning.is_empty() && !state.design.fails(session) => CardAction::Explain,
         _ if !design.warning.is_empty() => CardAction::Accept(OfferView {
             offer: AdviceAction::ShowFailure,
             label: texts::show_failure(language).to_owned(),
@@ -204,7 +192,7 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         true => cause::of_run(context.run, &context.loaded.scenario, language),
         false => cause::of_note(&format!("{reason} {}", crash.as_deref().unwrap_or_default())),
     };
-    VerdictView {
+    let card = VerdictView {
         verdict,
         symbol: if draft.is_some() { '?' } else { verdict.symbol() },
         word: verdict.word(language).to_owned(),
@@ -225,7 +213,28 @@ pub fn verdict(state: &ResultState, context: &ViewContext<'_>) -> VerdictView {
         answers: doubt.map_or_else(Vec::new, |_| doubt_answers(0, state, context)),
         hold: session.is_dragging().then_some(CardHold::Drag),
         draft: draft.map_or_else(String::new, |draft| draft.sentences(language).join(" ")),
+    };
+
+    let has_crash = context.faults.iter().any(|fault| fault.kind().is_replaced_in_sweeps());
+    match state.design.harm(session) {
+        Some(harm) if !has_crash && !card.design.warning.is_empty() && doubt.is_none() => {
+            with_harm_first(card, harm, context)
+        }
+        _ => card,
     }
+}
+
+/// A text without a crash asks about its design. The harm becomes the headline, and the run follows it.
+fn with_harm_first(mut card: VerdictView, harm: &CrashHarm, context: &ViewContext<'_>) -> VerdictView {
+    let of_run = std::mem::replace(&mut card.sentence, harm.sentence(context.language));
+    card.design.warning.clear();
+    card.reason = match card.verdict {
+        Verdict::Healthy if !context.faults.is_empty() => return card,
+        Verdict::Healthy => format!("{} {of_run}", texts::run_has_no_crash(context.language)),
+        _ => of_run,
+    };
+    card.cause = cause::of_note(&card.reason);
+    card
 }
 
 /// The chain is the line of one promise. Of the others that pair causes and effects, those with a repeat or a loss get the room first.
@@ -329,62 +338,5 @@ fn undisclosed(language: Language) -> VerdictView {
         has_doubt: false,
         answers: Vec::new(),
         hold: Some(CardHold::Play),
-    }
-}
-
-/// Adds the defaults of brokers that can change the result; the notes have all. The rules of a database also belong to a design without conditions.
-fn with_assumed_defaults(mut design: DesignView, outcome: &DesignOutcome, context: &ViewContext<'_>) -> DesignView {
-    if design.assumptions.is_empty() {
-        design.assumptions = database_assumptions(&context.loaded.text, context.program, context.language).join(" ");
-    }
-    if let DesignOutcome::Swept(shown) = outcome {
-        let names = describe::default_names(&shown.deciding_defaults, context.language);
-        design.assumptions = format!("{} {names}", design.assumptions).trim().to_owned();
-    }
-    design
-}
-
-fn design(outcome: &DesignOutcome, run: Verdict, language: Language) -> DesignView {
-    let only = |count: &str| DesignView {
-        count: count.to_owned(),
-        ..DesignView::default()
-    };
-    let (result, is_final) = match outcome {
-        DesignOutcome::Pending => return only(texts::design_pending(language)),
-        DesignOutcome::TooLarge => return only(texts::design_too_large(language)),
-        DesignOutcome::Swept(shown) => (&shown.result, shown.is_final),
-    };
-    let verdicts = || result.outcomes.points.iter().copied();
-    let (all, without) = (result.outcomes.points.len(), result.outcomes.without);
-    let failing = verdicts().filter(|verdict| is_broken(*verdict)).count();
-    let holding = verdicts().filter(|verdict| verdict.is_healthy()).count();
-    let warning = match failing {
-        _ if !run.is_healthy() => String::new(),
-        0 if is_broken(without) => texts::but_fails_without_crash(language).to_owned(),
-        0 if !result.doubts.is_empty() => texts::but_doubts(language, &result.doubts.len()),
-        0 if result.owes_nothing => texts::but_nothing_owed(language).to_owned(),
-        0 => String::new(),
-        _ => design_count::warning(result, language),
-    };
-    let count = design_count::count(result, language);
-    if is_broken(without) {
-        return DesignView {
-            warning,
-            ..only(&count)
-        };
-    }
-    // The faults of this run are not those of the sweep.
-    let count = match all > 0 && holding == all && is_broken(run) {
-        true => texts::design_holds_one_crash(language, &duration(RESTART_DEFAULT, language)),
-        false => count,
-    };
-    DesignView {
-        count,
-        warning,
-        assumptions: match is_final {
-            true => result.conditions_beside_doubts(language).join(" "),
-            false if result.verdict.is_healthy() => texts::design_seeking_doubts(language).to_owned(),
-            false => String::new(),
-        },
     }
 }

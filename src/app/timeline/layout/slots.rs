@@ -2,7 +2,7 @@
 //!
 //! Columns of different lanes may overlap, but their middles and their right edges keep the order of the events: an effect never
 //! stands left of its cause, and all that has happened is left of the play head. Slim steps that never ran are outside that order:
-//! what happened in their place may stand above or below them.
+//! they may share their columns with steps of other lanes.
 
 mod bars;
 mod cell;

@@ -1,6 +1,7 @@
 //! The choice of the kind of fault that the previews are about, and their summary.
 
 use super::{TimelineContext, strip};
+use crate::analysis::verdict::Verdict;
 use crate::app::core::lanes::LaneOwner;
 use crate::app::core::session::MarkerId;
 use crate::base::texts;
@@ -74,7 +75,11 @@ fn other_kind(context: &TimelineContext<'_>) -> String {
         return String::new();
     }
     let failing = verdicts.iter().filter(|verdict| verdict.kind().is_some()).count();
-    let kind = context.describe_filter(filter);
+    let kind = texts::one_fault(context.language, &context.describe_filter(filter), &filter.name());
+    let is_open = context.state.preview_queue.is_some() || verdicts.contains(&Verdict::Unknown);
+    if failing == 0 && is_open {
+        return String::new();
+    }
     texts::fault_points_fail(context.language, &failing, &kind, &verdicts.len())
 }
 

@@ -1,0 +1,66 @@
+//! Sweeps the user's text and its edits at their whole size.
+
+use super::candidate::Candidate;
+use super::faults;
+use crate::analysis::search::{CheckStage, CheckState, KeptChecks, StagedCheck};
+use crate::base::limits::REPAIR_EVENTS;
+use crate::model::program::Scenario;
+use std::rc::Rc;
+
+#[derive(Clone)]
+pub(super) struct Sweeper {
+    /// `None`: nobody else needs the sweeps.
+    pub kept: Option<KeptChecks>,
+    /// The stage that the search waits for.
+    pub stage: CheckStage,
+    events_max: u32,
+}
+
+impl Sweeper {
+    pub const PRIVATE: Sweeper = Sweeper {
+        kept: None,
+        stage: CheckStage::Sweep,
+        events_max: REPAIR_EVENTS,
+    };
+
+    /// Uses the kept checks, unless their larger limit of events would change the final offers.
+    pub fn sharing(kept: &KeptChecks, stage: CheckStage, text: &str, scenario: &Rc<Scenario>) -> Sweeper {
+        let check = kept.of(text, scenario, &faults(scenario));
+        let is_endless = check.whole().state() == CheckState::Endless;
+        let is_long = check.whole().partial_sweep().cost > REPAIR_EVENTS as usize;
+        let events_max = match check.is_too_large() {
+            // Only its first visits will ever be tried.
+            true => kept.limits.events_max,
+            false if is_endless || is_long => return Sweeper::PRIVATE,
+            false => REPAIR_EVENTS,
+        };
+        Sweeper {
+            kept: Some(kept.clone()),
+            stage,
+            events_max,
+        }
+    }
+
+    pub fn up_to(&self, stage: CheckStage) -> Sweeper {
+        Sweeper { stage, ..self.clone() }
+    }
+
+    pub fn original(&self, text: &str, scenario: &Rc<Scenario>) -> (Candidate, StagedCheck) {
+        let original = Candidate::original_within(text, Rc::clone(scenario), self.events_max);
+        let check = self.check(&original, text, scenario);
+        (original, check)
+    }
+
+    /// The check of the text that *Apply* opens.
+    pub fn edited(&self, candidate: &Candidate) -> Option<StagedCheck> {
+        let text = candidate.run.text_with_expectation();
+        Some(self.check(candidate, &text, &super::read(&text)?))
+    }
+
+    fn check(&self, candidate: &Candidate, text: &str, scenario: &Rc<Scenario>) -> StagedCheck {
+        match &self.kept {
+            Some(kept) => kept.of(text, scenario, &faults(scenario)),
+            None => StagedCheck::new(candidate.whole_check()),
+        }
+    }
+}
