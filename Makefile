@@ -91,4 +91,5 @@ bench: tools-wasm tools-release ## measure the engine, Wasm, download size, drag
 	$(WITH) node benches/typing.mjs $(BENCH)
 	$(WITH) node benches/waits.mjs commands target/release/crashpoint $(EARLIER:%=%/target/release/crashpoint)
 	$(WITH) node benches/waits.mjs page target/release/crashpoint $(BENCH) $(EARLIER:%=%/$(BENCH))
+	$(WITH) node benches/waits.mjs answers target/release/crashpoint $(BENCH) $(EARLIER:%=%/$(BENCH))
 	CRASHPOINT_DIST=$(BENCH) $(WITH) cargo test -q --locked $(EXTERNAL) --bench drag

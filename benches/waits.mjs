@@ -1,5 +1,5 @@
 // Measures the waits at real size, beside an earlier release. Needs an idle machine.
-// `node benches/waits.mjs commands PROGRAM [EARLIER_PROGRAM]`, or `node benches/waits.mjs page PROGRAM DIST [EARLIER_DIST]`.
+// `node benches/waits.mjs commands PROGRAM [EARLIER_PROGRAM]`, or `node benches/waits.mjs page|answers PROGRAM DIST [EARLIER_DIST]`.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,11 +11,15 @@ import { centres, click, mouse } from '../tools/gestures.mjs';
 
 /** A longer wait is ended, and printed as "over". */
 const WAIT_MAX_MS = 30_000;
+/** The modifier key, as the browser's protocol numbers it. */
+const CONTROL = 2;
 const WAITS = 'tests/fixtures/waits';
+const TEMPLATES = ['orders', 'jobs', 'ledger'].map((name) => `src/app/saved/templates/${name}`);
+const LARGE = ['saga', 'fan-out'].map((name) => `tests/fixtures/size/${name}`);
 const FAILING = [
   `${WAITS}/slow-fix`,
   'tests/fixtures/size/spring-kafka-stripe',
-  ...['orders', 'jobs', 'ledger'].map((name) => `src/app/saved/templates/${name}`),
+  ...TEMPLATES,
 ];
 const ENDLESS = [`${WAITS}/sqs-no-ack`, `${WAITS}/no-commit`, 'tests/fixtures/public-reports/fetch-outlasts-visibility'];
 
@@ -76,7 +80,18 @@ async function timeUntil(tab, action, condition) {
   return performance.now() - start;
 }
 
+const hasOffer = () => Boolean(document.querySelector('.change-take'));
+const saysHarm = () => /does harm|too many/.test(document.querySelector('.verdict-design')?.textContent ?? '');
 const hasCount = () => /[^…]$/.test(document.querySelector('.verdict-count')?.textContent ?? '');
+
+/**
+ * @param {Tab} tab
+ * @param {string} fragment
+ */
+const openLink = (tab, fragment) => tab.run((/** @type {string} */ hash) => new Promise((resolve) => {
+  addEventListener('hashchange', () => setTimeout(resolve));
+  location.hash = hash;
+}), fragment);
 
 /**
  * Returns the longest task since the last call. The browser reports none below 50 ms.
@@ -125,18 +140,13 @@ async function timePage(tab, fragment, fails) {
   await tab.run(() => new PerformanceObserver((tasks) => {
     for (const { startTime, duration } of tasks.getEntries()) performance.measure('long task', { start: startTime, duration });
   }).observe({ type: 'longtask' }));
-  const open = () => tab.run((/** @type {string} */ hash) => new Promise((resolve) => {
-    addEventListener('hashchange', () => setTimeout(resolve));
-    location.hash = hash;
-  }), fragment);
 
   /** @type {Times} */
-  const times = { 'link to count': await timeUntil(tab, open, hasCount) };
+  const times = { 'link to count': await timeUntil(tab, () => openLink(tab, fragment), hasCount) };
   await sleep(2000);
   times['longest task, opening'] = await longestTask(tab);
 
   if (fails) {
-    const hasOffer = () => Boolean(document.querySelector('.change-take'));
     // Without a crash in the text, the button first shows one.
     if (!(await centres(tab, '.marker-handle')).length) await click(tab, '.verdict .offer');
     await sleep(500);
@@ -160,22 +170,73 @@ async function timePage(tab, fragment, fails) {
   return times;
 }
 
-/** @param {string[]} paths The program that makes the links, then the folders of the pages. */
-async function measurePages([program, ...folders]) {
-  for (const path of [...FAILING, `${WAITS}/lease-token`, 'O10']) {
-    const source = path.includes('/') ? `${path}.crash` : path;
-    const link = execFileSync(program, ['link', source, '--url', 'http://localhost/'], { encoding: 'utf8', stdio: 'pipe' });
-    const results = [];
-    for (const folder of folders) {
-      await withChromium(folder, async (openTab) => {
-        results.push(await timePage(await openTab(1366, 680), new URL(link).hash, FAILING.includes(path)));
-      });
-    }
-    print(path, results);
+/**
+ * Goes from a link to the applied offer and back, and clicks each button as soon as it is there.
+ * @param {Tab} tab
+ * @param {string} fragment
+ * @returns {Promise<Times>}
+ */
+async function timeAnswers(tab, fragment) {
+  await tab.load('#O10');
+  await tab.started();
+  await sleep(1000);
+
+  /** @type {Times} */
+  const times = { 'link to harm': await timeUntil(tab, () => openLink(tab, fragment), saysHarm) };
+  if (!await tab.run(() => document.querySelector('.verdict-design').textContent.includes('does harm'))) return {};
+  if (!(await centres(tab, '.marker-handle')).length) await click(tab, '.verdict .offer');
+  await tab.until(() => Boolean(document.querySelector('.verdict .offer[aria-haspopup]')));
+  times['first offer'] = await timeUntil(tab, () => click(tab, '.verdict .offer'), hasOffer);
+
+  const isChecked = () => /[^…]$/.test(document.querySelector('.change .design-result')?.textContent ?? '');
+  times['that offer checked'] = times['first offer'] + await timeUntil(tab, () => sleep(0), isChecked);
+  if (!await tab.run(() => Boolean(document.querySelector('.change-counts')?.textContent))) return times;
+  times['Apply to count'] = await timeUntil(tab, () => click(tab, '.change-take'), hasCount);
+  const undo = () => tab.send('Input.dispatchKeyEvent', { type: 'keyDown', key: 'z', code: 'KeyZ', modifiers: CONTROL });
+  times['Undo to count'] = await timeUntil(tab, undo, () => /does harm[^…]*$/.test(document.querySelector('.verdict-count').textContent));
+  const choosePicture = async () => {
+    await click(tab, '.header-share');
+    await click(tab, '.sharing-choice:nth-child(3)');
+  };
+  times['Share to picture'] = await timeUntil(tab, choosePicture, () => Boolean(document.querySelector('.sharing-picture')));
+  return times;
+}
+
+/**
+ * @param {string[]} paths The program that makes the links, then the folders of the pages.
+ * @param {string} input
+ * @param {(tab: Tab, fragment: string) => Promise<Times>} time
+ */
+async function inEachPage([program, ...folders], input, time) {
+  const link = execFileSync(program, ['link', '-', '--url', 'http://localhost/'], { input, encoding: 'utf8', stdio: 'pipe' });
+  /** @type {Times[]} */
+  const results = [];
+  for (const folder of folders) {
+    await withChromium(folder, async (openTab) => {
+      results.push(await time(await openTab(1366, 680), new URL(link).hash));
+    });
+  }
+  return results;
+}
+
+/** @param {string[]} paths */
+async function measurePages(paths) {
+  for (const path of [...FAILING, `${WAITS}/lease-token`, 'src/catalog/scenarios/outbox/O10']) {
+    print(path, await inEachPage(paths, textOf(path), (tab, fragment) => timePage(tab, fragment, FAILING.includes(path))));
+  }
+}
+
+/** @param {string[]} paths */
+async function measureAnswers(paths) {
+  for (const path of [...LARGE, ...TEMPLATES]) print(path, await inEachPage(paths, textOf(path), timeAnswers));
+  for (const path of LARGE) {
+    const larger = textOf(path).replace(/ times \d+/, (words) => `${words}0`);
+    print(`${path}, ten times the items`, await inEachPage(paths, larger, timeAnswers));
   }
 }
 
 const [part, ...paths] = process.argv.slice(2);
 if (part === 'commands' && paths.length > 0) measureCommands(paths);
 else if (part === 'page' && paths.length > 1) await measurePages(paths);
-else throw new Error('usage: waits.mjs commands PROGRAM [EARLIER_PROGRAM] | page PROGRAM DIST [EARLIER_DIST]');
+else if (part === 'answers' && paths.length > 1) await measureAnswers(paths);
+else throw new Error('usage: waits.mjs commands PROGRAM [EARLIER_PROGRAM] | page|answers PROGRAM DIST [EARLIER_DIST]');
