@@ -1,7 +1,7 @@
 //! The search for offers as the page shows it: an offer is listed once it holds in the small copy and at the first visits of the user's
-//! text. The whole sweeps follow.
+//! text. The whole sweeps follow. The *favourite* is listed even before its thorough check in the copy, which is most of the search.
 //!
-//! If they show anything else, the search begins again with what they have shown, so it ends with the offers of an [`OfferSearch`].
+//! If the sweeps show anything else, the search begins again with what they have shown, so it ends with the offers of an [`OfferSearch`].
 //! A listed offer keeps its place, also if it has failed.
 
 use super::candidate::{Candidate, Swept};
@@ -41,13 +41,22 @@ pub(crate) struct EarlySearch {
     early: Vec<EarlyOffer>,
     /// The user's text, once all its crash points are known.
     whole: Option<Rc<Swept>>,
+    favourite: Favourite,
     /// `None` at the end.
     step: Option<EarlyStep>,
     pub list: Vec<ListedOffer>,
 }
 
+enum Favourite {
+    Awaited,
+    /// It is the first of the list.
+    Listed(Rc<Swept>),
+    Decided,
+}
+
 enum EarlyStep {
     Search,
+    TryFavourite(Rc<Swept>, Confirmation),
     SweepOriginal(Box<Candidate>, StagedCheck),
     /// With the index of the offer in the list.
     Confirm(usize, Confirmation),
@@ -64,6 +73,7 @@ impl EarlySearch {
             taken: 0,
             early: Vec::new(),
             whole: None,
+            favourite: Favourite::Awaited,
             step: Some(EarlyStep::Search),
             list: Vec::new(),
         }
@@ -71,15 +81,26 @@ impl EarlySearch {
 
     /// Continues for about this much work. Returns true at the end.
     pub fn advance(&mut self, work: u64) -> bool {
+        if let Some(step) = self.try_favourite() {
+            self.step = Some(step);
+            return false;
+        }
+
         let is_over = match &mut self.step {
             None => true,
             Some(EarlyStep::Search) => self.advance_search(work),
             Some(EarlyStep::SweepOriginal(_, check)) => check.advance(CheckStage::Sweep, work),
-            Some(EarlyStep::Confirm(_, confirmation)) => confirmation.advance(work),
+            Some(EarlyStep::TryFavourite(_, confirmation) | EarlyStep::Confirm(_, confirmation)) => {
+                confirmation.advance(work)
+            }
         };
         if let Some(step) = self.step.take_if(|_| is_over) {
             self.step = match step {
                 EarlyStep::Search => self.after_search(),
+                EarlyStep::TryFavourite(design, confirmation) => {
+                    self.list_favourite(design, confirmation);
+                    Some(EarlyStep::Search)
+                }
                 EarlyStep::SweepOriginal(original, check) => self.after_sweep(original.swept(&check.whole())),
                 EarlyStep::Confirm(index, confirmation) => self.after_confirmation(index, confirmation),
             };
@@ -90,8 +111,8 @@ impl EarlySearch {
     /// "outbox + inbox", if an edited text is under examination.
     pub fn examined(&self, language: Language) -> Option<String> {
         match self.step.as_ref()? {
-            EarlyStep::Search => self.search.examined(language),
-            EarlyStep::SweepOriginal(..) => None,
+            EarlyStep::Search | EarlyStep::TryFavourite(..) => self.search.examined(language),
+            EarlyStep::SweepOriginal(..) => Some(self.list.first()?.offer.name(language)),
             EarlyStep::Confirm(index, _) => Some(self.list[*index].offer.name(language)),
         }
     }
@@ -100,8 +121,54 @@ impl EarlySearch {
         self.search.remark(language)
     }
 
+    fn try_favourite(&mut self) -> Option<EarlyStep> {
+        let is_awaited = matches!(
+            (&self.favourite, &self.step),
+            (Favourite::Awaited, Some(EarlyStep::Search))
+        );
+        if !is_awaited || !self.list.is_empty() || self.sweeper.stage != CheckStage::FirstVisits {
+            return None;
+        }
+        let (slot, design) = self.search.in_copy()?.favourite()?;
+        self.favourite = Favourite::Decided;
+        let confirmation = Confirmation::new(slot, design, self.search.whole()?, &self.sweeper)?;
+        Some(EarlyStep::TryFavourite(Rc::clone(design), confirmation))
+    }
+
+    fn list_favourite(&mut self, design: Rc<Swept>, confirmation: Confirmation) {
+        let Some(findings) = self.search.in_copy() else { return };
+        if let Some(offer) = confirmation.confirmed(findings.favourite_offer(&design)) {
+            self.list.push(ListedOffer {
+                offer: Rc::new(offer),
+                state: OfferState::Checking,
+            });
+            self.favourite = Favourite::Listed(design);
+        }
+    }
+
+    fn follow_favourite(&mut self) {
+        let Favourite::Listed(design) = &self.favourite else {
+            return;
+        };
+        if self.search.is_finalist(design) {
+            return;
+        }
+        let listed = &mut self.list[0];
+        match self
+            .search
+            .offers()
+            .iter()
+            .find(|offer| offer.text == listed.offer.text)
+        {
+            Some(offer) => listed.offer = Rc::new(offer.clone()),
+            None => listed.state = OfferState::Failed,
+        }
+        self.favourite = Favourite::Decided;
+    }
+
     fn advance_search(&mut self, work: u64) -> bool {
         let is_over = self.search.advance(work);
+        self.follow_favourite();
         let is_estimate = self.search.whole().is_some_and(|whole| whole.is_estimate);
         for offer in &self.search.settled_offers()[self.taken..] {
             let early = self.search.early.iter().find(|early| early.text == offer.text);
@@ -133,7 +200,11 @@ impl EarlySearch {
 
     fn after_sweep(&mut self, whole: Option<Swept>) -> Option<EarlyStep> {
         if whole.is_none() {
-            for listed in &mut self.list {
+            for listed in self
+                .list
+                .iter_mut()
+                .filter(|listed| listed.state == OfferState::Checking)
+            {
                 listed.state = OfferState::TooLarge;
             }
         }
@@ -155,6 +226,7 @@ impl EarlySearch {
         self.sweeper.stage = stage;
         self.search = OfferSearch::with_sweeper(&self.text, &self.scenario, self.sweeper.clone());
         self.taken = 0;
+        self.favourite = Favourite::Awaited;
         EarlyStep::Search
     }
 
@@ -168,8 +240,11 @@ impl EarlySearch {
         Rc::make_mut(&mut listed.offer).before = whole.count;
 
         let Some(early) = self.early.iter().rfind(|early| early.text == listed.offer.text) else {
-            // A sibling lacked only that count.
-            listed.state = OfferState::Checked;
+            // A sibling lacked only that count. Any other is a favourite that the search has not offered.
+            listed.state = match listed.offer.sibling {
+                Some(_) => OfferState::Checked,
+                None => OfferState::Failed,
+            };
             return self.confirm_next();
         };
         match Confirmation::new(early.slot, &early.design, whole, &self.sweeper.up_to(CheckStage::Sweep)) {

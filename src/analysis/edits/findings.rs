@@ -10,7 +10,7 @@ use super::rank::{OfferRank, rank};
 use super::table::inbox::{is_message_id, stored_field};
 use super::table::{EditRole, REPEATING, Weaker, takes_no_key};
 use super::{LineChange, facts, judgement, vetoes};
-use crate::analysis::search::{Assumption, DesignCheck};
+use crate::analysis::search::{Assumption, CrashOutcomes, DesignCheck, PointCount};
 use crate::base::sorting::SharedSort;
 use crate::base::value::Name;
 use crate::model::program::FindingKind::{Duplicate, OutOfOrder, WrongValue};
@@ -159,17 +159,42 @@ impl Findings {
         }
     }
 
-    /// The offer of a finalist, if it qualifies.
-    fn offer(&self, finalist: &Finalist, offered: &Candidate, check: &DesignCheck) -> Option<Offer> {
-        let offer = Offer {
+    /// The waiting finalist that will be the first offer, unless its thorough check finds something.
+    pub fn favourite(&self) -> Option<(OfferSlot, &Rc<Swept>)> {
+        let (slot, design) = self.finalists.iter().find_map(|finalist| match finalist {
+            Finalist::Edited(slot @ (OfferSlot::OwnRepair | OfferSlot::AssumingRepair), design) => {
+                Some((*slot, design))
+            }
+            _ => None,
+        })?;
+        let may_rank_lower =
+            design.candidate.holds_locks_longer() || design.proposal().names().contains(&"deduplication");
+        let is_unlikely = design.is_no_known_cure(&self.original)
+            || vetoes::forbids_offer(self.original.scenario(), design.scenario(), false);
+        (!may_rank_lower && !is_unlikely).then_some((slot, design))
+    }
+
+    /// The offer of the favourite, without the caveats that only its thorough check can find.
+    pub fn favourite_offer(&self, design: &Swept) -> Offer {
+        let mut offer = Offer {
+            kind: OfferKind::Repair,
+            services: EditedServices::of(design.proposal()),
+            ..self.bare_offer(&design.candidate, design.count, design.outcomes.clone())
+        };
+        self.add_declared_features(&mut offer, &design.candidate);
+        offer
+    }
+
+    fn bare_offer(&self, offered: &Candidate, after: PointCount, outcomes: CrashOutcomes) -> Offer {
+        Offer {
             kind: OfferKind::Sibling,
             edits: offered.proposal.names(),
             text: offered.run.text.clone(),
             sibling: None,
             before: self.original.count,
-            after: check.count()?,
-            outcomes: check.outcomes(),
-            assumptions: check.assumptions(),
+            after,
+            outcomes,
+            assumptions: Vec::new(),
             remaining: Vec::new(),
             difference: Vec::new(),
             setting: offered.proposal.setting.clone(),
@@ -182,6 +207,24 @@ impl Findings {
             regressions: Vec::new(),
             doubts: Vec::new(),
             client_rules: Vec::new(),
+        }
+    }
+
+    /// The faults of the text can hide that a feature is needed, so one that an edit declares is always named.
+    fn add_declared_features(&self, offer: &mut Offer, offered: &Candidate) {
+        let before = Assumption::all(self.original.candidate.program());
+        for feature in Assumption::all(offered.program()) {
+            if !before.contains(&feature) && !offer.assumptions.contains(&feature) {
+                offer.assumptions.push(feature);
+            }
+        }
+    }
+
+    /// The offer of a finalist, if it qualifies.
+    fn offer(&self, finalist: &Finalist, offered: &Candidate, check: &DesignCheck) -> Option<Offer> {
+        let offer = Offer {
+            assumptions: check.assumptions(),
+            ..self.bare_offer(offered, check.count()?, check.outcomes())
         };
         match finalist {
             Finalist::Sibling(preset) => {
@@ -285,15 +328,7 @@ impl Findings {
                 .remaining
                 .insert(0, Caveat::RepeatsInQueue(self.original.failing.len()));
         }
-        // The faults of the text can hide that a feature is needed, so one that an edit declares is always named.
-        let [declared, before] =
-            [offered, &self.original.candidate].map(|own| Assumption::all(&own.run.scenario.program));
-        let unnamed = Vec::from_iter(
-            declared
-                .into_iter()
-                .filter(|own| !before.contains(own) && !offer.assumptions.contains(own)),
-        );
-        offer.assumptions.extend(unnamed);
+        self.add_declared_features(&mut offer, offered);
         offer.services = EditedServices::of(design.proposal());
         offer.take_text(offered, &self.original.proposal().text);
         let added = offer.difference.iter().filter(|line| line.change == LineChange::Added);

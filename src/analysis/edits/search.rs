@@ -170,6 +170,29 @@ impl OfferSearch {
         Some(&self.copies.as_ref()?.whole)
     }
 
+    /// The results so far, if the search is made in a small copy.
+    pub(super) fn in_copy(&self) -> Option<&Findings> {
+        let findings = self.findings.as_ref()?;
+        (!Rc::ptr_eq(self.whole()?, &findings.original)).then_some(findings)
+    }
+
+    /// True while a design waits for its thorough check, or gets it.
+    pub(super) fn is_finalist(&self, design: &Rc<Swept>) -> bool {
+        let examined = match &self.stage {
+            Some(
+                SearchStep::Check(CheckSubject::Finalist(finalist, _), _)
+                | SearchStep::Comparison(finalist, ..)
+                | SearchStep::Doubts(finalist, ..)
+                | SearchStep::Confirmation(finalist, ..),
+            ) => Some(finalist),
+            _ => None,
+        };
+        let waiting = self.findings.iter().flat_map(|findings| &findings.finalists);
+        waiting
+            .chain(examined)
+            .any(|finalist| matches!(finalist, Finalist::Edited(_, other) if Rc::ptr_eq(other, design)))
+    }
+
     /// The first of [`OfferSearch::offers`], which no later one will pass.
     pub(crate) fn settled_offers(&self) -> &[Offer] {
         self.findings
@@ -371,15 +394,10 @@ impl OfferSearch {
             offer.doubts = result.doubts;
         }
         offer.client_rules = result.client_rules;
-        if let Some(kept) = self.sweeper.kept.as_ref().filter(|_| !self.is_in_copy()) {
+        if let Some(kept) = self.sweeper.kept.as_ref().filter(|_| self.in_copy().is_none()) {
             kept.adopt(&offer.text, check);
         }
         self.confirm(finalist, offer);
-    }
-
-    fn is_in_copy(&self) -> bool {
-        let designs = self.whole().zip(self.findings.as_ref());
-        designs.is_some_and(|(whole, findings)| !Rc::ptr_eq(whole, &findings.original))
     }
 
     fn conclude_confirmation(&mut self, finalist: &Finalist, confirmed: Option<Offer>) {

@@ -39,9 +39,9 @@ impl CrashHarm {
         self.finding.kind
     }
 
-    /// "But a crash of Shop after the commit loses order 1001."
+    /// "But a crash of Shop after the commit loses the event for order 1001."
     pub fn sentence(&self, language: Language) -> String {
-        let item = verdict::affected(&self.finding, &self.scenario.program, language);
+        let item = verdict::harmed(&self.finding, &self.scenario, language);
         let effect = texts::crash_effect(language, &item, Verdict::Broken(self.kind()).slug());
         texts::but_crash_harms(
             language,

@@ -4,7 +4,7 @@ use super::label::the_entry;
 use super::{Finding, FindingDetails, subject_name};
 use crate::base::sorting::SharedSort;
 use crate::base::texts::{self, Language};
-use crate::model::program::{FindingKind, Program};
+use crate::model::program::{FindingKind, Program, Scenario};
 
 /// Returns "1 loses order 1001" for each kind, worst first. `worst` has the worst finding of each point that breaks a promise.
 pub fn broken_points(worst: &[&Finding], program: &Program, language: Language) -> Vec<String> {
@@ -21,7 +21,7 @@ pub fn broken_points(worst: &[&Finding], program: &Program, language: Language) 
 }
 
 /// Returns the subject of a finding. A duplicate is said of the effect: "the event for order 1001".
-pub(crate) fn affected(finding: &Finding, program: &Program, language: Language) -> String {
+fn affected(finding: &Finding, program: &Program, language: Language) -> String {
     let subject = subject_name(&finding.subject, program, language);
     let FindingDetails::Pairing { effects, .. } = &finding.details else {
         return subject;
@@ -29,6 +29,25 @@ pub(crate) fn affected(finding: &Finding, program: &Program, language: Language)
     let the = |relation| the_entry(program, relation, language);
     match effects.first().map(|effect| the(effect.relation)) {
         Some(effect) if finding.kind == FindingKind::Duplicate && effect != the(finding.subject.relation) => {
+            texts::effect_for(language, &subject, &effect)
+        }
+        _ => subject,
+    }
+}
+
+/// As [`affected`]. A loss is said of the effect, too, for a sentence that stands alone.
+pub(crate) fn harmed(finding: &Finding, scenario: &Scenario, language: Language) -> String {
+    let program = &scenario.program;
+    let subject = affected(finding, program, language);
+    let promised = scenario
+        .promises
+        .get(finding.promise)
+        .and_then(|promise| promise.relations().pop());
+    match promised.map(|relation| the_entry(program, relation, language)) {
+        Some(effect)
+            if finding.kind == FindingKind::Lost
+                && effect != the_entry(program, finding.subject.relation, language) =>
+        {
             texts::effect_for(language, &subject, &effect)
         }
         _ => subject,
