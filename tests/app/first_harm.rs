@@ -30,6 +30,11 @@ promise at least one db.results for each bus.jobs matching effect.id = cause.id
 /// Only a later visit can break it.
 const NINTH_ONCE: &str = "promise at most 1 db.results where id = 'j-9'\n";
 
+/// Its sweep takes much more work than loading it.
+fn many_jobs() -> String {
+    JOBS.replace("times 30", "times 80")
+}
+
 fn until(model: &mut Model, is_there: impl Fn(&Model) -> bool) {
     while !is_there(model) {
         assert!(model.has_more_to_do(), "{:#?}", cards(model));
@@ -148,7 +153,7 @@ fn first_visits_that_hold_make_nothing_green() {
 
 #[test]
 fn an_offer_comes_before_any_count_and_apply_and_undo_need_no_new_sweep() {
-    let mut model = with_first_offer(JOBS);
+    let mut model = with_first_offer(&many_jobs());
     let early = cards(&model).remove(0);
     assert!(!has_count(&model));
     assert_eq!(
@@ -162,7 +167,7 @@ fn an_offer_comes_before_any_count_and_apply_and_undo_need_no_new_sweep() {
     assert_eq!((checked.name, checked.summary.tone), (early.name, OutcomeTone::Holds));
 
     let before = view(&model).verdict.design.count.clone();
-    let sweep = work_of_sweep(JOBS);
+    let sweep = work_of_sweep(&many_jobs());
     let steps: [(PageMessage, _); 2] = [
         (ResultMessage::TakeChange(0).into(), checked.summary.outcome),
         (Command::Undo.into(), before),
@@ -216,10 +221,11 @@ fn an_offer_names_its_service() {
 
 #[test]
 fn a_picture_waits_for_no_search_and_gains_the_count() {
-    let mut model = just_opened(JOBS);
+    let mut model = just_opened(&many_jobs());
     update(&mut model, Command::Show(Some(crashpoint::app::share_menu::DIALOG)));
+    let sweep = work_of_sweep(&many_jobs());
     let work = work_of(|| until(&mut model, |model| model.share_menu.drawings.is_some()));
-    assert!(5 * work < work_of_sweep(JOBS), "{work}");
+    assert!(5 * work < sweep, "{work} of {sweep}");
     let picture = |model: &Model| view(model).share_menu.picture.clone().expect("a picture");
     assert!(picture(&model).contains("in this run only") && !picture(&model).contains("crash points hold"));
 
@@ -228,5 +234,5 @@ fn a_picture_waits_for_no_search_and_gains_the_count() {
 
     update(&mut model, Command::Show(None));
     let work = work_of(|| until(&mut model, has_count));
-    assert!(5 * work < work_of_sweep(JOBS), "{work}");
+    assert!(5 * work < sweep, "{work} of {sweep}");
 }
