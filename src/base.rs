@@ -17,6 +17,7 @@
 pub mod copy_on_write;
 pub mod fact;
 pub mod fingerprint;
+pub(crate) mod generated_uuids;
 pub mod limits;
 pub(crate) mod meter;
 pub(crate) mod printable;

@@ -347,6 +347,11 @@ impl Database {
         &self.tables[usize::from(table)].facts
     }
 
+    /// The inserted rows that have a generated uuid, also those that were rolled back.
+    pub(crate) fn arrivals(&self, table: u16) -> &Log<Row> {
+        &self.tables[usize::from(table)].arrivals
+    }
+
     /// Runs a select on the committed rows, without locks. `outer` gives the variables and the time.
     pub fn select(&self, select: &Select, outer: &dyn Scope) -> Result<Vec<Row>, Failure> {
         SnapshotReader::new(&self.tables, None, &[], &Meter::default()).select(select, outer)

@@ -7,6 +7,7 @@ use super::index::Index;
 use super::tree::{Iter, Tree};
 use crate::base::fact::{Change, Fact, Log, Stamp};
 use crate::base::fingerprint::Fingerprint;
+use crate::base::generated_uuids::generated_uuids_of;
 use crate::base::value::Row;
 use crate::model::sql::{LockStrength, TableSchema};
 use std::iter::Peekable;
@@ -28,6 +29,8 @@ pub(super) struct StoredTable {
     /// Identity of the next inserted row.
     pub next: u64,
     pub facts: Log<Fact>,
+    /// The inserted rows that have a generated uuid, committed or not. They only serve to name items.
+    pub arrivals: Log<Row>,
     /// The transaction that wrote each committed row, if transactions have ids.
     pub writers: Tree<u64, u64>,
 }
@@ -62,6 +65,7 @@ impl StoredTable {
             sequences: vec![0; schema.columns.len()],
             next: 1,
             facts: Log::new(),
+            arrivals: Log::new(),
             writers: Tree::new(),
         }
     }
@@ -85,6 +89,7 @@ impl StoredTable {
             sequences: Vec::new(),
             next: snapshot.next,
             facts: Log::new(),
+            arrivals: Log::new(),
             writers: snapshot.writers.clone(),
         }
     }
@@ -103,6 +108,14 @@ impl StoredTable {
             heap: self.heap.iter().peekable(),
             pending: self.pending.iter().peekable(),
             session,
+        }
+    }
+
+    /// Records a new row, once no key has refused it.
+    pub(super) fn record_arrival(&mut self, identity: u64) {
+        let row = self.pending.get(&identity).and_then(|pending| pending.row.as_ref());
+        if let Some(row) = row.filter(|row| !generated_uuids_of(row).is_empty()) {
+            self.arrivals.push(row.clone());
         }
     }
 

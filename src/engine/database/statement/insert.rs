@@ -41,6 +41,11 @@ impl Executor<'_> {
             let before = self.progress.stored.take().and_then(|(_, before)| before);
             self.progress.stored = Some((identity, before.clone()));
             self.claim_keys(table, identity, before.as_ref())?;
+            if before.is_none()
+                && let Some(stored) = self.database.table_mut(table)
+            {
+                stored.record_arrival(identity);
+            }
             if insert
                 .on_conflict
                 .as_ref()
